@@ -86,11 +86,10 @@ impl std::fmt::Debug for Arena {
 }
 
 /// The list of an arena's protocols. A line names a module, and the protocols that it makes: as scripts
-/// write them, in English, in Chinese. The module has their `ENTRIES` and `NOTES`.
+/// write them, in English, in Chinese. The module has their `ENTRIES` and `NOTES`. It is declared outside
+/// of the list, because `cargo fmt` does not look into macros.
 macro_rules! protocols {
-    ($(mod $module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
-        $(pub mod $module;)+
-
+    ($($module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
         const NAMES: &[$crate::protocols::Name] = &[$($($crate::protocols::Name {
             id: $id,
             title: $crate::text::Text::new($en, $zh),

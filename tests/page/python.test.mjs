@@ -40,7 +40,7 @@ test("a pasted lock runs line by line, and the search finds what breaks it", asy
 test("its scripts for Redis are Lua, and no script can stop the page", async () => {
   const { page, close } = await site.open({ first: true });
   await openEditor(page);
-  const lock = readFileSync(`${root}/tests/workers/lua-lock.py`, "utf8");
+  const lock = readFileSync(`${root}/tests/data/workers/lua-lock.py`, "utf8");
   for (const [script, why] of [
     ["local function f() return 1 + f() end return f()", "stack overflow"],
     ["local t = setmetatable({}, { __index = function(t, key) return t[key] end }) return t[1]", "overflow"],

@@ -1,5 +1,5 @@
 // "Find a way to break it" finds mistakes, from the start of a run and within the bounds that stand here. One or two of
-// each arena: tests/explore.rs searches every protocol, by the same engine.
+// each arena: tests/engine/explore.rs searches every protocol, by the same engine.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { settle, start, started } from "./harness.mjs";

@@ -8,13 +8,20 @@
 //! There is one account, and nobody takes money from it.
 
 mod call;
+pub mod chain;
 pub mod event;
 mod laws;
+pub mod multi_paxos;
 pub mod one_entry;
+pub mod paxos;
 pub mod phone;
+pub mod propose_accept;
+pub mod raft;
 mod trials;
+pub mod wal;
 pub mod wire;
 mod words;
+pub mod zab;
 
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
@@ -31,15 +38,15 @@ use phone::Phone;
 pub use words::WORKLOAD;
 
 protocols! {
-    mod propose_accept = ("propose-accept", "“Paxos” without promises", "没有承诺的“Paxos”");
-    mod paxos = ("paxos", "Paxos, one value", "Paxos（单个值）");
-    mod multi_paxos = ("multi-paxos", "Multi-Paxos", "Multi-Paxos 共识算法");
-    mod raft = ("raft", "Raft", "Raft 共识算法");
-    mod zab = ("zab", "Zab, as in ZooKeeper", "Zab（ZooKeeper 的原子广播协议）");
-    mod chain =
+    propose_accept = ("propose-accept", "“Paxos” without promises", "没有承诺的“Paxos”");
+    paxos = ("paxos", "Paxos, one value", "Paxos（单个值）");
+    multi_paxos = ("multi-paxos", "Multi-Paxos", "Multi-Paxos 共识算法");
+    raft = ("raft", "Raft", "Raft 共识算法");
+    zab = ("zab", "Zab, as in ZooKeeper", "Zab（ZooKeeper 的原子广播协议）");
+    chain =
         ("primary-backup", "Primary and backup", "主备复制"),
         ("chain-replication", "Chain replication", "链式复制");
-    mod wal = ("write-ahead-log", "Checkpoint and write-ahead log", "检查点与预写日志");
+    wal = ("write-ahead-log", "Checkpoint and write-ahead log", "检查点与预写日志");
 }
 
 pub static ARENA: Arena = Arena {

@@ -9,11 +9,15 @@
 //! around it when it is gone.
 
 pub mod app;
+pub mod aside;
 mod bank;
 mod caching;
 pub mod event;
 mod laws;
+pub mod lease;
 pub mod memcached;
+pub mod nodes;
+pub mod through;
 mod trials;
 pub mod wire;
 mod words;
@@ -40,12 +44,12 @@ use wire::Change;
 pub use words::{ON_RETRY, ORDER, WORKLOAD};
 
 protocols! {
-    mod aside = ("cached-decision", "Deciding on a cached balance", "按缓存余额放行"),
+    aside = ("cached-decision", "Deciding on a cached balance", "按缓存余额放行"),
         ("cache-aside", "Cache-aside", "旁路缓存");
-    mod lease = ("leases", "Leases, as at Facebook", "Facebook 式租约"),
+    lease = ("leases", "Leases, as at Facebook", "Facebook 式租约"),
         ("stampede", "A hot balance expires", "热点余额过期");
-    mod nodes = ("several-nodes", "Several cache nodes", "多个缓存节点");
-    mod through = ("write-through", "Write-through and write-behind", "直写与延迟回写");
+    nodes = ("several-nodes", "Several cache nodes", "多个缓存节点");
+    through = ("write-through", "Write-through and write-behind", "直写与延迟回写");
 }
 
 pub static ARENA: Arena = Arena {

@@ -14,11 +14,22 @@
 
 pub mod audit;
 mod call;
+pub mod card;
 pub mod database;
+pub mod debit_credit;
 pub mod event;
 mod laws;
 pub mod local;
+pub mod outbox;
+pub mod paxos_commit;
+pub mod percolator;
+pub mod saga;
+pub mod seata_at;
+pub mod tcc;
+pub mod three_phase;
 mod trials;
+pub mod two_phase;
+pub mod verify_update;
 pub mod wire;
 mod words;
 
@@ -37,18 +48,18 @@ pub use laws::{ALL_LAWS, ISOLATED, LAWS};
 pub use words::WORKLOAD;
 
 protocols! {
-    mod debit_credit = ("debit-credit", "Debit, then credit", "先扣款，再入账");
-    mod verify_update = ("verify-update", "Verify, then update", "先核对，再更新");
-    mod two_phase = ("two-phase", "Two-phase commit (2PC)", "两阶段提交（2PC）");
-    mod three_phase = ("three-phase", "Three-phase commit (3PC)", "三阶段提交（3PC）");
-    mod paxos_commit = ("paxos-commit", "Paxos Commit", "Paxos 提交协议");
-    mod tcc = ("tcc", "Try, confirm, cancel (TCC)", "TCC 事务");
-    mod seata_at = ("seata-at", "Seata AT", "Seata AT 模式");
-    mod saga = ("saga", "Saga", "Saga 长事务"),
+    debit_credit = ("debit-credit", "Debit, then credit", "先扣款，再入账");
+    verify_update = ("verify-update", "Verify, then update", "先核对，再更新");
+    two_phase = ("two-phase", "Two-phase commit (2PC)", "两阶段提交（2PC）");
+    three_phase = ("three-phase", "Three-phase commit (3PC)", "三阶段提交（3PC）");
+    paxos_commit = ("paxos-commit", "Paxos Commit", "Paxos 提交协议");
+    tcc = ("tcc", "Try, confirm, cancel (TCC)", "TCC 事务");
+    seata_at = ("seata-at", "Seata AT", "Seata AT 模式");
+    saga = ("saga", "Saga", "Saga 长事务"),
         ("saga-choreographed", "Choreographed saga", "协同式 Saga");
-    mod card = ("card", "Card payment with an outbox", "银行卡支付与本地消息表");
-    mod outbox = ("outbox", "Local transaction and outbox", "本地事务与消息表");
-    mod percolator = ("percolator", "Percolator", "Percolator 事务");
+    card = ("card", "Card payment with an outbox", "银行卡支付与本地消息表");
+    outbox = ("outbox", "Local transaction and outbox", "本地事务与消息表");
+    percolator = ("percolator", "Percolator", "Percolator 事务");
 }
 
 pub static ARENA: Arena = Arena {

@@ -9,9 +9,14 @@
 
 pub mod bank;
 mod batch;
+pub mod broker;
+pub mod bullmq;
+pub mod claims;
 pub mod event;
+pub mod jobs;
 mod laws;
 pub mod polling;
+pub mod redis;
 mod trials;
 pub mod wire;
 mod words;
@@ -36,13 +41,13 @@ pub use words::{KEYED, WORKLOAD};
 use worker::{Feed, Worker};
 
 protocols! {
-    mod redis = ("redis-list", "Redis list", "Redis 列表"),
+    redis = ("redis-list", "Redis list", "Redis 列表"),
         ("redis-reliable", "Reliable queue in Redis", "Redis 可靠队列");
-    mod jobs = ("jobs-table", "Jobs in a table", "数据库任务表");
-    mod claims = ("claimed-jobs", "Jobs claimed for a time", "限时认领的任务表");
-    mod broker = ("celery", "Acknowledgements, as in Celery", "Celery 式确认机制"),
+    jobs = ("jobs-table", "Jobs in a table", "数据库任务表");
+    claims = ("claimed-jobs", "Jobs claimed for a time", "限时认领的任务表");
+    broker = ("celery", "Acknowledgements, as in Celery", "Celery 式确认机制"),
         ("sharing", "Sharing the load", "分摊负载");
-    mod bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
+    bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
 }
 
 pub static ARENA: Arena = Arena {

@@ -3,7 +3,7 @@
 //! Redis does not propagate what a client sent, but what it did, so that replaying it gives the same
 //! keyspace. `SET k v EX 10` becomes `SET k v PXAT date`, and a script becomes its commands. A key
 //! found expired becomes a `DEL` before the command that found it. (Redis 7.0, as its append-only file
-//! shows; `tests/redis_fidelity` compares.)
+//! shows; `tests/fidelity/redis` compares.)
 
 use std::fmt;
 

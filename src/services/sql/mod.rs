@@ -6,7 +6,7 @@
 //! with their row counts, `SELECT … FOR UPDATE` with `NOWAIT` and `SKIP LOCKED`, lock timeouts,
 //! deadlock detection, sequences, and sessions whose end rolls back. It answers as PostgreSQL 15 does:
 //! the same rows, counts, SQLSTATEs and messages, the same sessions waiting for the same others, woken
-//! in the same order. `tests/sql_fidelity.rs` compares it with a real server and, for what a single
+//! in the same order. `tests/fidelity/sql.rs` compares it with a real server and, for what a single
 //! connection can see, with SQLite.
 //!
 //! Source: the PostgreSQL 15 manual, chapters 13 "Concurrency Control", 20.11 "Client Connection

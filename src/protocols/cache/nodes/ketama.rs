@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     /// What libmemcached's own tests expect.
-    const VECTORS: &str = include_str!("../../../../tests/ketama_vectors.tsv");
+    const VECTORS: &str = include_str!("ketama_vectors.tsv");
     const WEIGHTS: [usize; 8] = [600, 300, 200, 350, 1000, 800, 950, 100];
 
     #[test]

@@ -1,6 +1,6 @@
 //! What Redis keeps on its disk, and when that is durable.
 //!
-//! The append-only file is kept as the keyspace that loading it would give. `tests/redis_fidelity`
+//! The append-only file is kept as the keyspace that loading it would give. `tests/fidelity/redis`
 //! compares what Redis writes and loads with a real server.
 
 use crate::kernel::{Countdown, Dated, Span};

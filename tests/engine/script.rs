@@ -10,7 +10,7 @@ use faultline::ledger::Verdict;
 use faultline::scripts::BUILT_IN;
 use faultline::text::Lang;
 
-const EVERY_LINE: &str = include_str!("every_line.script");
+const EVERY_LINE: &str = include_str!("../data/every_line.script");
 
 fn parse(text: &str) -> Script {
     Script::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"))

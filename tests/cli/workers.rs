@@ -20,20 +20,20 @@ fn one_fault_breaks_what_articles_pass_on_but_not_the_cures() {
         (format!("{recipes}/retry-over-http.py"), true),
         (format!("{recipes}/key-per-order.py"), false),
         (format!("{recipes}/fencing-token.py"), false),
-        ("tests/workers/setnx-finally-delete.py".into(), true),
-        ("tests/workers/setnx-then-expire.py".into(), false),
-        ("tests/workers/result-ignored.py".into(), true),
-        ("tests/workers/check-then-charge.py".into(), true),
-        ("tests/workers/retry-on-timeout.py".into(), true),
-        ("tests/workers/contextmanager-lock.py".into(), true),
-        ("tests/workers/class-lock.py".into(), true),
-        ("tests/workers/lua-lock.py".into(), true),
-        ("tests/workers/done-in-memory.py".into(), true),
-        ("tests/workers/key-per-attempt.py".into(), true),
-        ("tests/workers/fresh-uuid-each-turn.py".into(), false),
-        ("tests/workers/key-per-order-over-http.py".into(), false),
-        ("tests/workers/key-from-clock.py".into(), true),
-        ("tests/workers/deadline.py".into(), false),
+        ("tests/data/workers/setnx-finally-delete.py".into(), true),
+        ("tests/data/workers/setnx-then-expire.py".into(), false),
+        ("tests/data/workers/result-ignored.py".into(), true),
+        ("tests/data/workers/check-then-charge.py".into(), true),
+        ("tests/data/workers/retry-on-timeout.py".into(), true),
+        ("tests/data/workers/contextmanager-lock.py".into(), true),
+        ("tests/data/workers/class-lock.py".into(), true),
+        ("tests/data/workers/lua-lock.py".into(), true),
+        ("tests/data/workers/done-in-memory.py".into(), true),
+        ("tests/data/workers/key-per-attempt.py".into(), true),
+        ("tests/data/workers/fresh-uuid-each-turn.py".into(), false),
+        ("tests/data/workers/key-per-order-over-http.py".into(), false),
+        ("tests/data/workers/key-from-clock.py".into(), true),
+        ("tests/data/workers/deadline.py".into(), false),
     ] {
         let output = explore(&program);
         assert_eq!(output.status.code(), Some(i32::from(breaks)), "{program}: {}", stderr(&output));
@@ -54,11 +54,11 @@ fn a_program_that_pays_nobody_is_refused_with_its_line() {
         ("receipt", "line 7: ValueError"),
         ("denied", "pay(order) returns False, though the bank has charged"),
     ] {
-        let output = explore(&format!("tests/workers/bad-{program}.py"));
+        let output = explore(&format!("tests/data/workers/bad-{program}.py"));
         assert_eq!(output.status.code(), Some(2), "{program}");
         assert!(stderr(&output).contains(why), "{program}: {}", stderr(&output));
     }
-    let output = run(&["run", "tests/workers/bad-syntax.py"]);
+    let output = run(&["run", "tests/data/workers/bad-syntax.py"]);
     assert_eq!((output.status.code(), stdout(&output).as_str()), (Some(2), ""));
 }
 
@@ -77,7 +77,7 @@ fn a_lock_that_expires_when_the_next_worker_asks_is_granted_anew() {
 
 #[test]
 fn a_program_can_stand_in_a_script_and_runs_as_it_does_alone() {
-    let file = "tests/workers/check-then-charge.py";
+    let file = "tests/data/workers/check-then-charge.py";
     let program = fs::read_to_string(file).expect("a readable program");
     let alone = run(&["run", file, "--json"]);
     assert_eq!(alone.status.code(), Some(0), "{}", stderr(&alone));

@@ -73,7 +73,7 @@ fn no_field_of_json_goes_away() {
         fields(arguments[0], &json(&output), &mut found);
     }
     let known: BTreeSet<String> =
-        include_str!("json_fields.txt").lines().map(str::to_owned).collect();
+        include_str!("../data/json_fields.txt").lines().map(str::to_owned).collect();
     let gone: Vec<_> = known.difference(&found).collect();
     assert!(gone.is_empty(), "these fields are gone: {gone:#?}");
     let new: Vec<_> = found.difference(&known).collect();

@@ -1,7 +1,7 @@
 //! Golden runs: every mistake breaks its law, and its cure keeps every law under the same faults. A
 //! mistake that breaks no law costs messages or time, which its cure saves.
 //!
-//! The transcripts in `tests/golden/` read as stories. If one changes, behaviour has changed. Read
+//! The transcripts in `tests/data/golden/` read as stories. If one changes, behaviour has changed. Read
 //! it, then accept it with `UPDATE_GOLDEN=1 cargo test --test native golden`.
 
 use std::path::PathBuf;
@@ -46,7 +46,8 @@ fn breaking() -> impl Iterator<Item = (&'static str, Law)> {
 /// Compares a transcript with the file, or renews the file.
 fn hold(name: &str, output: &Output) {
     let transcript = stdout(output);
-    let file = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/golden/{name}.txt"));
+    let file =
+        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/data/golden/{name}.txt"));
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(&file, &transcript).expect("a writable file");
     }

@@ -12,7 +12,7 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
 /// Random changes to it must not cause a panic.
-const EVERY_LINE: &str = include_str!("every_line.script");
+const EVERY_LINE: &str = include_str!("../data/every_line.script");
 
 fn parse(text: &str) -> Script {
     Script::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"))

@@ -35,8 +35,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 /// The modules of an arena's protocols, from its list.
 fn modules(arena: &str) -> Vec<String> {
     let list = read(&format!("src/protocols/{arena}/mod.rs"));
-    let lines = list.lines().filter_map(|line| line.trim().strip_prefix("mod "));
-    lines.filter_map(|line| Some(line.split_once(" = ")?.0.to_owned())).collect()
+    list.lines().filter_map(|line| Some(line.trim().split_once(" = (\"")?.0.to_owned())).collect()
 }
 
 #[test]

@@ -8,16 +8,16 @@ use faultline::page::state::State;
 use faultline::words::Lang;
 
 /// The name of a built-in script, and a link to its end. Some hold the published file.
-const LINKS: &str = include_str!("released/links.txt");
+const LINKS: &str = include_str!("../data/released/links.txt");
 
 const SESSIONS: [&str; 7] = [
-    include_str!("released/challenge-a-majority-asleep.session"),
-    include_str!("released/challenge-the-lock-that-expired.session"),
-    include_str!("released/challenge-the-task-that-died-with-its-worker.session"),
-    include_str!("released/confirmed-twice.session"),
-    include_str!("released/lesson-in-doubt-for-ever.session"),
-    include_str!("released/lesson-the-herd.session"),
-    include_str!("released/the-attributes-nobody-asked-for.session"),
+    include_str!("../data/released/challenge-a-majority-asleep.session"),
+    include_str!("../data/released/challenge-the-lock-that-expired.session"),
+    include_str!("../data/released/challenge-the-task-that-died-with-its-worker.session"),
+    include_str!("../data/released/confirmed-twice.session"),
+    include_str!("../data/released/lesson-in-doubt-for-ever.session"),
+    include_str!("../data/released/lesson-the-herd.session"),
+    include_str!("../data/released/the-attributes-nobody-asked-for.session"),
 ];
 
 /// Their runs ended in a way that the real servers do not, and the page says that they end differently now.

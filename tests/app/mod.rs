@@ -1,0 +1,4 @@
+//! The page's state and its laboratory, without a browser.
+
+mod lab;
+mod released;

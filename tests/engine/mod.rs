@@ -1,0 +1,14 @@
+//! The kernel, the checker and everything that plays, searches or explains a run.
+
+mod checker;
+mod checker_properties;
+mod compare;
+mod explore;
+mod kernel;
+mod linearizability;
+mod link;
+mod minimise;
+mod script;
+mod script_properties;
+mod trials;
+mod why;

@@ -1,0 +1,4 @@
+//! The project itself: its layers and its manual.
+
+mod layers;
+mod readme;

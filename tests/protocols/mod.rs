@@ -1,0 +1,11 @@
+//! The protocols: golden runs, and the rules of single ones.
+
+mod as_in_reality;
+mod deadlock_locks;
+mod etcd_locks;
+mod golden;
+mod maekawa;
+mod published;
+mod redis_locks;
+mod two_phase;
+mod zookeeper_locks;
