@@ -44,7 +44,25 @@ impl Text {
 /// What nodes say to each other.
 pub trait Worded {
     fn words(&self) -> MessageWords;
+
+    /// Labels the message's envelope and its arrow, in about ten letters. By default, its first word on the wire.
+    fn short(&self) -> Phrase {
+        first_word(&self.words().wire)
+    }
 }
+
+#[inline(never)]
+fn first_word(wire: &str) -> Phrase {
+    wire.split([' ', ';']).next().unwrap_or_default().into()
+}
+
+/// A phrase in English and in Chinese, with a value for each `{}`.
+macro_rules! phrase {
+    ($en:literal, $zh:literal $(, $value:expr)* $(,)?) => {
+        $crate::text::Text::new($en, $zh).with([$($value.into()),*])
+    };
+}
+pub(crate) use phrase;
 
 /// A message, as it is on the wire and as a person understands it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,10 +2,11 @@
 //! Many lessons are about the difference.
 
 use super::Plan;
+use super::claims::{But, Content, Says, contents};
 use super::frame::BAR;
 use super::labels::{Face, Label, shorten, width};
 use crate::kernel::NodeId;
-use crate::ledger::{Cents, Claim, Claimed, PaymentId};
+use crate::ledger::{Claimed, PaymentId};
 use crate::words::diagram::fill;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,44 +51,6 @@ impl Bar {
         payment << 48 | (self.since as u64) << 24 | lane << 16 | holder << 8 | kind
     }
 }
-
-/// What a bar says of its holder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Says {
-    /// According to its service, it holds the lock.
-    OnRecord,
-    Believes,
-    /// It believes that it holds the lock, but is wrong or not the only one.
-    BelievesBut(But),
-    /// A bank waits for a decision.
-    InDoubt,
-    Reserved,
-    /// It has done its part, and can still undo it.
-    Undoable,
-    /// A worker has this task.
-    WorksOn(PaymentId),
-    /// Another one has it, too.
-    BothWorkOn(PaymentId, NodeId),
-    /// A replica’s leader, and the term.
-    Leads(u32),
-    /// Another one has taken over.
-    Replaced(u32, NodeId),
-    /// A balance.
-    Shows(Cents),
-    /// A copy of a balance that is another one by now.
-    ShowsBut(Cents, Cents),
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum But {
-    OnRecord(NodeId),
-    Nobody,
-    Also(NodeId),
-    LeaseOver,
-}
-
-/// A bar's content at one moment: lane, holder, and what is said.
-type Content = (NodeId, NodeId, Says);
 
 impl Says {
     fn kind(self, lane: NodeId, holder: NodeId) -> BarKind {
@@ -136,68 +99,6 @@ pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
     }
     bars.extend(open.iter().filter_map(|(claim, began)| bar(plan, claim, *began, None)));
     bars
-}
-
-fn contents(claims: &[Claim], served: bool) -> Vec<Content> {
-    let content = |claim: &Claim| {
-        let says = match claim.kind {
-            Claimed::OnRecord => Says::OnRecord,
-            Claimed::Believed => {
-                but(claims, claim.lane, served).map_or(Says::Believes, Says::BelievesBut)
-            }
-            Claimed::InDoubt => Says::InDoubt,
-            Claimed::Reserved => Says::Reserved,
-            Claimed::Undoable => Says::Undoable,
-            Claimed::WorksOn(task) => works_on(claims, claim, task),
-            Claimed::Leads(term) => leads(claims, claim, term),
-            Claimed::Shows(balance) => shows(claims, claim, balance),
-            Claimed::Held => return None,
-        };
-        Some((claim.lane, claim.whose, says))
-    };
-    claims.iter().filter_map(content).collect()
-}
-
-fn works_on(claims: &[Claim], claim: &Claim, task: PaymentId) -> Says {
-    let mut others = claim.kind.among(claims).filter(|other| other.lane != claim.lane);
-    others.next().map_or(Says::WorksOn(task), |other| Says::BothWorkOn(task, other.lane))
-}
-
-/// A leader may not know yet that it was replaced. Its followers do not care.
-fn leads(claims: &[Claim], claim: &Claim, term: u32) -> Says {
-    let replaces = |other: &&Claim| match other.kind {
-        Claimed::Leads(later) => later > term || later == term && other.whose != claim.whose,
-        _ => false,
-    };
-    let other = claims.iter().find(replaces).filter(|_| claim.lane == claim.whose);
-    other.map_or(Says::Leads(term), |other| Says::Replaced(term, other.whose))
-}
-
-fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> Says {
-    let original = claims.iter().find_map(|it| match it.kind {
-        Claimed::Shows(original) if it.lane == claim.whose => Some(original),
-        _ => None,
-    });
-    let differs = original.filter(|original| *original != balance);
-    differs.map_or(Says::Shows(balance), |original| Says::ShowsBut(balance, original))
-}
-
-/// Why a worker's belief is in doubt. A service's record is right. Without a service, two believers
-/// contradict each other.
-fn but(claims: &[Claim], worker: NodeId, served: bool) -> Option<But> {
-    let is_on_record =
-        |worker: NodeId| Claimed::OnRecord.among(claims).any(|record| record.whose == worker);
-    if served && !is_on_record(worker) {
-        let other = Claimed::OnRecord.among(claims).next();
-        return Some(other.map_or(But::Nobody, |record| But::OnRecord(record.whose)));
-    }
-    let believers = Claimed::Believed.among(claims).map(|claim| claim.lane);
-    let mut others = believers.filter(|other| *other != worker);
-    if let Some(other) = others.find(|other| !served || is_on_record(*other)) {
-        return Some(But::Also(other));
-    }
-    let holds = Claimed::Held.among(claims).any(|claim| claim.lane == worker);
-    (!holds).then_some(But::LeaseOver)
 }
 
 fn bar(plan: &Plan<'_>, content: &Content, since: usize, until: Option<usize>) -> Option<Bar> {

@@ -8,6 +8,7 @@ mod ahead;
 mod arrows;
 mod axis;
 mod bars;
+pub(crate) mod claims;
 pub mod digits;
 mod frame;
 pub mod labels;
@@ -35,6 +36,7 @@ pub use track::{Ahead, Track, duration, moment};
 
 use crate::engine::{Index, Timeline, UnderWay};
 use crate::kernel::NodeId;
+use crate::protocols::simulation::Simulation;
 use crate::words::diagram::{DiagramWords, diagram, fill};
 use labels::{Label, Placer};
 
@@ -42,6 +44,15 @@ use labels::{Label, Placer};
 pub fn colours(node: usize) -> String {
     format!("of-{}", node % 7)
 }
+
+/// Lists the class of each node's colour. Only those who compete have one; the others are [`GREY`].
+pub(crate) fn palette(world: &Simulation) -> Vec<&'static str> {
+    let mut own = ["of-1", "of-2", "of-3", "of-4", "of-5", "of-6"].into_iter().cycle();
+    let machines = world.machines().into_iter();
+    machines.map(|it| it.competes().then(|| own.next()).flatten().unwrap_or(GREY)).collect()
+}
+
+pub(crate) const GREY: &str = "of-0";
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {

@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { here, start } from "./harness.mjs";
 
-const folder = join(here, "readme");
+const folder = join(here, "../../docs/pictures");
 mkdirSync(folder, { recursive: true });
 
 const pictures = [

@@ -5,6 +5,7 @@ use super::{Actor, Cx, Seen, System};
 use crate::kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
 use crate::ledger::Score;
 use crate::protocols::Glance;
+use crate::protocols::card::{Card, Machine};
 
 /// What [`Actor`] is to those who do not know its types.
 pub trait AnyActor: Send + Sync {
@@ -20,6 +21,14 @@ pub trait AnyActor: Send + Sync {
     fn clock(&self, timer: &Timer) -> Clock;
     fn glance(&self, id: NodeId, node: &NodeOf<System>) -> Glance;
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score);
+
+    fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
+        self.glance(id, node).into()
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        None
+    }
 }
 
 const OWN: &str = "an actor is handed what is its own";
@@ -64,6 +73,14 @@ impl<A: Actor> AnyActor for A {
 
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score) {
         with_seen(id, node, |seen| Actor::report(self, seen, score));
+    }
+
+    fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
+        with_seen(id, node, |seen| Actor::card(self, seen))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Actor::machine(self)
     }
 }
 

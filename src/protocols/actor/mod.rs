@@ -14,6 +14,7 @@ use std::hash::Hash;
 use crate::kernel::{Clock, Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::Glance;
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::wording::Timed;
 
 pub use context::Cx;
@@ -73,6 +74,16 @@ pub trait Actor: Send + Sync + Sized + 'static {
 
     /// Tells what the laws are judged by.
     fn report(&self, _node: &Seen<'_, Self>, _score: &mut Score) {}
+
+    /// Lists what the stage shows of the node. By default, the first rows of its glance.
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        self.glance(node).into()
+    }
+
+    /// Names the kind of machine, where the node's role does not tell it.
+    fn machine(&self) -> Option<Machine> {
+        None
+    }
 }
 
 /// A node at one moment.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::Data;
 use crate::kernel::{Countdown, Dated, Jump, Shared};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
 /// A shared value behind what is known of it: one of the traits below.
 pub struct Opaque<T: ?Sized>(Arc<T>);
@@ -152,6 +152,10 @@ impl<T: ?Sized + Value> Debug for Opaque<T> {
 impl<T: ?Sized + Worded> Worded for Opaque<T> {
     fn words(&self) -> MessageWords {
         self.0.words()
+    }
+
+    fn short(&self) -> Phrase {
+        self.0.short()
     }
 }
 
