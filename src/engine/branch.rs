@@ -133,7 +133,7 @@ impl Branch {
     }
 
     /// Takes the world from the moment after step `from` to the one after step `to`.
-    pub(super) fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
+    pub(crate) fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
         for number in from..to {
             let rng = &mut self.seed.rng(number as u64);
             let applied = world.advance(&self.log[number].step, rng);

@@ -40,10 +40,10 @@ impl Speed {
         }
     }
 
-    /// Milliseconds before a step that comes after `wait`.
+    /// Milliseconds for watching a step that comes after `wait`.
     pub fn pause_ms(self, wait: Span) -> u32 {
         let decades = (wait.as_ms() + 1).ilog2().min(16);
-        (240 + 50 * decades) * 8 / self.eighths()
+        (660 + 50 * decades) * 8 / self.eighths()
     }
 }
 

@@ -6,6 +6,7 @@ pub mod experiment;
 pub mod explore;
 pub mod narrate;
 pub mod report;
+pub(crate) mod stage;
 pub mod trials;
 pub mod ui;
 pub mod what_if;

@@ -24,6 +24,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("scripts", &[]),
     ("lessons", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
     ("words", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "figure"]),
+    ("stage", &["kernel", "ledger", "protocols", "engine", "scripts", "lessons", "words", "scene"]),
     ("scene", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
     (
         "lab",
@@ -69,6 +70,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
         "page",
         &[
             "python",
+            "stage",
             "scene",
             "fields",
             "mutated",

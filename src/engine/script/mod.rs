@@ -102,6 +102,7 @@ mod print;
 mod program;
 mod spelling;
 mod task;
+mod view;
 mod vocabulary;
 mod words;
 
@@ -110,6 +111,7 @@ pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
+pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
 
 use std::str::FromStr;

@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::board::BoardProps;
-use super::named::named;
+use super::named::coloured;
 use super::on_click;
 use crate::engine::{By, Timeline};
 use crate::kernel::TimerChange;
@@ -32,7 +32,7 @@ pub fn caption(props: &BoardProps) -> Html {
     };
     // A new element for each step: words that move within one count as a shift of the page.
     html! {
-        <p class="caption" aria-live="polite"><span key={text.clone()}>{ named(&names, &text) }</span></p>
+        <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>
     }
 }
 

@@ -1,0 +1,151 @@
+//! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
+
+mod menu;
+mod motion;
+mod shapes;
+mod touch;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::run::Run;
+use super::state::Act;
+use crate::scene::digits::{decimal, tenths};
+use crate::stage::{CardDrawing, Envelope, Post, Survey, Wire, deadlock};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, stage as words};
+use motion::{Frame, Motion, Moving};
+use shapes::shapes;
+use touch::{Target, Touch};
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StageProps {
+    pub(crate) run: Run,
+    pub(crate) lang: Lang,
+    /// The size of its place, in pixels.
+    pub(crate) size: (i32, i32),
+    /// The time that the move to this step takes; 0 for a jump.
+    pub(crate) motion_ms: u32,
+    pub(crate) act: Callback<Act>,
+}
+
+#[component]
+pub(crate) fn Stage(props: &StageProps) -> Html {
+    let redraw = use_force_update();
+    let motion = use_mut_ref(|| Motion::new(props));
+    let touch =
+        use_memo((), |()| Touch::new(Rc::clone(&motion), props.act.clone(), redraw.clone()));
+    if motion.borrow_mut().follow(props) {
+        touch.forget_unless_at(props.run.look().position());
+    }
+    let frame = motion.borrow_mut().frame(redraw);
+    let motion = motion.borrow();
+    let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
+    let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
+    let cards = cards.map(|card| html! { <MachineCard drawing={card} /> });
+    let wires = layout.wires.iter().enumerate().map(|(nth, it)| wire(nth, it, survey, &frame));
+    let scissors: Vec<_> = layout.wires.iter().flat_map(|it| it.scissors(&moment.cuts)).collect();
+    let envelopes = frame.envelopes.iter().map(|it| envelope(it, &touch, &motion));
+    let on = |handle: fn(&Touch, &PointerEvent)| {
+        let touch = Rc::clone(&touch);
+        Callback::from(move |event| handle(&touch, &event))
+    };
+    let (clicked, typed) = (Rc::clone(&touch), Rc::clone(&touch));
+    html! {
+        <>
+            <svg class={classes!("stage-drawing", frame.is_moving.then_some("s-moving"))} ref={&touch.drawing}
+                viewBox={format!("0 0 {} {}", tenths(layout.size.0), tenths(layout.size.1))}
+                role="group" aria-label={words::TITLE.say(props.lang)} tabindex="-1"
+                onpointerdown={on(Touch::press)} onpointermove={on(Touch::drag)}
+                onpointerup={on(Touch::release)} onpointercancel={on(Touch::cancel)}
+                onclick={move |event: MouseEvent| clicked.click(&event)}
+                onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
+                <g>{ for wires }</g>
+                <g class="s-inert">{ shapes(&scissors) }</g>
+                <g>{ for cards }</g>
+                <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
+                <g>{ for envelopes }</g>
+                if let Some([from, to]) = touch.stroke() {
+                    <line class="s-stroke" x1={tenths(from.0)} y1={tenths(from.1)} x2={tenths(to.0)} y2={tenths(to.1)} />
+                }
+            </svg>
+            { menu::menu(&touch, &motion) }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MachineCardProps {
+    drawing: CardDrawing,
+}
+
+/// Draws a card. As a component it is left alone while it stays the same.
+#[component]
+fn MachineCard(MachineCardProps { drawing }: &MachineCardProps) -> Html {
+    let layers =
+        drawing.layers.iter().map(|(class, it)| html! { <g class={*class}>{ shapes(it) }</g> });
+    Target::Node(drawing.node).button(
+        drawing.class.clone(),
+        drawing.spoken.clone(),
+        layers.collect(),
+    )
+}
+
+fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame) -> Html {
+    let names = |(from, to)| [survey.name(from), survey.name(to)];
+    let directions = wire.directions();
+    let (mut label, mut class) =
+        (fill(words::WIRE.say(survey.lang), &names(directions[0])), "s-link".to_owned());
+    let mut tips = Vec::new();
+    for direction in directions {
+        let mut travelling =
+            frame.picture.envelopes.iter().filter(|it| it.post == Post::Travelling);
+        if frame.picture.moment.cuts.contains(&direction) {
+            label += &fill(words::IS_CUT.say(survey.lang), &names(direction));
+            class += " s-cut";
+        } else if let Some(envelope) = travelling.find(|it| (it.at.from, it.at.to) == direction) {
+            class = format!("{class} s-lit {}", envelope.colour);
+            tips.extend(wire.tip(direction.0, envelope.colour));
+        }
+    }
+    html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LinkProps {
+    nth: usize,
+    wire: Wire,
+    class: String,
+    label: String,
+    tips: Vec<crate::stage::Shape>,
+}
+
+#[component]
+fn Link(LinkProps { nth, wire, class, label, tips }: &LinkProps) -> Html {
+    let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
+    Target::Wire(*nth).button(class.clone(), label.clone(), lines)
+}
+
+fn envelope(moving: &Moving, touch: &Touch, motion: &Motion) -> Html {
+    let (survey, Moving { envelope, at, size }) = (&motion.survey, moving);
+    let Envelope { number, short, wire, .. } = envelope;
+    let ((x, y), remark) = match touch.pulled(*number) {
+        Some(to) => (to, Some(menu::for_pull(motion, envelope, to).text)),
+        None => (*at, envelope.remark(survey.lang)),
+    };
+    let transform = format!(
+        "translate({} {}) scale({})",
+        tenths(x),
+        tenths(y),
+        decimal((size * 100.0) as i64, 2)
+    );
+    let mut drawn = shapes(&envelope.shapes(remark.as_deref()));
+    if envelope.is_under_way() {
+        let names = [envelope.at.from, envelope.at.to].map(|it| survey.name(it));
+        let said = format!("{short} {} ({wire})", remark.unwrap_or_default());
+        let label = labelled(survey.lang, &fill(words::ENVELOPE.say(survey.lang), &names), &said);
+        drawn = Target::Message(*number).button("s-envelope".into(), label, drawn);
+    }
+    html! { <g class={(!envelope.is_under_way()).then_some("s-inert")} {transform}>{ drawn }</g> }
+}

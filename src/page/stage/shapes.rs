@@ -1,0 +1,33 @@
+//! Turns the stage's shapes into SVG elements.
+
+use yew::prelude::*;
+
+use crate::scene::digits::{decimal, tenths};
+use crate::stage::{Figure, Shape};
+
+pub(super) fn shapes(shapes: &[Shape]) -> Html {
+    shapes.iter().map(shape).collect()
+}
+
+fn shape(Shape { figure, paint, colour }: &Shape) -> Html {
+    let class = format!("{paint} {colour}");
+    let exact = |share: f64| decimal((share * 1000.0) as i64, 3);
+    match figure {
+        Figure::Box { rect, radius } => html! {
+            <rect {class} x={tenths(rect.x)} y={tenths(rect.y)} width={tenths(rect.w)} height={tenths(rect.h)} rx={tenths(*radius)} />
+        },
+        Figure::Path(path) => html! { <path {class} d={path.clone()} /> },
+        Figure::Icon { icon, centre, size } => {
+            let [x, y] = [centre.0, centre.1].map(|it| tenths(it - size / 2.0));
+            html! { <path class={class + " s-icon"} d={icon.0} transform={format!("translate({x} {y}) scale({})", exact(size / 24.0))} /> }
+        }
+        Figure::Arc { centre, radius, share } => html! {
+            <circle {class} r={tenths(*radius)} pathLength="1" stroke-dasharray={exact(*share) + " 1"}
+                transform={format!("translate({} {}) rotate(-90)", tenths(centre.0), tenths(centre.1))} />
+        },
+        Figure::Text { text, at, font } => html! {
+            <text {class} x={tenths(at.0)} y={tenths(at.1)} font-size={tenths(font.size)}
+                font-weight={font.is_bold.then_some("600")} text-anchor={font.anchor}>{ text.clone() }</text>
+        },
+    }
+}

@@ -1,0 +1,231 @@
+//! Mouse, finger and keyboard on the stage. A touch stops time, so nobody has to hit a moving envelope twice.
+//!
+//! A tap opens a menu. An envelope that is pulled along its wire is delayed, and off it lost. A stroke cuts the wires that
+//! it crosses.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, SvgElement};
+use yew::prelude::*;
+
+use super::menu;
+use super::motion::Motion;
+use crate::engine::Instruction;
+use crate::kernel::{Action, NodeId};
+use crate::page::state::Act;
+use crate::stage::Point;
+
+/// A pointer that moves less has tapped.
+const SLACK: f64 = 12.0;
+
+/// Something that can be touched.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Target {
+    Node(NodeId),
+    Message(u32),
+    /// A place in the layout's wires.
+    Wire(usize),
+}
+
+impl Target {
+    fn code(self) -> String {
+        match self {
+            Target::Node(node) => format!("n{}", node.0),
+            Target::Message(number) => format!("m{number}"),
+            Target::Wire(nth) => format!("w{nth}"),
+        }
+    }
+
+    fn of(event: &Event) -> Option<Target> {
+        let code = event
+            .target_dyn_into::<Element>()?
+            .closest("[data-target]")
+            .ok()??
+            .get_attribute("data-target")?;
+        match code.split_at_checked(1)? {
+            ("n", node) => node.parse().ok().map(NodeId).map(Target::Node),
+            ("m", number) => number.parse().ok().map(Target::Message),
+            (_, nth) => nth.parse().ok().map(Target::Wire),
+        }
+    }
+
+    /// Wraps its drawing into a button. The stage listens for all of them.
+    pub(super) fn button(self, class: String, label: String, drawn: Html) -> Html {
+        html! {
+            <g {class} data-target={self.code()} role="button" tabindex="0" aria-haspopup="true">
+                <title>{ label }</title>
+                { drawn }
+            </g>
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct Press {
+    target: Option<Target>,
+    from: Point,
+    /// The pointer, once it has moved beyond the slack.
+    to: Option<Point>,
+}
+
+pub(super) struct Touch {
+    pub(super) drawing: NodeRef,
+    /// The target whose menu is open.
+    pub(super) open: Cell<Option<Target>>,
+    press: Cell<Option<Press>>,
+    /// The last press, for the click that follows it.
+    released: Cell<Option<Press>>,
+    /// The step at which time was stopped.
+    step: Cell<usize>,
+    motion: Rc<RefCell<Motion>>,
+    act: Callback<Act>,
+    redraw: UseForceUpdateHandle,
+}
+
+impl Touch {
+    pub(super) fn new(
+        motion: Rc<RefCell<Motion>>,
+        act: Callback<Act>,
+        redraw: UseForceUpdateHandle,
+    ) -> Touch {
+        let (drawing, open, press, released, step) = Default::default();
+        Touch { drawing, open, press, released, step, motion, act, redraw }
+    }
+
+    /// Closes the menu when the run has gone on.
+    pub(super) fn forget_unless_at(&self, step: usize) {
+        if self.step.get() != step {
+            self.open.set(None);
+        }
+    }
+
+    /// Returns where an envelope is pulled to.
+    pub(super) fn pulled(&self, number: u32) -> Option<Point> {
+        self.press.get().filter(|it| it.target == Some(Target::Message(number)))?.to
+    }
+
+    /// Returns the ends of the stroke that is being drawn.
+    pub(super) fn stroke(&self) -> Option<[Point; 2]> {
+        let press =
+            self.press.get().filter(|it| matches!(it.target, None | Some(Target::Wire(_))))?;
+        Some([press.from, press.to?])
+    }
+
+    fn point(&self, event: &MouseEvent) -> Point {
+        let Some(drawing) = self.drawing.cast::<Element>() else { return (0.0, 0.0) };
+        let place = drawing.get_bounding_client_rect();
+        let scale = self.motion.borrow().layout.size.0 / place.width();
+        (
+            (f64::from(event.client_x()) - place.left()) * scale,
+            (f64::from(event.client_y()) - place.top()) * scale,
+        )
+    }
+
+    /// Stops the run: at the step in sight if an envelope is caught that was just arriving.
+    fn stop_time(&self, target: Option<Target>) {
+        let motion = self.motion.borrow();
+        let has_arrived = |number| !motion.now.envelope(number).is_some_and(|it| it.is_under_way());
+        let is_caught = matches!(target, Some(Target::Message(number)) if has_arrived(number));
+        self.step.set(if is_caught { motion.shown } else { motion.now.moment.step });
+        drop(motion);
+        self.act.emit(Act::Seek(self.step.get()));
+    }
+
+    pub(super) fn press(&self, event: &PointerEvent) {
+        let (target, from) = (Target::of(event), self.point(event));
+        self.press.set((event.is_primary() && event.button() == 0).then_some(Press {
+            target,
+            from,
+            to: None,
+        }));
+        if target.is_some() {
+            self.stop_time(target);
+        }
+    }
+
+    pub(super) fn drag(&self, event: &PointerEvent) {
+        let Some(press) = self.press.get().filter(|_| event.buttons() != 0) else { return };
+        let to = self.point(event);
+        if press.to.is_some() || (to.0 - press.from.0).hypot(to.1 - press.from.1) > SLACK {
+            // It fails only for a pointer that is gone.
+            let _ =
+                self.drawing.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
+            self.press.set(Some(Press { to: Some(to), ..press }));
+            self.show(None);
+        }
+    }
+
+    pub(super) fn release(&self, _: &PointerEvent) {
+        let gesture = self.gesture();
+        self.released.set(self.press.take());
+        gesture.into_iter().for_each(|act| self.act.emit(act));
+        self.redraw.force_update();
+    }
+
+    pub(super) fn cancel(&self, _: &PointerEvent) {
+        self.press.set(None);
+        self.redraw.force_update();
+    }
+
+    fn gesture(&self) -> Option<Act> {
+        let (motion, press) = (self.motion.borrow(), self.press.get()?);
+        if let Some(Target::Message(number)) = press.target {
+            return Some(menu::for_pull(&motion, motion.now.envelope(number)?, press.to?).act);
+        }
+        let [from, to] = self.stroke()?;
+        let crossed = motion.layout.wires.iter().filter(|it| it.is_crossed(from, to));
+        let whole = crossed
+            .flat_map(|it| it.directions())
+            .filter(|it| !motion.now.moment.cuts.contains(it));
+        let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
+        (!cuts.is_empty()).then_some(Act::Give(cuts, None))
+    }
+
+    pub(super) fn click(&self, event: &MouseEvent) {
+        // A screen reader clicks without a press.
+        match self.released.take().filter(|_| event.detail() > 0) {
+            Some(Press { to: Some(_), .. }) => {}
+            Some(Press { target: Some(target), .. }) => self.show(Some(target)),
+            _ => self.choose(Target::of(event)),
+        }
+    }
+
+    pub(super) fn key(&self, event: &KeyboardEvent) {
+        if let Some(target) =
+            Target::of(event).filter(|_| matches!(event.key().as_str(), "Enter" | " "))
+        {
+            event.prevent_default();
+            self.choose(Some(target));
+        }
+    }
+
+    fn choose(&self, target: Option<Target>) {
+        if target.is_some() {
+            self.stop_time(target);
+        }
+        self.show(target);
+    }
+
+    pub(super) fn show(&self, menu: Option<Target>) {
+        self.open.set(menu);
+        self.redraw.force_update();
+    }
+
+    /// Closes the menu, and does what was chosen. After a key, the focus goes back to the machine or the wire.
+    pub(super) fn close(&self, act: Option<Act>, by_key: bool) {
+        let Some(target) = self.open.take() else { return };
+        let drawing = self.drawing.cast::<Element>();
+        let returns = by_key && (act.is_none() || !matches!(target, Target::Message(_)));
+        let selector = format!("[data-target={}]", target.code());
+        let own = drawing
+            .as_ref()
+            .filter(|_| returns)
+            .and_then(|it| it.query_selector(&selector).ok()?);
+        // It fails only if the stage has left the page.
+        let _ = own.or(drawing).map(|it| it.unchecked_into::<SvgElement>().focus());
+        act.into_iter().for_each(|act| self.act.emit(act));
+        self.redraw.force_update();
+    }
+}

@@ -1,0 +1,151 @@
+//! The content of a card: the protocol's items, and what follows from holding all cards and claims against each other.
+
+use super::Icon;
+use crate::kernel::NodeId;
+use crate::ledger::{Cents, PaymentId};
+use crate::protocols::card::{Card, Item, LockState};
+use crate::protocols::wording::Phrase;
+use crate::scene::claims::{But, Content, Says};
+use crate::words::Text;
+use crate::words::stage as words;
+
+/// The most items in a memory or on a disk. A line counts the others.
+const MOST_ITEMS: usize = 8;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Piece {
+    Item(Item),
+    /// An item on disk that a crash could lose.
+    Unsynced(Item),
+    Belief {
+        icon: Icon,
+        text: Phrase,
+        remark: Option<Phrase>,
+        is_wrong: bool,
+    },
+    /// A worker's task, and who else has it.
+    Task(PaymentId, Option<Phrase>),
+    /// A cached balance, and how it differs from the true one.
+    Copy(Cents, Option<Phrase>),
+    Vacant(Text),
+    More(usize),
+}
+
+/// A node that is blocked by another one's lock.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Wait {
+    pub(super) waiter: NodeId,
+    pub(super) holder: NodeId,
+    lock: Option<Phrase>,
+    pub(super) is_in_cycle: bool,
+}
+
+pub(super) fn locks(card: &Card) -> impl Iterator<Item = &LockState> {
+    card.memory.iter().chain(&card.disk).filter_map(|item| match item {
+        Item::Lock(lock) => Some(lock),
+        _ => None,
+    })
+}
+
+/// Finds who waits for whom, and which of them wait in a cycle.
+pub(super) fn waits(cards: &[Card]) -> Vec<Wait> {
+    let mut waits = Vec::new();
+    for lock in cards.iter().flat_map(locks) {
+        let Some(holder) = lock.holder else { continue };
+        for &waiter in lock.waiting.iter().filter(|it| **it != holder) {
+            waits.push(Wait { waiter, holder, lock: lock.name.clone(), is_in_cycle: false });
+        }
+    }
+    for at in 0..waits.len() {
+        let mut reached = vec![waits[at].holder];
+        while let Some(next) =
+            waits.iter().find(|it| reached.contains(&it.waiter) && !reached.contains(&it.holder))
+        {
+            reached.push(next.holder);
+        }
+        waits[at].is_in_cycle = reached.contains(&waits[at].waiter);
+    }
+    waits
+}
+
+/// Lists a node's beliefs, then the items in its memory.
+pub(super) fn memory(
+    node: NodeId,
+    card: &Card,
+    claims: &[Content],
+    waits: &[Wait],
+    names: &[String],
+) -> Vec<Piece> {
+    let wait = waits.iter().filter(|it| it.waiter == node).find_map(|wait| {
+        Some(Piece::Belief {
+            icon: Icon::LOCK,
+            text: words::WANTS.with([wait.lock.clone()?]),
+            remark: Some(words::LOCKED_BY.with([names.get(wait.holder.index())?.into()])),
+            is_wrong: wait.is_in_cycle,
+        })
+    });
+    let own = claims.iter().filter(|(of, ..)| *of == node).filter_map(|it| claimed(it, names));
+    let mut pieces: Vec<Piece> = wait.map_or_else(|| own.collect(), |wait| vec![wait]);
+    pieces.dedup();
+    pieces.extend(card.memory.iter().cloned().map(Piece::Item));
+    if pieces.is_empty() {
+        pieces.extend(card.vacant.map(Piece::Vacant));
+    }
+    limited(pieces)
+}
+
+/// Lists the items on a node's disk. `durable` is its card without unsynced writes, if there are any.
+pub(super) fn disk(card: &Card, durable: Option<&Card>) -> Vec<Piece> {
+    let piece = |item: &Item| match durable {
+        Some(durable) if !durable.disk.contains(item) => Piece::Unsynced(item.clone()),
+        _ => Piece::Item(item.clone()),
+    };
+    limited(card.disk.iter().map(piece).collect())
+}
+
+/// Keeps the first pieces and the latest.
+fn limited(mut pieces: Vec<Piece>) -> Vec<Piece> {
+    if pieces.len() > MOST_ITEMS {
+        let (first, hidden) = (MOST_ITEMS / 2, pieces.len() + 1 - MOST_ITEMS);
+        pieces.drain(first + 1..first + hidden);
+        pieces[first] = Piece::More(hidden);
+    }
+    pieces
+}
+
+fn claimed(&(node, whose, says): &Content, names: &[String]) -> Option<Piece> {
+    let name = |node: NodeId| Phrase::from(names.get(node.index()).map_or("?", String::as_str));
+    let holds = |remark: Option<Phrase>| Piece::Belief {
+        icon: Icon::LOCK,
+        text: words::HOLDS.into(),
+        is_wrong: remark.is_some(),
+        remark,
+    };
+    let doubts = |text: Text, remark: Text| Piece::Belief {
+        icon: Icon::QUESTION,
+        text: text.into(),
+        remark: Some(remark.into()),
+        is_wrong: false,
+    };
+    Some(match says {
+        Says::Believes => holds(None),
+        Says::BelievesBut(but) => holds(Some(match but {
+            But::OnRecord(other) => words::BUT_ON_RECORD.with([name(other)]),
+            But::Nobody => words::BUT_NOBODY.into(),
+            But::Also(other) => words::BUT_ALSO.with([name(other)]),
+            But::LeaseOver => words::BUT_LEASE_OVER.into(),
+        })),
+        Says::InDoubt => doubts(words::IN_DOUBT, words::LOCKED),
+        Says::Reserved => doubts(words::RESERVED, words::SET_ASIDE),
+        Says::Undoable => doubts(words::UNDOABLE, words::WRITTEN),
+        Says::WorksOn(task) => Piece::Task(task, None),
+        Says::BothWorkOn(task, other) => {
+            Piece::Task(task, Some(words::HAS_IT_TOO.with([name(other)])))
+        }
+        Says::Shows(copy) if node != whose => Piece::Copy(copy, None),
+        Says::ShowsBut(copy, original) => {
+            Piece::Copy(copy, Some(words::BUT_HAS.with([name(whose), original.into()])))
+        }
+        Says::OnRecord | Says::Shows(_) | Says::Leads(_) | Says::Replaced(..) => return None,
+    })
+}

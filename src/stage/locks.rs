@@ -1,0 +1,99 @@
+//! Draws a lock: its holder, the ring of its lease, and who waits for it.
+
+use super::Icon;
+use super::items::{Column, GAP, LINE};
+use super::pen::{Point, bold, countdown, plain};
+use crate::protocols::card::LockState;
+use crate::scene::GREY;
+use crate::words::stage as words;
+
+impl Column<'_> {
+    /// Draws a lock, and returns its height.
+    pub(super) fn lock(&mut self, lock: &LockState) -> f64 {
+        let (survey, top) = (self.survey, self.y);
+        self.pen.say(words::LOCK.say(survey.lang));
+        self.pen.colour = lock.holder.map_or(GREY, |holder| survey.colour(holder));
+        let holder = lock.holder.map_or(words::FREE.say(survey.lang), |node| survey.name(node));
+        let mut h = match &lock.name {
+            Some(name) => self.named_lock(lock, &self.said(name), holder),
+            None if self.w > 150.0 => self.large_lock(lock, holder),
+            None => self.small_lock(lock),
+        };
+        if !lock.waiting.is_empty() {
+            self.y += h + GAP / 2.0;
+            let (places, more) =
+                self.flow(words::WAITING.say(survey.lang), &vec![16.0; lock.waiting.len()]);
+            for (node, place) in lock.waiting.iter().zip(places) {
+                self.initial(*node, (place.x + 8.0, place.y + LINE / 2.0), false);
+            }
+            (self.y, h) = (top, h + more);
+        }
+        h
+    }
+
+    fn named_lock(&mut self, lock: &LockState, name: &str, holder: &str) -> f64 {
+        let first = self.pen.shapes.len();
+        let (icon, ground) =
+            lock.holder.map_or((Icon::UNLOCKED, "s-vacant"), |_| (Icon::LOCK, "s-tinted"));
+        self.pen.icon("s-own", icon, (self.x + 11.0, self.y + LINE / 2.0), 15.0);
+        let h = self.pair("s-ink", (22.0, 5.0), name, holder);
+        self.pen.behind(first, ground, self.area(h), 6.0);
+        h
+    }
+
+    fn large_lock(&mut self, lock: &LockState, holder: &str) -> f64 {
+        self.dial(lock, (self.x + 32.0, self.y + 32.0), 22.0);
+        let left = self.left(lock).map(|left| self.said(&words::LEFT.with([left.into()])));
+        let remarks: Vec<String> =
+            left.into_iter().chain(lock.note.iter().map(|it| self.said(it))).collect();
+        let (x, room) = (self.x + 73.0, self.w - 73.0);
+        let mut y = self.y + 32.0 - 9.5 * remarks.len() as f64;
+        self.pen.text(
+            "s-own",
+            lock.holder.map_or(plain(16.0), |_| bold(16.0)),
+            (x, y),
+            room,
+            holder,
+        );
+        for remark in remarks {
+            y += 19.0;
+            self.pen.text("s-own", plain(13.5), (x, y), room, &remark);
+        }
+        65.0
+    }
+
+    fn small_lock(&mut self, lock: &LockState) -> f64 {
+        let is_beside = self.w > 90.0;
+        let (x, y) = (self.x + if is_beside { 24.0 } else { self.w / 2.0 }, self.y + 21.0);
+        self.dial(lock, (x, y), 14.5);
+        lock.holder.into_iter().for_each(|node| self.initial(node, (x + 15.0, y + 13.0), false));
+        let free = lock.holder.map_or(words::FREE.say(self.survey.lang), |_| "");
+        let (text, mut h) = (self.left(lock).unwrap_or(free.to_owned()), 42.0);
+        if is_beside {
+            self.pen.text("s-own", plain(13.0), (x + 28.0, y), self.w - 52.0, &text);
+        } else {
+            h += 3.0 + self.centred("s-own", plain(12.0), h + 3.0, &text);
+        }
+        h + lock
+            .note
+            .as_ref()
+            .map_or(0.0, |note| self.centred("s-own", plain(12.0), h + 2.0, &self.said(note)))
+    }
+
+    fn left(&self, lock: &LockState) -> Option<String> {
+        lock.left.map(|left| countdown(left.minus(self.passed)))
+    }
+
+    fn dial(&mut self, lock: &LockState, centre: Point, radius: f64) {
+        if lock.holder.is_none() {
+            self.pen.disc("s-vacant", centre, radius + 2.0);
+            return self.pen.icon("s-quiet", Icon::UNLOCKED, centre, 1.25 * radius);
+        }
+        self.pen.disc("s-own", centre, radius);
+        self.pen.icon("s-on", Icon::LOCK, centre, 1.25 * radius);
+        if let Some(left) = lock.left {
+            let whole = self.survey.scales[self.node.index()].longest_lease;
+            self.pen.ring("s-lease", centre, 1.3 * radius, left.minus(self.passed), whole);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Draws a replicated log: a cell for each entry, dashed until the node knows that it is committed.
+
+use super::items::{Column, GAP, LINE};
+use super::pen::{FAULT, WRONG, around, bold, plain};
+use crate::protocols::card::Cell;
+use crate::scene::labels::Rect;
+use crate::words::stage as words;
+
+/// A longer log shows its end.
+pub(super) const MOST_CELLS: usize = 5;
+const TERMS: [&str; 4] = ["s-term-0", "s-term-1", "s-term-2", "s-term-3"];
+
+impl Column<'_> {
+    /// Draws a log, across a wide card and down a narrow one. Returns its height.
+    pub(super) fn log(&mut self, cells: &[Cell]) -> f64 {
+        let shown = &cells[cells.len().saturating_sub(MOST_CELLS)..];
+        let is_across = self.w > 250.0;
+        // All logs have cells of one width, so that entries line up.
+        let places = self.survey.cast.needs.iter().map(|it| it.cells).fold(3, usize::max);
+        let apart = (self.w + GAP) / places as f64;
+        let first =
+            if is_across { Rect { w: apart - GAP, ..self.area(38.0) } } else { self.area(LINE) };
+        let place = |nth: usize| match is_across {
+            true => Rect { x: first.x + apart * nth as f64, ..first },
+            false => Rect { y: first.y + (LINE + GAP) * nth as f64, ..first },
+        };
+        if shown.is_empty() {
+            self.pen.text(
+                "s-quiet",
+                plain(12.0),
+                (self.x, self.y + LINE / 2.0),
+                self.w,
+                words::EMPTY.say(self.survey.lang),
+            );
+        }
+        for (nth, cell) in shown.iter().enumerate() {
+            self.cell(cell, place(nth), cell.index as usize != nth + 1);
+        }
+        for (nth, cell) in shown.iter().enumerate() {
+            self.overwritten(cell, cells, place(nth));
+        }
+        let last = place(shown.len().max(1) - 1);
+        last.y + last.h - self.y
+    }
+
+    fn cell(&mut self, cell: &Cell, place: Rect, is_numbered: bool) {
+        let term = cell.term.map_or(0, |(_, term)| term);
+        self.pen.colour =
+            if cell.is_payment { "s-payment" } else { TERMS[term as usize % TERMS.len()] };
+        self.pen.rect(if cell.is_committed { "s-cell" } else { "s-cell s-unsure" }, place, 6.0);
+        let (text, font) =
+            (self.said(&cell.text), if cell.is_payment { bold(12.0) } else { plain(12.0) });
+        let head = match cell.term {
+            Some(_) if place.h <= LINE && place.w < 130.0 => term.to_string(),
+            Some((word, _)) if is_numbered => {
+                format!("#{} {}", cell.index, self.said(&word.with([term.into()])))
+            }
+            Some((word, _)) => self.said(&word.with([term.into()])),
+            None => format!("#{}", cell.index),
+        };
+        let Rect { x, y, w, h } = place;
+        if h > LINE {
+            self.pen.text("s-own", plain(11.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
+            self.pen.text("s-own", font.centred(), (x + w / 2.0, y + 26.5), w - 4.0, &text);
+        } else {
+            let used = plain(11.5).width(&head) + 10.0;
+            self.pen.text("s-own", plain(11.5), (x + 5.0, y + h / 2.0), used, &head);
+            self.pen.text("s-own", font, (x + used, y + h / 2.0), w - used - 3.0, &text);
+        }
+        if cell.is_committed {
+            self.pen.say(words::COMMITTED.say(self.survey.lang));
+        }
+    }
+
+    /// Hangs the payment that a cell once held below it, unless the log has it elsewhere by now.
+    fn overwritten(&mut self, cell: &Cell, log: &[Cell], place: Rect) {
+        let (step, node) = (self.step, self.node);
+        let here = self
+            .survey
+            .logged
+            .iter()
+            .filter(|(since, _, it)| *since <= step && it.index == cell.index);
+        let is_gone = |old: &Cell| log.iter().all(|it| it.text != old.text);
+        let Some((.., old)) = here.clone().find(|(_, of, old)| *of == node && is_gone(old)) else {
+            return;
+        };
+        // A leader may replace what nobody took for committed.
+        let was_committed = here.into_iter().any(|(.., it)| it.text == old.text && it.is_committed);
+        self.pen.colour = if was_committed { WRONG } else { FAULT };
+        let text = self.said(&old.text);
+        let w = bold(11.0).width(&text) + 10.0;
+        let centre = (place.x + place.w - w / 2.0 + 5.0, place.y + place.h + 4.0);
+        self.pen.rect("s-tinted s-askew", around(centre, w, 17.0), 4.0);
+        self.pen.text("s-own s-askew", bold(11.0).centred(), centre, w, &text);
+        self.pen.say(words::OVERWRITTEN.say(self.survey.lang));
+    }
+}

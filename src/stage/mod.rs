@@ -1,0 +1,30 @@
+//! The stage: the machines of a run at one moment, with their wires and messages. It knows no protocol and no browser.
+//!
+//! A [`Survey`] of the run finds out who talks to whom, and how much room each card will need. The [`Layout`] places cards
+//! and wires for a window, so nothing moves while the run plays. A [`Moment`] is drawn into those places as [`Shape`]s.
+
+mod card;
+mod content;
+mod icon;
+mod items;
+mod layout;
+mod locks;
+mod log;
+mod mail;
+mod moment;
+mod pen;
+mod survey;
+mod tiers;
+mod wire;
+
+#[cfg(test)]
+mod tests;
+
+pub(crate) use card::{CardDrawing, deadlock};
+pub(crate) use icon::Icon;
+pub(crate) use layout::Layout;
+pub(crate) use mail::{Envelope, Post};
+pub(crate) use moment::Moment;
+pub(crate) use pen::{Figure, Point, Shape, around};
+pub(crate) use survey::{Cast, Survey};
+pub(crate) use wire::Wire;

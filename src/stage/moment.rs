@@ -1,0 +1,127 @@
+//! Everything that the stage shows after one step, before it has a place.
+
+use super::content::{self, Piece, Wait};
+use super::mail::{self, Envelope};
+use super::survey::{Survey, cards, claims};
+use crate::engine::Timeline;
+use crate::kernel::{Action, Jump, NodeId, Rate, Span};
+use crate::protocols::card::Card;
+use crate::protocols::simulation::{Health, TimerView};
+use crate::protocols::wording::Phrase;
+use crate::scene::claims::Says;
+
+pub(crate) struct Moment {
+    pub(crate) step: usize,
+    pub(crate) time: Span,
+    pub(crate) nodes: Vec<NodeState>,
+    pub(crate) cuts: Vec<(NodeId, NodeId)>,
+    pub(super) actor: Option<NodeId>,
+    pub(super) waits: Vec<Wait>,
+    pub(super) mail: Vec<Envelope>,
+}
+
+pub(crate) struct NodeState {
+    pub(crate) health: Health,
+    /// The time at which its health last changed.
+    pub(super) since: Span,
+    pub(super) role: Option<Phrase>,
+    pub(super) status: Option<Phrase>,
+    /// The timer that ends next, and its full length.
+    pub(crate) timer: Option<(TimerView, Span)>,
+    /// `Some` for a leader: whether another has taken over.
+    pub(super) crown: Option<bool>,
+    pub(super) clock: Clock,
+    /// For a crashed node, what it has lost.
+    pub(super) memory: Vec<Piece>,
+    pub(super) disk: Vec<Piece>,
+}
+
+/// A node's clock. Worlds hold no dates, so it is worked out from the run's faults.
+#[derive(Clone, Copy)]
+pub(super) struct Clock {
+    /// The sum of its jumps.
+    pub(super) set_ms: i64,
+    /// The time that it has gained by running fast.
+    pub(super) gained_ms: i64,
+    pub(super) rate: Rate,
+}
+
+impl Moment {
+    /// Reads the run where it stands, and has the survey make room for that.
+    pub(crate) fn of(run: &Timeline, survey: &mut Survey) -> Moment {
+        let (world, step) = (run.world(), run.position());
+        let (cards, claims) = (cards(world), claims(run.index(), step));
+        let (waits, clocks) = (content::waits(&cards), clocks(run, cards.len()));
+        let state = |(node, card): (NodeId, Card)| {
+            let health = world.health(node).unwrap_or(Health::Down);
+            let changes = run.index().health_changes();
+            let changes = &changes[..changes.partition_point(|(at, _)| *at as usize <= step)];
+            let same = changes.iter().rev().take_while(|(_, all)| all[node.index()] == health);
+            let since = same.last().map_or(0, |(at, _)| *at as usize);
+            let memory = match health {
+                Health::Down => lost(run, node, since.saturating_sub(1), &survey.names),
+                _ => content::memory(node, &card, &claims, &waits, &survey.names),
+            };
+            let disk = content::disk(&card, world.durable_card(node).as_ref());
+            survey.measure(step, node, [&memory, &disk]);
+            // A lease has its own ring.
+            let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
+            let timer = world.timers(node).into_iter().min_by_key(|it| it.remaining);
+            let timer = timer.filter(|_| health == Health::Up && !has_lease).map(|timer| {
+                let whole = survey.whole(node, &timer.name, timer.remaining);
+                (timer, whole)
+            });
+            let mut own = claims.iter().filter(|(of, whose, _)| *of == node && *whose == node);
+            let crown = own.find_map(|(.., says)| match says {
+                Says::Leads(_) => Some(false),
+                Says::Replaced(..) => Some(true),
+                _ => None,
+            });
+            let Card { role, status, .. } = card;
+            let status = status.or_else(|| role.is_none().then(|| world.badge(node))?);
+            let (since, clock) = (run.index().time(since), clocks[node.index()]);
+            NodeState { health, since, role, status, timer, crown, clock, memory, disk }
+        };
+        let nodes = (0..).map(NodeId).zip(cards).map(state).collect();
+        let mail = mail::envelopes(run, survey);
+        for envelope in &mail {
+            survey.cast.connect(envelope.at.from, envelope.at.to);
+        }
+        Moment {
+            step,
+            time: run.now(),
+            nodes,
+            cuts: world.cuts(),
+            actor: run.index().node(step),
+            waits,
+            mail,
+        }
+    }
+}
+
+/// Lists what a node had in memory at the last step before its crash.
+fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
+    let card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    content::memory(node, &card, &claims(run.index(), step), &[], names)
+}
+
+fn clocks(run: &Timeline, nodes: usize) -> Vec<Clock> {
+    let mut clocks = vec![Clock { set_ms: 0, gained_ms: 0, rate: Rate::TRUE }; nodes];
+    for (step, entry) in (1..).zip(&run.branch().log()[..run.position()]) {
+        match entry.step.action {
+            Action::Jump(node, Jump::Forward(by)) => {
+                clocks[node.index()].set_ms += by.as_ms() as i64
+            }
+            Action::Jump(node, Jump::Back(by)) => clocks[node.index()].set_ms -= by.as_ms() as i64,
+            Action::Skew(node, rate) => {
+                let clock = &mut clocks[node.index()];
+                let faster = i64::from(rate.as_permille()) - i64::from(clock.rate.as_permille());
+                let since = run.now().minus(run.index().time(step));
+                clock.gained_ms += (since.as_s() * faster as f64) as i64;
+                clock.rate = rate;
+            }
+            _ => {}
+        }
+    }
+    clocks
+}

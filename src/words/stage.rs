@@ -1,0 +1,76 @@
+//! The words of the stage.
+
+use super::Text;
+
+pub(crate) const TITLE: Text =
+    Text::new("Stage: the machines and their messages", "舞台：各台机器及其消息");
+pub(crate) const HINT: Text =
+    Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
+pub(crate) const VIEW: Text = Text::new("Picture", "视图");
+pub(crate) const STAGE: Text = Text::new("Stage", "舞台");
+pub(crate) const BOTH: Text = Text::new("Both", "两者");
+pub(crate) const TIMELINE: Text = Text::new("Timeline", "时间线");
+
+// Cards
+
+pub(crate) const PAUSED: Text = Text::new("paused {}", "已暂停 {}");
+pub(crate) const CRASHED: Text = Text::new("crashed", "已崩溃");
+pub(crate) const CLOCK: Text = Text::new("clock {}", "时钟 {}");
+pub(crate) const ITS_CLOCK: Text = Text::new("clock", "本机时钟");
+pub(crate) const WAITS: Text = Text::new("waits {}", "等待 {}");
+pub(crate) const IN_MEMORY: Text = Text::new("in memory", "内存中");
+pub(crate) const MEMORY_LOST: Text = Text::new("memory lost", "内存已丢失");
+pub(crate) const ON_DISK: Text = Text::new("on disk", "磁盘上");
+pub(crate) const DISK_STAYS: Text = Text::new("disk stays", "磁盘保留");
+pub(crate) const UNSYNCED: Text = Text::new("not synced", "未刷盘");
+pub(crate) const EMPTY: Text = Text::new("empty", "空");
+pub(crate) const FREE: Text = Text::new("free", "空闲");
+pub(crate) const LEFT: Text = Text::new("{} left", "剩余 {}");
+pub(crate) const UNTIL: Text = Text::new("until {}", "至 {}");
+pub(crate) const WAITING: Text = Text::new("waiting", "等待中");
+pub(crate) const LOCK: Text = Text::new("lock", "锁");
+pub(crate) const COMMITTED: Text = Text::new("committed", "已提交");
+pub(crate) const OVERWRITTEN: Text = Text::new("overwritten", "已被覆盖");
+pub(crate) const MORE_ITEMS: Text = Text::new("{} more", "另有 {} 项");
+pub(crate) const DEADLOCK: Text = Text::new("deadlock", "死锁");
+
+// Beliefs
+
+pub(crate) const HOLDS: Text = Text::new("I hold the lock", "锁在我手里");
+pub(crate) const BUT_ON_RECORD: Text = Text::new("but {} is on record", "但记录上是 {}");
+pub(crate) const BUT_NOBODY: Text = Text::new("but nobody is on record", "但记录上无人持锁");
+pub(crate) const BUT_ALSO: Text = Text::new("but so does {}", "但 {} 也这么认为");
+pub(crate) const BUT_LEASE_OVER: Text = Text::new("but the lease is over", "但租约已过期");
+pub(crate) const IN_DOUBT: Text = Text::new("Commit or abort?", "提交还是中止？");
+pub(crate) const LOCKED: Text = Text::new("account locked", "账户已锁定");
+pub(crate) const RESERVED: Text = Text::new("Confirm or cancel?", "确认还是取消？");
+pub(crate) const SET_ASIDE: Text = Text::new("money reserved", "资金已预留");
+pub(crate) const UNDOABLE: Text = Text::new("Keep or undo?", "保留还是回滚？");
+pub(crate) const WRITTEN: Text = Text::new("already written", "已写入");
+pub(crate) const TASK: Text = Text::new("task {}", "任务 {}");
+pub(crate) const HAS_IT_TOO: Text = Text::new("{} has it, too", "{} 也在处理");
+pub(crate) const COPY: Text = Text::new("copy", "缓存值");
+pub(crate) const BUT_HAS: Text = Text::new("but {} has {}", "但 {} 里是 {}");
+pub(crate) const WANTS: Text = Text::new("I wait for {}", "我在等 {}");
+pub(crate) const LOCKED_BY: Text = Text::new("locked by {}", "已被 {} 锁定");
+
+// Messages, wires, and what can be done to them
+
+pub(crate) const UNREAD: Text = Text::new("unread", "未读");
+pub(crate) const DUE_IN: Text = Text::new("in {}", "{} 后到达");
+pub(crate) const ENVELOPE: Text = Text::new("Envelope from {} to {}", "{} 发给 {} 的信封");
+pub(crate) const WIRE: Text = Text::new("Wire between {} and {}", "{} 与 {} 之间的连线");
+pub(crate) const IS_CUT: Text = Text::new(", cut from {} to {}", "，{} 到 {} 已切断");
+pub(crate) const PAUSE: Text = Text::new("Pause", "暂停");
+pub(crate) const PAUSE_FOR: Text = Text::new("Pause {}", "暂停 {}");
+pub(crate) const RESUME: Text = Text::new("Resume", "恢复");
+pub(crate) const CRASH: Text = Text::new("Crash", "崩溃");
+pub(crate) const RESTART: Text = Text::new("Restart", "重启");
+pub(crate) const DELAY: Text = Text::new("Delay {}", "延迟 {}");
+pub(crate) const LOSE: Text = Text::new("Lose", "丢弃");
+pub(crate) const DUPLICATE: Text = Text::new("Duplicate", "复制");
+pub(crate) const CUT: Text = Text::new("Cut", "切断");
+pub(crate) const MEND: Text = Text::new("Mend", "接通");
+pub(crate) const CUT_TO: Text = Text::new("Cut → {}", "切断 → {}");
+pub(crate) const MEND_TO: Text = Text::new("Mend → {}", "接通 → {}");
+pub(crate) const MORE: Text = Text::new("More", "更多");
