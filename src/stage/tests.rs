@@ -1,1 +1,219 @@
-//! x
+//! The stage over every built-in script, and what it shows at the moments that lessons are about.
+
+use super::pen::WRONG;
+use super::*;
+use crate::engine::Timeline;
+use crate::engine::script::Script;
+use crate::kernel::Span;
+use crate::scene::labels::Rect;
+use crate::scripts::{self, BUILT_IN};
+use crate::words::Lang;
+
+/// The stage's place on a desktop and on a phone.
+const DESKTOP: Point = (1069.0, 489.0);
+const PHONE: Point = (390.0, 470.0);
+
+/// A run on its stage.
+struct Show {
+    run: Timeline,
+    survey: Survey,
+    layout: Layout,
+}
+
+impl Show {
+    fn of(script: &str, lang: Lang, room: Point) -> Show {
+        let run = Script::parse(script).unwrap().play().timeline;
+        let survey = Survey::of(&run, lang);
+        Show { layout: Layout::of(&survey.cast, room), run, survey }
+    }
+
+    fn lesson(id: &str) -> Show {
+        Show::of(scripts::find(id).unwrap().text, Lang::En, DESKTOP)
+    }
+
+    fn at(&mut self, step: usize) -> Moment {
+        self.run.seek(step);
+        Moment::of(&self.run, &mut self.survey)
+    }
+
+    fn moments(&mut self) -> Vec<Moment> {
+        (0..=self.run.len().min(200)).map(|step| self.at(step)).collect()
+    }
+
+    fn cards(&self, moment: &Moment) -> Vec<CardDrawing> {
+        CardDrawing::all(&self.survey, &self.layout, moment, Span::ZERO)
+    }
+
+    /// Reads out cards and envelopes, a line each.
+    fn told(&self, moment: &Moment) -> String {
+        let cards = self.cards(moment).into_iter().map(|it| it.spoken + "\n");
+        let envelopes = Envelope::placed(&self.layout, moment).into_iter();
+        let to = |it: Envelope| {
+            format!("{} for {}: {:?}\n", it.short, self.survey.name(it.at.to), it.post)
+        };
+        cards.chain(envelopes.map(to)).collect()
+    }
+
+    /// Asserts that scenes follow each other. In a scene, all its texts are on the stage at once.
+    #[track_caller]
+    fn plays(&mut self, scenes: &[&[&str]]) {
+        let told: Vec<String> = self.moments().iter().map(|it| self.told(it)).collect();
+        let mut rest = told.iter();
+        for scene in scenes {
+            assert!(
+                rest.any(|it| scene.iter().all(|text| it.contains(text))),
+                "{scene:?} in\n{}",
+                told.join("\n")
+            );
+        }
+    }
+}
+
+fn shapes(card: &CardDrawing) -> impl Iterator<Item = &Shape> {
+    card.layers.iter().flat_map(|(_, shapes)| shapes)
+}
+
+#[test]
+fn a_frozen_worker_believes_in_a_lock_that_another_has() {
+    Show::lesson("the-lock-that-expired").plays(&[
+        &["lock, worker-a, 30 s left", "I hold the lock"],
+        &[
+            "paused 30 s",
+            "but worker-b is on record",
+            "lock, worker-b",
+            "unpaid for worker-a: Unread",
+        ],
+        &["alice, 300.00", "worker-b, order 42", "worker-a, order 42"],
+    ]);
+}
+
+#[test]
+fn a_lease_drains_while_time_passes() {
+    let mut show = Show::lesson("the-lock-that-expired");
+    let granted =
+        show.moments().into_iter().find(|it| show.told(it).contains("30 s left")).unwrap();
+    let cards = CardDrawing::all(&show.survey, &show.layout, &granted, Span::s(15));
+    let redis = cards.iter().find(|it| it.spoken.contains("15 s left")).unwrap();
+    assert!(shapes(redis).any(|it| matches!(it.figure, Figure::Arc { share: 0.5, .. })));
+}
+
+#[test]
+fn two_phase_commit_shows_its_votes_and_its_decision() {
+    Show::of("run commit/two-phase\nat 0s submit transfer 7\nplay until quiet", Lang::En, DESKTOP)
+        .plays(&[
+            &["coordinator", "votes 0/2", "PREPARE for bank-north", "PREPARE for bank-south"],
+            &["Commit or abort?", "YES for transfers"],
+            &["votes 1/2"],
+            &["on disk, decision", "COMMIT for bank-north", "COMMIT for bank-south"],
+        ]);
+}
+
+#[test]
+fn a_committed_deposit_is_seen_being_overwritten() {
+    Show::lesson("committed-almost").plays(&[
+        &["term 1, deposit 1, committed"],
+        &["term 2, no-op, deposit 1, overwritten", "crashed", "disk stays"],
+    ]);
+}
+
+#[test]
+fn a_deadlock_is_a_cycle_of_arrows() {
+    for (id, length) in [("two-rows-opposite-order", 2), ("three-in-a-ring", 3), ("the-herd", 0)] {
+        let mut show = Show::lesson(id);
+        let moments = show.moments();
+        let arrows = |moment| {
+            deadlock(Lang::En, &show.layout, moment)
+                .iter()
+                .filter(|it| it.paint == "s-cycle")
+                .count()
+        };
+        assert_eq!(moments.iter().map(arrows).max(), Some(length), "{id}");
+    }
+}
+
+#[test]
+fn clocks_that_differ_are_shown_side_by_side() {
+    Show::lesson("an-hour-ahead").plays(&[&["clock, 13:00:0", "clock, 12:00:0", "until 12:"]]);
+}
+
+#[test]
+fn an_unsynced_write_is_marked_until_the_crash_takes_it() {
+    Show::lesson("the-forgotten-promise").plays(&[&["not synced"], &["crashed", "disk stays"]]);
+}
+
+#[test]
+fn cards_keep_their_places_and_every_message_is_in_sight() {
+    for script in BUILT_IN {
+        let mut show = Show::of(script.text, Lang::En, DESKTOP);
+        let moments = show.moments();
+        assert!(Layout::of(&show.survey.cast, DESKTOP) == show.layout, "{}: cards move", script.id);
+        for layout in [DESKTOP, PHONE].map(|room| Layout::of(&show.survey.cast, room)) {
+            for (nth, place) in layout.places.iter().enumerate() {
+                let Rect { x, y, w, h } = place.card;
+                assert!(
+                    x >= 0.0 && y >= 0.0 && x + w <= layout.size.0 && y + h <= layout.size.1,
+                    "{}",
+                    script.id
+                );
+                assert!(
+                    !layout.places[..nth].iter().any(|it| it.card.overlaps(&place.card)),
+                    "{}",
+                    script.id
+                );
+            }
+            for moment in &moments {
+                let placed =
+                    Envelope::placed(&layout, moment).into_iter().filter(Envelope::is_under_way);
+                show.run.seek(moment.step);
+                let flights =
+                    show.run.world().flights().into_iter().filter(|it| it.at.from != it.at.to);
+                assert_eq!(
+                    placed.map(|it| it.count).sum::<usize>(),
+                    flights.count(),
+                    "{}, step {}",
+                    script.id,
+                    moment.step
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn no_text_in_a_lessons_memories_and_disks_is_cut() {
+    let mut cut = std::collections::BTreeSet::new();
+    for lesson in crate::lessons::LESSONS.iter() {
+        for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
+        {
+            let mut show = Show::of(&lesson.source, lang, room);
+            for card in show.moments().iter().flat_map(|it| show.cards(it)) {
+                for shape in card.layers[1..].iter().flat_map(|(_, shapes)| shapes) {
+                    if let Figure::Text { text, .. } = &shape.figure
+                        && text.contains('…')
+                    {
+                        cut.insert(format!("{} at {}: {text}", lesson.id, room.0));
+                    }
+                }
+            }
+        }
+    }
+    assert!(cut.is_empty(), "{cut:#?}");
+}
+
+#[test]
+fn correct_work_is_never_red() {
+    let mut red = Vec::new();
+    for entry in crate::protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten() {
+        let run = format!("run {}/{}\n", entry.arena.id, entry.id);
+        let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;
+        let mut show = Show::of(&format!("{run}at 0s {request}\nplay 10s"), Lang::En, DESKTOP);
+        let cards: Vec<_> = show.moments().iter().flat_map(|it| show.cards(it)).collect();
+        let wrong = cards.iter().find(|it| shapes(it).any(|shape| shape.colour == WRONG));
+        red.extend(
+            wrong
+                .filter(|_| show.run.index().breaks().is_empty())
+                .map(|it| format!("{run}{}", it.spoken)),
+        );
+    }
+    assert!(red.is_empty(), "{red:#?}");
+}

@@ -1,0 +1,150 @@
+// The stage: watching it, and interfering by mouse, finger and keyboard.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, start, started } from "./harness.mjs";
+import { focusIs, leave, place, runScript, sheet, stepIs } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const PHONE = { width: 390, height: 844, touch: true };
+/** Two-phase commit, with both PREPAREs under way. */
+const PREPARING = "run commit/two-phase\nat 0s submit transfer 7\nplay 2 steps\n";
+
+const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
+const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
+const view = (page, name) => page.locator(".views").getByRole("button", { name });
+
+async function open(how, script = PREPARING) {
+  const opened = await site.open({ reducedMotion: "reduce", first: true, ...how });
+  await (await runScript(opened.page, script)).waitFor({ state: "detached" });
+  return opened;
+}
+
+async function middle(target) {
+  const { x, y, width, height } = await target.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+const written = async (page) => (await sheet(page, "Script")).getByRole("textbox").inputValue();
+
+/** Taps and strokes, as a mouse or a finger makes them. */
+async function hand(page, touch) {
+  const session = await page.context().newCDPSession(page);
+  const finger = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+  return {
+    async tap(target) {
+      const { x, y } = await middle(target);
+      await (touch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+    },
+    async stroke(from, [right, down]) {
+      await (touch ? finger("touchStart", from) : page.mouse.move(from.x, from.y).then(() => page.mouse.down()));
+      for (const share of [0.25, 0.5, 0.75, 1]) {
+        const to = { x: from.x + share * right, y: from.y + share * down };
+        await (touch ? finger("touchMove", to) : page.mouse.move(to.x, to.y));
+      }
+      await (touch ? finger("touchEnd") : page.mouse.up());
+    },
+  };
+}
+
+for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
+  test(`a machine is crashed, an envelope delayed and a wire cut, by ${by}`, async () => {
+    const { page, close } = await open(how);
+    const { tap } = await hand(page, how.touch);
+    await tap(onStage(page, /^transfers, coordinator/));
+    await inMenu(page, "Crash").waitFor();
+    await assertAccessible(page, "the stage with its menu");
+    await tap(inMenu(page, "Crash"));
+    await onStage(page, /^transfers, .*crashed, memory lost/).waitFor();
+
+    await tap(onStage(page, /^Envelope from transfers to bank-south: PREPARE/));
+    await tap(inMenu(page, /^Delay/));
+    await onStage(page, /to bank-south: PREPARE in \d+ s/).waitFor();
+
+    await tap(onStage(page, "Wire between gateway and transfers"));
+    await tap(inMenu(page, "Cut → gateway"));
+    await onStage(page, /gateway and transfers, cut from transfers to gateway$/).waitFor();
+    assert.match(await written(page), /crash transfers\ndelay transfers -> bank-south \d+s\ncut transfers -> gateway\n/);
+    await close();
+  });
+
+  test(`an envelope is pulled along its wire and off it, and a stroke cuts, by ${by}`, async () => {
+    const { page, close } = await open(how);
+    const { stroke } = await hand(page, how.touch);
+    await stroke(await middle(onStage(page, /to bank-south: PREPARE/)), [24, 0]);
+    await stepIs(page, 3);
+    await stroke(await middle(onStage(page, /to bank-north: PREPARE/)), [0, -130]);
+    await stepIs(page, 4);
+    const { x, y } = await middle(onStage(page, "Wire between gateway and transfers"));
+    await (how.touch ? stroke({ x: x - 60, y }, [120, 0]) : stroke({ x, y: y - 60 }, [0, 120]));
+    await stepIs(page, 6);
+    assert.match(await written(page), /delay transfers -> bank-south \d+s\ndrop transfers -> bank-north\ncut gateway <?-> transfers\n/);
+    await close();
+  });
+}
+
+test("a machine is paused by keyboard, its mail waits unread, and the focus comes back", async () => {
+  const { page, close } = await open();
+  const bank = onStage(page, /^bank-north/);
+  for (const keys of [["Escape"], ["Tab", "Enter"]]) {
+    await bank.press("Enter");
+    await focusIs(inMenu(page, "Crash"));
+    for (const key of keys) await page.keyboard.press(key);
+    await focusIs(bank);
+  }
+  await onStage(page, /to bank-north: PREPARE unread/).waitFor();
+  await bank.press("Enter");
+  await inMenu(page, "More").press("Enter");
+  await page.getByRole("button", { name: "Clock +10 s" }).click();
+  await onStage(page, /^bank-north.*\+10 s/).waitFor();
+  await close();
+});
+
+for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]]) {
+  test(`a step ${moves ? "moves, and then the stage rests" : "does not move where motion is unwanted"}`, async () => {
+    const { page, close } = await open({ reducedMotion });
+    await page.evaluate(() => {
+      const ask = window.requestAnimationFrame;
+      window.asked = 0;
+      window.requestAnimationFrame = (then) => (window.asked++, ask(then));
+    });
+    await page.keyboard.press("ArrowRight");
+    await onStage(page, /: YES/).waitFor();
+    await page.locator(".s-moving").waitFor({ state: "detached" });
+    const frames = await page.evaluate(() => window.asked);
+    assert.equal(frames > 0, moves);
+    await page.waitForTimeout(300);
+    assert.equal(await page.evaluate(() => window.asked), frames);
+    await close();
+  });
+}
+
+test("a touch stops time", async () => {
+  const { page, close } = await open({ reducedMotion: "no-preference" }, "run agree/raft\nplay 2 steps\n");
+  const play = page.getByRole("button", { name: "Play", exact: true });
+  await play.click();
+  await play.waitFor({ state: "detached" });
+  await onStage(page, /^replica-a/).click();
+  await play.waitFor();
+  const { step } = await place(page);
+  await inMenu(page, "Crash").click();
+  await stepIs(page, step + 1);
+  await close();
+});
+
+test("a script chooses the view until the viewer does, and that outlives a reload", async () => {
+  const { page, close } = await open({}, PREPARING.replace("\n", "\nview timeline\n"));
+  const isChosen = (name) => view(page, name).and(page.locator("[aria-pressed=true]")).waitFor();
+  await isChosen("Timeline");
+  assert.equal(await page.locator(".stage-drawing").count(), 0);
+  await view(page, "Stage").click();
+  await isChosen("Stage");
+  await leave(page);
+  await page.reload();
+  await started(page);
+  await isChosen("Stage");
+  await onStage(page, /^transfers/).waitFor();
+  await close();
+});
