@@ -7,11 +7,12 @@
 use litemap::LiteMap;
 
 use super::wire::Audit;
-use super::{Workload, call::AUDIT, event};
+use super::{Workload, call::AUDIT, event, items};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded};
+use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -46,6 +47,10 @@ impl Dated for Report {}
 impl Worded for Begin {
     fn words(&self) -> MessageWords {
         "audit".into()
+    }
+
+    fn short(&self) -> Phrase {
+        phrase!("audit", "审计")
     }
 }
 
@@ -118,6 +123,19 @@ impl Actor for Auditor {
         if let Report::Total(total) = node.disk {
             score.totals.push((node.id, *total));
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let heard = node.memory.into_iter().flatten();
+        let total = match node.disk {
+            Report::Total(total) => Some(Item::amount(items::TOTAL, *total)),
+            _ => None,
+        };
+        Card::of(heard.map(|(bank, (balance, _))| items::balance_read(*bank, *balance)), total)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Watcher)
     }
 }
 

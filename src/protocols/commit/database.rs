@@ -6,10 +6,11 @@
 use std::fmt;
 
 use super::wire::{Audit, Request};
-use super::{AMOUNT, Workload, event};
+use super::{AMOUNT, Workload, event, items};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message};
+use crate::protocols::card::{Card, Item, LockState, Stamp};
 use crate::protocols::commit::words::LOG;
 use crate::protocols::event::Event;
 use crate::protocols::wording::{Phrase, Timed, TimerWords};
@@ -132,6 +133,12 @@ impl Decision {
             Decision::Abort => Request::Declined(transfer),
         }
     }
+
+    /// Makes a coordinator's record of it.
+    pub(super) fn slip(self, transfer: PaymentId) -> Item {
+        let stamp = if self == Decision::Commit { Stamp::Done } else { Stamp::Refused };
+        items::transfer(transfer, self, stamp)
+    }
 }
 
 impl Database {
@@ -219,6 +226,35 @@ impl Database {
             let whose = workload.service_of(txn.transfer);
             score.claims.push(Claim { lane: at, kind: Claimed::InDoubt, whose });
         }
+    }
+
+    /// Shows the account and each transfer's promise. The stage shows a bank's doubt, so the lock is added only
+    /// when somebody waits for it.
+    pub(super) fn card(
+        &self,
+        account: Option<&AccountLock>,
+        workload: Workload,
+        customer: &Account,
+    ) -> Card {
+        let lock = account.and_then(|account| {
+            let holder = Some(workload.service_of(account.in_doubt()?.transfer));
+            let waiting = account.waiting.iter().map(|(from, _)| *from);
+            let waiting: Vec<_> = waiting.filter(|from| Some(*from) != holder).collect();
+            let name = Some(customer.owner.into());
+            (!waiting.is_empty()).then(|| LockState {
+                name,
+                holder,
+                waiting,
+                ..LockState::default()
+            })
+        });
+        let mut disk = vec![Item::amount(customer.owner, self.balance)];
+        for transfer in workload.transfers() {
+            let number = (workload.transfers > 1).then_some(transfer);
+            let bookings = self.bookings(transfer).enumerate();
+            disk.extend(bookings.map(|(nth, it)| items::promise(number, it, nth > 0)));
+        }
+        Card::of(lock.map(Item::Lock), disk)
     }
 }
 

@@ -7,10 +7,11 @@
 
 use super::local::{Key, LocalBank, Request};
 use super::wire::Request as Customer;
-use super::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload};
+use super::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::settings::Knobs;
 use crate::protocols::{Entry, Never, Notes};
 use crate::rule;
@@ -81,6 +82,14 @@ impl Actor for Service {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        Card::of(node.memory.filter(|it| **it > 0).map(|_| items::under_way(self.transfer)), [])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Worker)
     }
 }
 

@@ -2,13 +2,14 @@
 
 use std::fmt;
 
-use super::call;
 use super::wire::Audit;
 use super::{AMOUNT, event};
+use super::{call, items};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -73,6 +74,18 @@ impl Worded for Request {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Request::Verify(..) => phrase!("enough?", "余额够吗？"),
+            Request::Verified(_, true) => phrase!("yes", "可以"),
+            Request::Verified(_, false) => phrase!("no", "不行"),
+            Request::Book(Key { undo: true, .. }, _) => phrase!("undo", "撤销"),
+            Request::Book(_, amount) => items::debit_or_credit(*amount),
+            Request::Booked(_, true) => phrase!("booked", "已记账"),
+            Request::Booked(_, false) => phrase!("refused", "已拒绝"),
+        }
+    }
 }
 
 pub const BOOKING: Text = Text::new("booking {}", "记账 {}");
@@ -128,6 +141,10 @@ impl Actor for LocalBank {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.report(node.id, &self.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        Card::of([], node.disk.items(&self.customer))
     }
 }
 
@@ -199,6 +216,30 @@ impl Ledger {
 
     pub fn knows(&self, key: Key) -> bool {
         self.bookings.iter().any(|(it, _)| *it == key)
+    }
+
+    /// Lists the account, its bookings, what the customer has spent, and the compensations.
+    pub(super) fn items(&self, customer: &Account) -> Vec<Item> {
+        let stands = |key: &Key| !self.knows(Key { undo: true, ..*key });
+        let mut all = vec![Item::amount(customer.owner, self.balance)];
+        let mut compensations = Vec::new();
+        for (nth, (key, amount)) in self.bookings.iter().enumerate() {
+            if key.undo {
+                let label = phrase!("undo {}", "撤销 {}", key.transfer);
+                compensations.push(Slip::new(label, amount, Stamp::Done).into());
+            } else {
+                let mut earlier = self.bookings[..nth].iter();
+                let is_second =
+                    stands(key) && earlier.any(|(it, _)| it.transfer == key.transfer && stands(it));
+                let stamp = if is_second { Stamp::Wrong } else { Stamp::Done };
+                all.push(items::transfer(key.transfer, amount, stamp));
+            }
+        }
+        if self.spent > Cents(0) {
+            all.push(Slip::new(items::SPENT, Cents(-self.spent.0), Stamp::Done).into());
+        }
+        all.append(&mut compensations);
+        all
     }
 }
 

@@ -15,9 +15,12 @@
 pub mod audit;
 mod call;
 pub mod card;
+#[cfg(test)]
+pub(super) mod card_tests;
 pub mod database;
 pub mod debit_credit;
 pub mod event;
+mod items;
 mod laws;
 pub mod local;
 pub mod outbox;

@@ -5,7 +5,7 @@ use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId, Settlement};
 use crate::protocols::actor::Message;
 use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 /// What the gateway asks the transfer service for.
@@ -65,6 +65,14 @@ impl Worded for Request {
             ),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Request::Transfer(id) => phrase!("transfer {}", "转账 {}", id),
+            Request::Done(_) => phrase!("done", "已完成"),
+            Request::Declined(_) => phrase!("declined", "已拒绝"),
+        }
+    }
 }
 
 impl Worded for Audit {
@@ -81,6 +89,16 @@ impl Worded for Audit {
             Audit::Kept(false) => {
                 says!("LOST", "tells {} that it lost the read lock", "告诉 {} 读锁已丢失")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Audit::Read => phrase!("balance?", "余额？"),
+            Audit::Balance(balance) => balance.into(),
+            Audit::Done => phrase!("audit over", "审计结束"),
+            Audit::Kept(true) => phrase!("still holds", "仍然有效"),
+            Audit::Kept(false) => phrase!("lock lost", "读锁已丢失"),
         }
     }
 }

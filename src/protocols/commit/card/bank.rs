@@ -4,10 +4,11 @@ use super::{Key, Packet};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::on_audit;
 use crate::protocols::commit::local::{BOOKING, KEYED};
-use crate::protocols::commit::{AMOUNT, Workload, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, event};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -145,6 +146,35 @@ impl Actor for Bank {
             let booking = Booking { at: node.id, amount: *amount, state: *state };
             score.books.payment(key.order, AMOUNT).bookings.push(booking);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Ledger { balance, entries } = node.disk;
+        let is_payer = node.id.0 == FIRST_BANK;
+        let slip = |key: Key, amount: Cents, stamp| {
+            let label = if is_payer {
+                phrase!("key {}", "幂等键 {}", key)
+            } else {
+                phrase!("event {}", "事件 {}", key)
+            };
+            Item::from(Slip::new(label, amount, stamp))
+        };
+        let mut disk = vec![Item::amount(self.customer.owner, *balance)];
+        for (nth, entry) in entries.iter().enumerate() {
+            let has_paid =
+                |it: &KeyedBooking| it.key.order == entry.key.order && it.state == Booked::Done;
+            let stamp = match entry.state {
+                Booked::Pending => Stamp::Open,
+                Booked::Refused => Stamp::Refused,
+                Booked::Done if entries[..nth].iter().any(has_paid) => Stamp::Wrong,
+                Booked::Done => Stamp::Done,
+            };
+            disk.push(slip(entry.key, entry.amount, stamp));
+        }
+        // The payer's bank has room for a second charge.
+        disk.resize(disk.len().max(2 + usize::from(is_payer)), Item::Space);
+        let unstored = node.memory.filter(|_| !self.stores_key_first).into_iter().flatten();
+        Card::of(unstored.map(|(key, amount)| slip(*key, *amount, Stamp::Open)), disk)
     }
 }
 

@@ -40,7 +40,7 @@ use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::Bank;
 use service::Service;
@@ -134,6 +134,17 @@ impl Worded for Packet {
             Packet::Consumed(id) => {
                 says!("CONSUMED id={id}", "confirms the event to {}", "向 {} 确认已处理事件")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Charge(key, _) => phrase!("charge {}", "扣款 {}", key),
+            Packet::Charged(_, true) => phrase!("charged", "已扣款"),
+            Packet::Charged(_, false) => phrase!("declined", "已拒绝"),
+            Packet::Conflict(_) => phrase!("under way", "处理中"),
+            Packet::Paid(id, _) => phrase!("event {}", "事件 {}", id),
+            Packet::Consumed(_) => phrase!("got it", "收到"),
         }
     }
 }

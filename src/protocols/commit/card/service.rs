@@ -4,10 +4,11 @@ use super::{Key, Packet};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{OUTBOX, PUBLISHES, TO_PUBLISH};
-use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, items};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -151,6 +152,29 @@ impl Actor for Service {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let mut disk = Vec::new();
+        if let Some(order) = node.disk.order {
+            let (word, stamp) = match order {
+                Order::Charging => (phrase!("charging", "扣款中"), Stamp::Open),
+                Order::Paid => (phrase!("paid", "已支付"), Stamp::Done),
+                Order::Declined => (phrase!("declined", "已拒绝"), Stamp::Refused),
+            };
+            let key = Key { order: self.transfer, attempt: node.disk.attempt };
+            disk.push(Slip::new(phrase!("order {}", "订单 {}", self.transfer), word, stamp).into());
+            disk.push(Item::fact(phrase!("idempotency key", "幂等键"), key));
+        }
+        let event = || items::event(self.transfer, self.has_outbox);
+        disk.extend((!node.disk.outbox.is_empty()).then(event));
+        let is_in_memory =
+            !self.has_outbox && node.memory.is_some_and(|it| !it.unpublished.is_empty());
+        Card::of(is_in_memory.then(event), disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Worker)
     }
 }
 

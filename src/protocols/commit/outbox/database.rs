@@ -1,13 +1,16 @@
 //! The database of the payer's bank: her account, the outbox, and the relay that reads it.
 
+use litemap::LiteMap;
+
 use super::{Number, Statement};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::{Key, Request, on_audit};
 use crate::protocols::commit::words::PUBLISHES;
-use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -183,6 +186,35 @@ impl Actor for Database {
             });
             score.books.payment(transfer, AMOUNT).bookings.extend([paid].into_iter().chain(rest));
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let position = (self.relay != Relay::Unsent).then(|| node.disk.position());
+        let mut rows = LiteMap::<Number, Item>::new();
+        let mut add = |number: Number, transfer, (word, stamp): (Phrase, Stamp)| {
+            let slip = Slip::new(phrase!("event {}", "事件 {}", number), word, stamp);
+            rows.insert(number, slip.by(self.workload.service_of(transfer)).into());
+        };
+        for event in &node.disk.outbox {
+            let state = match position {
+                _ if event.is_sent => (phrase!("sent", "已发送"), Stamp::Done),
+                Some(at) if event.number < at => (phrase!("skipped", "被跳过"), Stamp::Wrong),
+                _ => (items::IN_OUTBOX.into(), Stamp::Open),
+            };
+            add(event.number, event.transfer, state);
+        }
+        for open in node.memory.into_iter().flat_map(|memory| &memory.open) {
+            for number in open.first..open.first + self.workload.banks - 1 {
+                add(number, open.transfer, (phrase!("uncommitted", "未提交"), Stamp::Tentative));
+            }
+        }
+        let mut disk = vec![Item::amount(self.payer.owner, node.disk.balance)];
+        disk.extend(rows.values().cloned());
+        if let Some(position) = position {
+            let passed = rows.keys().filter(|number| **number <= position).count();
+            disk.insert(1 + passed, Item::Position(phrase!("relay is here", "转发程序读到这里")));
+        }
+        Card::of([], disk).role(phrase!("outbox and relay", "消息表与转发程序"))
     }
 }
 

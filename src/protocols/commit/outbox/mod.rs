@@ -34,9 +34,10 @@ use super::wire::Request;
 use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, PaymentId};
-use crate::protocols::actor::{Actor, Cx, Member, Message};
+use crate::protocols::actor::{Actor, Cx, Member, Message, Seen};
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Never, Role};
 use crate::rule;
 
@@ -111,6 +112,16 @@ impl Worded for Statement {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Statement::Insert(_) => phrase!("insert event", "插入事件"),
+            Statement::Inserted(number) => phrase!("event {}", "事件 {}", number),
+            Statement::Debit(_) => "COMMIT".into(),
+            Statement::Ended(true) => phrase!("committed", "已提交"),
+            Statement::Ended(false) => phrase!("rolled back", "已回滚"),
+        }
+    }
 }
 
 /// It remembers nothing. If an answer is lost, the customer asks again, and the database knows what was done.
@@ -142,6 +153,14 @@ impl Actor for Service {
             (_, Some(Statement::Ended(committed))) => rule!(self.answer(*committed, cx)),
             _ => Rule("ignore"),
         }
+    }
+
+    fn card(&self, _: &Seen<'_, Self>) -> Card {
+        Card::default().role(phrase!("server", "服务器"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Worker)
     }
 }
 

@@ -8,10 +8,12 @@ use super::wire::{About, Packet};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Tally};
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTS_VOTES, TAKES_OVER};
-use crate::protocols::commit::{BANKS, FIRST_BANK, event};
+use crate::protocols::commit::{BANKS, FIRST_BANK, event, items};
+use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -103,6 +105,42 @@ impl Actor for Coordinator {
             }))
         });
         Glance::of([], disk).busy_with(badge)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let workload = self.cast.workload;
+        let leads = |it: &Leader| {
+            let label = match it.phase {
+                Phase::Decided(decision) => return Some(decision.slip(it.transfer)),
+                _ if it.heard.is_empty() => return None,
+                Phase::One => phrase!("promises", "承诺"),
+                Phase::Two => phrase!("accepted", "已接受"),
+            };
+            let votes = self.cast.coordinators().map(|id| (id, it.heard.get(&id).map(|_| true)));
+            Some(Item::Tally(Tally { label, votes: votes.collect(), needed: self.cast.majority() }))
+        };
+        let mut disk = Vec::new();
+        for (transfer, Acceptor { accepted, .. }) in node.disk {
+            if !accepted.values.is_empty() {
+                let vote =
+                    |bank| (bank, accepted.values.get(&bank).map(|it| *it == Value::Prepared));
+                let (label, needed) =
+                    (phrase!("votes on {}", "{} 的投票", transfer), workload.banks.into());
+                disk.push(Item::Tally(Tally {
+                    label,
+                    votes: workload.banks().map(vote).collect(),
+                    needed,
+                }));
+            }
+        }
+        let ballot = node.disk.values().map(|it| it.promised).max().filter(|it| *it > 0);
+        let status = ballot.map(|ballot| phrase!("ballot {}", "轮次 {}", ballot));
+        let memory = node.memory.into_iter().flatten().filter_map(leads);
+        Card { status, ..Card::of(memory, disk) }.role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

@@ -9,6 +9,7 @@ use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::Card;
 use crate::protocols::commit::database::{
     Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
 };
@@ -67,6 +68,10 @@ impl Actor for ResourceManager {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.report(node.id, self.cast.workload, &self.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        node.disk.card(node.memory.map(|bank| &bank.account), self.cast.workload, &self.customer)
     }
 }
 

@@ -8,7 +8,7 @@ use crate::ledger::{Cents, PaymentId};
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::words::{ASK_FOR_VOTE, INQUIRE};
 use crate::protocols::commit::{BANKS, FIRST_BANK};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct About(pub(super) PaymentId, pub(super) Packet);
@@ -35,6 +35,22 @@ impl Worded for About {
         let About(transfer, packet) = self;
         let words = packet.words();
         MessageWords { wire: format!("{} transfer={transfer}", words.wire), ..words }
+    }
+
+    fn short(&self) -> Phrase {
+        match &self.1 {
+            Packet::Prepare(_) => "PREPARE".into(),
+            Packet::Phase1a(ballot) => phrase!("ballot {}?", "轮次 {}？", ballot),
+            Packet::Phase1b(..) => phrase!("promise", "承诺"),
+            Packet::Phase2a(Votes { ballot: 0, values }) => {
+                let is_prepared = values.values().all(|it| *it == Value::Prepared);
+                Phrase::from(if is_prepared { "YES" } else { "NO" })
+            }
+            Packet::Phase2a(_) => phrase!("accept?", "接受吗？"),
+            Packet::Phase2b(_) => phrase!("accepted", "已接受"),
+            Packet::Tell(decision) | Packet::Ended(decision) => decision.into(),
+            Packet::Inquire => phrase!("decided?", "决定了吗？"),
+        }
     }
 }
 

@@ -5,11 +5,12 @@ use super::{LOCK_TIMEOUT, TRANSACTION_TIMEOUT, Timestamp};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::commit::audit::Begin;
 use crate::protocols::commit::call::AUDIT;
 use crate::protocols::commit::wire::Request;
-use crate::protocols::commit::{Workload, event};
-use crate::protocols::wording;
+use crate::protocols::commit::{Workload, event, items};
+use crate::protocols::wording::{self, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -18,6 +19,7 @@ use crate::text::Text;
 pub(super) struct Client {
     pub(super) workload: Workload,
     pub(super) transfer: PaymentId,
+    pub(super) is_auditor: bool,
     /// Whether it asks the primary before it cleans up a lock.
     pub(super) asks_primary: bool,
     /// Whether it also locks the rows that it has only read.
@@ -156,6 +158,19 @@ impl Actor for Client {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         score.totals.extend(node.disk.0.map(|total| (node.id, total)));
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let total = node.disk.0.map(|total| Item::amount(items::TOTAL, total));
+        let Some(Some(it)) = node.memory else { return Card::of([], total) };
+        let read = self.rows(it.job).zip(&it.values);
+        Card::of(read.map(|(row, value)| items::balance_read(row, value.balance)), total)
+            .role(phrase!("transaction", "事务"))
+            .status(phrase!("start {}", "时间戳 {}", it.start_ts))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(if self.is_auditor { Machine::Watcher } else { Machine::Worker })
     }
 }
 

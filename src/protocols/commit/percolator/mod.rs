@@ -66,6 +66,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let workload = Workload::of(settings);
         let client = |transfer| Client {
+            is_auditor: false,
             workload,
             transfer,
             asks_primary: settings.is("cleanup", "ask-primary"),
@@ -73,7 +74,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
             locks_payer_first: settings.is("lock-order", "payer-first"),
         };
         let oracle = Member::new("oracle", Role::Server, Oracle);
-        let auditor = Member::new("auditor", Role::Gateway, client(TRANSFER));
+        let auditor =
+            Member::new("auditor", Role::Gateway, Client { is_auditor: true, ..client(TRANSFER) });
         let bank = |customer| Tablet { workload, customer };
         let nodes = Nodes::new(workload, client, bank);
         Nodes { others: vec![oracle], auditor, ..nodes }.open(settings, &ALL_LAWS)

@@ -4,6 +4,8 @@ use super::Timestamp;
 use super::wire::{Packet, Purpose};
 use crate::kernel::{NodeId, Rule};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item};
+use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -36,6 +38,10 @@ impl Actor for Oracle {
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         Glance::of([], [Row::new(Text::new("last timestamp", "最近发出的时间戳"), node.disk)])
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        Card::of([], [Item::token(phrase!("last timestamp", "最新时间戳"), node.disk)])
     }
 }
 

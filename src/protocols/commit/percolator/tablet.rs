@@ -5,9 +5,10 @@ use super::wire::{Lock, Packet, Value};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::commit::{AMOUNT, Workload, event};
 use crate::protocols::event::Verb;
-use crate::protocols::wording::Phrase;
+use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -125,6 +126,29 @@ impl Actor for Tablet {
             let whose = self.workload.service_of(transfer);
             score.claims.push(Claim { lane: node.id, kind: Claimed::InDoubt, whose });
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Versions(versions) = node.disk;
+        let committed = versions.iter().rfind(|it| matches!(it.state, State::Committed(_)));
+        let balance = committed.map(|it| Item::amount(self.customer.owner, it.value.balance));
+        let locked = node.disk.lock().zip(versions.last()).map(|(lock, version)| {
+            let label = if lock.primary == node.id {
+                phrase!("primary lock", "主锁")
+            } else {
+                phrase!("locked", "已锁定")
+            };
+            let client = version.transfer().map(|it| self.workload.service_of(it));
+            Slip::new(label, format!("→ {}", version.value.balance), Stamp::Tentative)
+                .by(client)
+                .into()
+        });
+        Card::of([], balance.into_iter().chain(locked))
+            .role(phrase!("database row", "数据库的一行"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
     }
 }
 

@@ -6,7 +6,7 @@ use super::Timestamp;
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::commit::{CUSTOMERS, FIRST_BANK};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Job {
@@ -141,6 +141,23 @@ impl Worded for Packet {
             Packet::Outcome(ts, None) => {
                 says!("RolledBack {ts}", "tells {} that nothing is committed", "告诉 {} 没有提交")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::GetTimestamp(_) => phrase!("timestamp?", "时间戳？"),
+            Packet::Timestamp(_, ts) => phrase!("time {}", "时间戳 {}", ts),
+            Packet::Get(_) => phrase!("balance?", "余额？"),
+            Packet::Value(_, value) => value.balance.into(),
+            Packet::Locked(..) => phrase!("row is busy", "行被占用"),
+            Packet::Prewrite(..) => phrase!("lock row", "锁定该行"),
+            Packet::Prewritten(_, true) => phrase!("locked", "已加锁"),
+            Packet::Prewritten(_, false) => phrase!("conflict", "冲突"),
+            Packet::Commit(..) => "COMMIT".into(),
+            Packet::CleanUp(_) => phrase!("erase lock", "清除锁"),
+            Packet::Outcome(_, Some(_)) => phrase!("committed", "已提交"),
+            Packet::Outcome(_, None) => phrase!("rolled back", "已回滚"),
         }
     }
 }

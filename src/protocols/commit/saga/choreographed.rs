@@ -9,11 +9,12 @@ use super::words::{IN_OUTBOX, SAGA, TO_PUBLISH};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine, Stamp};
 use crate::protocols::commit::local::{Key, Ledger, LocalBank, on_audit};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::PUBLISHES;
-use crate::protocols::commit::{AMOUNT, Workload, back_off};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, says};
+use crate::protocols::commit::{AMOUNT, Workload, back_off, items};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -70,6 +71,13 @@ impl Worded for Packet {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Publish(_, event) => event.what().into(),
+            Packet::Acknowledge(..) => phrase!("got it", "收到"),
+        }
+    }
 }
 
 impl Event {
@@ -119,6 +127,18 @@ impl Actor for Service {
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let end = node.disk.0.map(|event| Row::new(SAGA, event.what()));
         Glance::of([], end)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let end = node.disk.0.map(|event| {
+            let stamp = if event == Event::Booked { Stamp::Done } else { Stamp::Refused };
+            items::transfer(self.transfer, event.what(), stamp)
+        });
+        Card::of([], end)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Worker)
     }
 }
 
@@ -248,6 +268,14 @@ impl Actor for Bank {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(*transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let event = |transfer: &PaymentId| items::event(*transfer, self.has_outbox);
+        let mut disk = node.disk.ledger.items(&self.local.customer);
+        disk.extend(node.disk.outbox.keys().map(event));
+        let publisher = node.memory.filter(|_| !self.has_outbox);
+        Card::of(publisher.into_iter().flat_map(|it| it.events.keys()).map(event), disk)
     }
 }
 

@@ -4,11 +4,12 @@ use super::words::SAGA;
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine, Slip, Stamp};
 use crate::protocols::commit::local::{Key, Request};
 use crate::protocols::commit::wire::Request as Customer;
 use crate::protocols::commit::{AMOUNT, Workload, back_off};
 use crate::protocols::settings::Settings;
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -124,6 +125,24 @@ impl Actor for Saga {
             let rest = Booking { at: node.id, amount: Default::default(), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let slip = |saga: Progress| {
+            let stamp = match saga.outcome {
+                None => Stamp::Open,
+                Some(true) => Stamp::Done,
+                Some(false) => Stamp::Refused,
+            };
+            Slip::new(phrase!("saga", "Saga"), saga.what(), stamp).into()
+        };
+        let unlogged = node.memory.and_then(|service| service.saga).filter(|_| !self.has_log);
+        Card::of(unlogged.map(slip), node.disk.saga.map(slip))
+            .role(phrase!("orchestrator", "编排者"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

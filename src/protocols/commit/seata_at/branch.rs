@@ -6,9 +6,10 @@ use super::{About, Packet};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::{BOOKING, on_audit};
-use crate::protocols::commit::{AMOUNT, SERVICE, call, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::commit::{AMOUNT, SERVICE, call, event, items};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -146,6 +147,28 @@ impl Actor for Branch {
         if !undo_log.is_empty() {
             score.claims.push(Claim { lane: node.id, kind: Claimed::Undoable, whose: SERVICE });
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Database { balance, spent, bookings, undo_log } = node.disk;
+        let mut disk = vec![Item::amount(self.customer.owner, *balance)];
+        for (xid, amount) in bookings {
+            disk.push(items::transfer(*xid, amount, Stamp::Done));
+            if let Some(Images { before, .. }) = undo_log.get(xid) {
+                let label = phrase!("undo record", "回滚记录");
+                disk.push(Slip::new(label, format!("→ {before}"), Stamp::Open).into());
+            }
+        }
+        if *spent > Cents(0) {
+            let label =
+                if self.spends_at_once { Text::new("dirty write", "脏写") } else { items::SPENT };
+            // It does damage only once the transfer that brought the money is undone.
+            let is_covered = spent.0 <= bookings.values().map(|it| it.0).sum();
+            let stamp = if is_covered { Stamp::Done } else { Stamp::Wrong };
+            disk.push(Slip::new(label, Cents(-spent.0), stamp).into());
+        }
+        let open = node.memory.and_then(|connection| connection.open.as_ref());
+        Card::of(open.map(|it| items::transfer(it.xid, it.amount, Stamp::Tentative)), disk)
     }
 }
 

@@ -6,10 +6,11 @@ use super::{About, Packet};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Stamp};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{UNANSWERED, banks_late};
-use crate::protocols::commit::{AMOUNT, Workload, back_off, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::commit::{AMOUNT, Workload, back_off, event, items};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -151,6 +152,26 @@ impl Actor for Coordinator {
             let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(*xid, AMOUNT).bookings.push(rest);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let mut disk = Vec::new();
+        for (xid, session) in &node.disk.0 {
+            let stamp = match session.status {
+                Status::Committed => Stamp::Done,
+                Status::Rollbacked => Stamp::Refused,
+                _ => Stamp::Open,
+            };
+            disk.push(items::transfer(*xid, session.status.what(), stamp));
+            for bank in self.workload.banks().filter(|bank| session.locks(*bank)) {
+                disk.push(Item::fact(phrase!("global lock", "全局锁"), items::customer(bank)));
+            }
+        }
+        Card::of([], disk).role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

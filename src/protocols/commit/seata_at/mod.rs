@@ -30,12 +30,12 @@ pub mod branch;
 pub mod coordinator;
 mod words;
 
-use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
+use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use branch::Branch;
 use coordinator::Coordinator;
@@ -115,6 +115,20 @@ impl Worded for About {
             Packet::Ended => {
                 says!("BranchEnded xid={xid}", "tells {} that this is done", "告诉 {} 已处理")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self.1 {
+            Packet::Update(amount) => items::debit_or_credit(amount),
+            Packet::Updated(true) => phrase!("booked", "已记账"),
+            Packet::Updated(false) => phrase!("refused", "已拒绝"),
+            Packet::Register => phrase!("global lock?", "申请全局锁"),
+            Packet::Registered(true) => phrase!("granted", "已加锁"),
+            Packet::Registered(false) => phrase!("conflict", "锁冲突"),
+            Packet::Commit => "COMMIT".into(),
+            Packet::Rollback => "ROLLBACK".into(),
+            Packet::Ended => phrase!("done", "已完成"),
         }
     }
 }

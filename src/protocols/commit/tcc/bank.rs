@@ -6,10 +6,11 @@ use super::Packet;
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::BOOKING;
 use crate::protocols::commit::local::on_audit;
-use crate::protocols::commit::{AMOUNT, Workload, event};
-use crate::protocols::wording::Phrase;
+use crate::protocols::commit::{AMOUNT, Workload, event, items};
+use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -115,6 +116,28 @@ impl Actor for Bank {
             let whose = self.workload.service_of(transfer);
             score.claims.push(Claim { lane: node.id, kind: Claimed::Reserved, whose });
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Ledger { balance, bookings, fence } = node.disk;
+        let mut disk = vec![Item::amount(self.customer.owner, *balance)];
+        for (&id, status) in fence {
+            disk.extend(match *status {
+                Status::Tried(amount) => {
+                    let slip = Slip::new(phrase!("set aside", "已预留"), amount, Stamp::Tentative);
+                    Some(slip.by(self.workload.service_of(id)).into())
+                }
+                Status::Rollbacked | Status::Suspended => {
+                    Some(items::transfer(id, phrase!("cancelled", "已取消"), Stamp::Refused))
+                }
+                Status::Committed => None,
+            });
+            for (nth, (_, amount)) in bookings.iter().filter(|(it, _)| *it == id).enumerate() {
+                let stamp = if nth == 0 { Stamp::Done } else { Stamp::Wrong };
+                disk.push(items::transfer(id, amount, stamp));
+            }
+        }
+        Card::of([], disk)
     }
 }
 

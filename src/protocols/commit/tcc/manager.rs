@@ -4,9 +4,10 @@ use super::Packet;
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine, Stamp};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{UNANSWERED, banks_late};
-use crate::protocols::commit::{Workload, back_off, event};
+use crate::protocols::commit::{Workload, back_off, event, items};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -125,6 +126,22 @@ impl Actor for Manager {
         let transaction = phase.map(|phase| Row::new(Text::new("transaction", "事务"), phase));
         Glance::of(busy.then(|| Row::new(UNANSWERED, missing)), transaction)
             .busy_with(phase.filter(|_| busy))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let (label, stamp) = match node.disk {
+            Some(Phase::Confirming | Phase::Confirmed) => (items::ACKS, Stamp::Done),
+            Some(Phase::Cancelling | Phase::Cancelled) => (items::ACKS, Stamp::Refused),
+            Some(Phase::Trying) | None => (Text::new("reserved", "已预留"), Stamp::Open),
+        };
+        let calls = node.memory.filter(|calls| !calls.missing.is_empty());
+        let answers = calls.map(|calls| items::answers(label, self.workload, &calls.missing));
+        let record = node.disk.map(|phase| items::transfer(self.transfer, phase.what(), stamp));
+        Card::of(answers, record).role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

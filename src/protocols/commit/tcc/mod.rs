@@ -33,7 +33,7 @@ use crate::kernel::{Dated, Delivery};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 use bank::Bank;
 use manager::Manager;
@@ -119,6 +119,18 @@ impl Worded for Packet {
                 "tells {} that it is cancelled",
                 "告诉 {} Cancel 完成"
             ),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Try(..) => "Try".into(),
+            Packet::Tried(_, true) => phrase!("reserved", "已预留"),
+            Packet::Tried(_, false) => phrase!("refused", "已拒绝"),
+            Packet::Confirm(..) => "Confirm".into(),
+            Packet::Confirmed(_) => phrase!("confirmed", "已确认"),
+            Packet::Cancel(_) => "Cancel".into(),
+            Packet::Cancelled(_) => phrase!("cancelled", "已取消"),
         }
     }
 }

@@ -5,10 +5,11 @@ use super::{ANSWER_TIMEOUT, Silence, attempt};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::commit::database::{Decision, Transaction};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED};
-use crate::protocols::commit::{Workload, event};
+use crate::protocols::commit::{Workload, event, items};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -97,6 +98,27 @@ impl Actor for Coordinator {
         };
         let missing = missing.map(|it| Row::new(UNANSWERED, it.len()));
         Glance::of(missing, record.map(|record| Row::nth(LOG, 1, record))).busy_with(badge)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let tally = |label, missing| items::answers(label, self.workload, missing);
+        let memory = match node.memory {
+            None | Some(Phase::Idle) => vec![],
+            Some(Phase::Voting(missing)) => vec![tally(items::VOTES, missing)],
+            Some(Phase::PreCommitting(missing)) => {
+                vec![tally(items::VOTES, &[]), tally(items::ACKS, missing)]
+            }
+        };
+        let record = match node.disk {
+            Log::Empty => None,
+            Log::Begun(txn) => Some(items::under_way(txn.transfer)),
+            Log::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
+        };
+        Card::of(memory, record).role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

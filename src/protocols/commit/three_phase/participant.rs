@@ -6,13 +6,14 @@ use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item};
 use crate::protocols::commit::database::{
     AccountLock, Database, Decision, Transaction, end, let_in, on_audit,
 };
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::TAKES_OVER;
 use crate::protocols::commit::{SERVICE, Workload, back_off, event};
-use crate::protocols::wording::Phrase;
+use crate::protocols::wording::{Phrase, phrase};
 use crate::rule;
 use crate::text::Text;
 
@@ -118,6 +119,15 @@ impl Actor for Participant {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.report(node.id, self.workload, &self.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let account = node.memory.map(|bank| &bank.account);
+        let mut card = node.disk.card(account, self.workload, &self.customer);
+        if node.memory.is_some_and(|bank| bank.is_pre_committed) {
+            card.memory.push(Item::fact(phrase!("all voted", "各方都投了"), "YES"));
+        }
+        card
     }
 }
 

@@ -6,7 +6,7 @@ use crate::kernel::Dated;
 use crate::ledger::Cents;
 use crate::protocols::commit::database::{Decision, Transaction};
 use crate::protocols::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Packet {
@@ -60,6 +60,22 @@ impl Worded for Packet {
                 says!("STATE {txn} {state}", "tells {} how far it is", "告诉 {} 自己进行到哪一步")
             }
             Packet::Inquire(txn) => MessageWords::new(format!("INQUIRY {txn}"), INQUIRE),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::CanCommit(..) => "CAN-COMMIT".into(),
+            Packet::PreCommit(_) => "PRE-COMMIT".into(),
+            Packet::Vote(_, true) => "YES".into(),
+            Packet::Vote(_, false) => "NO".into(),
+            Packet::Tell(_, decision) => decision.into(),
+            Packet::Acknowledge(_) => "ACK".into(),
+            Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
+            Packet::StateRequest(_) => phrase!("how far?", "到哪步了？"),
+            Packet::State(_, State::Timed) => phrase!("I voted yes", "我已赞成"),
+            Packet::State(_, State::PreCommitted) => phrase!("all said yes", "已预提交"),
+            Packet::State(_, State::Decided(decision)) => decision.into(),
         }
     }
 }

@@ -5,10 +5,11 @@ use super::{Presume, VOTE_TIMEOUT, Variant};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::commit::back_off;
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::commit::database::{Decision, Transaction};
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
+use crate::protocols::commit::{back_off, items};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -130,6 +131,28 @@ impl Actor for Coordinator {
             Row::nth(LOG, n, content)
         };
         Glance::of(memory, (1..).zip(&node.disk.records).map(record)).busy_with(badge)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let tally = |label, missing| items::answers(label, self.variant.workload, missing);
+        let running = node.memory.and_then(Option::as_ref);
+        let memory = running.map_or_else(Vec::new, |Running { phase, missing, .. }| match phase {
+            Phase::Preparing => vec![tally(items::VOTES, missing)],
+            Phase::Telling(Decision::Commit) => {
+                vec![tally(items::VOTES, &[]), tally(items::ACKS, missing)]
+            }
+            Phase::Telling(Decision::Abort) => vec![tally(items::ACKS, missing)],
+        });
+        let record = node.disk.records.iter().rev().find_map(|record| match record {
+            Record::Collecting(txn) => Some(items::under_way(txn.transfer)),
+            Record::Decided(txn, decision) => Some(decision.slip(txn.transfer)),
+            Record::End(_) => None,
+        });
+        Card::of(memory, record).role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
     }
 }
 

@@ -6,6 +6,7 @@ use crate::kernel::{NodeId, Rule};
 use crate::ledger::{Account, Cents, Score};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::Card;
 use crate::protocols::commit::database::{
     Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
 };
@@ -65,6 +66,10 @@ impl Actor for Subordinate {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.report(node.id, self.variant.workload, &self.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        node.disk.card(node.memory.map(|bank| &bank.account), self.variant.workload, &self.customer)
     }
 }
 

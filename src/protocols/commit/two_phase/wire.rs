@@ -4,7 +4,7 @@ use crate::kernel::Dated;
 use crate::ledger::Cents;
 use crate::protocols::commit::database::{Decision, Transaction};
 use crate::protocols::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Packet {
@@ -33,6 +33,17 @@ impl Worded for Packet {
                 says!("ACK {txn}", "confirms the decision to {}", "向 {} 确认收到决定")
             }
             Packet::Inquire(txn) => MessageWords::new(format!("INQUIRY {txn}"), INQUIRE),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Prepare(..) => "PREPARE".into(),
+            Packet::Vote(_, true) => "YES".into(),
+            Packet::Vote(_, false) => "NO".into(),
+            Packet::Tell(_, decision) => decision.into(),
+            Packet::Acknowledge(_) => "ACK".into(),
+            Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
         }
     }
 }

@@ -1,0 +1,71 @@
+//! Items and words that the cards of several protocols share.
+
+use super::{CUSTOMERS, FIRST_BANK, Workload};
+use crate::kernel::NodeId;
+use crate::ledger::{Booked, Cents, PaymentId};
+use crate::protocols::card::{Item, Slip, Stamp, Tally};
+use crate::protocols::wording::{Phrase, phrase};
+use crate::text::Text;
+
+pub(super) const COORDINATOR: Text = Text::new("coordinator", "协调者");
+pub(super) const VOTES: Text = Text::new("votes", "投票");
+pub(super) const ACKS: Text = Text::new("acks", "确认");
+pub(super) const SPENT: Text = Text::new("spent", "已花掉");
+pub(super) const TOTAL: Text = Text::new("total", "总额");
+pub(super) const IN_OUTBOX: Text = Text::new("in outbox", "在消息表中");
+
+/// Makes the slip that says how far a transfer is, or what it has booked.
+pub(super) fn transfer(id: PaymentId, value: impl Into<Phrase>, stamp: Stamp) -> Item {
+    Slip::new(phrase!("transfer {}", "转账 {}", id), value, stamp).into()
+}
+
+pub(super) fn under_way(id: PaymentId) -> Item {
+    transfer(id, phrase!("under way", "进行中"), Stamp::Open)
+}
+
+/// Makes the slip of an event that is still to be published.
+pub(super) fn event(id: PaymentId, is_in_outbox: bool) -> Item {
+    let place = if is_in_outbox { IN_OUTBOX } else { Text::new("to send", "待发送") };
+    Slip::new(phrase!("event {}", "事件 {}", id), place, Stamp::Open).into()
+}
+
+/// Tallies the banks' answers where all are needed: each has said yes, unless it is `missing`.
+pub(super) fn answers(label: Text, workload: Workload, missing: &[NodeId]) -> Item {
+    let vote = |bank| (bank, (!missing.contains(&bank)).then_some(true));
+    let votes = workload.banks().map(vote).collect();
+    Item::Tally(Tally { label: label.into(), votes, needed: workload.banks.into() })
+}
+
+pub(super) fn balance_read(bank: NodeId, balance: Cents) -> Item {
+    Item::fact(phrase!("read {}", "读到 {}", customer(bank)), balance)
+}
+
+pub(super) fn customer(bank: NodeId) -> &'static str {
+    CUSTOMERS[usize::from(bank.0 - FIRST_BANK)]
+}
+
+/// Labels a request to change an account.
+pub(super) fn debit_or_credit(amount: Cents) -> Phrase {
+    if amount < Cents(0) { phrase!("debit", "扣款") } else { phrase!("credit", "入账") }
+}
+
+/// Makes the slip of a bank's promise, or of its outcome. `number` tells several transfers apart.
+pub(super) fn promise(
+    number: Option<PaymentId>,
+    (amount, state): (Cents, Booked),
+    is_repeated: bool,
+) -> Item {
+    let (mut label, stamp) = match state {
+        Booked::Pending => (phrase!("promised", "已承诺"), Stamp::Tentative),
+        Booked::Refused => (phrase!("aborted", "已中止"), Stamp::Refused),
+        Booked::Done => {
+            (phrase!("committed", "已提交"), if is_repeated { Stamp::Wrong } else { Stamp::Done })
+        }
+    };
+    if let Some(number) = number {
+        label = phrase!("{}: {}", "{}：{}", number, label);
+    }
+    // A bank that has voted no has logged no amount.
+    let value: Phrase = if amount == Cents(0) { "".into() } else { amount.into() };
+    Slip::new(label, value, stamp).into()
+}
