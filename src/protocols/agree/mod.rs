@@ -8,8 +8,11 @@
 //! There is one account, and nobody takes money from it.
 
 mod call;
+#[cfg(test)]
+mod card_tests;
 pub mod chain;
 pub mod event;
+mod items;
 mod laws;
 pub mod multi_paxos;
 pub mod one_entry;

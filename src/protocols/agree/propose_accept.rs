@@ -7,12 +7,13 @@
 
 use super::one_entry::Ledger;
 use super::wire::Request;
-use super::{ARENA, NEAR, WORKLOAD, Workload, event, open};
+use super::{ARENA, NEAR, WORKLOAD, Workload, event, items, open};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item};
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::protocols::{Entry, Glance, Never, Notes};
 use crate::rule;
 use crate::text::Text;
@@ -58,6 +59,13 @@ impl Worded for Packet {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Propose { deposit, .. } => items::plus(Request::Deposit(*deposit).short()),
+            Packet::Accepted { .. } => items::ACCEPTED.into(),
+        }
+    }
 }
 
 type Context<'a, 'w> = Cx<'a, 'w, Replica>;
@@ -93,6 +101,11 @@ impl Actor for Replica {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         node.disk.report(node.id, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let cell = node.disk.0.map(|it| items::cell(1, Some(Request::Deposit(it)), true));
+        Card::of([], [Item::Log(cell.into_iter().collect())])
     }
 }
 

@@ -1,11 +1,11 @@
 //! What customers and replicas say to each other, whatever the protocol.
 
-use super::event;
+use super::{event, items};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId, Settlement};
 use crate::protocols::actor::Message;
 use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 /// What the gateways ask the replicas for.
@@ -62,6 +62,13 @@ impl Worded for Request {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Request::Deposit(_) => items::entry(Some(*self)),
+            Request::Balance(_) => phrase!("balance?", "余额？"),
+        }
+    }
 }
 
 impl Worded for Answer {
@@ -80,6 +87,14 @@ impl Worded for Answer {
             Answer::Balance { read, balance } => {
                 says!("200 balance={balance} read={read}", "tells {} the balance", "把余额告诉 {}")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Answer::Credited { .. } => phrase!("credited", "已入账"),
+            Answer::Declined { .. } => phrase!("declined", "已拒绝"),
+            Answer::Balance { balance, .. } => balance.into(),
         }
     }
 }

@@ -8,7 +8,8 @@ use crate::kernel::{Countdown, Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::event;
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded};
+use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -87,6 +88,10 @@ impl Worded for Grant {
             ),
         )
     }
+
+    fn short(&self) -> Phrase {
+        phrase!("lease", "租约")
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -158,6 +163,26 @@ impl Actor for Master {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         score.keepers.clone_from(&node.disk.chain);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        if !self.is_asked {
+            return Card::default().status(phrase!("not asked", "未启用"));
+        }
+        let (mut leases, mut left_out) = (Vec::new(), Vec::new());
+        for &server in &self.servers {
+            let slip = |word: Phrase, stamp| Slip::new(names(&[server]), word, stamp).by(server);
+            if !node.disk.chain.contains(&server) {
+                left_out.push(slip(phrase!("left out", "已移出"), Stamp::Refused).into());
+            } else if let Some(left) = node.remaining(&LeaseOver(server)) {
+                leases.push(slip(phrase!("lease", "租约"), Stamp::Open).lasting(left).into());
+            }
+        }
+        Card::of(leases, left_out).role(phrase!("grants leases", "授予租约"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Watcher)
     }
 }
 

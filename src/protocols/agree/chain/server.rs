@@ -8,8 +8,9 @@ use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::{Answer, Request};
 use crate::protocols::agree::words::{BALANCE, DEPOSIT, heartbeat};
-use crate::protocols::agree::{AMOUNT, event};
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::agree::{AMOUNT, event, items};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -179,6 +180,34 @@ impl Actor for Server {
             let booking = Booking { at: node.id, amount: Cents(0), state };
             score.books.payment(entry.deposit, AMOUNT).bookings.push(booking);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Stored { view, history, credited } = node.disk;
+        let role = match (
+            self.options.tail_speaks,
+            view.head() == Some(node.id),
+            view.tail() == Some(node.id),
+        ) {
+            _ if !view.chain.contains(&node.id) => phrase!("left out", "已移出"),
+            (false, true, _) => phrase!("primary", "主节点"),
+            (false, false, _) => phrase!("backup", "备节点"),
+            (true, true, true) => phrase!("head, tail", "链头兼链尾"),
+            (true, true, false) => phrase!("head", "链头"),
+            (true, false, true) => phrase!("tail", "链尾"),
+            (true, false, false) => phrase!("middle", "中间节点"),
+        };
+        let lease = node.remaining(&Timer::Lease).filter(|_| self.speaker(view) == Some(node.id));
+        let lease = lease
+            .map(|left| Slip::new(phrase!("lease", "租约"), "", Stamp::Open).lasting(left).into());
+        let cells = (1..).zip(history).map(|(place, it)| {
+            items::cell(place, Some(Request::Deposit(it.deposit)), place <= *credited)
+        });
+        Card::of(lease, [Item::Log(cells.collect())]).role(role).status(phrase!(
+            "view {}",
+            "视图 {}",
+            view.number
+        ))
     }
 }
 

@@ -5,8 +5,8 @@ use crate::kernel::{Countdown, Dated, NodeId};
 use crate::ledger::PaymentId;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::forward;
-use crate::protocols::agree::{FIRST_REPLICA, letter};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::agree::{FIRST_REPLICA, items, letter};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 /// A deposit, and who is told of it.
@@ -67,6 +67,15 @@ impl Worded for Packet {
             Packet::Forward { request, .. } => forward(request),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Update { history, .. } if history.is_empty() => items::HEARTBEAT.into(),
+            Packet::Update { .. } => phrase!("ledger", "账本"),
+            Packet::Ack { .. } => items::GOT_IT.into(),
+            Packet::Forward { request, .. } => request.short(),
+        }
+    }
 }
 
 impl Worded for Renewal {
@@ -77,6 +86,13 @@ impl Worded for Renewal {
                 Text::new("tells {} who is silent", "告诉 {} 哪个副本没有响应"),
             ),
             None => says!("Renew", "asks {} for a new lease", "向 {} 续租"),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self.silent {
+            Some(silent) => phrase!("{} is silent", "{} 无响应", letter(silent.0 - FIRST_REPLICA)),
+            None => phrase!("renew?", "续租？"),
         }
     }
 }

@@ -9,7 +9,8 @@ use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::{Answer, Request};
 use crate::protocols::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event};
+use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use crate::protocols::card::{Card, Cell, Item};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -167,6 +168,30 @@ impl Actor for Replica {
             // A copy moves no money.
             let booking = Booking { at: node.id, amount: Cents(0), state };
             score.books.payment(deposit, AMOUNT).bookings.push(booking);
+        }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        const BALLOT: Text = Text::new("ballot {}", "轮次 {}");
+        let Stored { promised, accepted, decisions } = node.disk;
+        let cells = (1..=node.disk.last()).filter_map(|slot| {
+            let command = node.disk.command(slot)?;
+            let proposal = accepted.get(&slot).filter(|it| it.command == command);
+            let cell = items::cell(slot as usize, command.request(), decisions.contains_key(&slot));
+            Some(Cell { term: proposal.map(|it| (BALLOT, it.ballot)), ..cell })
+        });
+        let card =
+            Card::of([], [Item::Log(cells.collect())]).status(BALLOT.with([promised.into()]));
+        match node.memory {
+            None => card,
+            Some(Part::Follower) => card.role(items::FOLLOWER),
+            Some(Part::Leader(_)) => card.role(LEADER),
+            Some(Part::Candidate { promised, .. }) => {
+                let tally = items::majority(items::PROMISES, self.workload.replicas(), &|it| {
+                    promised.contains(it)
+                });
+                Card { memory: vec![tally], ..card }.role(CANDIDATE)
+            }
         }
     }
 }

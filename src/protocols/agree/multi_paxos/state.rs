@@ -106,4 +106,11 @@ impl Command {
             }
         }
     }
+
+    pub(super) fn request(self) -> Option<Request> {
+        match self {
+            Command::NoOp => None,
+            Command::Serve { request, .. } => Some(request),
+        }
+    }
 }

@@ -2,9 +2,10 @@
 
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
 use crate::kernel::{Dated, NodeId};
+use crate::protocols::agree::items;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {
@@ -124,6 +125,20 @@ impl Worded for Packet {
                 "向 {} 索取缺少的决定"
             ),
             Packet::Forward { request, .. } => forward(request),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Prepare { ballot, .. } => format!("Prepare {ballot}").into(),
+            Packet::Promise { ballot, .. } => format!("Promise {ballot}").into(),
+            Packet::Accept { command, .. } => items::plus(items::entry(command.request())),
+            Packet::Accepted { .. } => items::ACCEPTED.into(),
+            Packet::Preempted { .. } => phrase!("too low", "轮次太低"),
+            Packet::Heartbeat { .. } => items::HEARTBEAT.into(),
+            Packet::Decision { slot, .. } => phrase!("{} decided", "{} 已决定", slot),
+            Packet::Missing { slot } => phrase!("slot {}?", "槽位 {}？", slot),
+            Packet::Forward { request, .. } => request.short(),
         }
     }
 }

@@ -8,8 +8,9 @@ use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::one_entry::Ledger;
 use crate::protocols::agree::wire::Request;
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -141,6 +142,34 @@ impl Actor for Replica {
             let booking = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
             score.books.payment(value, AMOUNT).bookings.push(booking);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Acceptor { promised, accepted, chosen } = node.disk;
+        let slip = |label: Phrase, deposit, stamp| {
+            Slip::new(label, items::entry(Some(Request::Deposit(deposit))), stamp)
+        };
+        let value = match chosen.0 {
+            Some(deposit) => Some(slip(phrase!("chosen", "已选定"), deposit, Stamp::Done)),
+            None => accepted.map(|Proposal { number, value }| {
+                let label = phrase!("accepted {}", "已接受 {}", number);
+                slip(label, value, Stamp::Tentative).by(number.proposer)
+            }),
+        };
+        let promised = promised.map(|number| Item::token(phrase!("promised", "已承诺"), number));
+        let disk = promised.into_iter().chain(value.map(Item::Slip));
+        let Some(Attempt { number, phase }) = node.memory.and_then(|me| me.attempt.as_ref()) else {
+            let status = node.remaining(&TryAgain).map(|_| phrase!("backs off", "退避中"));
+            return Card { status, ..Card::of([], disk) }.role(phrase!("acceptor", "接受者"));
+        };
+        let all = self.workload.replicas();
+        let tally = match phase {
+            Phase::One(heard) => {
+                items::majority(items::PROMISES, all, &|it| heard.contains_key(it))
+            }
+            Phase::Two(_, heard) => items::majority(items::ACCEPTED, all, &|it| heard.contains(it)),
+        };
+        Card::of([tally], disk).role(phrase!("proposer", "提议者")).status(number)
     }
 }
 

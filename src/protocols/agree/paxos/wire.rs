@@ -4,7 +4,8 @@ use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::agree::items;
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 /// A proposal's number. No two proposers use the same.
@@ -76,6 +77,17 @@ impl Worded for Packet {
             Packet::Chosen(value) => {
                 says!("Chosen deposit={value}", "tells {} what was chosen", "告诉 {} 选定的结果")
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Prepare(number) => format!("Prepare {number}").into(),
+            Packet::Promise(number, _) => format!("Promise {number}").into(),
+            Packet::Accept(proposal) => format!("Accept {}", proposal.number).into(),
+            Packet::Accepted(_) => items::ACCEPTED.into(),
+            Packet::Overtaken(_) => phrase!("too low", "编号太小"),
+            Packet::Chosen(_) => phrase!("chosen", "已选定"),
         }
     }
 }

@@ -4,7 +4,9 @@ use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::letter;
+use crate::protocols::agree::words::DEPOSIT;
+use crate::protocols::agree::{items, letter};
+use crate::protocols::wording::{Phrase, phrase};
 
 pub type Term = u32;
 
@@ -147,6 +149,15 @@ impl Command {
     /// Whether it changes who belongs to the cluster.
     pub fn is_change(&self) -> bool {
         matches!(self, Command::Add(_) | Command::Remove(_))
+    }
+
+    pub(super) fn label(self) -> Phrase {
+        match self {
+            Command::NoOp => items::entry(None),
+            Command::Deposit { deposit, .. } => DEPOSIT.with([deposit.into()]),
+            Command::Add(server) => phrase!("add {}", "加入 {}", letter(server.0 - 1)),
+            Command::Remove(server) => phrase!("remove {}", "移除 {}", letter(server.0 - 1)),
+        }
     }
 }
 

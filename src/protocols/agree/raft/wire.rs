@@ -2,9 +2,10 @@
 
 use super::log::{Entry, Index, Position, Snapshot, Term, replica};
 use crate::kernel::{Countdown, Dated, NodeId};
+use crate::protocols::agree::items;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -186,6 +187,32 @@ impl Worded for Rpc {
                 "tells {} to stand for election at once",
                 "让 {} 立即参加选举"
             ),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Rpc::PreVote { .. } => phrase!("may I stand?", "能参选吗？"),
+            Rpc::RequestVote { .. } => phrase!("vote?", "投我吗？"),
+            Rpc::PreVoted { granted: true, .. } | Rpc::Voted { granted: true, .. } => {
+                phrase!("yes", "同意")
+            }
+            Rpc::PreVoted { .. } | Rpc::Voted { .. } | Rpc::Appended { matches: None, .. } => {
+                phrase!("no", "拒绝")
+            }
+            Rpc::AppendEntries(AppendEntries { entry: Some(entry), .. }) => {
+                items::plus(entry.command.label())
+            }
+            Rpc::AppendEntries(AppendEntries { read: Some(_), .. }) => {
+                phrase!("do I lead?", "仍是我吗？")
+            }
+            Rpc::AppendEntries(_) => items::HEARTBEAT.into(),
+            Rpc::InstallSnapshot { .. } => phrase!("snapshot", "快照"),
+            Rpc::Appended { .. } => items::GOT_IT.into(),
+            Rpc::Forward { request, .. } => request.short(),
+            Rpc::TransferLeadership { .. } => phrase!("hand over", "移交领导权"),
+            Rpc::AddServer { .. } => phrase!("add replica", "添加副本"),
+            Rpc::TimeoutNow { .. } => phrase!("stand now", "立即参选"),
         }
     }
 }

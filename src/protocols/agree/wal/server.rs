@@ -6,8 +6,9 @@ use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::{Answer, Request};
 use crate::protocols::agree::words::{self, DEPOSIT};
-use crate::protocols::agree::{AMOUNT, event};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::agree::{AMOUNT, event, items};
+use crate::protocols::card::{Card, Cell, Item, Machine};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -160,6 +161,35 @@ impl Actor for Server {
             let booking = Booking { at: node.id, amount: Cents(0), state: Booked::Done };
             score.books.payment(deposit, AMOUNT).bookings.push(booking);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Stored { log, pages: [balance, statement], checkpoint } = node.disk;
+        let cells = log.iter().map(|record| {
+            if !record.is_whole() {
+                return Cell {
+                    text: phrase!("torn", "不完整"),
+                    ..items::cell(record.lsn, None, false)
+                };
+            }
+            let waits = node.memory.is_some_and(|it| it.waiting.iter().any(|(_, it)| it == record));
+            items::cell(record.lsn, Some(Request::Deposit(record.deposit)), !waits)
+        });
+        let listed = statement.deposits.iter().map(|(deposit, _)| (deposit.into(), None));
+        let disk = [
+            Item::Log(cells.collect()),
+            Item::token(phrase!("checkpoint", "检查点"), checkpoint),
+            Item::fact(phrase!("balance page", "余额页"), balance.balance()),
+            Item::Queue(phrase!("statement page", "流水页"), listed.collect()),
+        ];
+        Card::of(
+            node.memory.map(|it| Item::amount(words::BALANCE, it.pages[BALANCE].balance())),
+            disk,
+        )
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
     }
 }
 

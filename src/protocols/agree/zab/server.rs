@@ -10,10 +10,12 @@ use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::{
-    BALANCE, DEPOSIT, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
+    BALANCE, CANDIDATE, DEPOSIT, LEADER, election_timeout, follower_silent, heartbeat,
+    leader_silent,
 };
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, letter};
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, items, letter};
+use crate::protocols::card::{Card, Cell, Item};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -210,6 +212,28 @@ impl Actor for Server {
                 // A copy moves no money.
                 let booking = Booking { at: node.id, amount: Cents(0), state };
                 score.books.payment(deposit, AMOUNT).bookings.push(booking);
+            }
+        }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        const EPOCH: Text = Text::new("epoch {}", "纪元 {}");
+        let delivered = node.memory.map_or(0, |me| me.delivered);
+        let cells = (1..).zip(node.disk.history.transactions()).map(|(index, it)| Cell {
+            term: Some((EPOCH, it.zxid.epoch)),
+            ..items::cell(index, Some(it.request), index <= delivered)
+        });
+        let card = Card::of([], [Item::Log(cells.collect())])
+            .status(EPOCH.with([node.disk.accepted_epoch.into()]));
+        match node.memory.map(|me| &me.part) {
+            None => card,
+            Some(Part::Looking) => card.role(phrase!("looking", "寻找领导者")),
+            Some(Part::Follower { .. }) => card.role(items::FOLLOWER),
+            Some(Part::Leader(Leading { phase: Phase::Broadcast, .. })) => card.role(LEADER),
+            Some(Part::Leader(Leading { followers, .. })) => {
+                let (label, all) = (Text::new("quorum", "多数派"), self.workload.replicas());
+                let tally = items::majority(label, all, &|it| followers.contains_key(it));
+                Card { memory: vec![tally], ..card }.role(CANDIDATE)
             }
         }
     }

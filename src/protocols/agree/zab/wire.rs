@@ -2,9 +2,10 @@
 
 use super::history::{Epoch, History, Stored, Transaction, Zxid};
 use crate::kernel::{Dated, NodeId};
+use crate::protocols::agree::items;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::forward;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {
@@ -110,6 +111,22 @@ impl Worded for Packet {
                 says!("PING({next})", "tells {} that it still leads", "告诉 {} 自己仍是领导者")
             }
             Packet::Forward { request, .. } => forward(request),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Packet::Looking { .. } => phrase!("who leads?", "谁是领导者"),
+            Packet::Leading => phrase!("I lead", "我是领导者"),
+            Packet::CEpoch(_) => phrase!("I follow", "我跟随你"),
+            Packet::NewEpoch(epoch) => phrase!("epoch {}?", "纪元 {}？", epoch),
+            Packet::AckEpoch(_) => phrase!("promise", "承诺"),
+            Packet::NewLeader { .. } => "NEWLEADER".into(),
+            Packet::AckLeader { .. } | Packet::Ack { .. } => items::GOT_IT.into(),
+            Packet::CommitLeader(_) | Packet::Commit(_) => "COMMIT".into(),
+            Packet::Propose(it) => items::plus(items::entry(Some(it.request))),
+            Packet::Ping(_) => items::HEARTBEAT.into(),
+            Packet::Forward { request, .. } => request.short(),
         }
     }
 }

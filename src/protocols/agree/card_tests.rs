@@ -1,0 +1,17 @@
+//! The cards of a run show what it is about.
+
+use super::raft;
+use crate::kernel::Action;
+use crate::protocols::commit::card_tests::Story;
+
+#[test]
+fn a_raft_replica_shows_its_tally_then_its_vote_and_what_it_knows_to_be_committed() {
+    let mut story = Story::of(&raft::ENTRIES[0], &[]);
+    story.reaches("replica-a", "votes 1/2 | log");
+    story.reaches("replica-b", "| log, voted for replica-a");
+    story.act(Action::Command(0));
+    story.reaches("replica-a", "| log [1/1 no-op] [2/1 deposit 1?], voted for replica-a");
+    story.reaches("replica-a", "| log [1/1 no-op] [2/1 deposit 1], voted for replica-a");
+    story.act(Action::Crash { node: story.node("replica-a"), keep: 0 });
+    story.reaches("replica-a", "| log [1/1 no-op?] [2/1 deposit 1?], voted for replica-a");
+}

@@ -1,0 +1,44 @@
+//! Items and words that the cards of several protocols share.
+
+use super::wire::Request;
+use super::words::DEPOSIT;
+use crate::kernel::NodeId;
+use crate::protocols::card::{Cell, Item, Tally};
+use crate::protocols::wording::{Phrase, phrase};
+use crate::text::Text;
+
+pub(super) const FOLLOWER: Text = Text::new("follower", "跟随者");
+pub(super) const PROMISES: Text = Text::new("promises", "承诺");
+pub(super) const ACCEPTED: Text = Text::new("accepted", "已接受");
+pub(super) const HEARTBEAT: Text = Text::new("heartbeat", "心跳");
+pub(super) const GOT_IT: Text = Text::new("got it", "收到");
+
+/// Names an entry of a log. One without a request is a no-op.
+pub(super) fn entry(request: Option<Request>) -> Phrase {
+    match request {
+        Some(Request::Deposit(deposit)) => DEPOSIT.with([deposit.into()]),
+        Some(Request::Balance(_)) => phrase!("read", "查询"),
+        None => phrase!("no-op", "空操作"),
+    }
+}
+
+/// Labels a message that carries an entry.
+pub(super) fn plus(entry: Phrase) -> Phrase {
+    phrase!("+ {}", "+ {}", entry)
+}
+
+/// Makes a cell without a term.
+pub(super) fn cell(index: usize, request: Option<Request>, is_committed: bool) -> Cell {
+    let is_payment = matches!(request, Some(Request::Deposit(_)));
+    Cell { index: index as u32, term: None, text: entry(request), is_payment, is_committed }
+}
+
+/// Tallies votes of which a majority is needed. Replicas remember only who has said yes.
+pub(super) fn majority(
+    label: Text,
+    voters: impl IntoIterator<Item = NodeId>,
+    said_yes: &dyn Fn(&NodeId) -> bool,
+) -> Item {
+    let votes: Vec<_> = voters.into_iter().map(|it| (it, said_yes(&it).then_some(true))).collect();
+    Item::Tally(Tally { label: label.into(), needed: votes.len() / 2 + 1, votes })
+}
