@@ -6,6 +6,7 @@ use super::{ALICE, PRICE, Workload, event};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
@@ -74,6 +75,21 @@ impl Actor for Bank {
             let given = Booking { at, amount: PRICE, state };
             score.books.payment(*payment, PRICE).bookings.extend([taken, given]);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let mut disk = vec![Item::amount(ALICE, self.balance(node.disk))];
+        for (nth, payment) in (1..).zip(&node.disk.0) {
+            let overdraws = PRICE.0 * nth > self.workload.balance.0;
+            let stamp = if overdraws { Stamp::Wrong } else { Stamp::Done };
+            disk.push(Slip::new(PAYMENT.with([payment.into()]), Cents(-PRICE.0), stamp).into());
+        }
+        disk.resize(1 + usize::from(self.workload.payments), Item::Space);
+        Card::of([], disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
     }
 }
 

@@ -6,10 +6,11 @@ use super::{ALICE, APPS, Workload, event};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Cents, Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
-use crate::services::memcached::{Bytes, Cache, Deadlines, Item, Key, Mark, Reply, Request};
+use crate::services::memcached::{self, Bytes, Cache, Deadlines, Key, Mark, Reply, Request};
 use crate::text::Text;
 
 /// Under which the balance of this owner is cached.
@@ -63,6 +64,20 @@ impl Worded for Request {
             _ => Text::new("asks {} to store the balance", "请 {} 缓存余额"),
         };
         MessageWords::of(self, Some(means))
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Request::Get(_) | Request::Gets(_) | Request::MetaGet(..) => {
+                phrase!("balance?", "余额？")
+            }
+            Request::Delete(_) | Request::MetaDelete(..) => phrase!("delete", "删除"),
+            Request::Set(_, it) | Request::Add(_, it) | Request::Cas(_, it, _) => {
+                phrase!("set {}", "写入 {}", &it.value)
+            }
+            Request::MetaSet(_, value, _) => phrase!("set {}", "写入 {}", value),
+            Request::Incr(..) | Request::Decr(..) | Request::Touch(..) => phrase!("update", "更新"),
+        }
     }
 }
 
@@ -120,6 +135,27 @@ impl Worded for Reply {
         };
         MessageWords::of(self, Some(means)).glossed(gloss)
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Reply::Values(values) => {
+                values.first().map_or(phrase!("miss", "未命中"), |it| Phrase::from(&it.value))
+            }
+            Reply::Va(value, marks) => match (value.is_empty(), marks.contains(&Mark::Won)) {
+                (true, true) => phrase!("miss + lease", "未命中+租约"),
+                (true, false) => phrase!("wait", "请等待"),
+                (false, true) => format!("{value} + W").into(),
+                (false, false) => value.into(),
+            },
+            Reply::En => phrase!("miss", "未命中"),
+            Reply::Stored => phrase!("stored", "已写入"),
+            Reply::Deleted => phrase!("deleted", "已删除"),
+            Reply::Hd(_) => phrase!("done", "已完成"),
+            Reply::NotFound | Reply::Nf => phrase!("not found", "未找到"),
+            Reply::Ex => phrase!("lease void", "租约已失效"),
+            _ => self.into(),
+        }
+    }
 }
 
 type Context<'a, 'w> = Cx<'a, 'w, Server>;
@@ -159,7 +195,7 @@ impl Actor for Server {
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let items = node.memory.into_iter().flat_map(Cache::iter);
-        let row = |(key, item): (&Key, &Item)| {
+        let row = |(key, item): (&Key, &memcached::Item)| {
             let value = Phrase::from(&item.value);
             let value = match (item.value.is_empty(), item.stale) {
                 (true, _) => {
@@ -181,6 +217,32 @@ impl Actor for Server {
             whose: self.workload.bank(),
         };
         score.claims.extend(shown.map(claim));
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let item = |owner: &str| node.memory?.item(&key(owner));
+        let mut memory = Vec::new();
+        if self.workload.accounts > 1 {
+            let owners = self.workload.owners().iter().filter(|owner| item(owner).is_some());
+            let keys: Vec<_> = owners.map(|owner| (Phrase::from(owner), None)).collect();
+            memory.extend(
+                keys.chunks(3).map(|line| Item::Queue(phrase!("keys", "键"), line.to_vec())),
+            );
+        }
+        if let Some(placeholder) = item(ALICE).filter(|it| it.value.is_empty()) {
+            memory.push(Item::token(phrase!("lease given", "已发租约"), placeholder.cas));
+        } else if let Some(left) = node.remaining(&Expires(key(ALICE))) {
+            memory.push(
+                Slip::new(phrase!("expires in", "剩余有效期"), "", Stamp::Open)
+                    .lasting(left)
+                    .into(),
+            );
+        }
+        Card::of(memory, []).vacant(Text::new("no copy", "没有副本"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Cache)
     }
 }
 

@@ -12,6 +12,8 @@ pub mod app;
 pub mod aside;
 mod bank;
 mod caching;
+#[cfg(test)]
+mod card_tests;
 pub mod event;
 mod laws;
 pub mod lease;

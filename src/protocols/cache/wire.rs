@@ -6,7 +6,7 @@ use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId, Settlement};
 use crate::protocols::actor::Message;
 use crate::protocols::gateway::Errand;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
 /// What the gateways ask the application servers for.
@@ -93,6 +93,14 @@ impl Worded for Customer {
             ),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Customer::Pay(payment) => phrase!("payment {}", "付款 {}", payment),
+            Customer::Paid(_) => phrase!("paid", "已付款"),
+            Customer::Declined(_) => phrase!("declined", "已拒绝"),
+        }
+    }
 }
 
 impl Worded for Change {
@@ -106,11 +114,22 @@ impl Worded for Change {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Change::Joins => phrase!("I join", "我加入"),
+            Change::Leaves => phrase!("I leave", "我退出"),
+        }
+    }
 }
 
 impl<T: Worded> Worded for For<T> {
     fn words(&self) -> MessageWords {
         self.1.words()
+    }
+
+    fn short(&self) -> Phrase {
+        self.1.short()
     }
 }
 
@@ -132,6 +151,13 @@ impl Worded for Query {
                     "请 {} 执行付款"
                 )
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Query::Balance(_) => phrase!("balance?", "余额？"),
+            Query::Debit { .. } => phrase!("debit {}", "扣款 {}", PRICE),
         }
     }
 }
@@ -159,6 +185,15 @@ impl Worded for Answer {
                 "tells {} that the balance does not cover it",
                 "告诉 {} 余额不足"
             ),
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Answer::Balance(balance) => balance.into(),
+            Answer::Debited(balance) => phrase!("{} left", "剩 {}", balance),
+            Answer::Known(_) => phrase!("done before", "已执行过"),
+            Answer::NotCovered => phrase!("too little", "余额不足"),
         }
     }
 }

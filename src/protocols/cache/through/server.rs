@@ -9,7 +9,8 @@ use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::cache::words::{CACHED, PAYMENT};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -129,6 +130,21 @@ impl Actor for Server {
             let booking = Booking { at: lane, amount: Cents(0), state: Booked::Pending };
             score.books.payment(payment, PRICE).bookings.push(booking);
         }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let slip = |payment: PaymentId| {
+            let state = phrase!("to write", "待回写");
+            Item::from(Slip::new(PAYMENT.with([payment.into()]), state, Stamp::Open))
+        };
+        let unwritten = node.memory.into_iter().flat_map(|memory| memory.copy.unwritten());
+        let unlogged = unwritten.filter(|payment| !node.disk.taken.contains_key(payment));
+        Card::of(unlogged.map(slip), node.disk.unwritten().map(slip))
+            .vacant(Text::new("no copy", "没有副本"))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Cache)
     }
 }
 
