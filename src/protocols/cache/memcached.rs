@@ -223,13 +223,16 @@ impl Actor for Server {
         let item = |owner: &str| node.memory?.item(&key(owner));
         let mut memory = Vec::new();
         if self.workload.accounts > 1 {
-            let owners = self.workload.owners().iter().filter(|owner| item(owner).is_some());
-            let keys: Vec<_> = owners.map(|owner| (Phrase::from(owner), None)).collect();
+            // A miss leaves an empty item, until its reader brings the balance.
+            let ticket = |owner: &&str| {
+                let mark = if item(owner)?.value.is_empty() { "?" } else { "" };
+                Some((Phrase::from(format!("{owner}{mark}")), None))
+            };
+            let keys: Vec<_> = self.workload.owners().iter().filter_map(ticket).collect();
             memory.extend(
                 keys.chunks(3).map(|line| Item::Queue(phrase!("keys", "键"), line.to_vec())),
             );
-        }
-        if let Some(placeholder) = item(ALICE).filter(|it| it.value.is_empty()) {
+        } else if let Some(placeholder) = item(ALICE).filter(|it| it.value.is_empty()) {
             memory.push(Item::token(phrase!("lease given", "已发租约"), placeholder.cas));
         } else if let Some(left) = node.remaining(&Expires(key(ALICE))) {
             memory.push(
