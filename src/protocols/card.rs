@@ -4,6 +4,7 @@
 //! what follows from [`Claimed`](crate::ledger::Claimed), and judges it: "I hold the lock", a bank's doubt, a worker's
 //! task, a leader's crown, a cached copy. It also finds unsynced writes, overwritten cells and cycles of waiting.
 
+use super::event::Verb;
 use super::wording::Phrase;
 use super::{Glance, Role, Row};
 use crate::kernel::{NodeId, Span};
@@ -50,6 +51,7 @@ pub struct Card {
     pub(crate) role: Option<Phrase>,
     pub(crate) status: Option<Phrase>,
     pub(crate) vacant: Option<Text>,
+    pub(crate) shows_claims: bool,
     pub(crate) memory: Vec<Item>,
     pub(crate) disk: Vec<Item>,
 }
@@ -74,6 +76,12 @@ impl Card {
     #[must_use]
     pub fn status(self, status: impl Into<Phrase>) -> Card {
         Card { status: Some(status.into()), ..self }
+    }
+
+    /// Tells the stage that the items show the node's claims already.
+    #[must_use]
+    pub fn showing_claims(self) -> Card {
+        Card { shows_claims: true, ..self }
     }
 
     /// Sets what stands in an empty memory: `no lock`, `no task`.
@@ -112,6 +120,8 @@ pub enum Item {
     Tally(Tally),
     /// The time of day by this node's clock, which the stage knows.
     Clock,
+    /// The number of times that the node has done something. No world holds it, so the stage counts.
+    Count(Phrase, &'static Verb),
     /// A label and a value, for anything else.
     Fact(Phrase, Phrase),
     /// Room for a slip that may come, so that the card's size does not tell whether it will.
@@ -198,7 +208,7 @@ pub enum Stamp {
 pub struct Cell {
     /// The place in the log, from 1.
     pub index: u32,
-    /// The protocol's word for a term (`term {}`, `epoch {}`), and its number.
+    /// The protocol's word for a term (`term {}`, `epoch {}`), and its number. `None` in a snapshot.
     pub term: Option<(Text, u32)>,
     /// At most nine letters: `deposit 1`, `no-op`.
     pub text: Phrase,

@@ -84,7 +84,10 @@ pub(super) fn memory(
             is_wrong: wait.is_in_cycle,
         })
     });
-    let own = claims.iter().filter(|(of, ..)| *of == node).filter_map(|it| claimed(it, names));
+    let own = claims
+        .iter()
+        .filter(|(of, ..)| *of == node && !card.shows_claims)
+        .filter_map(|it| claimed(it, names));
     let mut pieces: Vec<Piece> = wait.map_or_else(|| own.collect(), |wait| vec![wait]);
     pieces.dedup();
     pieces.extend(card.memory.iter().cloned().map(Piece::Item));

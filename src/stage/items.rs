@@ -108,6 +108,8 @@ impl<'a> Column<'a> {
             Item::Fact(label, value) => {
                 self.pair("s-ink", (0.0, 0.0), &self.said(label), &self.said(value))
             }
+            // A moment has turned it into a fact; the survey measures it like this.
+            Item::Count(label, _) => self.pair("s-ink", (0.0, 0.0), &self.said(label), "000"),
             Item::Space => LINE,
         }
     }

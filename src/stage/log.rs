@@ -36,7 +36,7 @@ impl Column<'_> {
         for (nth, cell) in shown.iter().enumerate() {
             self.cell(cell, place(nth), cell.index as usize != nth + 1);
         }
-        for (nth, cell) in shown.iter().enumerate() {
+        for (nth, cell) in shown.iter().enumerate().filter(|(_, it)| it.term.is_some()) {
             self.overwritten(cell, cells, place(nth));
         }
         let last = place(shown.len().max(1) - 1);

@@ -5,7 +5,7 @@ use super::mail::{self, Envelope};
 use super::survey::{Survey, cards, claims};
 use crate::engine::Timeline;
 use crate::kernel::{Action, Jump, NodeId, Rate, Span};
-use crate::protocols::card::Card;
+use crate::protocols::card::{Card, Item};
 use crate::protocols::simulation::{Health, TimerView};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::Says;
@@ -52,7 +52,8 @@ impl Moment {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
         let (waits, clocks) = (content::waits(&cards), clocks(run, cards.len()));
-        let state = |(node, card): (NodeId, Card)| {
+        let state = |(node, mut card): (NodeId, Card)| {
+            count(run, node, &mut card);
             let health = world.health(node).unwrap_or(Health::Down);
             let changes = run.index().health_changes();
             let changes = &changes[..changes.partition_point(|(at, _)| *at as usize <= step)];
@@ -99,9 +100,21 @@ impl Moment {
     }
 }
 
+/// Fills in how often a node has done what its card counts.
+fn count(run: &Timeline, node: NodeId, card: &mut Card) {
+    for item in card.memory.iter_mut().chain(&mut card.disk) {
+        if let Item::Count(label, verb) = item {
+            let events = run.index().events_between(1, run.position()).iter();
+            let times = events.filter(|(_, it)| it.node == node && it.verb == *verb).count();
+            *item = Item::fact(label.clone(), times);
+        }
+    }
+}
+
 /// Lists what a node had in memory at the last step before its crash.
 fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
-    let card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    count(run, node, &mut card);
     content::memory(node, &card, &claims(run.index(), step), &[], names)
 }
 

@@ -132,6 +132,15 @@ fn a_deadlock_is_a_cycle_of_arrows() {
 }
 
 #[test]
+fn a_stampede_is_counted_at_the_database() {
+    Show::lesson("the-stampede").plays(&[
+        &["reads so far, 0"],
+        &["reads so far, 1"],
+        &["reads so far, 4"],
+    ]);
+}
+
+#[test]
 fn clocks_that_differ_are_shown_side_by_side() {
     Show::lesson("an-hour-ahead").plays(&[&["clock, 13:00:0", "clock, 12:00:0", "until 12:"]]);
 }

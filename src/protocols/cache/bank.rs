@@ -7,6 +7,7 @@ use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
+use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
@@ -85,7 +86,7 @@ impl Actor for Bank {
             disk.push(Slip::new(PAYMENT.with([payment.into()]), Cents(-PRICE.0), stamp).into());
         }
         disk.resize(1 + usize::from(self.workload.payments), Item::Space);
-        Card::of([], disk)
+        Card::of([Item::Count(phrase!("reads so far", "累计读取次数"), &event::READS)], disk)
     }
 
     fn machine(&self) -> Option<Machine> {

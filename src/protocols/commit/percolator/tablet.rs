@@ -144,6 +144,7 @@ impl Actor for Tablet {
                 .into()
         });
         Card::of([], balance.into_iter().chain(locked))
+            .showing_claims()
             .role(phrase!("database row", "数据库的一行"))
     }
 
