@@ -10,6 +10,7 @@ use crate::kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::Row;
 use crate::protocols::actor::{self, Data, Message};
+use crate::protocols::card::Item;
 use crate::protocols::wording::Timed;
 
 pub type Cx<'a, 'w, L> = actor::Cx<'a, 'w, Worker<L>>;
@@ -73,6 +74,11 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     }
 
     fn glance_disk(&self, _disk: &Self::Disk) -> Vec<Row> {
+        Vec::new()
+    }
+
+    /// Lists what the worker's card shows besides its belief and its token. `peers` are the other workers.
+    fn items(&self, _client: &Self::Client, _peers: &[NodeId]) -> Vec<Item> {
         Vec::new()
     }
 }

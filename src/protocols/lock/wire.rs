@@ -1,12 +1,12 @@
 //! What the nodes of the arena say to each other.
 
-use super::{JobId, PRICE, event};
+use super::{JobId, PRICE, event, short};
 use crate::kernel::Dated;
 use crate::ledger::{PaymentId, Settlement};
 use crate::protocols::actor::Message;
 use crate::protocols::gateway::Errand;
 use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::wording::{MessageWords, Worded};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
 use crate::text::Text;
 
 /// What the gateway asks workers for.
@@ -80,6 +80,15 @@ impl Worded for Request {
             ),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Request::Pay(order) => phrase!("pay {}", "支付 {}", order),
+            Request::Paid(_) => short::PAID.into(),
+            Request::Read { .. } => short::IS_PAID.into(),
+            Request::Charge { fence, .. } => short::charge(*fence),
+        }
+    }
 }
 
 /// A request about an order that may show a token.
@@ -107,5 +116,9 @@ impl Worded for Reply {
             Answer::Stale { newest } => format!("409 stale token, newest is {}", newest.0).into(),
             Answer::Declined => "402 declined".into(),
         }
+    }
+
+    fn short(&self) -> Phrase {
+        short::answer(self.answer)
     }
 }

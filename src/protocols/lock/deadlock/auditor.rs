@@ -6,6 +6,7 @@ use super::transaction::{Client, Step, give_back};
 use super::wire::{Account, Timer};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::protocols::actor::{self, Actor, Message, Seen};
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::lock::{Job, JobId, ORDER, Progress};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -60,6 +61,14 @@ impl Actor for Auditor {
         let begun = Row::new(Text::new("audits started", "已开始的对账"), node.disk);
         let begun = (*node.disk > 0).then_some(begun);
         Glance::of(node.memory.into_iter().flat_map(Client::glance), begun)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        Card::of(node.memory.map(Client::items).unwrap_or_default(), [])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Watcher)
     }
 }
 

@@ -11,7 +11,8 @@ use super::wire::{Account, Message, Stamp, Txn};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::lock::record;
+use crate::protocols::card::{Card, Machine};
+use crate::protocols::lock::{cards, record};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -66,6 +67,15 @@ impl Actor for Vault {
             Row { label: place, value: claimed.with([claim.txn.job.into(), claim.stamp.into()]) }
         };
         Glance::of([], node.disk.line.iter().enumerate().map(row))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let mut line = node.disk.line.iter().map(|claim| claim.txn.node());
+        Card::of([], [cards::named_lock(self.account.into(), line.next(), line.collect())])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

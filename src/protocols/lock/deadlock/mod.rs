@@ -53,6 +53,7 @@ mod words;
 use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::card::Item;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::{Entry, Role, Row};
@@ -180,5 +181,9 @@ impl Lock for TwoLocks {
 
     fn glance(&self, client: &Client) -> Vec<Row> {
         client.glance()
+    }
+
+    fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
+        client.items()
     }
 }

@@ -10,6 +10,7 @@ use crate::kernel::Rule;
 use crate::ledger::PaymentId;
 use crate::protocols::Row;
 use crate::protocols::actor::{Actor, Cx};
+use crate::protocols::card::Item;
 use crate::protocols::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 use crate::text::Text;
 use crate::{ran, rule};
@@ -98,6 +99,11 @@ impl Client {
             rows.push(Row::new(Text::new("waits for", "在等"), behind.join(", ")));
         }
         rows
+    }
+
+    pub(super) fn items(&self) -> Vec<Item> {
+        let stamp = self.under_way().and(self.stamp);
+        Vec::from_iter(stamp.map(|(_, stamp)| Item::token(Text::new("timestamp", "时间戳"), stamp)))
     }
 }
 

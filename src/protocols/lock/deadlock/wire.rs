@@ -3,8 +3,10 @@
 use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
-use crate::protocols::lock::JobId;
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, reply_timeout, says};
+use crate::protocols::lock::{JobId, short};
+use crate::protocols::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, phrase, reply_timeout, says,
+};
 use crate::text::Text;
 
 /// An account, and its lock manager.
@@ -142,6 +144,21 @@ impl Worded for Message {
                 "向 {} 发出探针：谁在等谁？"
             ),
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Message::Begin(_) => Text::new("begin", "开始事务"),
+            Message::Begun(_, stamp) => return phrase!("stamp {}", "时间戳 {}", stamp),
+            Message::Lock(..) => short::LOCK,
+            Message::Granted(..) => short::OK,
+            Message::Queued(..) => Text::new("wait", "排队"),
+            Message::Die(..) => Text::new("DIE", "DIE"),
+            Message::Wound(..) => Text::new("WOUND", "WOUND"),
+            Message::Unlock(..) => short::UNLOCK,
+            Message::Unlocked(..) => short::UNLOCKED,
+            Message::Probe(_) => Text::new("probe", "探针"),
+        })
     }
 }
 

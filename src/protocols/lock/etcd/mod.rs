@@ -36,12 +36,12 @@ pub mod client;
 pub mod serving;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, Progress, open, released};
+use super::{ARENA, IGNORED, Job, Lock, Progress, open, released, short};
 use crate::kernel::{Dated, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
 use crate::protocols::settings::{Knobs, Settings};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, reply_timeout};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::etcd::{Done, Key, Keys, Op, Range, Request, Response, ToClient};
@@ -88,6 +88,15 @@ impl Worded for Message {
             Message::ToClient(answer) => answer.to_string().into(),
         }
     }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Message::ToServer(_, request) => short_request(request),
+            Message::ToClient(ToClient::Reply(_, _, Ok(response))) => short_response(response),
+            Message::ToClient(ToClient::Reply(..)) => short::NO,
+            Message::ToClient(ToClient::Events(..)) => Text::new("changed", "有变化"),
+        })
+    }
 }
 
 fn means(request: &Request) -> Option<Text> {
@@ -113,6 +122,35 @@ fn means(request: &Request) -> Option<Text> {
         Request::CancelWatch(_) => Text::new("tells {} to stop its watch", "让 {} 取消监听"),
         Request::Op(Op::Put { .. }) | Request::LeaseTimeToLive(_) => return None,
     })
+}
+
+fn short_request(request: &Request) -> Text {
+    match request {
+        Request::LeaseGrant(_) | Request::LeaseTimeToLive(_) => Text::new("lease?", "申请租约"),
+        Request::LeaseKeepAlive(_) => short::RENEW,
+        Request::LeaseRevoke(_) => Text::new("end lease", "撤销租约"),
+        Request::Txn(_) | Request::Op(Op::Put { .. }) => short::LOCK,
+        Request::Op(Op::Range(Range { keys: Keys::One(_), .. })) => {
+            Text::new("my key?", "我的键还在？")
+        }
+        Request::Op(Op::Range(_)) => Text::new("who’s ahead?", "前面是谁？"),
+        Request::Op(Op::Delete(_)) => short::UNLOCK,
+        Request::Watch { .. } => short::WATCH,
+        Request::CancelWatch(_) => Text::new("unwatch", "取消监听"),
+    }
+}
+
+fn short_response(response: &Response) -> Text {
+    match response {
+        Response::Granted(..) => Text::new("lease", "租约"),
+        Response::Txn { .. } => Text::new("queued", "已排队"),
+        Response::Watching => Text::new("watching", "已监听"),
+        Response::Done(Done::Range(found)) if found.is_empty() => Text::new("no key", "没有键"),
+        Response::Done(Done::Range(_)) => Text::new("this key", "这个键"),
+        Response::Done(Done::Deleted(0)) | Response::KeptAlive(_, None) => short::EXPIRED,
+        Response::Done(Done::Deleted(_)) => short::UNLOCKED,
+        _ => short::OK,
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -4,12 +4,13 @@ use super::{LEASE, Message, prefix};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::lock::{ORDER, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::card::Card;
+use crate::protocols::lock::{ORDER, cards, record, worker_of};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::etcd::{
-    ClientId, Deadlines, LeaseId, Range, Request, Revision, Server, State, ToClient,
+    ClientId, Deadlines, Keys, LeaseId, Range, Request, Revision, Server, State, ToClient,
 };
 use crate::text::Text;
 
@@ -112,6 +113,23 @@ impl Actor for Etcd {
             .map(|(_, watching)| Row::new(Text::new("watched", "被监听"), &watching.keys));
         let revision = Row::new(Text::new("revision", "修订号"), state.revision());
         Glance::of([revision].into_iter().chain(keys).chain(leases).chain(watches), [])
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let state = node.memory.map_or(&node.disk.state, Server::state);
+        let keys = state.range(&Range { limit: None, ..Range::oldest(prefix(ORDER)) });
+        let left = keys.first().and_then(|first| node.remaining(&Expiry(first.lease?)));
+        let queue =
+            keys.iter().map(|it| (it.create_revision.into(), worker_of(it.value.as_bytes())));
+        let watches = node.memory.into_iter().flat_map(Server::watches).map(|(client, watch)| {
+            let key = keys.iter().find(|it| watch.keys == Keys::One(it.key.clone()));
+            let text = key.map_or(phrase!("gone", "已删除"), |it| it.create_revision.into());
+            (text, Some(NodeId(client.0)))
+        });
+        let mut items = vec![cards::lock(holder(state), left, None)];
+        items.extend(cards::queue(cards::QUEUE, queue.collect()));
+        items.extend(cards::queue(cards::WATCHES, watches.collect()));
+        cards::server(node.memory.is_some(), items)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -4,8 +4,9 @@ use super::{Handle, Message};
 use crate::kernel::{Clock, Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::lock::{ORDER, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::card::{Card, Item};
+use crate::protocols::lock::{ORDER, cards, record, worker_of};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::files::{Ages, Answer, Call, FileSystem, Inode, Process};
@@ -98,6 +99,20 @@ impl Actor for Files {
         Glance::of([], node.disk.iter().map(row))
     }
 
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let (holder, file) = held(node.disk).unzip();
+        let left = file.and_then(|file| node.remaining(&Stale(file)));
+        let note = match (holder, left) {
+            (Some(_), _) if !self.ages => Some(cards::NEVER_EXPIRES.into()),
+            (Some(_), None) if node.memory.is_some() => Some(phrase!("stale", "已失效")),
+            _ => None,
+        };
+        let mut disk = vec![cards::lock(holder, left, note)];
+        let counter = node.disk.iter().find(|(name, ..)| name.ends_with(".fence"));
+        disk.extend(counter.map(|(.., bytes)| Item::token(cards::LAST_GIVEN, bytes.len())));
+        Card::of([], disk)
+    }
+
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         record::report(node.id, node.memory.and_then(holder), score);
     }
@@ -143,17 +158,22 @@ impl Files {
     }
 }
 
-/// The last file of the chain names the holder, unless it is released.
 fn holder(files: &FileSystem) -> Option<NodeId> {
+    held(files).map(|(holder, _)| holder)
+}
+
+/// Finds the holder and its file: the last of the chain, unless that is released.
+fn held(files: &FileSystem) -> Option<(NodeId, Inode)> {
     let name = format!("order-{ORDER}.lock");
     let generation = |path: &str| {
         let rest = path.strip_prefix(&name)?;
         if rest.is_empty() { Some(0) } else { rest.strip_prefix('.')?.parse::<u32>().ok() }
     };
-    let last =
-        files.iter().filter_map(|(path, _, links, mark)| Some((generation(path)?, links, mark)));
-    let (_, links, mark) = last.max_by_key(|(generation, ..)| *generation)?;
-    worker_of(mark).filter(|_| links == 1)
+    let last = files
+        .iter()
+        .filter_map(|(path, inode, links, mark)| Some((generation(path)?, inode, links, mark)));
+    let (_, inode, links, mark) = last.max_by_key(|(generation, ..)| *generation)?;
+    (links == 1).then_some((worker_of(mark)?, inode))
 }
 
 /// Timers that end when a file is as old as anybody asks about.

@@ -1,9 +1,9 @@
 //! What clients and the file server say.
 
 use crate::kernel::Dated;
-use crate::protocols::lock::JobId;
-use crate::protocols::wording::{MessageWords, Worded};
-use crate::services::files::{Answer, Call, Done};
+use crate::protocols::lock::{JobId, short};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
+use crate::services::files::{Answer, Call, Done, Stat};
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -54,6 +54,31 @@ impl Worded for Message {
                 answers.iter().map(answer_text).collect::<Vec<String>>().join("; ").into()
             }
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Message::Request { handle, .. } => match handle.ask {
+                Ask::Lock => short::LOCK,
+                Ask::Age => Text::new("how old?", "锁多久了？"),
+                Ask::Unlink => short::DELETE,
+                Ask::Token => short::TOKEN,
+                Ask::Renewal => short::RENEW,
+                Ask::Release => short::UNLOCK,
+            },
+            Message::Reply { handle, answers } => match (handle.ask, &answers[..]) {
+                (_, [.., Err(_)]) => short::NO,
+                (Ask::Token, [.., Ok(Done::Count(token)), _]) => return short::token(token),
+                (Ask::Age, [Ok(Done::Stat(stat))] | [_, Ok(Done::Stat(stat)), _]) => match stat {
+                    Stat::File { links: 1, age_ms, .. } => {
+                        return phrase!("{} s old", "已有 {} 秒", age_ms / 1_000);
+                    }
+                    _ => short::UNLOCKED,
+                },
+                (Ask::Release, _) => short::UNLOCKED,
+                _ => short::OK,
+            },
+        })
     }
 }
 

@@ -27,10 +27,11 @@
 //! and all requests in a crash. Then, as after a lost request, two workers may have the lock.
 
 use super::clock::{Clock, Stamp};
-use super::{LATENCY, letters, listed, peers, row};
+use super::{LATENCY, letters, listed, peers, requests, row, tally};
 use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
 use crate::protocols::actor;
-use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
+use crate::protocols::card::Item;
+use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD, cards};
 use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::protocols::wording::{MessageWords, Worded, says};
 use crate::protocols::{Never, Row};
@@ -151,6 +152,11 @@ impl Lock for Lamport {
         .into_iter()
         .flatten()
         .collect()
+    }
+
+    fn items(&self, client: &Client, peers: &[NodeId]) -> Vec<Item> {
+        let queue = requests(cards::QUEUE, &client.queue);
+        [tally(peers, &client.silent, &[]), queue].into_iter().flatten().collect()
     }
 }
 

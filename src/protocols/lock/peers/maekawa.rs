@@ -34,13 +34,16 @@
 //! asked it wait for ever and keep their other members locked: a quorum is small, but it needs every
 //! member.
 
+mod view;
+
 use std::collections::VecDeque;
 
+use super::LATENCY;
 use super::clock::{Clock, Stamp};
 use super::quorum::quorum;
-use super::{LATENCY, letters, listed, row};
 use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
 use crate::protocols::actor;
+use crate::protocols::card::Item;
 use crate::protocols::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
 use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::protocols::wording::{MessageWords, says};
@@ -214,17 +217,11 @@ impl Lock for Maekawa {
     }
 
     fn glance(&self, client: &Client) -> Vec<Row> {
-        [
-            row(Text::new("logical clock", "逻辑时钟"), client.clock.to_string()),
-            row(Text::new("its own request", "自己的请求"), listed(client.request)),
-            row(Text::new("waits for members", "还在等这些成员答复"), letters(&client.awaited)),
-            row(Text::new("members that refused", "拒绝了它的成员"), letters(&client.refused)),
-            row(Text::new("is locked for", "已锁定给"), listed(client.locked)),
-            row(Text::new("waiting requests", "等它的请求"), listed(&client.waiting)),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        view::rows(client)
+    }
+
+    fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
+        view::items(client, self.workers)
     }
 }
 

@@ -20,11 +20,14 @@ mod words;
 
 use std::fmt::Display;
 
-use super::{ARENA, Cx, Lock, open, worker_letter};
+use super::{ARENA, Cx, Lock, cards, open, worker_letter};
 use crate::kernel::{NodeId, Span};
+use crate::protocols::card::{Item, Tally};
+use crate::protocols::wording::phrase;
 use crate::protocols::{Entry, Role, Row};
 use crate::text::Text;
 
+use clock::Stamp;
 use lamport::Lamport;
 use maekawa::Maekawa;
 use ricart_agrawala::RicartAgrawala;
@@ -64,6 +67,25 @@ const LATENCY: (Span, Span) = (Span::us(500), Span::ms(2));
 /// All other workers, in order.
 fn peers(cx: &Cx<impl Lock>) -> Vec<NodeId> {
     cx.nodes(Role::Worker).filter(|peer| *peer != cx.me()).collect()
+}
+
+/// Shows whose permission a worker has, while some are still `awaited`.
+fn tally(asked: &[NodeId], awaited: &[NodeId], refused: &[NodeId]) -> Option<Item> {
+    let vote = |peer| match awaited.contains(peer) {
+        true => refused.contains(peer).then_some(false),
+        false => Some(true),
+    };
+    let votes = asked.iter().map(|peer| (*peer, vote(peer))).collect();
+    let tally = Tally { label: phrase!("replies", "答复"), votes, needed: asked.len() };
+    (!awaited.is_empty()).then_some(Item::Tally(tally))
+}
+
+fn own_request(request: Option<Stamp>) -> Option<Item> {
+    request.map(|own| Item::token(Text::new("my request", "我的请求"), own.number))
+}
+
+fn requests(label: Text, stamps: &[Stamp]) -> Option<Item> {
+    cards::queue(label, stamps.iter().map(|it| (it.number.into(), Some(it.node))).collect())
 }
 
 /// The workers' letters: `(b, c)`.

@@ -38,9 +38,10 @@
 //! a crash.
 
 use super::clock::{Clock, Stamp};
-use super::{LATENCY, letters, listed, peers, row};
+use super::{LATENCY, letters, listed, own_request, peers, requests, row, tally};
 use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
 use crate::protocols::actor;
+use crate::protocols::card::Item;
 use crate::protocols::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
 use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::protocols::wording::{MessageWords, Worded, says};
@@ -162,6 +163,12 @@ impl Lock for RicartAgrawala {
         .into_iter()
         .flatten()
         .collect()
+    }
+
+    fn items(&self, client: &Client, peers: &[NodeId]) -> Vec<Item> {
+        let own = own_request(client.request.filter(|_| !client.awaited.is_empty()));
+        let deferred = requests(Text::new("owes a reply", "暂缓答复"), &client.deferred);
+        [tally(peers, &client.awaited, &[]), own, deferred].into_iter().flatten().collect()
     }
 
     fn glance_disk(&self, clock: &Clock) -> Vec<Row> {

@@ -1,14 +1,15 @@
 //! Redis, as programs use it: any key can be a lock. Who created it with `NX` or a script counts as its holder.
 
-use super::wire::{Change, Command, Replied};
+use super::wire::{Change, Command, Replied, clipped};
 use crate::kernel::{Clock, NodeId, Rule};
 use crate::ledger::{Claim, Claimed, Score};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item};
 use crate::protocols::lock::redis_server::{
     self, Expiries, Persistence, Stored, Timer, append, fsync,
 };
-use crate::protocols::lock::{ORDER, event};
+use crate::protocols::lock::{ORDER, cards, event};
 use crate::rule;
 use crate::services::redis::{Effects, Key, Keyspace, Request};
 
@@ -71,6 +72,25 @@ impl Actor for Redis {
         let left = |key: &Key| node.remaining(&Timer::Expiry(key.clone()));
         let memory = node.memory.map(|memory| Stored::of(&memory.keyspace, left).glance());
         Glance::of(memory.into_iter().flatten(), node.disk.glance())
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let keyspace = node.memory.map_or(&node.disk.keyspace, |memory| &memory.keyspace);
+        let lock = node.memory.and_then(|memory| memory.holders.first());
+        let mut items = Vec::new();
+        if let Some((key, holder)) = lock {
+            let left = node.remaining(&Timer::Expiry(key.clone()));
+            let note = left.is_none().then(|| cards::NEVER_EXPIRES.into());
+            items.push(cards::lock(Some(*holder), left, note));
+        } else if node.memory.is_some() && keyspace.is_empty() {
+            // A program may use any key as its lock, so only an empty Redis is surely free.
+            items.push(cards::lock(None, None, None));
+        }
+        let others = keyspace.iter().filter(|(key, _)| lock.is_none_or(|lock| lock.0 != **key));
+        items.extend(
+            others.take(2).map(|(key, value)| Item::fact(clipped(key, 14), clipped(value, 8))),
+        );
+        cards::server(node.memory.is_some(), items)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -9,6 +9,7 @@ use super::wire::{Message, Place, SERVERS, Told};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
+use crate::protocols::card::Card;
 use crate::protocols::lock::record;
 use crate::protocols::lock::redis_server::{
     self, Call, Expiries, Persistence, Redis, Stored, Timer, fsync,
@@ -136,11 +137,7 @@ impl Actor for Server {
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let memory = node.memory.map(|member| {
-            let role = if member.redis.is_replica {
-                Text::new("replica", "副本")
-            } else {
-                Text::new("master", "主节点")
-            };
+            let role = role(member.redis.is_replica);
             let offset = Text::new("replication offset", "复制偏移量");
             let rows =
                 [Row::new(Text::new("role", "角色"), role), Row::new(offset, member.part.offset())];
@@ -149,10 +146,20 @@ impl Actor for Server {
         Glance::of(memory.into_iter().flatten(), node.disk.glance())
     }
 
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let redis = node.memory.map(|member| &member.redis);
+        redis_server::card(redis, node)
+            .role(role(redis.map_or(node.disk.follows, |it| it.is_replica)))
+    }
+
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let holder = node.memory.and_then(|member| member.redis.holder());
         record::report(node.id, holder, score);
     }
+}
+
+fn role(is_replica: bool) -> Text {
+    if is_replica { Text::new("replica", "副本") } else { Text::new("master", "主节点") }
 }
 
 /// The place of the other server, from 0.

@@ -9,6 +9,7 @@
 use super::wire::{Message, SERVERS};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::protocols::actor::{self, Actor, Cx, Seen};
+use crate::protocols::card::Machine;
 use crate::protocols::lock::redis_server::{self, Call, Timer};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -65,6 +66,10 @@ impl Actor for Monitor {
         let master = |memory: &Memory| SERVERS[usize::from(memory.master % 2)];
         let row = node.memory.map(|it| Row::new(Text::new("master", "主节点"), master(it)));
         Glance::of(row, [])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Watcher)
     }
 }
 

@@ -2,7 +2,8 @@
 
 use crate::kernel::{Countdown, Dated, Span};
 use crate::protocols::lock::redis_server::{Call, Stored};
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::lock::short;
+use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::services::redis::replication::ReplicationId;
 use crate::services::redis::{Effect, Effects};
 use crate::text::Text;
@@ -146,5 +147,23 @@ impl Worded for Message {
             }
             Message::Leading | Message::Following => "OK".into(),
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Message::MasterIs { master, .. } => return SERVERS[usize::from(*master % 2)].into(),
+            Message::Told(_) => Text::new("copy this", "同步变更"),
+            Message::GetAck(_) => Text::new("got it?", "收到了吗？"),
+            Message::Ack(_) => Text::new("got it", "已收到"),
+            Message::Psync(..) => Text::new("resync?", "请求同步"),
+            Message::FullResync(..) => Text::new("full copy", "全量同步"),
+            Message::Continue(_) => Text::new("continue", "继续同步"),
+            Message::Closed => short::CLOSED,
+            Message::Ping => Text::new("PING", "PING"),
+            Message::Pong => Text::new("PONG", "PONG"),
+            Message::Follow(_) => Text::new("be replica", "降为副本"),
+            Message::Lead => Text::new("be master", "升为主节点"),
+            Message::Leading | Message::Following => short::OK,
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! A Redis server as a node of the arena, and its client, for every lock that is kept in Redis.
 //! Requests and replies are messages; times to live are timers.
 
+mod card;
 mod client;
 mod stored;
 mod wire;
@@ -9,10 +10,13 @@ use super::{ORDER, record, worker_of};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Cx, Seen};
+use crate::protocols::card::Card;
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::redis::channels::Channels;
 use crate::services::redis::{Deadlines, Effects, Key, Keyspace, Reply, Request};
+use crate::text::Text;
+pub(super) use card::card;
 pub use client::{
     Acquire, Client, InRedis, KeyLock, WAITS_FOR_REDIS, delete_own, is_granted, on_late_reply,
 };
@@ -82,6 +86,14 @@ impl Actor for Server {
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let memory = node.memory.map(|redis| redis.glance(node));
         Glance::of(memory.into_iter().flatten(), node.disk.glance())
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let card = card(node.memory, node);
+        match node.remaining(&Timer::Rejoin) {
+            Some(_) => card.status(Text::new("stays silent", "暂不答复")),
+            None => card,
+        }
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -229,14 +241,18 @@ impl Redis {
     }
 
     pub fn holder(&self) -> Option<NodeId> {
-        let key = lock_key(ORDER);
-        let owner = || Some(&self.keyspace.hash(key.as_bytes())?.first()?.0);
-        worker_of(self.keyspace.get(key.as_bytes()).or_else(owner)?)
+        holder(&self.keyspace)
     }
 
     pub fn glance(&self, node: &Seen<impl RedisNode>) -> Vec<Row> {
         stored::rows(&self.keyspace, |key| node.remaining(&Timer::Expiry(key.clone())))
     }
+}
+
+fn holder(keyspace: &Keyspace) -> Option<NodeId> {
+    let key = lock_key(ORDER);
+    let owner = || Some(&keyspace.hash(key.as_bytes())?.first()?.0);
+    worker_of(keyspace.get(key.as_bytes()).or_else(owner)?)
 }
 
 /// The deadlines of keys, as timers.

@@ -72,10 +72,13 @@ impl Stored {
         self.dates.iter().map(|(key, left)| (key, left.local()))
     }
 
+    /// Tells what is left of a key's time to live.
+    pub(crate) fn left(&self, key: &Key) -> Option<Span> {
+        self.dates.iter().find(|(dated, _)| dated == key).map(|(_, left)| left.local())
+    }
+
     pub fn glance(&self) -> Vec<Row> {
-        rows(&self.keyspace, |key| {
-            self.dates.iter().find(|(dated, _)| dated == key).map(|(_, left)| left.local())
-        })
+        rows(&self.keyspace, |key| self.left(key))
     }
 }
 

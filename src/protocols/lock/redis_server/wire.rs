@@ -1,10 +1,11 @@
 //! What a client and Redis say to each other, and what they wait for.
 
+use super::is_granted;
 use crate::kernel::{Dated, NodeId, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::lock::ledger::Fence;
-use crate::protocols::lock::{JobId, worker_letter};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded};
+use crate::protocols::lock::{JobId, short, worker_letter};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase};
 use crate::services::redis::{Key, Reply, Request};
 use crate::text::Text;
 
@@ -81,6 +82,14 @@ impl Worded for Message {
             ),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Message::Request { call, request } => call.ask.short(request).into(),
+            Message::Reply { call, reply } => call.ask.short_reply(reply),
+            Message::Published(_) => phrase!("lock is free", "锁已释放"),
+        }
+    }
 }
 
 fn on_one_line(reply: &Reply) -> String {
@@ -108,7 +117,7 @@ pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
 
 impl Ask {
     fn means(self, request: &Request) -> Text {
-        let is_script = request.arguments().first().is_some_and(|command| **command == *b"EVAL");
+        let is_script = is_script(request);
         match self {
             Ask::Master | Ask::NewMaster => {
                 Text::new("asks {} which server is the master", "问 {} 谁是主节点")
@@ -146,6 +155,41 @@ impl Ask {
             ),
         }
     }
+
+    fn short(self, request: &Request) -> Text {
+        match self {
+            Ask::Master | Ask::NewMaster => Text::new("master?", "谁是主节点？"),
+            Ask::Lock | Ask::Hold => short::LOCK,
+            Ask::Token => short::TOKEN,
+            Ask::Expiry(_) => Text::new("EXPIRE", "EXPIRE"),
+            Ask::Replicas(_) => Text::new("WAIT", "WAIT"),
+            Ask::Renewal => short::RENEW,
+            Ask::Release if !is_script(request) => Text::new("DEL", "DEL"),
+            Ask::Release | Ask::Unlock => short::UNLOCK,
+            Ask::Subscribe => Text::new("subscribe", "订阅"),
+            Ask::Unsubscribe => Text::new("unsubscribe", "取消订阅"),
+        }
+    }
+
+    fn short_reply(self, reply: &Reply) -> Phrase {
+        Phrase::from(match (self, reply) {
+            (_, Reply::Error(_)) => short::NO,
+            (Ask::Hold, _) => short::ok_if(hold(reply).is_ok()),
+            (Ask::Token, Reply::Integer(token)) => return short::token(token),
+            (Ask::Replicas(_), Reply::Integer(0)) => Text::new("not copied", "未复制"),
+            (Ask::Replicas(_), _) => Text::new("copied", "已复制"),
+            (Ask::Unlock, Reply::Integer(0)) => Text::new("still held", "仍被持有"),
+            (Ask::Release | Ask::Unlock | Ask::Renewal, _) if !is_granted(reply) => {
+                short::NOT_YOURS
+            }
+            (Ask::Release | Ask::Unlock, _) => short::UNLOCKED,
+            _ => short::ok_if(is_granted(reply)),
+        })
+    }
+}
+
+fn is_script(request: &Request) -> bool {
+    request.arguments().first().is_some_and(|command| **command == *b"EVAL")
 }
 
 /// What a server waits for.

@@ -32,12 +32,14 @@ use super::redis_server::{
 };
 use super::timers::Timer;
 use super::{ARENA, Cx, IGNORED, Job, Lock, ORDER, Progress, REPLY_TIMEOUT, event, open, third_of};
-use crate::kernel::{Clock, Rule, Span};
+use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{self, Member};
+use crate::protocols::card::Item;
 use crate::protocols::settings::Knobs;
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Bytes, Reply, Request, Script};
+use crate::text::Text;
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -333,5 +335,11 @@ impl Lock for Redisson {
 
     fn glance(&self, client: &Client) -> Vec<Row> {
         client.asked.glance()
+    }
+
+    fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
+        let watchdog =
+            |_| Item::fact(Text::new("watchdog", "看门狗"), Text::new("renewing", "续期中"));
+        Vec::from_iter(client.renews.map(watchdog))
     }
 }

@@ -33,9 +33,11 @@ use super::redis_server::{
 };
 use super::timers::Timer;
 use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open};
-use crate::kernel::{Clock, Rule, Span};
+use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{self, Member};
+use crate::protocols::card::Item;
 use crate::protocols::settings::Knobs;
+use crate::protocols::wording::phrase;
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Reply, Request};
@@ -197,5 +199,13 @@ impl Lock for Redlock {
         let row =
             client.is_asking.then(|| Row::new(WAITS_FOR_REDIS, Text::new("the lock", "锁的申请")));
         row.into_iter().collect()
+    }
+
+    fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
+        // No `Tally`: the client counts grants, and does not remember whose they are.
+        let needed = self.masters / 2 + 1;
+        let count =
+            phrase!("{}/{}, needs {}", "{}/{}，需要 {}", client.granted, self.masters, needed);
+        Vec::from_iter(client.is_asking.then(|| Item::fact(Text::new("grants", "已同意"), count)))
     }
 }

@@ -21,13 +21,13 @@ mod serving;
 mod words;
 
 use super::timers::Timer;
-use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, worker_of};
+use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, short, worker_of};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::sql::{Condition, Locking, Reply, SqlError, Statement, Value, Where};
@@ -161,6 +161,15 @@ impl Worded for Message {
             }
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Message::Connect(_) => short::CONNECT.into(),
+            Message::Request { ask, statement, .. } => short_request(*ask, statement),
+            Message::Reply { ask, reply, .. } => short_reply(*ask, reply),
+            Message::Closed(..) => short::CLOSED.into(),
+        }
+    }
 }
 
 fn means(statement: &Statement) -> Option<Text> {
@@ -181,6 +190,45 @@ fn means(statement: &Statement) -> Option<Text> {
         ),
         Statement::Commit => Text::new("tells {} to commit", "通知 {} 提交"),
         Statement::Begin(_) | Statement::Rollback | Statement::SetLockTimeout(_) => return None,
+    })
+}
+
+fn short_request(ask: Ask, statement: &Statement) -> Phrase {
+    Phrase::from(match (ask, statement) {
+        (_, Statement::SetLockTimeout(_)) => Text::new("set time-out", "设置超时"),
+        (_, Statement::Commit) => Text::new("COMMIT", "COMMIT"),
+        (_, Statement::Rollback) => Text::new("ROLLBACK", "ROLLBACK"),
+        (_, Statement::Select(_, row, Locking::ForUpdate)) if *row == lock_row(super::ORDER) => {
+            Text::new("lock order?", "锁订单行")
+        }
+        (_, Statement::Select(.., Locking::ForUpdate)) => Text::new("lock alice?", "锁 alice 行"),
+        (Ask::Begin, _) => Text::new("BEGIN", "BEGIN"),
+        (Ask::Lock, _) => short::LOCK,
+        (Ask::Look, _) => Text::new("version?", "查询版本"),
+        (Ask::Take, _) => Text::new("take it", "接管"),
+        (Ask::Clear, _) => short::DELETE,
+        (Ask::Token, _) => short::TOKEN,
+        (Ask::Renewal, _) => short::RENEW,
+        (Ask::Release, _) => short::UNLOCK,
+    })
+}
+
+fn short_reply(ask: Ask, reply: &Reply) -> Phrase {
+    Phrase::from(match reply {
+        Reply::Error(SqlError::Deadlock) => Text::new("deadlock", "死锁"),
+        Reply::Error(SqlError::LockTimeout) => Text::new("timed out", "等锁超时"),
+        Reply::Error(_) => short::NO,
+        Reply::Done(_, Some(0)) => Text::new("no match", "没有匹配"),
+        Reply::Done(..) if ask == Ask::Release => short::UNLOCKED,
+        Reply::Done(..) => short::OK,
+        Reply::Rows(rows) => match (ask, rows.first().map(Vec::as_slice)) {
+            (_, None) => Text::new("no row", "没有这一行"),
+            (Ask::Token, Some([token])) => return short::token(token),
+            (Ask::Look, Some([_, _, version, ..])) => {
+                return phrase!("version {}", "版本 {}", version);
+            }
+            _ => short::OK,
+        },
     })
 }
 

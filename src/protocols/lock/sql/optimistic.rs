@@ -122,7 +122,12 @@ pub(super) fn server() -> Server {
         "".into(),
         1.into(),
     ]);
-    Server { tables: Database::new(vec![orders], &[]), limits: Limits::SHORT, holder }
+    Server {
+        tables: Database::new(vec![orders], &[]),
+        limits: Limits::SHORT,
+        holder,
+        row_locks: None,
+    }
 }
 
 /// The worker with the latest claim to the order.

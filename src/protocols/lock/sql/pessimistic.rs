@@ -30,6 +30,7 @@
 
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
 use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::PaymentId;
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::lock::timers::Timer;
 use crate::protocols::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, with_workload};
@@ -94,14 +95,15 @@ impl PessimisticLock {
 
     /// Locks a row: the order's and then the customer's, or the other way round.
     fn lock(&self, client: &mut Client, job: Job, wanted: Ask, cx: &mut Cx) {
-        let order_first = self.same_order || job.id.worker.0 % 2 == 1;
-        let row = if (wanted == Ask::Lock) == order_first {
-            lock_row(job.order)
-        } else {
-            vec![Condition::Is("name", CUSTOMER.into())]
-        };
+        let row = vec![Condition::Is("name", self.row_name(job.id.worker, job.order, wanted))];
         let select = Statement::Select("orders", row, Locking::ForUpdate);
         self.ask(client, job, wanted, select, cx);
+    }
+
+    /// Names the row that a worker locks first (`Ask::Lock`), or second.
+    pub(super) fn row_name(&self, worker: NodeId, order: PaymentId, wanted: Ask) -> Value {
+        let order_first = self.same_order || worker.0 % 2 == 1;
+        if (wanted == Ask::Lock) == order_first { lock_name(order) } else { CUSTOMER.into() }
     }
 
     /// A row is locked, or the transaction has failed. With both rows locked, draws the token.
@@ -178,7 +180,12 @@ impl PessimisticLock {
             .with(vec![lock_name(ORDER), 0.into()])
             .with(vec![CUSTOMER.into(), 0.into()]);
         let limits = Limits { detection: self.detection, idle: self.idle };
-        Server { tables: Database::new(vec![rows], &["fence"]), limits, holder }
+        Server {
+            tables: Database::new(vec![rows], &["fence"]),
+            limits,
+            holder,
+            row_locks: Some(*self),
+        }
     }
 
     /// Releases the lock, without waiting for a reply.

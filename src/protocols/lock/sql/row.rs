@@ -216,7 +216,7 @@ impl RowLock {
             &["name", "owner", "version"]
         };
         let tables = Database::new(vec![Table::new("locks", columns, unique)], &[]);
-        Server { tables, limits: Limits::SHORT, holder }
+        Server { tables, limits: Limits::SHORT, holder, row_locks: None }
     }
 
     /// Releases the lock, without waiting for a reply.

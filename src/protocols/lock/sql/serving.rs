@@ -2,12 +2,13 @@
 
 use litemap::LiteMap;
 
-use super::{Ask, Connection, Message};
+use super::{Ask, Connection, Message, PessimisticLock, marked};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::lock::{JobId, record};
-use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::card::{Card, Item, LockState, Machine};
+use crate::protocols::lock::{JobId, ORDER, cards, record};
+use crate::protocols::wording::{Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Role, Row};
 use crate::rule;
 use crate::services::sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
@@ -23,6 +24,8 @@ pub(super) struct Server {
     pub limits: Limits,
     /// Finds the lock's holder in the tables.
     pub holder: fn(&Database) -> Option<NodeId>,
+    /// The clients' recipe, if they lock rows in a transaction. The card takes from it who waits for which row.
+    pub row_locks: Option<PessimisticLock>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -149,10 +152,50 @@ impl Actor for Server {
         Glance::of([], node.disk.tables().iter().flat_map(|table| table.committed().map(row)))
     }
 
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let rows = node.disk.tables().iter().flat_map(|table| table.committed());
+        if let Some(recipe) = &self.row_locks {
+            return Card::of(rows.filter_map(|row| row_lock(recipe, row.first()?, node)), []);
+        }
+        let mut disk = Vec::new();
+        for row in rows {
+            if let [_, owner, version, ..] = row {
+                let version = phrase!("version {}", "版本 {}", version);
+                disk.push(cards::lock(marked(owner), None, Some(version)));
+            }
+        }
+        if disk.is_empty() {
+            disk.push(cards::lock(None, None, None));
+        }
+        Card::of([], disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
+    }
+
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let holder = node.memory.and_then(|memory| (self.holder)(&memory.database));
         record::report(node.id, holder, score);
     }
+}
+
+/// Shows who has locked a row, and who waits for it.
+fn row_lock(recipe: &PessimisticLock, row: &Value, server: &Seen<Server>) -> Option<Item> {
+    let (Memory { database, asked, .. }, Value::Text(name)) = (server.memory?, row) else {
+        return None;
+    };
+    let holder = database.tables().first()?.holder(row);
+    let mut waiting = Vec::new();
+    for (&session, &(_, ask)) in asked.iter() {
+        let ahead = database.waits_for(session);
+        if ahead.is_some() && recipe.row_name(node(session), ORDER, ask) == *row {
+            waiting.insert(if ahead == holder { 0 } else { waiting.len() }, node(session));
+        }
+    }
+    let left = holder.and_then(|session| server.remaining(&Timer::Idle(session)));
+    let (name, holder) = (Some(name.into()), holder.map(node));
+    Some(Item::Lock(LockState { name, holder, left, note: None, waiting }))
 }
 
 impl Server {

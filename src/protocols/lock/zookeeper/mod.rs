@@ -38,16 +38,16 @@ pub mod serving;
 pub mod session;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released};
+use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, short};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
-use crate::services::zookeeper::{Op, Path, Reply, Request, ToClient, ToServer};
+use crate::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
 use crate::text::Text;
 
 use ephemeral::Ephemeral;
@@ -121,6 +121,13 @@ impl Worded for Message {
             Message::ToClient(_, packet) => packet.to_string().into(),
         }
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Message::ToServer(_, packet) => short_request(packet).into(),
+            Message::ToClient(_, packet) => short_reply(packet),
+        }
+    }
 }
 
 fn means(packet: &ToServer) -> Option<Text> {
@@ -144,6 +151,44 @@ fn means(packet: &ToServer) -> Option<Text> {
         Request::SetWatches(_) => Text::new("sets its watches at {} again", "在 {} 上重新注册监听"),
         Request::Close => Text::new("closes its session at {}", "关闭自己在 {} 上的会话"),
         _ => return None,
+    })
+}
+
+fn short_request(packet: &ToServer) -> Text {
+    match packet {
+        ToServer::Connect { .. } => short::CONNECT,
+        ToServer::Ping => Text::new("ping", "心跳"),
+        ToServer::Request { request, .. } => match request {
+            Request::Write(Op::Create { .. }) => short::LOCK,
+            Request::Write(Op::Delete { .. }) => short::UNLOCK,
+            Request::GetChildren { .. } => Text::new("queue?", "查询队列"),
+            Request::Exists { watch: true, .. } | Request::SetWatches(_) => short::WATCH,
+            Request::Close => Text::new("close", "关闭会话"),
+            _ => Text::new("my node?", "查询节点"),
+        },
+    }
+}
+
+fn short_reply(packet: &ToClient) -> Phrase {
+    Phrase::from(match packet {
+        ToClient::Connected { .. } => Text::new("connected", "已连接"),
+        ToClient::Expired => short::EXPIRED,
+        ToClient::Pong { .. } => Text::new("pong", "心跳答复"),
+        ToClient::Event(_) => Text::new("changed", "有变化"),
+        ToClient::HangUp => short::CLOSED,
+        ToClient::Reply { answer, .. } => match answer {
+            Ok(Reply::Done(Done::Created(path, _))) => match serving::sequence(path) {
+                Some(number) => return phrase!("number {}", "{} 号", number),
+                None => short::OK,
+            },
+            Ok(Reply::Children(names, _)) => {
+                return phrase!("{} in queue", "{} 个在排队", names.len());
+            }
+            Ok(Reply::Done(Done::Deleted)) => short::UNLOCKED,
+            Ok(Reply::Stat(_)) => Text::new("it exists", "节点存在"),
+            Ok(Reply::Closed) => short::CLOSED,
+            _ => short::ok_if(answer.is_ok()),
+        },
     })
 }
 

@@ -6,8 +6,9 @@ use super::{Message, lock_path};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::lock::{ORDER, record, worker_of};
-use crate::protocols::wording::{Phrase, Timed, TimerWords};
+use crate::protocols::card::Card;
+use crate::protocols::lock::{ORDER, cards, record, worker_of};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::zookeeper::{
@@ -116,6 +117,28 @@ impl Actor for ZooKeeper {
         let watches =
             server.watches().map(|(_, path)| Row::new(Text::new("watched", "被监听"), &**path));
         Glance::of(nodes.chain(sessions).chain(watches), [])
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let state = node.memory.map_or(node.disk, Server::state);
+        // The lock's own node, or those of its queue, the first one first.
+        let mut nodes: Vec<(Option<u64>, _, _)> = Vec::new();
+        for path in state.paths() {
+            if let Some(session) = state.stat(path).and_then(|stat| stat.ephemeral_owner) {
+                let worker = state.data(path).and_then(|data| worker_of(data.as_ref()?));
+                let at = nodes.partition_point(|(number, ..)| *number < sequence(path));
+                nodes.insert(at, (sequence(path), worker, session));
+            }
+        }
+        let left = nodes.first().and_then(|&(.., session)| node.remaining(&Expiry(session)));
+        let queue = nodes.iter().filter_map(|&(number, worker, _)| Some((number?.into(), worker)));
+        let watches = node.memory.into_iter().flat_map(Server::watches).map(|(by, path)| {
+            (sequence(path).map_or(phrase!("all", "全部"), Phrase::from), Some(self::node(by)))
+        });
+        let mut items = vec![cards::lock(holder(state), left, None)];
+        items.extend(cards::queue(cards::QUEUE, queue.collect()));
+        items.extend(cards::queue(cards::WATCHES, watches.collect()));
+        cards::server(node.memory.is_some(), items)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

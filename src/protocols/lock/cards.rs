@@ -1,0 +1,50 @@
+//! Parts of cards that several nodes of the arena share.
+
+use super::ORDER;
+use super::ledger::{Charge, Ledger};
+use crate::kernel::{NodeId, Span};
+use crate::ledger::Cents;
+use crate::protocols::card::{Card, Item, LockState, Slip, Stamp};
+use crate::protocols::wording::{Phrase, phrase};
+use crate::text::Text;
+
+pub(super) const NO_LOCK: Text = Text::new("no lock", "没有锁");
+pub(super) const LAST_GIVEN: Text = Text::new("last given", "最新发出");
+pub(super) const NEVER_EXPIRES: Text = Text::new("never expires", "永不过期");
+pub(super) const QUEUE: Text = Text::new("queue", "队列");
+pub(super) const WATCHES: Text = Text::new("watches", "监听");
+
+pub(super) fn lock(holder: Option<NodeId>, left: Option<Span>, note: Option<Phrase>) -> Item {
+    Item::Lock(LockState { holder, left, note, ..LockState::default() })
+}
+
+pub(super) fn named_lock(name: Phrase, holder: Option<NodeId>, waiting: Vec<NodeId>) -> Item {
+    Item::Lock(LockState { name: Some(name), holder, waiting, ..LockState::default() })
+}
+
+/// Makes a queue, unless it would be empty.
+pub(super) fn queue(label: Text, tickets: Vec<(Phrase, Option<NodeId>)>) -> Option<Item> {
+    (!tickets.is_empty()).then(|| Item::Queue(label.into(), tickets))
+}
+
+/// Shows a server's data once: in memory while it is up, and on disk while it is down.
+pub(super) fn server(is_up: bool, items: Vec<Item>) -> Card {
+    let (memory, disk) = if is_up { (items, Vec::new()) } else { (Vec::new(), items) };
+    Card::of(memory, disk)
+}
+
+/// Shows the books. `by` names the worker that made a charge, if its idempotency key tells.
+pub(super) fn bank(ledger: &Ledger, by: &dyn Fn(&Charge) -> Option<NodeId>) -> Card {
+    let mut disk = Vec::from(ledger.accounts().map(|it| Item::amount(it.owner, it.balance)));
+    let charges = ledger.charges();
+    for (at, charge) in charges.iter().enumerate() {
+        let is_repeat = charges[..at].iter().any(|earlier| earlier.order == charge.order);
+        let stamp = if is_repeat { Stamp::Wrong } else { Stamp::Done };
+        let order = phrase!("order {}", "订单 {}", charge.order);
+        disk.push(Slip::new(order, Cents(-charge.amount.0), stamp).by(by(charge)).into());
+    }
+    disk.extend((charges.len()..2).map(|_| Item::Space));
+    let newest = Text::new("newest seen", "见过的最新");
+    disk.extend(ledger.newest_fence(ORDER).map(|fence| Item::token(newest, fence.0)));
+    Card::of([], disk)
+}

@@ -1,0 +1,36 @@
+//! The card of a Redis: the lock with its lease, and the counter of fencing tokens.
+
+use super::{Redis, RedisNode, Timer, holder, lock_key};
+use crate::kernel::Span;
+use crate::protocols::actor::Seen;
+use crate::protocols::card::{Card, Item};
+use crate::protocols::lock::{ORDER, cards};
+use crate::protocols::wording::phrase;
+use crate::services::redis::{Key, Keyspace};
+
+/// Shows the keys in memory, or those in the append-only file while Redis is down.
+pub(crate) fn card(redis: Option<&Redis>, node: &Seen<impl RedisNode>) -> Card {
+    let key = Key::from(lock_key(ORDER));
+    let items = match redis {
+        Some(redis) => {
+            let due = redis.due.contains(&key).then_some(Span::ZERO);
+            items(&redis.keyspace, &key, node.remaining(&Timer::Expiry(key.clone())).or(due))
+        }
+        None if node.disk.keyspace.is_empty() => Vec::new(),
+        None => items(&node.disk.keyspace, &key, node.disk.left(&key)),
+    };
+    cards::server(redis.is_some(), items)
+}
+
+fn items(keyspace: &Keyspace, lock: &Key, left: Option<Span>) -> Vec<Item> {
+    let holder = holder(keyspace);
+    let note = match keyspace.hash(lock) {
+        Some([(_, count), ..]) => Some(phrase!("count {}", "计数 {}", count)),
+        _ => (holder.is_some() && left.is_none()).then(|| cards::NEVER_EXPIRES.into()),
+    };
+    let mut items = vec![cards::lock(holder, left, note)];
+    // Clients differ in what they call the counter, but none has a third key.
+    let counter = keyspace.iter().find(|(key, _)| *key != lock);
+    items.extend(counter.map(|(_, last)| Item::token(cards::LAST_GIVEN, last)));
+    items
+}

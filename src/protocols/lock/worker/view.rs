@@ -1,0 +1,57 @@
+//! A worker's memory, as its card and its glance show it.
+
+use super::{Doing, Lock, Memory, Phase, Task, Worker};
+use crate::kernel::NodeId;
+use crate::protocols::card::Item;
+use crate::protocols::{Glance, Row};
+use crate::text::Text;
+
+impl<L: Lock> Worker<L> {
+    pub(super) fn items(&self, me: NodeId, memory: &Memory<L::Client>) -> Vec<Item> {
+        let peers: Vec<_> =
+            (1..=self.workload.workers).map(NodeId).filter(|it| *it != me).collect();
+        let mut items = self.lock.items(&memory.client, &peers);
+        if let Some(Task { phase: Phase::Holding { hold, .. }, .. }) = memory.task
+            && let Some(fence) = hold.fence
+        {
+            items.insert(0, Item::token(Text::new("my token", "我的令牌"), fence.0));
+        }
+        items
+    }
+
+    pub(super) fn glance_memory(&self, memory: &Memory<L::Client>) -> Glance {
+        let Some(task) = memory.task else {
+            let memory = self.lock.glance(&memory.client);
+            let badge = Some(Text::new("idle", "空闲").into());
+            return Glance { badge, memory, ..Glance::default() };
+        };
+        let badge = match task.phase {
+            Phase::Acquiring { .. } => Text::new("asks for the lock", "申请锁"),
+            Phase::Waiting { .. } => Text::new("waits for the lock", "等待锁"),
+            Phase::Holding { doing, .. } => match doing {
+                Doing::Reading => Text::new("asks: paid?", "查询是否已付"),
+                Doing::Working => Text::new("works", "处理中"),
+                Doing::Charging => Text::new("charges", "扣款中"),
+            },
+        };
+        let mut rows = vec![
+            Row::new(Text::new("order", "订单"), task.job.order),
+            Row::new(Text::new("attempt", "本次尝试"), task.job.id),
+            Row::new(Text::new("doing", "正在做"), badge),
+        ];
+        match task.phase {
+            Phase::Acquiring { tries } | Phase::Waiting { tries } => {
+                let label = Text::new("times it asked for the lock", "申请锁的次数");
+                rows.push(Row::new(label, tries));
+            }
+            Phase::Holding { hold, .. } => {
+                let believes = Text::new("believes it holds the lock", "自认为持有锁");
+                rows.push(Row::new(believes, Text::new("yes", "是")));
+                let token = Text::new("fencing token", "栅栏令牌");
+                rows.extend(hold.fence.map(|fence| Row::new(token, fence.0)));
+            }
+        }
+        rows.extend(self.lock.glance(&memory.client));
+        Glance { badge: Some(badge.into()), busy: true, memory: rows, ..Glance::default() }
+    }
+}
