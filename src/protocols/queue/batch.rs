@@ -2,11 +2,14 @@
 //!
 //! If only the answer was lost, the tasks are queued twice. So it takes a keyed effect, too.
 
-use super::{AMOUNT, GATEWAY, QUEUE, Workload, event};
+use super::{AMOUNT, GATEWAY, QUEUE, Workload, event, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, PaymentId, Score, Settlement};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, ask_again};
+use crate::protocols::card::{Card, Slip, Stamp};
+use crate::protocols::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, ask_again, phrase,
+};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -47,6 +50,10 @@ impl Dated for Progress {}
 impl Worded for Submit {
     fn words(&self) -> MessageWords {
         "submit top-ups".into()
+    }
+
+    fn short(&self) -> Phrase {
+        phrase!("top-ups", "一批充值")
     }
 }
 
@@ -95,6 +102,15 @@ impl Actor for Batch {
         };
         let disk = word.map(|word| Row::new(Text::new("batch", "批次"), word));
         Glance::of([], disk)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let (word, stamp) = match node.disk {
+            Progress::NotSubmitted => return Card::default(),
+            Progress::Open => (Text::new("open", "待入队"), Stamp::Open),
+            Progress::Queued => (short::QUEUED, Stamp::Done),
+        };
+        Card::of([], [Slip::new(Text::new("top-ups", "充值"), word, stamp).into()])
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -11,12 +11,16 @@ pub mod bank;
 mod batch;
 pub mod broker;
 pub mod bullmq;
+#[cfg(test)]
+mod card_tests;
+mod cards;
 pub mod claims;
 pub mod event;
 pub mod jobs;
 mod laws;
 pub mod polling;
 pub mod redis;
+mod short;
 mod trials;
 pub mod wire;
 mod words;

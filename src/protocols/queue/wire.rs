@@ -1,9 +1,9 @@
 //! What workers and the bank say to each other, whatever the queue.
 
-use super::AMOUNT;
+use super::{AMOUNT, short};
 use crate::kernel::Dated;
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Credit {
@@ -37,6 +37,13 @@ impl Worded for Credit {
                     "告诉 {} 已经入账"
                 )
             }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Credit::Post { top_up, .. } => short::credit(*top_up),
+            Credit::Done(_) => short::CREDITED.into(),
         }
     }
 }

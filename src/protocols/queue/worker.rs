@@ -4,10 +4,11 @@ use std::fmt::{self, Debug};
 
 use super::batch::in_hand;
 use super::wire::Credit;
-use super::{AMOUNT, FIRST_WORKER, Workload, event};
+use super::{AMOUNT, FIRST_WORKER, Workload, event, short};
 use crate::kernel::{Dated, Jump, NodeId, Rule, Span};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Data, Message, Seen};
+use crate::protocols::card::{Card, Item};
 use crate::protocols::wording::{Timed, TimerWords, bank_timeout};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -58,6 +59,11 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
         _: &mut Context<Self>,
     ) -> (Rule, Heard) {
         IGNORED
+    }
+
+    /// Lists what the worker's card shows besides the task that it works on.
+    fn items(&self, _: &Self::Client) -> Vec<Item> {
+        Vec::new()
     }
 }
 
@@ -230,6 +236,11 @@ impl<F: Feed> Actor for Worker<F> {
         });
         let row = |value| Row { label: Text::new("task", "任务").into(), value };
         Glance { busy: task.is_some(), badge: badge.clone(), ..Glance::of(badge.map(row), []) }
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let memory = node.memory.map(|memory| self.feed.items(&memory.client));
+        Card::of(memory.unwrap_or_default(), []).vacant(short::NO_TASK)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -1,13 +1,15 @@
 //! A worker's side of the broker.
 
 use super::super::worker::{Context, Feed, Heard, IGNORED};
-use super::super::{QUEUE, Workload, event};
+use super::super::{QUEUE, Workload, cards, event};
 use super::{Delivery, Say};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::Never;
 use crate::protocols::actor::Message;
+use crate::protocols::card::Item;
 use crate::ran;
+use crate::text::Text;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Consumer {
@@ -156,5 +158,11 @@ impl Feed for Consumer {
             self.steal_after(client, cx.me(), cx);
         }
         next
+    }
+
+    fn items(&self, client: &Client) -> Vec<Item> {
+        let reserved =
+            cards::tasks(Text::new("reserved", "已预取"), client.reserved.iter().map(|it| it.task));
+        Vec::from_iter((!client.reserved.is_empty()).then_some(reserved))
     }
 }

@@ -26,13 +26,13 @@ mod consumer;
 mod server;
 mod words;
 
-use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload};
+use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Role};
 use crate::text::Text;
 
@@ -146,5 +146,18 @@ impl Worded for Say {
                 says!("nothing to steal", "has nothing to spare for {}", "没有任务可以让给 {}")
             }
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Say::Publish(_) => short::TASKS,
+            Say::Published => short::QUEUED,
+            Say::Get => short::NEXT,
+            Say::Deliver(it) | Say::Stolen(Some(it)) => return short::task(it.task),
+            Say::Ack(it) => return phrase!("ack {}", "确认 {}", it.task),
+            Say::Reset => short::CLOSED,
+            Say::Steal => Text::new("steal?", "窃取任务"),
+            Say::Stolen(None) => short::NO_TASK,
+        })
     }
 }

@@ -17,13 +17,13 @@ mod server;
 mod words;
 
 use super::worker::{Context, Feed, Heard, IGNORED, Token};
-use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload};
+use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Timed, TimerWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
 use crate::protocols::{Entry, Role};
 use crate::text::Text;
 use crate::{ran, rule};
@@ -106,6 +106,18 @@ impl Worded for Say {
             ),
             Say::Reset => says!("RST", "resets the connection of {}", "重置 {} 的连接"),
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Say::AddJobs(_) => short::TASKS,
+            Say::Added => short::QUEUED,
+            Say::MoveToActive(_) => short::NEXT,
+            Say::Active(_, job) => return short::task(*job),
+            Say::ExtendLock(_, job) => return short::renew(*job),
+            Say::MoveToFinished(_, job) => return phrase!("done {}", "完成 {}", job),
+            Say::Reset => short::CLOSED,
+        })
     }
 }
 

@@ -1,10 +1,11 @@
 //! The queue: BullMQ's scripts on its lists and sets in Redis, each one step.
 
-use super::super::{AMOUNT, Workload, event, in_hand};
+use super::super::{AMOUNT, Workload, cards, event, in_hand, short};
 use super::{Say, Token};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{PaymentId, Score, Settlement};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Slip, Stamp};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -138,6 +139,23 @@ impl Actor for Queue {
             Row::nth(Text::new("job {}", "任务 {}"), job.id, state)
         };
         Glance::of([], node.disk.all.iter().map(row))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let waiting = node.disk.all.iter().filter(|job| job.state == State::Waiting);
+        let mut disk = vec![cards::tasks(cards::WAITING, waiting.map(|job| job.id))];
+        for &Job { id, state, .. } in &node.disk.all {
+            disk.push(match state {
+                State::Active(lock) => {
+                    cards::leased(id, lock.map(|it| it.worker), node.remaining(&Timer::Lock(id)))
+                }
+                State::Failed => {
+                    Slip::new(short::task(id), Text::new("failed", "失败"), Stamp::Wrong).into()
+                }
+                State::Waiting | State::Completed => continue,
+            });
+        }
+        Card::of([], disk)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

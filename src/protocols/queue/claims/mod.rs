@@ -34,6 +34,7 @@ use super::{ARENA, Errand, Nodes, QUEUE, Workload};
 use crate::kernel::{NodeId, Offset, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::card::Item;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{Timed, TimerWords};
@@ -237,5 +238,9 @@ impl Feed for Claims {
             (Timer::Heartbeat, Client::Work(job)) => ran!(self.extend(job, cx)),
             (Timer::Heartbeat, _) => IGNORED,
         }
+    }
+
+    fn items(&self, _: &Client) -> Vec<Item> {
+        vec![Item::Clock]
     }
 }

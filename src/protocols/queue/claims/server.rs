@@ -2,11 +2,12 @@
 
 use super::super::bank::Accounts;
 use super::super::worker::Token;
-use super::super::{AMOUNT, Workload, event, in_hand};
+use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::wire::{Answer, Lease, Outcome, Statement};
 use crate::kernel::{Countdown, Dated, Jump, NodeId, Rule};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -99,6 +100,22 @@ impl Actor for Server {
         };
         let accounts = node.disk.accounts.rows();
         Glance::of([], node.disk.jobs.iter().map(row).chain(accounts))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let waiting = node.disk.jobs.iter().filter(|job| job.state == State::Waiting);
+        let mut disk = vec![cards::tasks(cards::WAITING, waiting.map(|job| job.id))];
+        for job in &node.disk.jobs {
+            if let State::Claimed(by, left) = job.state {
+                disk.push(cards::leased(job.id, Some(by.worker), Some(left.local())));
+            }
+        }
+        disk.extend(node.disk.accounts.items());
+        Card::of(node.memory.map(|()| Item::Clock), disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Bank)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

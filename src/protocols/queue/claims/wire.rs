@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::super::worker::Token;
-use super::super::{AMOUNT, bank};
+use super::super::{AMOUNT, bank, short};
 use crate::kernel::{Countdown, Dated, Offset, Span};
 use crate::ledger::PaymentId;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::text::Text;
 
 /// Each is a transaction by itself.
@@ -124,6 +124,15 @@ impl Worded for Statement {
         };
         MessageWords::new(self.to_string(), means)
     }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Statement::Insert(_) => short::TASKS.into(),
+            Statement::Claim(..) => short::NEXT.into(),
+            Statement::Extend(_, job, _) => short::renew(*job),
+            Statement::End(_, job, _) => short::credit(*job),
+        }
+    }
 }
 
 impl Worded for Answer {
@@ -149,5 +158,16 @@ impl Worded for Answer {
                 says!("UPDATE 0", "tells {} that it has lost the job", "告诉 {} 任务已经不归它了")
             }
         }
+    }
+
+    fn short(&self) -> Phrase {
+        let Answer::To(_, outcome) = self else { return short::QUEUED.into() };
+        Phrase::from(match outcome {
+            Outcome::Claimed(Some(job)) => return short::task(*job),
+            Outcome::Claimed(None) => short::NO_TASK,
+            Outcome::Extended(true) => short::OK,
+            Outcome::Ended(true) => short::CREDITED,
+            Outcome::Extended(false) | Outcome::Ended(false) => Text::new("not yours", "已不归你"),
+        })
     }
 }

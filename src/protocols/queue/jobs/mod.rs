@@ -23,13 +23,13 @@ mod words;
 
 use super::polling::{Misses, PATIENCE, POLL, Wait};
 use super::worker::{Context, Feed, Heard, IGNORED};
-use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank};
+use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::protocols::{Entry, Role};
 use crate::ran;
 use crate::services::sql::{
@@ -126,6 +126,28 @@ impl Worded for Say {
                 "告诉 {} 事务已不存在"
             ),
         }
+    }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Say::Connect => Text::new("connect", "连接"),
+            Say::Query(_, statements) => match statements[..] {
+                [_, Statement::Insert(..), ..] => short::TASKS,
+                [_, Statement::Select(..)] => short::NEXT,
+                [Statement::Update("accounts", ..)] => Text::new("credit", "入账"),
+                [Statement::Update("accounts", ..), ..] => Text::new("credit, done", "入账并完成"),
+                [Statement::Update(..), ..] => Text::new("done", "完成"),
+                _ => Text::new("ROLLBACK", "ROLLBACK"),
+            },
+            Say::Answer(_, Reply::Rows(rows)) => match rows.first().and_then(|row| row.first()) {
+                Some(Value::Integer(job)) => return short::task(PaymentId(*job as u32)),
+                _ => short::NO_TASK,
+            },
+            Say::Answer(_, Reply::Error(_)) => Text::new("error", "出错"),
+            Say::Answer(Line::Accounts, _) => short::CREDITED,
+            Say::Connected | Say::Answer(..) => short::OK,
+            Say::Closed => short::CLOSED,
+        })
     }
 }
 

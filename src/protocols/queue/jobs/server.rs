@@ -1,12 +1,13 @@
 //! The bank's database as a node: jobs and accounts.
 
 use super::super::bank::{self, Accounts};
-use super::super::{AMOUNT, Workload, event, in_hand};
+use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::{Line, Say};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::wording::{self, TimerWords};
+use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::wording::{self, Phrase, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::sql::{Database, Reply, Session, Statement, Table, Value, Waits};
@@ -91,6 +92,23 @@ impl Actor for Server {
         };
         let jobs = table(node.disk, "jobs").into_iter().flat_map(Table::committed).map(job);
         Glance::of(locked, jobs.chain(accounts(node.disk).rows()))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let locked = node.memory.and_then(|database| table(database, "jobs")).map(|jobs| {
+            let ticket = |job: &[Value]| {
+                let Session(worker) = jobs.holder(&job[0])?;
+                Some((Phrase::from(&job[0]), Some(NodeId(worker as u8))))
+            };
+            Item::Queue(phrase!("locked", "已锁定"), jobs.committed().filter_map(ticket).collect())
+        });
+        let mut disk = accounts(node.disk).items();
+        disk.insert(0, cards::tasks(cards::WAITING, waiting(node.disk)));
+        Card::of(locked, disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Bank)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

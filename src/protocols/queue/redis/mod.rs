@@ -16,13 +16,13 @@ mod server;
 mod words;
 
 use super::worker::{Context, Feed, Heard, IGNORED};
-use super::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload};
+use super::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
-use crate::protocols::wording::{MessageWords, Worded, says};
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Never, Role};
 use crate::ran;
 use crate::services::redis::{Bytes, Reply, Request};
@@ -112,6 +112,23 @@ impl Worded for Say {
             Say::Reset => says!("RST", "resets the connection of {}", "重置 {} 的连接"),
         }
     }
+
+    fn short(&self) -> Phrase {
+        Phrase::from(match self {
+            Say::Request(_, request) => match request.arguments() {
+                [command, .., last] => match &**command {
+                    b"LPUSH" => short::TASKS,
+                    b"RPUSH" => return phrase!("put back {}", "放回 {}", last),
+                    b"LREM" => return phrase!("remove {}", "删除 {}", last),
+                    b"LRANGE" => Text::new("working?", "哪些在处理？"),
+                    _ => short::NEXT,
+                },
+                _ => short::NEXT,
+            },
+            Say::Reply(_, reply) => return short_reply(reply),
+            Say::Reset => short::CLOSED,
+        })
+    }
 }
 
 fn means(request: &Request) -> Option<Text> {
@@ -123,6 +140,19 @@ fn means(request: &Request) -> Option<Text> {
         b"LRANGE" => Text::new("asks {} what is worked on", "向 {} 查询处理中的任务"),
         _ => return None,
     })
+}
+
+fn short_reply(reply: &Reply) -> Phrase {
+    let task_in = |reply: &Reply| reply.as_bulk().and_then(task);
+    let taken = match reply {
+        Reply::Array(items) => match &items[..] {
+            // `BRPOP` names the list before the task.
+            [list, item] if task_in(list).is_none() => item,
+            _ => return phrase!("{} working", "{} 个处理中", items.len()),
+        },
+        reply => reply,
+    };
+    task_in(taken).map_or(short::OK.into(), short::task)
 }
 
 /// How workers take tasks from lists.

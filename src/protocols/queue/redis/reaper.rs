@@ -3,11 +3,12 @@
 //! A list does not say since when a task is there. So the reaper looks at it again and again, and returns what it has
 //! seen before. It pushes the task first and removes it then: in a crash between the two it is there twice, not lost.
 
-use super::super::{QUEUE, event};
+use super::super::{QUEUE, cards, event};
 use super::{Say, WORKING, push, remove, task};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -75,6 +76,15 @@ impl Actor for Reaper {
             Row::new(Text::new("worked on when last seen", "上次查看时处理中"), known.join(" "))
         });
         Glance::of(known, [])
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let seen = Text::new("last seen", "上次看到");
+        Card::of(node.memory.map(|known| cards::tasks(seen, known.iter().rev().copied())), [])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Watcher)
     }
 }
 

@@ -1,10 +1,11 @@
 //! Redis as a node. At the start of a run all workers wait at the empty list.
 
-use super::super::{AMOUNT, Workload, in_hand};
+use super::super::{AMOUNT, Workload, cards, in_hand};
 use super::{Asked, Lists, Say, WAITING, WORKING, task};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::Score;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::Card;
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::services::redis::waiting::Waiting;
@@ -82,6 +83,16 @@ impl Actor for Server {
         });
         let disk = node.disk.as_ref().map_or_else(Vec::new, rows);
         Glance::of(memory, disk)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let list = |label, key: &str| {
+            let items = node.disk.as_ref().and_then(|keyspace| keyspace.list(key.as_bytes()));
+            cards::tasks(label, items.unwrap_or_default().iter().rev().filter_map(task))
+        };
+        let mut disk = vec![list(cards::WAITING, WAITING)];
+        disk.extend(self.lists.reliable.then(|| list(Text::new("working", "处理中"), WORKING)));
+        Card::of([], disk)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -1,0 +1,25 @@
+//! Parts of cards that several queues share.
+
+use super::short;
+use crate::kernel::{NodeId, Span};
+use crate::ledger::PaymentId;
+use crate::protocols::card::{Item, Slip, Stamp};
+use crate::text::Text;
+
+pub(super) const WAITING: Text = Text::new("waiting", "等待中");
+
+/// Lists tasks that belong to no worker, the next one first.
+pub(super) fn tasks(label: Text, tasks: impl Iterator<Item = PaymentId>) -> Item {
+    Item::Queue(label.into(), tasks.map(|task| (task.into(), None)).collect())
+}
+
+/// Shows a task that a worker has for a time, or had.
+pub(super) fn leased(task: PaymentId, worker: Option<NodeId>, left: Option<Span>) -> Item {
+    let is_over = worker.is_none() || left == Some(Span::ZERO);
+    let state =
+        if is_over { Text::new("expired", "已过期") } else { Text::new("taken", "已认领") };
+    Slip::new(short::task(task), state, Stamp::Open)
+        .by(worker)
+        .lasting(left.filter(|_| !is_over))
+        .into()
+}
