@@ -36,7 +36,8 @@ impl Column<'_> {
         let (icon, ground) =
             lock.holder.map_or((Icon::UNLOCKED, "s-vacant"), |_| (Icon::LOCK, "s-tinted"));
         self.pen.icon("s-own", icon, (self.x + 11.0, self.y + LINE / 2.0), 15.0);
-        let h = self.pair("s-ink", (22.0, 5.0), name, holder);
+        let value = self.left(lock).map_or(holder.to_owned(), |left| format!("{holder} · {left}"));
+        let h = self.pair("s-ink", (22.0, 5.0), name, &value);
         self.pen.behind(first, ground, self.area(h), 6.0);
         h
     }

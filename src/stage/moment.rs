@@ -1,5 +1,7 @@
 //! Everything that the stage shows after one step, before it has a place.
 
+use std::mem::discriminant;
+
 use super::content::{self, Piece, Wait};
 use super::mail::{self, Envelope};
 use super::survey::{Survey, cards, claims};
@@ -114,6 +116,10 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 /// Lists what a node had in memory at the last step before its crash.
 fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    // A server shows what it has in both places once: in memory, and on disk only while it is down.
+    let now = run.world().card(node).unwrap_or_default();
+    let has = |disk: &[Item], item| disk.iter().any(|it| discriminant(it) == item);
+    card.memory.retain(|it| has(&card.disk, discriminant(it)) || !has(&now.disk, discriminant(it)));
     count(run, node, &mut card);
     content::memory(node, &card, &claims(run.index(), step), &[], names)
 }

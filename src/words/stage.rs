@@ -6,6 +6,13 @@ pub(crate) const TITLE: Text =
     Text::new("Stage: the machines and their messages", "舞台：各台机器及其消息");
 pub(crate) const HINT: Text =
     Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
+pub(crate) const LEGEND: Text = Text::new(
+    "On the stage, a card shows a machine’s memory, and below it its disk. A ring is time that runs out. Amber is \
+     interference, red is wrong. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
+     wires to cut them.",
+    "舞台上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示人为干预，红色表示出错。\
+     沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断。",
+);
 pub(crate) const VIEW: Text = Text::new("Picture", "视图");
 pub(crate) const STAGE: Text = Text::new("Stage", "舞台");
 pub(crate) const BOTH: Text = Text::new("Both", "两者");
