@@ -1,8 +1,6 @@
 //! A simple text format: each field is its length in bytes, a colon, its text and a newline.
 //!
-//! For what the browser stores and for messages between page and worker. It needs no escaping, so
-//! scripts stay readable in it, and its reader adds far less code to the page than a general format
-//! would.
+//! Sessions of version 2 are stored in it.
 
 use std::str::FromStr;
 
@@ -26,6 +24,7 @@ impl Writer {
 }
 
 /// Reads fields in order. `None` means that the text is malformed or has ended.
+#[derive(Clone)]
 pub struct Reader<'a> {
     rest: &'a str,
     at: usize,

@@ -2,7 +2,7 @@
 let python; // resolves when the interpreter is there, or cannot be had
 self.addEventListener("message", (event) => {
   // A run of somebody's own program needs its interpreter first. What is asked meanwhile waits, too.
-  if (python === true || (!python && !event.data.includes("\nprogram\n"))) return;
+  if (python === true || (!python && !JSON.parse(event.data).needs_python)) return;
   event.stopImmediatePropagation();
   python ??= import("./python.js").catch(() => {}).then(() => (python = true));
   python.then(() => self.dispatchEvent(new MessageEvent("message", { data: event.data })));

@@ -1,19 +1,67 @@
-//! The messages between the page and the laboratory, as text.
+//! The messages between the page and the laboratory.
 
-use super::sheet::Place;
-use crate::fields::{Reader, Writer};
+use serde::{Deserialize, Serialize};
+
+pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
+use super::sheet::{Place, Sheet};
+use crate::engine::Script;
+use crate::json;
 use crate::words::Lang;
 
-/// Repeat the current sheet, in the language of this ask.
-pub const SAY: &str = ".say";
-/// Pause the job, or resume it.
-pub const PAUSE: &str = ".pause";
-/// Stop the job and report what it has found.
-pub const STOP: &str = ".stop";
-/// Drop the job.
-pub const LEAVE: &str = ".leave";
+/// A job to begin, or an order to the current one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Command {
+    /// Repeat the current sheet, with the language and the values of this ask.
+    #[default]
+    Refresh,
+    /// Pause the job, or resume it.
+    Pause,
+    /// Stop the job and report what it has found.
+    Stop,
+    /// Drop the job.
+    Leave,
+    /// Check the run's calls and answers against a model.
+    History,
+    /// Vary the run's numbers.
+    WhatIf,
+    /// List the experiments.
+    Experiments,
+    /// Measure the experiment of this name.
+    Experiment(String),
+    /// Judge every protocol of the run's arena.
+    Table,
+    /// Explain why the law of this name broke.
+    Why(String),
+    /// Lay the run beside another one.
+    Compare,
+    /// Ask for the bounds of a search.
+    Form(Goal),
+    /// Search within the bounds of the form.
+    Search(Goal),
+    /// Search for one fault that breaks any law.
+    BreakAny,
+    /// Find the fewest faults that break the law of this name.
+    Par(String),
+    /// A command that this version does not have.
+    #[serde(other)]
+    Unknown,
+}
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The result that a search hopes for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Goal {
+    Break,
+    Prove,
+}
+
+impl Command {
+    /// Tells whether it replaces the current job.
+    pub fn begins_job(&self) -> bool {
+        !matches!(self, Command::Refresh | Command::Pause | Command::Stop | Command::Leave)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
     /// As the page shows it.
     pub title: String,
@@ -23,112 +71,62 @@ pub struct Shown {
     pub step: u32,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
     /// Answers carry the same number.
     pub number: u32,
     pub lang: Lang,
-    /// A word and its arguments. If it begins with a dot, it is about the current job.
-    pub command: String,
+    pub command: Command,
     /// Fields that changed since the last ask: name and value.
     pub values: Vec<(String, String)>,
     /// Empty for commands about the current job.
     pub runs: Vec<Shown>,
 }
 
-/// Whether a command is about the current job.
-pub fn is_aside(command: &str) -> bool {
-    command.starts_with('.')
+/// An ask on its way to the worker.
+#[derive(Serialize, Deserialize)]
+struct Envelope<A> {
+    /// Whether static/lab.js has to load the interpreter first.
+    needs_python: bool,
+    ask: A,
 }
 
 impl Ask {
     pub fn write(&self) -> String {
-        let to = &mut Writer::default();
-        to.put(self.number);
-        to.put(self.lang.tag());
-        to.put(&self.command);
-        to.put(self.values.len());
-        for (name, value) in &self.values {
-            to.put(name);
-            to.put(value);
-        }
-        to.put(self.runs.len());
-        for run in &self.runs {
-            to.put(&run.title);
-            to.put(&run.script);
-            to.put(run.step);
-        }
-        std::mem::take(to).finish()
+        let mut scripts = self.runs.iter().filter_map(|run| Script::parse(&run.script).ok());
+        let needs_python = scripts.any(|script| script.setup.settings.program().is_some());
+        json::write(&Envelope { needs_python, ask: self })
     }
 
     pub fn read(text: &str) -> Option<Ask> {
-        let from = &mut Reader::new(text);
-        Some(Ask {
-            number: from.number()?,
-            lang: Lang::of_tag(from.text()?)?,
-            command: from.text()?.to_owned(),
-            values: from.list(|from| Some((from.text()?.to_owned(), from.text()?.to_owned())))?,
-            runs: from.list(|from| {
-                let (title, script) = (from.text()?.to_owned(), from.text()?.to_owned());
-                Some(Shown { title, script, step: from.number()? })
-            })?,
-        })
+        json::read(text).map(|Envelope { ask, .. }| ask)
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Drawn {
-    pub title: String,
-    /// Whether it needs a wide panel.
-    pub wide: bool,
-    /// Scripts of the runs that it opens.
-    pub runs: Vec<String>,
-    /// HTML. The page leaves a part alone that is the same as before.
-    pub parts: Vec<String>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     pub number: u32,
     /// Where the page should go at once.
     pub visit: Option<Place>,
     /// The fewest faults that win a challenge.
     pub par: Option<u32>,
-    pub sheet: Drawn,
+    pub sheet: Sheet,
 }
 
 impl Answer {
     pub fn write(&self) -> String {
-        let mut to = Writer::default();
-        to.put(self.number);
-        to.put_option(self.visit.map(|place| place.to_string()));
-        to.put_option(self.par);
-        to.put(&self.sheet.title);
-        to.put(u8::from(self.sheet.wide));
-        for texts in [&self.sheet.runs, &self.sheet.parts] {
-            to.put(texts.len());
-            texts.iter().for_each(|text| to.put(text));
-        }
-        to.finish()
+        json::write(self)
     }
 
     pub fn read(text: &str) -> Option<Answer> {
-        let from = &mut Reader::new(text);
-        let number = from.number()?;
-        let visit = from.option()?.and_then(Place::parse);
-        let par = from.option()?.and_then(|par| par.parse().ok());
-        let title = from.text()?.to_owned();
-        let wide = from.text()? == "1";
-        let mut texts = || from.list(|from| from.text().map(str::to_owned));
-        let (runs, parts) = (texts()?, texts()?);
-        Some(Answer { number, visit, par, sheet: Drawn { title, wide, runs, parts } })
+        json::read(text)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::{html, sheet};
+    use crate::lab::sheet;
 
     #[test]
     fn what_is_asked_arrives() {
@@ -136,7 +134,7 @@ mod tests {
         let ask = Ask {
             number: 3,
             lang: Lang::Zh,
-            command: "why an_order_is_charged_once".into(),
+            command: Command::Why("an_order_is_charged_once".into()),
             values: vec![("faults".into(), "2".into())],
             runs: vec![run.clone(), run],
         };
@@ -144,9 +142,21 @@ mod tests {
     }
 
     #[test]
+    fn only_a_run_with_a_program_needs_python() {
+        let own = crate::engine::program::script_of("def pay(order):\n    pass\n");
+        for (script, needs_python) in [(own, true), ("run lock/none\n".into(), false)] {
+            let runs = vec![Shown { title: "\nprogram\n".into(), script, step: 0 }];
+            let ask =
+                Ask { number: 1, lang: Lang::En, command: Command::History, values: vec![], runs };
+            let sent: serde_json::Value = json::read(&ask.write()).unwrap();
+            assert_eq!(sent["needs_python"], needs_python);
+        }
+    }
+
+    #[test]
     fn what_is_answered_arrives() {
         let place = Place { run: 1, step: 30 };
-        let sheet = html::draw(&sheet::tests::everything());
+        let sheet = sheet::tests::everything();
         let answer = Answer { number: 4, visit: Some(place), par: Some(1), sheet };
         let text = answer.write();
         assert_eq!(Answer::read(&text), Some(answer));

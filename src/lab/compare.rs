@@ -313,7 +313,7 @@ mod tests {
             let ask = Ask {
                 number: 1,
                 lang: Lang::Zh,
-                command: "compare".into(),
+                command: crate::lab::Command::Compare,
                 values: vec![],
                 runs: vec![Shown { script, ..Shown::default() }],
             };

@@ -1,6 +1,7 @@
 //! Measured chances as a figure that becomes sharper while it is looked at, and what a payment costs.
 
-use super::ask;
+use super::ask::Command;
+pub use super::compat::EXPERIMENT;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};
 use crate::catalog::{Arena, Entry};
@@ -12,8 +13,6 @@ use crate::figure::Drawing;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, experiment as say};
 
-/// The command that lists all experiments. With a name, it begins one.
-pub const EXPERIMENT: &str = "experiment";
 const TITLE: Text = Text::new("Measured curves", "实测曲线");
 
 const COSTS: &str = "costs";
@@ -49,7 +48,7 @@ pub fn begin(name: &str, arena: &'static Arena) -> Box<dyn Job> {
 
 /// A button that leads to all experiments.
 pub fn offer(lang: Lang) -> Block {
-    let command = EXPERIMENT.to_owned();
+    let command = Command::Experiments;
     Block::Buttons(vec![Button { label: TITLE.say(lang).to_owned(), command, ..Button::default() }])
 }
 
@@ -59,7 +58,7 @@ fn all(lang: Lang) -> Block {
     let costs = (COSTS, Text::new("What does one payment cost?", "一笔付款的代价是多少？"));
     let button = |(name, title): (&str, Text)| Button {
         label: title.say(lang).to_owned(),
-        command: format!("{EXPERIMENT} {name}"),
+        command: Command::Experiment(name.to_owned()),
         ..Button::default()
     };
     Block::Buttons(chances.chain([costs]).map(button).collect())
@@ -67,10 +66,10 @@ fn all(lang: Lang) -> Block {
 
 /// The figure, and links to save it.
 fn figure(lang: Lang, name: &str, drawing: &Drawing, csv: String) -> [Block; 2] {
-    let file = |ending: &str, label: Text, mime, content| File {
+    let file = |ending: &str, label: Text, mime: &str, content| File {
         name: format!("{name}.{ending}"),
         label: label.say(lang).to_owned(),
-        mime,
+        mime: mime.to_owned(),
         content,
     };
     let files = vec![
@@ -101,14 +100,14 @@ impl Measuring {
         let so_far = Text::new("{} of {} runs for each point.", "每个点已运行 {}/{} 次。");
         let so_far =
             fill(so_far.say(lang), &[self.measured.seeds(), SEEDS].map(|it| it.to_string()));
-        let button = |text: Text, command: &str| Button {
+        let button = |text: Text, command: Command| Button {
             label: text.say(lang).to_owned(),
-            command: command.to_owned(),
+            command,
             ..Button::default()
         };
         sheet.saying(Tone::Quiet, so_far).with(Block::Buttons(vec![
-            button(Text::new("Pause or resume", "暂停或继续"), ask::PAUSE),
-            button(Text::new("Stop here", "到此为止"), ask::STOP),
+            button(Text::new("Pause or resume", "暂停或继续"), Command::Pause),
+            button(Text::new("Stop here", "到此为止"), Command::Stop),
         ]))
     }
 

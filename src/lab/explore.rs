@@ -5,7 +5,7 @@ mod form;
 pub use form::{Form, asks_for_nothing};
 use form::{Suffers, first_law, is_allowed, law_of};
 
-use super::ask::{self, Ask};
+use super::ask::{Ask, Command, Goal};
 use super::filled::Filled;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
@@ -33,7 +33,8 @@ const LONG_MS: f64 = 20_000.0;
 pub struct Search {
     /// Judged together, the most serious first.
     laws: Vec<Law>,
-    again: &'static str,
+    /// The command behind “Other bounds”.
+    again: Command,
     bounds: Bounds,
     from: Timeline,
     search: Exploration,
@@ -60,7 +61,7 @@ struct Held {
 impl Search {
     /// The search that the form describes. `None` if it cannot begin at this step.
     pub fn of(ask: &Ask, filled: &Filled, run: Timeline) -> Option<Search> {
-        let prove = ask.command.starts_with("prove");
+        let prove = ask.command == Command::Search(Goal::Prove);
         let law = law_of(filled, &run)?;
         let number = |name| filled.value(name).and_then(|value| value.parse::<u8>().ok());
         let kinds = || Fault::ALL.into_iter().filter(|fault| is_allowed(filled, Some(law), *fault));
@@ -80,7 +81,8 @@ impl Search {
         let stands = ask.runs.first().map_or(0, |shown| shown.step);
         let here = (filled.value("from") == Some("here")).then_some(stands);
         let suffers = Suffers::of(filled, Some(law));
-        Search::begin(run, vec![law], bounds, here, suffers, if prove { "prove" } else { "break" })
+        let goal = if prove { Goal::Prove } else { Goal::Break };
+        Search::begin(run, vec![law], bounds, here, suffers, Command::Form(goal))
     }
 
     /// All that must always hold, in one search. If it does, then what must happen in the end.
@@ -99,7 +101,7 @@ impl Search {
         let kinds = kinds.filter(|fault| is_allowed(&Filled::default(), Some(law), *fault));
         let bounds = kinds.fold(Bounds::timed(1), |bounds, fault| bounds.with(fault, 1));
         let suffers = if law.is_of_the_end { Suffers::WhileOthersGoOn } else { Suffers::All };
-        Search::begin(run, laws, bounds, None, suffers, "break")
+        Search::begin(run, laws, bounds, None, suffers, Command::Form(Goal::Break))
     }
 
     /// What is still to be searched. If a law breaks, perhaps a more serious one does, too, only later.
@@ -132,7 +134,7 @@ impl Search {
         let bounds = Fault::ALL
             .into_iter()
             .fold(Bounds::timed(MOST_PAR), |bounds, fault| bounds.with(fault, MOST_PAR));
-        Search::begin(run, vec![law], bounds, None, Suffers::All, "par")
+        Search::begin(run, vec![law], bounds, None, Suffers::All, Command::Par(law.name.into()))
     }
 
     fn begin(
@@ -141,10 +143,10 @@ impl Search {
         bounds: Bounds,
         here: Option<u32>,
         suffers: Suffers,
-        again: &'static str,
+        again: Command,
     ) -> Option<Search> {
         let within = Bounds::outlasting(run.setup());
-        let any_time = again != "par" && here.is_none() && tries_any_time(&run);
+        let any_time = !matches!(again, Command::Par(_)) && here.is_none() && tries_any_time(&run);
         let bounds = Bounds { within, any_time, ..suffers.bound(bounds, &run) };
         let from = if let Some(step) = here {
             run.seek(step as usize);
@@ -239,11 +241,8 @@ impl Search {
         let states = self.before + self.now;
         let per_second = states as f64 * 1000.0 / state.spent_ms.max(1.0);
         let label = |text: Text| text.say(lang).to_owned();
-        let button = |text, command: &str| Button {
-            label: label(text),
-            command: command.to_owned(),
-            ..Button::default()
-        };
+        let button =
+            |text, command: Command| Button { label: label(text), command, ..Button::default() };
         let title = if state.paused {
             Text::new("Search paused", "搜索已暂停")
         } else {
@@ -261,9 +260,9 @@ impl Search {
             .saying(Tone::Quiet, say::progress(lang, progress, per_second as u64))
             // These never change, so they keep the focus.
             .with(Block::Buttons(vec![
-                button(Text::new("Pause or resume", "暂停或继续"), ask::PAUSE),
-                button(Text::new("Stop here", "停止搜索"), ask::STOP),
-                button(OTHER, self.again),
+                button(Text::new("Pause or resume", "暂停或继续"), Command::Pause),
+                button(Text::new("Stop here", "停止搜索"), Command::Stop),
+                button(OTHER, self.again.clone()),
             ]));
         if state.spent_ms > LONG_MS { sheet.saying(Tone::Quiet, patience.say(lang)) } else { sheet }
     }
@@ -311,13 +310,13 @@ impl Job for Search {
         let Some(answer) = &self.answer else { return self.going_on(lang, state) };
         let states = answer.progress.statistics.distinct;
         let timed = matches!(self.bounds.way, Way::Timed { .. });
-        let button = |text: Text, command: String, run, primary| Button {
+        let button = |text: Text, command: Command, run, primary| Button {
             label: text.say(lang).to_owned(),
             command,
             run,
             primary,
         };
-        let other = button(OTHER, self.again.to_owned(), 0, false);
+        let other = button(OTHER, self.again.clone(), 0, false);
         let mut sheet = match &answer.outcome {
             Outcome::Holds if self.held.iter().map(|held| held.laws.len()).sum::<usize>() > 1 => {
                 self.all_hold(lang)
@@ -354,7 +353,7 @@ impl Job for Search {
             sheet.runs = vec![script.clone()];
             let law = found.laws.first().copied().unwrap_or(self.laws[0]);
             let why = Text::new("Why?", "为什么？");
-            buttons.insert(0, button(why, format!("why {}", law.name), 1, true));
+            buttons.insert(0, button(why, Command::Why(law.name.into()), 1, true));
         }
         let draws = Text::new(
             "The search uses the shortest delays and waits (seed least) and tries everything else.",

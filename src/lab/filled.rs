@@ -1,6 +1,4 @@
-//! What is filled in, and how it is drawn while it is.
-
-use super::sheet::{Block, Sheet};
+//! The values that the user has entered into the fields of sheets.
 
 /// Field names and values.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,36 +18,5 @@ impl Filled {
             self.0.retain(|(known, _)| *known != one.0);
             self.0.push(one.clone());
         }
-    }
-}
-
-/// Draws fields so that the one in use keeps the focus.
-///
-/// The browser already shows a value that was just entered. Drawing it would replace the field and lose
-/// the focus. So a changed field is drawn with its old value once, and with the new one the next time.
-#[derive(Clone, Debug, Default)]
-pub struct Drawing {
-    /// The values as they were last drawn.
-    before: Filled,
-    /// The values entered since.
-    told: Filled,
-}
-
-impl Drawing {
-    pub fn is_told(&mut self, values: &[(String, String)]) {
-        self.told = Filled(values.to_vec());
-    }
-
-    pub fn of(&mut self, mut sheet: Sheet) -> Sheet {
-        let before = std::mem::take(&mut self.before);
-        for block in &mut sheet.blocks {
-            let Block::Field(field) = block else { continue };
-            let told = self.told.value(&field.name).is_some();
-            if let Some(shown) = before.value(&field.name).filter(|_| told) {
-                field.value = shown.to_owned();
-            }
-            self.before.0.push((field.name.clone(), field.value.clone()));
-        }
-        sheet
     }
 }

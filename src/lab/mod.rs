@@ -1,19 +1,20 @@
 //! The laboratory: long-running jobs, such as searches, in a web worker.
 //!
-//! The page sends an [`Ask`] as text and gets [`Answer`]s. Each holds a whole [`Sheet`](sheet::Sheet)
-//! as [HTML](html), with fields and buttons for the next ask. So the page needs no code for what the
-//! laboratory can do.
+//! The page sends an [`Ask`] and gets [`Answer`]s, both as JSON. Each answer holds a whole
+//! [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the page draws sheets, and needs
+//! no code for any one job.
 
 pub mod ask;
 pub mod compare;
+mod compat;
 pub mod experiment;
 pub mod explore;
 pub mod filled;
 pub mod history;
-pub mod html;
 pub mod operations;
 pub mod picture;
 pub mod runner;
+pub mod shape;
 pub mod sheet;
 pub mod table;
 pub mod verdict;
@@ -21,5 +22,5 @@ mod waves;
 pub mod what_if;
 pub mod why;
 
-pub use ask::{Answer, Ask, Shown};
+pub use ask::{Answer, Ask, Command, Goal, Shown};
 pub use runner::Runner;

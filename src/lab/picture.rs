@@ -1,6 +1,7 @@
 //! A finished run as a small picture: who held the lock, what was sent, what went wrong. It has the colours of
 //! the diagram.
 
+use super::shape::{Canvas, Length, Shape};
 use super::sheet::Place;
 use crate::engine::Timeline;
 use crate::kernel::{Fate, NodeId, Span};
@@ -8,7 +9,6 @@ use crate::protocols::simulation::Health;
 use crate::scene::labels::{Face, width};
 use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, colours, duration};
 use crate::words::Lang;
-use crate::words::text::escaped;
 
 /// The style sheet shows the one that fits.
 const WIDTHS: [(&str, f64); 3] = [("narrow", 360.0), ("middle", 460.0), ("broad", 640.0)];
@@ -34,41 +34,36 @@ pub struct Picture<'r> {
 }
 
 impl Picture<'_> {
-    pub fn draw(&self) -> String {
-        let name = escaped(&self.name);
+    pub fn draw(&self) -> Vec<Canvas> {
         let drawn = WIDTHS.iter().map(|(class, width)| {
             let viewport = Viewport { width: *width, height: 0.0, lang: self.lang, fit: true };
             let scene = Scene::beside(self.run, &viewport, self.scale);
             let height = bottom(&scene) + AXIS;
-            format!(
-                "<svg class=\"lab-picture {class}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
-                 aria-label=\"{name}\">{}</svg>",
-                self.inside(&scene)
-            )
+            Canvas {
+                class: (*class).to_owned(),
+                name: self.name.clone(),
+                size: [*width, height].map(Length::from),
+                shapes: self.inside(&scene),
+            }
         });
         drawn.collect()
     }
 
-    fn inside(&self, scene: &Scene) -> String {
+    fn inside(&self, scene: &Scene) -> Vec<Shape> {
         let mut parts = self.axis(scene);
-        parts.extend(scene.lanes.iter().map(|lane| {
-            let (y, name, from) = (line(lane.node), escaped(&lane.name), scene.frame.gutter);
-            format!(
-                "<rect class=\"diagram-own {}\" y=\"{}\" width=\"4\" height=\"14\"/>\
-                 <text x=\"8\" y=\"{}\">{name}</text>\
-                 <path class=\"diagram-lane\" d=\"M{from} {y}H{}\"/>",
-                colours(lane.node.0.into()),
-                y - 7.0,
-                y + 4.0,
-                scene.frame.width,
-            )
+        parts.extend(scene.lanes.iter().flat_map(|lane| {
+            let (y, frame) = (line(lane.node), &scene.frame);
+            let own = format!("diagram-own {}", colours(lane.node.0.into()));
+            [
+                Shape::rect(&own, [0.0, y - 7.0], [4.0, 14.0], 0.0),
+                Shape::text("", [8.0, y + 4.0], &lane.name),
+                Shape::path("diagram-lane", format!("M{} {y}H{}", frame.gutter, frame.width)),
+            ]
         }));
         parts.extend(scene.bands.iter().map(|band| {
-            let class = if band.health == Health::Down { "down" } else { "paused" };
+            let class = if band.health == Health::Down { "lab-down" } else { "lab-paused" };
             let (x, y, w) = (band.x + scene.shift, line(band.node) - 4.0, band.w.max(2.0));
-            format!(
-                "<rect class=\"lab-{class}\" x=\"{x:.1}\" y=\"{y}\" width=\"{w:.1}\" height=\"8\"/>"
-            )
+            Shape::rect(class, [x, y], [w, 8.0], 0.0)
         }));
         let claims = scene.bars.iter().filter(|bar| bar.payment.is_none());
         parts.extend(claims.map(|it| bar(it, scene.shift)));
@@ -76,11 +71,11 @@ impl Picture<'_> {
             parts.extend(scene.arrows.iter().map(|it| arrow(it, scene.shift)));
         }
         parts.extend(self.marks(scene));
-        parts.concat()
+        parts
     }
 
     /// The times that both runs share, and where they part.
-    fn axis(&self, scene: &Scene) -> Vec<String> {
+    fn axis(&self, scene: &Scene) -> Vec<Shape> {
         let (frame, bottom) = (&scene.frame, bottom(scene));
         let mut free = frame.gutter;
         let mut parts = Vec::new();
@@ -91,25 +86,19 @@ impl Picture<'_> {
                 continue;
             }
             free = x + half + 8.0;
-            parts.push(format!(
-                "<path class=\"diagram-moment\" d=\"M{x:.1} {TOP}V{bottom}\"/>\
-                 <text class=\"quiet centred\" x=\"{x:.1}\" y=\"{}\">{text}</text>",
-                bottom + 13.0
-            ));
+            parts.push(Shape::path("diagram-moment", format!("M{x:.1} {TOP}V{bottom}")));
+            parts.push(Shape::text("quiet centred", [x, bottom + 13.0], &text));
         }
-        parts.extend(self.parting.map(|time| {
+        if let Some(time) = self.parting {
             let x = self.scale.x(frame, time) - 4.0;
-            format!(
-                "<path class=\"lab-parting\" d=\"M{x:.1} 0V{bottom}\"/>\
-                 <text class=\"lab-parting\" x=\"{:.1}\" y=\"12\">≠</text>",
-                x + 4.0
-            )
-        }));
+            parts.push(Shape::path("lab-parting", format!("M{x:.1} 0V{bottom}")));
+            parts.push(Shape::text("lab-parting", [x + 4.0, 12.0], "≠"));
+        }
         parts
     }
 
     /// Faults, what broke a law, and what only this run did: with a word where there is room.
-    fn marks(&self, scene: &Scene) -> Vec<String> {
+    fn marks(&self, scene: &Scene) -> Vec<Shape> {
         let mut taken: Vec<(f64, f64, f64)> = Vec::new();
         let (telling, others): (Vec<_>, Vec<_>) = scene.marks.iter().partition(|it| it.is_telling);
         let shown = telling.into_iter().chain(others).filter_map(|mark| {
@@ -122,18 +111,14 @@ impl Picture<'_> {
             let has_bars =
                 scene.bars.iter().any(|bar| bar.payment.is_none() && line(bar.lane) == y);
             let is_free = taken.iter().all(|(at, a, b)| *at != y || to < *a || *b < from);
-            let mut word = String::new();
+            let mut shapes = vec![Shape::Dot([x, y].map(Length::from))];
             if !said.is_empty() && !has_bars && is_free {
                 taken.push((y, from, to));
-                let (said, y) = (escaped(&said), y + 16.0);
-                word = format!("<text class=\"centred\" x=\"{middle:.1}\" y=\"{y}\">{said}</text>");
+                shapes.push(Shape::text("centred", [middle, y + 16.0], &said));
             }
-            let place = Place { run: self.number, step: mark.step as u32 };
-            let title = escaped(&mark.name);
-            Some(format!(
-                "<g class=\"lab-mark {class}\" data-does=\"visit {place}\"><title>{title}</title>\
-                 <circle cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"4\"/>{word}</g>"
-            ))
+            let place = Some(Place { run: self.number, step: mark.step as u32 });
+            let tooltip = Some(mark.name.clone());
+            Some(Shape::Group { class: format!("lab-mark {class}"), tooltip, place, shapes })
         });
         shown.collect()
     }
@@ -169,7 +154,7 @@ fn shrunk(scene: &Scene, y: f64) -> f64 {
 }
 
 /// Below its lane's line.
-fn bar(bar: &Bar, shift: f64) -> String {
+fn bar(bar: &Bar, shift: f64) -> Shape {
     let (x, y) = (bar.x + shift, line(bar.lane) + 5.0);
     let class = match bar.kind {
         BarKind::Doubt => "lab-doubt".to_owned(),
@@ -177,30 +162,22 @@ fn bar(bar: &Bar, shift: f64) -> String {
     };
     // What is cut off says nothing.
     let label = bar.label.as_ref().filter(|label| !label.text.contains('…'));
-    let text = label.map_or_else(String::new, |label| {
-        let text = escaped(&label.text);
-        format!("<text x=\"{:.1}\" y=\"{}\">{text}</text>", label.x + shift, y + 11.5)
-    });
-    format!(
-        "<g class=\"{class}\"><title>{}</title><rect x=\"{x:.1}\" y=\"{y}\" width=\"{:.1}\" \
-         height=\"15\" rx=\"3\"/>{text}</g>",
-        escaped(&bar.name),
-        bar.w.max(1.0)
-    )
+    let mut shapes = vec![Shape::rect("", [x, y], [bar.w.max(1.0), 15.0], 3.0)];
+    shapes.extend(label.map(|label| Shape::text("", [label.x + shift, y + 11.5], &label.text)));
+    Shape::Group { class, tooltip: Some(bar.name.clone()), place: None, shapes }
 }
 
-fn arrow(arrow: &Arrow, shift: f64) -> String {
+fn arrow(arrow: &Arrow, shift: f64) -> Shape {
     let (from, to) = (line(arrow.from), line(arrow.to));
     let (x, end) = (arrow.start.0 + shift, arrow.end.0 + shift);
+    let shaft =
+        |end: f64, to: f64| Shape::path("diagram-shaft", format!("M{x:.1} {from}L{end:.1} {to}"));
     if arrow.fate == Fate::Handled {
-        return format!("<path class=\"diagram-shaft\" d=\"M{x:.1} {from}L{end:.1} {to}\"/>");
+        return shaft(end, to);
     }
     // It ends on the way, with a cross.
     let (end, to) = ((x + end) / 2.0, (from + to) / 2.0);
-    format!(
-        "<g class=\"diagram-lost\"><path class=\"diagram-shaft\" d=\"M{x:.1} {from}L{end:.1} {to}\"/>\
-         <path class=\"diagram-cross\" d=\"M{:.1} {}l7 7m0 -7l-7 7\"/></g>",
-        end - 3.5,
-        to - 3.5
-    )
+    let cross = format!("M{:.1} {}l7 7m0 -7l-7 7", end - 3.5, to - 3.5);
+    let shapes = vec![shaft(end, to), Shape::path("diagram-cross", cross)];
+    Shape::Group { class: "diagram-lost".into(), tooltip: None, place: None, shapes }
 }

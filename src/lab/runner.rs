@@ -1,13 +1,12 @@
 //! Runs one job at a time, in short slices, so that the page can show its progress, pause it and stop
 //! it.
 
-use super::ask::{self, Answer, Ask};
+use super::ask::{Answer, Ask, Command, Goal};
 use super::compare::Compare;
 use super::experiment;
 use super::explore::{self, Search};
-use super::filled::{Drawing, Filled};
+use super::filled::Filled;
 use super::history::History;
-use super::html;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
 use super::what_if::WhatIf;
@@ -66,7 +65,6 @@ pub struct Runner {
     number: u32,
     lang: Lang,
     state: Working,
-    drawing: Drawing,
     /// `spent_ms` at the last report.
     told_ms: f64,
 }
@@ -77,18 +75,17 @@ impl Runner {
         let ask = Ask::read(text)?;
         (self.number, self.lang) = (ask.number, ask.lang);
         self.state.filled.take(&ask.values);
-        self.drawing.is_told(&ask.values);
-        match ask.command.as_str() {
-            ask::SAY => {
+        match ask.command {
+            Command::Refresh => {
                 let again = self.job.as_mut().is_some_and(|job| job.fill(&self.state.filled));
                 self.state.done &= !again;
             }
-            ask::PAUSE => self.state.paused = !self.state.paused,
-            ask::STOP => {
+            Command::Pause => self.state.paused = !self.state.paused,
+            Command::Stop => {
                 self.job.as_mut()?.stop();
                 self.state.done = true;
             }
-            ask::LEAVE => self.job = None,
+            Command::Leave => self.job = None,
             _ => self.begin(&ask),
         }
         self.answer()
@@ -121,36 +118,43 @@ impl Runner {
     fn answer(&mut self) -> Option<String> {
         let job = self.job.as_ref()?;
         self.told_ms = self.state.spent_ms;
-        let sheet = self.drawing.of(job.sheet(self.lang, &self.state));
         let answer = Answer {
             number: self.number,
             visit: job.visit().filter(|_| self.state.done),
             par: job.par().filter(|_| self.state.done),
-            sheet: html::draw(&sheet),
+            sheet: job.sheet(self.lang, &self.state),
         };
         Some(answer.write())
     }
 }
 
 fn begin(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
-    let (command, rest) = ask.command.split_once(' ').unwrap_or((&ask.command, ""));
     let Some(asked) = ask.runs.first() else { return Box::new(Trouble::Unknown) };
     let Some(run) = replay(&asked.script) else { return Box::new(Trouble::Unreadable) };
-    match (command, catalog::law(rest)) {
-        ("history", _) => Box::new(History::of(&run)),
-        ("what-if", _) => Box::new(WhatIf::of(run)),
-        (experiment::EXPERIMENT, _) => experiment::begin(rest, run.setup().entry.arena),
-        ("table", _) => Box::new(Table::of(run.setup().entry.arena, ask.runs.len())),
-        ("why", Some(law)) => Box::new(Why::of(run, asked.step as usize, law)),
-        ("compare", _) => or(Trouble::Unreadable, Compare::of(ask, filled)),
-        ("break" | "prove", _) if rest.is_empty() => {
-            Box::new(explore::Form::of(&run, command == "prove"))
+    let arena = run.setup().entry.arena;
+    match &ask.command {
+        Command::History => Box::new(History::of(&run)),
+        Command::WhatIf => Box::new(WhatIf::of(run)),
+        Command::Experiments => Box::new(experiment::Menu),
+        Command::Experiment(name) => experiment::begin(name, arena),
+        Command::Table => Box::new(Table::of(arena, ask.runs.len())),
+        Command::Why(law) => or(
+            Trouble::Unknown,
+            catalog::law(law).map(|law| Why::of(run, asked.step as usize, law)),
+        ),
+        Command::Compare => or(Trouble::Unreadable, Compare::of(ask, filled)),
+        Command::Form(goal) => Box::new(explore::Form::of(&run, *goal == Goal::Prove)),
+        Command::BreakAny => or(Trouble::Unreadable, Search::any(run)),
+        Command::Search(Goal::Prove) if explore::asks_for_nothing(filled, &run) => {
+            Box::new(Trouble::Clocks)
         }
-        ("break", _) if rest == "any" => or(Trouble::Unreadable, Search::any(run)),
-        ("prove", _) if explore::asks_for_nothing(filled, &run) => Box::new(Trouble::Clocks),
-        ("break" | "prove", _) => or(Trouble::NotFromHere, Search::of(ask, filled, run)),
-        ("par", Some(law)) => or(Trouble::Unreadable, Search::par(run, law)),
-        _ => Box::new(Trouble::Unknown),
+        Command::Search(_) => or(Trouble::NotFromHere, Search::of(ask, filled, run)),
+        Command::Par(law) => {
+            or(Trouble::Unreadable, catalog::law(law).and_then(|law| Search::par(run, law)))
+        }
+        Command::Refresh | Command::Pause | Command::Stop | Command::Leave | Command::Unknown => {
+            Box::new(Trouble::Unknown)
+        }
     }
 }
 
@@ -211,10 +215,10 @@ mod tests {
     use crate::lab::Shown;
     use std::cell::Cell;
 
-    fn ask(number: u32, lang: Lang, command: &str, script: &str) -> String {
+    fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {
         let run = Shown { script: script.to_owned(), ..Shown::default() };
-        let runs = if ask::is_aside(command) { Vec::new() } else { vec![run] };
-        Ask { number, lang, command: command.to_owned(), values: Vec::new(), runs }.write()
+        let runs = if !command.begins_job() { Vec::new() } else { vec![run] };
+        Ask { number, lang, command, values: Vec::new(), runs }.write()
     }
 
     fn settle(runner: &mut Runner) -> Answer {
@@ -234,24 +238,27 @@ mod tests {
     fn a_sheet_is_said_again_in_another_language() {
         let mut runner = Runner::default();
         let script = crate::scripts::find("the-lock-that-expired").unwrap().text;
-        assert!(runner.ask(&ask(1, Lang::En, "history", script)).is_some());
+        assert!(runner.ask(&ask(1, Lang::En, Command::History, script)).is_some());
         let english = settle(&mut runner);
-        let again = runner.ask(&ask(2, Lang::Zh, ask::SAY, "")).unwrap();
+        let again = runner.ask(&ask(2, Lang::Zh, Command::Refresh, "")).unwrap();
         let chinese = Answer::read(&again).unwrap();
         assert_eq!((english.number, chinese.number), (1, 2));
         assert_ne!(english.sheet.title, chinese.sheet.title);
-        assert_eq!(english.sheet.parts.len(), chinese.sheet.parts.len());
+        assert_eq!(english.sheet.blocks.len(), chinese.sheet.blocks.len());
     }
 
     #[test]
     fn what_cannot_be_played_or_is_not_known_is_said() {
         let mut runner = Runner::default();
-        for (command, script) in [("history", "run lock/paper"), ("dance", "run lock/none\n")] {
+        for (command, script) in [
+            (Command::History, "run lock/paper"),
+            (crate::json::read("\"Dance\"").unwrap(), "run lock/none\n"),
+        ] {
             runner.ask(&ask(1, Lang::En, command, script)).unwrap();
             assert_eq!(settle(&mut runner).sheet.title, "That did not work");
         }
         assert_eq!(runner.ask("nonsense"), None);
-        assert_eq!(runner.ask(&ask(3, Lang::En, ask::LEAVE, "")), None);
+        assert_eq!(runner.ask(&ask(3, Lang::En, Command::Leave, "")), None);
         assert!(!runner.is_busy());
     }
 }

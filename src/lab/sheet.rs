@@ -1,9 +1,14 @@
-//! What a job shows; [`html`](super::html) draws it.
+//! The sheet on which a job shows its progress and its result. `page::view::sheet` draws it.
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
+use super::ask::Command;
+use super::shape::Canvas;
+
 /// A step of a run. Runs are counted from the ask's, then those that the sheet brings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
     pub run: u32,
     pub step: u32,
@@ -22,7 +27,7 @@ impl fmt::Display for Place {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tone {
     #[default]
     Plain,
@@ -45,7 +50,7 @@ impl Tone {
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
     /// A step's number or time, shown before the text.
     pub at: String,
@@ -57,20 +62,20 @@ pub struct Item {
     pub place: Option<Place>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     pub cells: [Item; 2],
     pub differs: bool,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     pub head: Item,
     pub cells: Vec<Item>,
 }
 
 /// An interval on a lane.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
     /// In moments: the steps that matter, counted from 0.
     pub from: u32,
@@ -81,14 +86,14 @@ pub struct Bar {
     pub item: Item,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lane {
     pub name: String,
     /// Without overlaps.
     pub bars: Vec<Bar>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kind {
     /// From 0 to this.
     Number(u32),
@@ -100,7 +105,7 @@ pub enum Kind {
     Slider { least: u64, most: u64, step: u64 },
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Field {
     /// As an ask names it.
     pub name: String,
@@ -110,11 +115,10 @@ pub struct Field {
 }
 
 /// A button that sends an ask.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Button {
     pub label: String,
-    /// The ask's command.
-    pub command: String,
+    pub command: Command,
     /// The run that the ask is about.
     pub run: u32,
     /// Whether it is the main one, which also submits the fields.
@@ -122,16 +126,16 @@ pub struct Button {
 }
 
 /// A file that can be saved.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct File {
     pub name: String,
     pub label: String,
     /// Its type, such as `text/csv`.
-    pub mime: &'static str,
+    pub mime: String,
     pub content: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
     Heading(String),
     Text(Item),
@@ -142,8 +146,8 @@ pub enum Block {
     Table(Vec<String>, Vec<Line>),
     /// The number of moments, and the lanes.
     Bars(u32, Vec<Lane>),
-    /// Drawn already.
-    Picture(String),
+    /// A run, in several widths.
+    Picture(Vec<Canvas>),
     Field(Field),
     Buttons(Vec<Button>),
     /// A [`Drawing`](crate::figure::Drawing), which is SVG already.
@@ -151,7 +155,13 @@ pub enum Block {
     Files(Vec<File>),
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+impl Block {
+    pub(crate) fn field_name(&self) -> Option<&str> {
+        if let Block::Field(field) = self { Some(&field.name) } else { None }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sheet {
     pub title: String,
     /// Whether it needs a wide panel.
@@ -164,6 +174,15 @@ pub struct Sheet {
 impl Sheet {
     pub fn new(title: impl Into<String>) -> Sheet {
         Sheet { title: title.into(), ..Sheet::default() }
+    }
+
+    /// Returns the steps that its lists lead to.
+    pub(crate) fn listed_places(&self) -> impl Iterator<Item = Place> {
+        let items = self.blocks.iter().flat_map(|block| match block {
+            Block::List(items) => items.as_slice(),
+            _ => &[],
+        });
+        items.filter_map(|item| item.place)
     }
 
     #[must_use]
@@ -185,7 +204,7 @@ impl Sheet {
 }
 
 #[cfg(test)]
-pub(super) mod tests {
+pub(crate) mod tests {
     use super::*;
 
     fn item_of(place: Option<Place>) -> Item {
@@ -193,7 +212,7 @@ pub(super) mod tests {
     }
 
     /// A sheet with every kind of block.
-    pub(in crate::lab) fn everything() -> Sheet {
+    pub(crate) fn everything() -> Sheet {
         let place = Some(Place { run: 0, step: 12 });
         let item = Item {
             at: "1".into(),
@@ -212,7 +231,8 @@ pub(super) mod tests {
             value: "1".into(),
         };
         let choice = Kind::Choice(vec![("a".into(), "A".into()), ("b".into(), "B".into())]);
-        let button = Button { label: "Go".into(), command: "go".into(), run: 2, primary: true };
+        let button =
+            Button { label: "Go".into(), command: Command::History, run: 2, primary: true };
         let mut sheet = Sheet::new("All of it")
             .with(Block::Heading("One".into()))
             .saying(Tone::Quiet, "An aside.")
@@ -228,7 +248,7 @@ pub(super) mod tests {
                 field("crash", Kind::Check),
                 field("with", choice),
             ])
-            .with(Block::Picture("<svg></svg>".into()))
+            .with(Block::Picture(vec![Canvas::default()]))
             .with(Block::Buttons(vec![button, Button::default()]))
             .with(Block::Figure("<svg></svg>".into()))
             .with(Block::Files(vec![File::default()]));

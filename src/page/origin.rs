@@ -5,7 +5,6 @@ use std::sync::Arc;
 use super::run::Run;
 use crate::engine::Timeline;
 use crate::engine::script::{Halt, Task};
-use crate::fields::{Reader, Writer};
 use crate::lessons::{Lecture, Lesson};
 
 /// Of a run that is no lesson.
@@ -65,53 +64,4 @@ impl Run {
     pub fn script_to_cure(&self) -> Option<Arc<Lesson>> {
         self.script().filter(|it| it.script.task.is_to_be_cured)
     }
-}
-
-/// The scripts that runs were opened from, and what was answered.
-pub(super) fn save(runs: &[Run], to: &mut Writer) {
-    for run in runs {
-        let script = run.script();
-        to.put(script.as_ref().map_or("", |script| &script.source));
-        if script.is_some() {
-            let lecture = run.lecture();
-            to.put(lecture.as_ref().map_or(1, |lecture| lecture.number()));
-            // Nothing is asked at the end.
-            let asked = lecture.as_ref().map_or(0, |lecture| lecture.count() - 1);
-            to.put(asked);
-            let predictions = lecture.iter().flat_map(|lecture| lecture.predictions());
-            predictions.take(asked).for_each(|choice| to.put_option(choice));
-        }
-    }
-}
-
-/// `None` in a session that was saved before there was any.
-pub(super) fn read(from: &mut Reader, runs: &mut [Run]) -> Option<()> {
-    for run in runs {
-        let source = from.text()?.to_owned();
-        if source.is_empty() {
-            continue;
-        }
-        let number = from.number()?;
-        let predictions: Vec<Option<usize>> =
-            from.list(|from| Some(from.option()?.and_then(|choice| choice.parse().ok())))?;
-        let Ok(lesson) = Lesson::new("", source) else { continue };
-        let timeline = run.look().clone();
-        let Ok(mut own) = Run::of_script(lesson, timeline.clone()) else { continue };
-        let is_lesson = own.teach(|lecture| {
-            for (page, choice) in (1..).zip(predictions) {
-                lecture.turn_to(page);
-                choice.into_iter().for_each(|choice| lecture.predict(choice));
-            }
-            lecture.turn_to(number);
-            let is_it = lecture.timeline().setup() == timeline.setup();
-            if is_it {
-                *lecture.timeline_mut() = timeline.clone();
-            }
-            is_it
-        });
-        // The learner has changed a setting: the run is no longer the lesson's.
-        let changed = own.script().filter(|_| is_lesson == Some(false));
-        *run = changed.map_or(own, |lesson| Run::with_origin(lesson, timeline));
-    }
-    Some(())
 }

@@ -1,10 +1,12 @@
-//! What a program and the world say to each other, also as text: in a browser, the program runs in a WebAssembly
+//! What a program and the world say to each other, also as JSON: in a browser, the program runs in a WebAssembly
 //! module of its own.
 
-use crate::fields::{Reader, Writer};
+use serde::{Deserialize, Serialize};
+
+use crate::json;
 
 /// A value that can leave the program, or come to it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Data {
     None,
     Bool(bool),
@@ -17,13 +19,13 @@ pub enum Data {
 }
 
 /// What a program asks the world for.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Call {
     pub name: String,
     pub arguments: Vec<Data>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Reply {
     Value(Data),
     /// An exception of one of the modules that programs can import.
@@ -35,14 +37,14 @@ pub enum Reply {
 }
 
 /// How the work on an order ended.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Ending {
     Returned(Data),
     Raised { error: String, line: u32 },
 }
 
 /// A program that waits for a reply.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Paused {
     /// None if the program could not be loaded, so that its process has ended.
     pub call: Option<Call>,
@@ -62,91 +64,16 @@ impl Data {
     pub fn float(number: f64) -> Data {
         Data::Float(number.to_bits())
     }
-
-    fn write(&self, to: &mut Writer) {
-        match self {
-            Data::None => to.put("none"),
-            Data::Bool(yes) => to.put(yes),
-            Data::Int(number) => {
-                to.put("int");
-                to.put(number);
-            }
-            Data::Float(bits) => {
-                to.put("float");
-                to.put(bits);
-            }
-            Data::Str(text) => {
-                to.put("str");
-                to.put(text);
-            }
-            Data::Bytes(bytes) => {
-                to.put("bytes");
-                to.put(bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>());
-            }
-            Data::List(items) => {
-                to.put("list");
-                write_all(items, to);
-            }
-        }
-    }
-
-    fn read(from: &mut Reader<'_>) -> Option<Data> {
-        Some(match from.text()? {
-            "none" => Data::None,
-            "true" => Data::Bool(true),
-            "false" => Data::Bool(false),
-            "int" => Data::Int(from.number()?),
-            "float" => Data::Float(from.number()?),
-            "str" => Data::Str(from.text()?.into()),
-            "bytes" => {
-                let digits = from.text()?;
-                let byte = |at| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
-                Data::Bytes((0..digits.len()).step_by(2).map(byte).collect::<Option<_>>()?)
-            }
-            "list" => Data::List(from.list(Data::read)?),
-            _ => return None,
-        })
-    }
 }
 
-fn write_all(items: &[Data], to: &mut Writer) {
-    to.put(items.len());
-    items.iter().for_each(|item| item.write(to));
-}
-
-/// A program and the replies that it has had.
+/// Writes the replies that a program has had on one line, followed by the program.
 pub fn write_request(program: &str, replies: &[Reply]) -> String {
-    let mut to = Writer::default();
-    to.put(program);
-    to.put(replies.len());
-    for reply in replies {
-        match reply {
-            Reply::Value(value) => {
-                to.put("value");
-                value.write(&mut to);
-            }
-            Reply::Raise { module, class, text } => {
-                to.put("raise");
-                [module, class, text].into_iter().for_each(|part| to.put(part));
-            }
-        }
-    }
-    to.finish()
+    format!("{}\n{program}", json::write(&replies))
 }
 
 pub fn read_request(text: &str) -> Option<(&str, Vec<Reply>)> {
-    let mut from = Reader::new(text);
-    let program = from.text()?;
-    let replies = from.list(|from| {
-        Some(match from.text()? {
-            "value" => Reply::Value(Data::read(from)?),
-            _ => {
-                let mut part = || Some(from.text()?.to_string());
-                Reply::Raise { module: part()?, class: part()?, text: part()? }
-            }
-        })
-    })?;
-    Some((program, replies))
+    let (replies, program) = text.split_once('\n')?;
+    Some((program, json::read(replies)?))
 }
 
 impl Paused {
@@ -158,48 +85,11 @@ impl Paused {
     }
 
     pub fn write(&self) -> String {
-        let mut to = Writer::default();
-        to.put_option(self.call.as_ref().map(|call| &call.name));
-        write_all(self.call.as_ref().map_or(&[], |call| &call.arguments), &mut to);
-        to.put(self.line);
-        to.put(self.state);
-        match &self.ended {
-            None => to.put(""),
-            Some(Ending::Returned(value)) => {
-                to.put("returned");
-                value.write(&mut to);
-            }
-            Some(Ending::Raised { error, line }) => {
-                to.put("raised");
-                to.put(error);
-                to.put(line);
-            }
-        }
-        to.put(self.variables.len());
-        for (name, value) in &self.variables {
-            to.put(name);
-            to.put(value);
-        }
-        to.put(&self.printed);
-        to.finish()
+        json::write(self)
     }
 
     pub fn read(text: &str) -> Option<Paused> {
-        let mut from = Reader::new(text);
-        let name = from.option()?;
-        let arguments = from.list(Data::read)?;
-        Some(Paused {
-            call: name.map(|name| Call { name: name.into(), arguments }),
-            line: from.number()?,
-            state: from.number()?,
-            ended: match from.text()? {
-                "" => None,
-                "returned" => Some(Ending::Returned(Data::read(&mut from)?)),
-                _ => Some(Ending::Raised { error: from.text()?.into(), line: from.number()? }),
-            },
-            variables: from.list(|from| Some((from.text()?.into(), from.text()?.into())))?,
-            printed: from.text()?.into(),
-        })
+        json::read(text)
     }
 }
 

@@ -97,6 +97,8 @@ fn what_is_found_is_opened_where_the_law_breaks_and_can_be_explained() {
 
     session.ask("why an_order_is_charged_once", Some(1));
     assert!(session.sheet().title.ends_with(&format!("broke at step {here}")));
+    let steps = session.places().iter().map(|place| place.step as usize).collect();
+    assert_eq!(session.page.lab.causes(session.page.run()), Some(steps));
     let first = session.places()[0];
     session.act(Act::ShowRun(0));
     session.act(Act::Lab(LabAct::Visit(first)));

@@ -1,24 +1,20 @@
 //! Links and saved sessions of released versions open whole, and nothing untrue is said of them.
 
 use faultline::engine::link;
-use faultline::lessons::LESSONS;
+use faultline::fields::Reader;
+use faultline::page::notice::{Notice, Part};
+use faultline::page::run::Run;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
-use faultline::page::state::State;
+use faultline::page::state::{Act, State};
 use faultline::words::Lang;
+use serde_json::Value;
 
-/// The name of a built-in script, and a link to its end. Some hold the published file.
+/// A name and a link on each line: to a run, a part of a lesson or a course.
 const LINKS: &str = include_str!("../data/released/links.txt");
 
-const SESSIONS: [&str; 7] = [
-    include_str!("../data/released/challenge-a-majority-asleep.session"),
-    include_str!("../data/released/challenge-the-lock-that-expired.session"),
-    include_str!("../data/released/challenge-the-task-that-died-with-its-worker.session"),
-    include_str!("../data/released/confirmed-twice.session"),
-    include_str!("../data/released/lesson-in-doubt-for-ever.session"),
-    include_str!("../data/released/lesson-the-herd.session"),
-    include_str!("../data/released/the-attributes-nobody-asked-for.session"),
-];
+/// A name and a session of version 2 on each line.
+const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
 
 /// Their runs ended in a way that the real servers do not, and the page says that they end differently now.
 const CORRECTED: [&str; 1] = ["longer-than-the-time-out"];
@@ -28,6 +24,13 @@ fn every_released_link_opens_without_a_complaint() {
     let mut renamed = 0;
     for line in LINKS.lines() {
         let (name, link) = line.split_once(' ').expect("a name and a link");
+        if !link.starts_with(link::PREFIX) {
+            let mut page = fresh();
+            page.act(Act::Follow(link.to_owned()));
+            let part = page.run().lecture().and_then(|lecture| lecture.link());
+            assert!(page.plan.link() == link || part.as_deref() == Some(link), "{name}");
+            continue;
+        }
         let Ok(Linked::Run(run, said)) = open_link(Lang::En, link) else {
             panic!("{name} is no run");
         };
@@ -40,34 +43,129 @@ fn every_released_link_opens_without_a_complaint() {
     assert!(renamed > 0, "no link tells a new name from a new end");
 }
 
+fn fresh() -> State {
+    State::new(Lang::En, true)
+}
+
+fn sessions() -> impl Iterator<Item = (String, String)> {
+    SESSIONS.lines().map(|line| serde_json::from_str(line).expect("a name and a session"))
+}
+
 #[test]
 fn every_released_session_comes_back_whole() {
-    for session in SESSIONS {
-        let page = restore(session, State::new(Lang::En, true)).expect("a session");
-        assert_eq!(page.notice, None);
-        let again = save(&page);
-        // What was added since comes last.
-        for (now, then) in without_predictions(&again).zip(without_predictions(session)) {
-            assert_eq!(now, then, "{session}");
+    for (name, session) in sessions() {
+        println!("{name}");
+        let page = restore(&session, fresh()).expect("a session");
+        if CORRECTED.contains(&name.as_str()) {
+            let lost = Notice::Lost { parts: vec![Part::Run(1)], in_editor: Some(1) };
+            assert_eq!(page.notice, Some(lost));
+            let script = page.draft.expect("the run's script");
+            assert!(session.contains(&format!("\n{}:{script}\n", script.len())));
+            continue;
         }
+        assert_eq!(page.notice, None);
+        let mut fields = Fields(Reader::new(&session));
+        fields.compare(&page);
+        assert_eq!(fields.0.position(), session.len(), "every field was compared");
+        let saved = save(&page);
+        assert_eq!(save(&restore(&saved, fresh()).expect("a session")), saved);
     }
 }
 
-/// A lesson may have more parts by now, and so more places for predictions.
-fn without_predictions(session: &str) -> impl Iterator<Item = &str> {
-    let value = |line: &str| line.rsplit(':').next().and_then(|text| text.parse::<usize>().ok());
-    let (mut since_lesson, mut skip) = (None, 0);
-    session.lines().filter(move |line| {
-        let is_lesson = line.contains(":=") && LESSONS.iter().any(|it| line.ends_with(it.id));
-        since_lesson = if is_lesson { Some(0) } else { since_lesson.map(|lines| lines + 1) };
-        if skip > 0 {
-            skip -= 1;
-            return false;
+#[test]
+fn a_truncated_released_session_keeps_what_comes_before_the_cut() {
+    let (_, session) =
+        sessions().find(|it| it.0 == "challenge-a-majority-asleep").expect("it is there");
+    let cut = session.find("run lock/redlock").expect("its second run");
+    let page = restore(&session[..cut], fresh()).expect("a session");
+    let parts = vec![Part::Run(1), Part::Rest];
+    assert_eq!(page.notice, Some(Notice::Lost { parts, in_editor: None }));
+    assert_eq!((page.lang, page.draft.is_some()), (Lang::Zh, true));
+    assert_eq!(page.run().lecture().map(|lecture| lecture.number()), Some(1));
+}
+
+/// The fields of a session of version 2, to be compared in order with the page that it opened. Early releases wrote
+/// fewer, so every method returns `None` at their end.
+struct Fields<'t>(Reader<'t>);
+
+impl Fields<'_> {
+    fn compare(&mut self, page: &State) -> Option<()> {
+        let records: Vec<Value> =
+            save(page).lines().map(|line| line.parse().expect("JSON")).collect();
+        let saved =
+            |kind: &str, at: usize| Some(&records.iter().find(|it| it[kind][0] == at)?[kind][1]);
+        let place = |run| page.runs.iter().position(|open| open.is(run));
+        self.is(2)?;
+        self.is(page.at)?;
+        self.is_option(page.node.map(|node| node.0))?;
+        self.is(page.speed.label())?;
+        self.is(page.lang.tag())?;
+        self.is(page.theme.name())?;
+        self.is(page.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" "))?;
+        self.is_option(page.draft.as_ref())?;
+        self.is(page.runs.len())?;
+        for (at, run) in page.runs.iter().enumerate() {
+            let id = run.lecture().map(|it| it.lesson().id).filter(|id| !id.is_empty());
+            self.is_option(id)?;
+            if id.is_some() {
+                self.is_lesson(run)?;
+            }
+            self.is_timeline(&saved("run", at)?["timeline"])?;
         }
-        // After its name come the part, how many places there are, and the places.
-        if since_lesson == Some(2) {
-            skip = value(line).unwrap_or(0);
+        self.is(page.challenge.as_ref().map_or("", |it| it.lesson))?;
+        if let Some(challenge) = &page.challenge {
+            self.is_option(place(&challenge.run))?;
+            self.is_option(challenge.par)?;
         }
-        since_lesson != Some(2)
-    })
+        self.is(page.walk.as_ref().map_or("", |it| it.id()))?;
+        page.walk.iter().flat_map(|it| it.runs()).try_for_each(|run| self.is_option(place(run)))?;
+        let other_sides = |own: bool| {
+            let runs =
+                (0..page.runs.len()).filter(move |at| page.runs[*at].script().is_some() == own);
+            runs.filter_map(|at| saved("other_side", at))
+        };
+        other_sides(false).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
+        self.is(page.fit)?;
+        self.is(page.done.join(" "))?;
+        for run in &page.runs {
+            self.is(run.script().map(|own| own.source.clone()).unwrap_or_default())?;
+            if run.script().is_some() {
+                self.is_lesson(run)?;
+            }
+        }
+        other_sides(true).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
+        self.is(page.plan.link())
+    }
+
+    #[track_caller]
+    fn is(&mut self, now: impl ToString) -> Option<()> {
+        assert_eq!(now.to_string(), self.0.text()?);
+        Some(())
+    }
+
+    #[track_caller]
+    fn is_option(&mut self, now: Option<impl ToString>) -> Option<()> {
+        self.is(now.map(|it| format!("={}", it.to_string())).unwrap_or_default())
+    }
+
+    /// Compares the part and the predictions. A lesson may have more parts by now.
+    fn is_lesson(&mut self, run: &Run) -> Option<()> {
+        let lecture = run.lecture();
+        self.is(lecture.as_ref().map_or(1, |it| it.number()))?;
+        let mut predictions = lecture.iter().flat_map(|it| it.predictions());
+        (0..self.0.number::<usize>()?)
+            .try_for_each(|_| self.is_option(predictions.next().flatten()))
+    }
+
+    fn is_timeline(&mut self, saved: &Value) -> Option<()> {
+        let branches = saved["branches"].as_array()?;
+        self.is(&saved["current"])?;
+        self.is(&saved["position"])?;
+        self.is(branches.len())?;
+        branches.iter().try_for_each(|branch| {
+            self.is(branch["name"].as_str()?)?;
+            self.is_option(branch["parent"].as_array().map(|it| format!("{} {}", it[0], it[1])))?;
+            self.is(branch["script"].as_str()?)
+        })
+    }
 }

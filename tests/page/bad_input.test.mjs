@@ -332,6 +332,28 @@ test("a run with which the page does not start comes back as text, and the other
   await close();
 });
 
+for (const [what, said] of [
+  ["a truncated session", /could not be read: run 1.* aside, not deleted/],
+  ["a failed start", /did not start last time.* aside, not deleted/],
+]) {
+  test(`${what} costs neither progress nor the draft`, async () => {
+    const { page, context, close } = await site.open(still);
+    await walk(page, 2);
+    await context.addInitScript((what) => {
+      let kept = sessionStorage.getItem("faultline").replace('"done":[]', '"done":["the-herd"]').replace("\n", '\n{"draft":"# mine"}\n');
+      if (what === "a failed start") sessionStorage.setItem("faultline-opening", "");
+      else kept = kept.slice(0, kept.indexOf('"timeline"'));
+      for (const key of ["faultline", "bent"]) sessionStorage.setItem(key, kept);
+    }, what);
+    await page.reload();
+    await started(page);
+    assert.match(await told(page), said);
+    assert(await page.evaluate(() => localStorage.getItem("faultline-unreadable") === sessionStorage.getItem("bent")));
+    await page.waitForFunction(() => /"done":\["the-herd"\].*"draft":"# mine".*"timeline"/s.test(localStorage.getItem("faultline")));
+    await close();
+  });
+}
+
 test("two tabs keep their own runs", async () => {
   const { page, context, close } = await site.open(still);
   await page.evaluate((link) => (location.hash = link), await sharedLink());

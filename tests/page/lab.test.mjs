@@ -355,7 +355,7 @@ test("a reload comes back to the challenge", async () => {
   await strip.getByText(/possible with: \d/).waitFor({ timeout: 60_000 });
   const said = await strip.innerText();
   // Of the challenge is kept which it is, in which run, and with how many faults it can be won.
-  await page.waitForFunction(() => /:whose-lock[^\n]*\n\d+:=\d+\n\d+:=\d+\n/.test(localStorage.getItem("faultline")));
+  await page.waitForFunction(() => /"lesson":"whose-lock[^"]*","run":\d+,"par":\d+/.test(localStorage.getItem("faultline")));
   await page.reload();
   await started(page);
   await strip.getByText(/possible with: \d/).waitFor();

@@ -18,7 +18,8 @@ use if_addrs::IfAddr;
 use serde::Deserialize;
 use tokio::sync::watch;
 
-use super::room::{Room, Shown};
+use super::room::Room;
+use crate::page::class::{Report, Shown};
 
 /// Proxies end what lasts longer.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
@@ -131,7 +132,7 @@ async fn now(
     let fresh = [(CACHE_CONTROL, "no-store")];
     if class.is_trainer(&headers) {
         let counted = class.room().count(class.now());
-        let told = serde_json::json!({ "counted": counted, "students": class.students });
+        let told = Report { counted, students: class.students.clone() };
         return (fresh, Json(told)).into_response();
     }
     if headers.contains_key(AUTHORIZATION) {

@@ -3,77 +3,31 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
+
+use crate::page::class::{Both, Counted, Phase, Shown};
 
 /// No class has so many phones. Whoever makes phones up comes to an end here.
 const MOST_PHONES: usize = 500;
 /// A phone asks at least every 20 s. Later than this it is no longer here, but its vote stays.
 const HERE: Duration = Duration::from_secs(45);
 
-/// A text in every language; the phone picks its own.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Both {
-    en: String,
-    zh: String,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Phase {
-    /// There is no question.
-    #[default]
-    Reading,
-    Open,
-    /// Voting is closed, and the run has not answered yet.
-    Counted,
-    Answered,
-}
-
-/// What the trainer's page shows. It always says everything, so a repeated message does no harm, and the server need
-/// not know any lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Shown {
-    /// Tells questions apart.
-    question: String,
-    phase: Phase,
-    /// The fragment of an address that opens this part of the lesson.
-    link: String,
-    title: Both,
-    text: Both,
-    asks: Both,
-    choices: Vec<Both>,
-    /// The places of the right choices, once the run has answered.
-    truth: Vec<usize>,
-    why: Both,
-    /// Those that the trainer has counted, for each choice.
-    #[serde(skip_serializing)]
-    hands: Vec<u32>,
-    /// Whether the trainer lets no further phone in.
-    #[serde(skip_serializing)]
-    closed: bool,
-}
-
-/// What a phone gets.
+/// A phone's view of [`Shown`], without what only the trainer may know.
 #[derive(Debug, Serialize)]
 pub(super) struct Seen<'r> {
-    #[serde(flatten)]
-    shown: &'r Shown,
+    question: &'r str,
+    phase: Phase,
+    link: &'r str,
+    title: &'r Both,
+    text: &'r Both,
+    asks: &'r Both,
+    choices: &'r [Both],
+    truth: &'r [usize],
+    why: &'r Both,
     /// What this phone has chosen.
     mine: Option<usize>,
     /// Only when voting is over, so that nobody follows the others.
     counts: Option<Vec<u32>>,
-}
-
-/// What the trainer's page gets.
-#[derive(Debug, PartialEq, Eq, Serialize)]
-pub(super) struct Counted {
-    pub(super) phones: usize,
-    pub(super) question: String,
-    /// Of the phones alone.
-    pub(super) counts: Vec<u32>,
-    /// As the trainer has it, for a page that was reloaded.
-    pub(super) closed: bool,
 }
 
 #[derive(Debug, Default)]
@@ -137,7 +91,21 @@ impl Room {
             let hands = self.shown.hands.iter().copied().chain(std::iter::repeat(0));
             self.votes().into_iter().zip(hands).map(|(votes, hands)| votes + hands).collect()
         });
-        Some(Seen { shown: &self.shown, mine, counts })
+        let Shown { question, phase, link, title, text, asks, choices, truth, why, .. } =
+            &self.shown;
+        Some(Seen {
+            question,
+            phase: *phase,
+            link,
+            title,
+            text,
+            asks,
+            choices,
+            truth,
+            why,
+            mine,
+            counts,
+        })
     }
 
     fn votes(&self) -> Vec<u32> {
@@ -155,7 +123,7 @@ impl Room {
         let here = self.phones.values().filter(|phone| now.saturating_sub(phone.asked) < HERE);
         let question = self.shown.question.clone();
         let closed = self.shown.closed;
-        Counted { phones: here.count(), question, counts: self.votes(), closed }
+        Counted { phones: here.count() as u32, question, counts: self.votes(), closed }
     }
 }
 

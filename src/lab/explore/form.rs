@@ -6,6 +6,7 @@ use super::super::sheet::{Block, Button, Field, Kind, Sheet, Tone};
 use crate::catalog;
 use crate::engine::Timeline;
 use crate::engine::explore::{Bounds, Fault, Team, leaves_others};
+use crate::lab::{Command, Goal};
 use crate::ledger::Law;
 use crate::words::explore as say;
 use crate::words::{Lang, Text, Ui};
@@ -149,10 +150,10 @@ impl Job for Form {
             )
         };
         let law = state.filled.value("law").and_then(catalog::law).or(self.first);
-        let command = if self.prove { "prove" } else { "break" };
+        let goal = if self.prove { Goal::Prove } else { Goal::Break };
         let start = Button {
             label: start.say(lang).to_owned(),
-            command: format!("{command} go"),
+            command: Command::Search(goal),
             run: 0,
             primary: true,
         };

@@ -3,12 +3,13 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::engine::Instruction;
+use crate::engine::{BranchId, Instruction};
 use crate::kernel::Action;
 use crate::mutated::mutated;
 use crate::page::challenge::broken_at_the_end;
 use crate::page::scripts;
 use crate::page::state::{Act, OpenRun};
+use crate::words::Lang;
 
 fn give(action: Action) -> Act {
     Act::Give(vec![Instruction::Do(action)], None)
@@ -160,16 +161,92 @@ fn a_reload_comes_back_to_the_damage_and_the_lesson_still_begins() {
     assert_eq!((number(&again), again.run().look().position()), (Some(1), 0));
 }
 
+fn fresh() -> State {
+    State::new(Lang::En, true)
+}
+
+const OWN: &str = "title Mine\n# a comment\nrun lock/none\nat 0s submit order 42\n";
+
+/// Makes a session with every kind of part. The run at 1 is shown, and comes from [`OWN`].
+fn full_session() -> State {
+    let mut page = session();
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, OWN).ok().unwrap().0)));
+    page.done = vec!["the-herd".into()];
+    page.plan.lessons = vec!["the-herd"];
+    page.draft = Some("半个\n\"draft\"".into());
+    page
+}
+
+fn lost(page: &State) -> &[Part] {
+    match &page.notice {
+        Some(Notice::Lost { parts, .. }) => parts,
+        _ => &[],
+    }
+}
+
 #[test]
 fn what_cannot_be_read_is_told() {
-    let fresh = || State::new(Lang::En, true);
-    let good = save(&session());
-    for bad in ["", "{}", "null", &good[..good.len() / 2], &good.replacen("1:2", "1:9", 1)] {
-        assert!(restore(bad, fresh()).is_err(), "{bad}");
+    for bad in ["", "{}", "null", "1:2\n1:0\n"] {
+        assert!(matches!(restore(bad, fresh()), Err(Unreadable::Text(_))), "{bad}");
     }
-    let bent = good.replace("run lock/redis", "run lock/gone!");
-    let Err(Unreadable::Run(1, script)) = restore(&bent, fresh()) else { panic!("it is gone") };
-    assert!(script.contains("run lock/gone!\n"), "{script}");
+    let good = save(&session());
+    for newer in ["1:9\n", "{\"version\":9}", &good.replacen("\"version\":3", "\"version\":9", 1)] {
+        assert_eq!(restore(newer, fresh()).err(), Some(Unreadable::Version(9)));
+    }
+    let page = restore(&good.replacen("run lock/redis", "run lock/gone!", 2), fresh()).unwrap();
+    assert_eq!((lost(&page), page.runs.len()), (&[Part::Run(0)][..], 1));
+    assert!(page.draft.unwrap().contains("run lock/gone!\n"));
+    let said = crate::page::say::notice(Lang::En, &[], &page.notice.unwrap());
+    assert!(said.contains("read: run 1. The script of run 1 is in the editor."), "{said}");
+}
+
+#[test]
+fn a_damaged_line_costs_only_itself() {
+    let page = full_session();
+    let good = save(&page);
+    let records = Session::read(&good).unwrap().records;
+    let parts = [Part::Contents].into_iter().chain(records.iter().map(Record::part));
+    for (line, part) in good.lines().zip(parts) {
+        let again = restore(&good.replace(line, &line[1..]), fresh()).unwrap();
+        assert_eq!(lost(&again), [part]);
+        assert_eq!(again.done == page.done && again.plan == page.plan, part != Part::Progress);
+        assert_eq!(again.lang == page.lang, part != Part::Preferences);
+        assert_eq!(again.draft == page.draft, part != Part::Draft);
+        let shows_own = again.run().script().is_some_and(|own| own.source == OWN);
+        assert_eq!(shows_own, !matches!(part, Part::Script(_) | Part::Workspace), "{part:?}");
+        assert_eq!(again.runs.len(), if matches!(part, Part::Run(0 | 2)) { 2 } else { 3 });
+    }
+}
+
+#[test]
+fn a_truncated_session_keeps_every_whole_line() {
+    let page = full_session();
+    let good = save(&page);
+    let parts: Vec<_> = Session::read(&good).unwrap().records.iter().map(Record::part).collect();
+    for (whole, (end, _)) in good.match_indices('\n').enumerate().skip(1) {
+        for cut in [end, end + 5] {
+            let again = restore(&good[..cut], fresh()).unwrap();
+            assert_eq!((lost(&again), &again.done), (&parts[whole..], &page.done));
+        }
+    }
+}
+
+#[test]
+fn a_missing_preference_has_its_default_and_an_unknown_one_is_skipped() {
+    let again = restore(&save(&session()).replace("\"lang\"", "\"accent\""), fresh()).unwrap();
+    assert_eq!((again.lang, again.notice), (Lang::En, None));
+}
+
+#[test]
+fn a_run_that_breaks_the_page_takes_no_progress_with_it() {
+    let page = full_session();
+    assert_eq!(shown_script(&save(&page), fresh()).as_deref(), Some(OWN));
+    for (suspects, runs) in [(Suspects::ShownRun, 2), (Suspects::AllRuns, 1)] {
+        let again = restore(&without(suspects, &save(&page)).unwrap(), fresh()).unwrap();
+        assert_eq!((&again.done, &again.draft, again.lang), (&page.done, &page.draft, page.lang));
+        assert_eq!((again.runs.len(), again.notice), (runs, None));
+        assert!(again.runs.iter().all(|run| run.script().is_none()));
+    }
 }
 
 proptest! {

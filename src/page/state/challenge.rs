@@ -1,4 +1,5 @@
 use super::State;
+use crate::lab::Command;
 use crate::lessons;
 use crate::page::challenge::Challenge;
 
@@ -34,7 +35,7 @@ impl State {
         let at = |taken: &Challenge| self.runs.iter().position(|run| run.is(&taken.run));
         if let Some((at, law)) = unknown.and_then(|taken| Some((at(taken)?, taken.law))) {
             let shown = self.slot(at, None).shown;
-            self.tell(format!("par {}", law.name), vec![shown]);
+            self.tell(Command::Par(law.name.into()), vec![shown]);
         }
     }
 }

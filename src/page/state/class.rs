@@ -1,8 +1,9 @@
 //! The class votes, the votes stand there, the run answers: one press each.
 
 use super::{Dialog, Notice, State};
-use crate::lessons::{Lecture, Revealed};
-use crate::page::class::{Class, Phase, Stage};
+use crate::json;
+use crate::lessons::Lecture;
+use crate::page::class::{Both, Class, Counted, Phase, Report, Shown, Stage};
 use crate::words::Lang;
 
 /// The question of a page, among all questions.
@@ -54,17 +55,11 @@ impl State {
         };
     }
 
-    /// Takes in what static/class.js says: the number of phones, the question, its votes, whether more phones are
-    /// let in, then the addresses.
+    /// Takes in the server's [`Report`]. Anything else means that it has begun another class.
     pub(super) fn hear_class(&mut self, told: &str) {
-        let mut lines = told.lines();
-        let phones = lines.next().and_then(|line| line.parse().ok()).unwrap_or_default();
-        let asked = lines.next().unwrap_or_default();
-        let votes = lines.next().unwrap_or_default().split(' ').filter_map(|it| it.parse().ok());
-        let votes: Vec<u32> = votes.collect();
-        let was_closed = lines.next() == Some("closed"); // before this page was reloaded
-        let closed = self.class.as_ref().map_or(was_closed, |class| class.closed);
-        let students = lines.map(str::to_owned).collect();
+        let Report { counted, students } = json::read(told).unwrap_or_default();
+        let Counted { phones, question: asked, counts: votes, closed } = counted;
+        let closed = self.class.as_ref().map_or(closed, |class| class.closed);
         if self.class.is_none() && self.is_at_prologue() {
             self.dialog = Some(Dialog::Class);
         }
@@ -81,50 +76,39 @@ impl State {
         }
     }
 
-    /// What the phones are to show, in the order in which static/class.js takes it.
-    pub fn shown(&self) -> Option<Vec<String>> {
+    /// Returns what the phones are to show.
+    pub fn shown(&self) -> Option<Shown> {
         let phase = self.phase()?;
-        let run = self.run();
-        let lecture = run.lecture()?;
-        let numbers = |all: Vec<String>| all.join(" ");
+        let lecture = self.run().lecture()?;
         let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
-        let page = Some(question(&lecture, asked_at)).filter(|_| phase != Phase::Reading);
-        let hands = lecture.hands(asked_at).iter().map(u32::to_string).collect();
-        let mut shown = vec![
-            page.unwrap_or_default(),
-            phase.name().to_owned(),
-            lecture.link().unwrap_or_default(),
-            numbers(hands),
-            if self.class.as_ref().is_some_and(|class| class.closed) { "closed" } else { "open" }
-                .to_owned(),
-        ];
-        for lang in Lang::ALL {
-            let mut texts =
-                vec![lecture.lesson().title(lang).to_owned(), lecture.text(lang).join("\n")];
-            match phase {
-                Phase::Reading => {}
-                Phase::Open | Phase::Counted => {
-                    let asked = lecture.question(lang)?;
-                    texts.extend([
-                        format!("{}\n{}", asked.text, asked.moment),
-                        String::new(),
-                        String::new(),
-                    ]);
-                    texts.extend(asked.choices);
-                }
-                Phase::Answered => {
-                    let Revealed { question, why, votes, .. } = lecture.answer(lang)?;
-                    let right = votes.iter().enumerate().filter(|(_, it)| it.right);
-                    texts.extend([
-                        question,
-                        why,
-                        numbers(right.map(|(at, _)| at.to_string()).collect()),
-                    ]);
-                    texts.extend(votes.into_iter().map(|it| it.choice));
-                }
+        let mut shown = Shown {
+            phase,
+            link: lecture.link().unwrap_or_default(),
+            title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
+            text: Both::of(|lang| lecture.text(lang).join("\n")),
+            hands: lecture.hands(asked_at).to_vec(),
+            closed: self.class.as_ref().is_some_and(|class| class.closed),
+            ..Shown::default()
+        };
+        match phase {
+            Phase::Reading => return Some(shown),
+            Phase::Open | Phase::Counted => {
+                let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
+                [shown.asks.en, shown.asks.zh] =
+                    [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));
+                let choices = en.choices.into_iter().zip(zh.choices);
+                shown.choices = choices.map(|(en, zh)| Both { en, zh }).collect();
             }
-            shown.push(texts.join("\u{1f}"));
+            Phase::Answered => {
+                let (en, zh) = (lecture.answer(Lang::En)?, lecture.answer(Lang::Zh)?);
+                shown.asks = Both { en: en.question, zh: zh.question };
+                shown.why = Both { en: en.why, zh: zh.why };
+                shown.truth = (0..en.votes.len()).filter(|at| en.votes[*at].right).collect();
+                let choices = en.votes.into_iter().zip(zh.votes);
+                shown.choices =
+                    choices.map(|(en, zh)| Both { en: en.choice, zh: zh.choice }).collect();
+            }
         }
-        Some(shown)
+        Some(Shown { question: question(&lecture, asked_at), ..shown })
     }
 }

@@ -4,6 +4,7 @@ use super::tests::crash;
 use super::*;
 use crate::engine::BranchId;
 use crate::lab::Runner;
+use crate::lab::{Command, Goal};
 use crate::page::scripts;
 
 fn page() -> State {
@@ -31,7 +32,7 @@ fn charges(page: &State) -> u32 {
 
 fn broken_by_the_search() -> State {
     let mut page = page();
-    page.act(Act::Lab(LabAct::Ask("break any".to_owned(), None)));
+    page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
     work(&mut page);
     assert_eq!((charges(&page), page.is_lab_outdated()), (2, false));
     page
@@ -58,11 +59,11 @@ fn a_search_takes_what_is_set_now() {
     };
     let mut page = broken_by_the_search();
     page.act(Act::Set("fencing", "on".into()));
-    page.act(Act::Lab(LabAct::Ask("break".to_owned(), Some(0))));
+    page.act(Act::Lab(LabAct::Ask(Command::Form(Goal::Break), Some(0))));
     assert!(fencing(&page) && !page.is_lab_outdated());
     page.act(Act::Set("fencing", "off".into()));
     assert!(!fencing(&page) && !page.is_lab_outdated(), "the form is about what is shown");
-    page.act(Act::Lab(LabAct::Ask("break go".to_owned(), Some(0))));
+    page.act(Act::Lab(LabAct::Ask(Command::Search(Goal::Break), Some(0))));
     assert!(!fencing(&page));
     page.act(Act::Set("fencing", "on".into()));
     let here = page.run().clone();

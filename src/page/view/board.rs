@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::on_click;
+use crate::lab::Command;
 use crate::ledger::{Books, Law};
 use crate::page::run::Run;
 use crate::page::say;
@@ -66,7 +67,7 @@ pub fn board(props: &BoardProps) -> Html {
                         onclick={on_click(&props.act, Act::Seek(step as usize))}>
                         { (ui.broken_at)(step) }
                     </button>
-                    <button type="button" class="small" onclick={on_click(&props.act, ask(format!("why {}", law.name)))}>{ ui.why }</button>
+                    <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
                 }
             </p>
             <dl class="accounts">

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::on_click;
+use crate::lab::Command;
 use crate::page::challenge::broken_at_the_end;
 use crate::page::state::{Act, Dialog, LabAct, State};
 use crate::words::{Text, Ui};
@@ -36,7 +37,7 @@ pub fn challenge(state: &State, act: &Callback<Act>) -> Html {
     };
     let par = taken.par.map_or_else(|| "…".to_owned(), |par| par.to_string());
     let more = format!("{} {} · {} {par}", ui.faults_used, standing.faults, ui.par);
-    let why = Act::Lab(LabAct::Ask(format!("why {}", taken.law.name), None));
+    let why = Act::Lab(LabAct::Ask(Command::Why(taken.law.name.into()), None));
     let buttons = won.then_some((ui.why, why)).into_iter().chain([
         (ui.challenge_again, Act::Challenge(Some(taken.lesson))),
         (ui.close, Act::Challenge(None)),
@@ -56,7 +57,7 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     let runs_program = state.run().look().setup().entry.knobs.run_programs();
     let asks = if runs_program { MEND } else { CURE };
     let said = if is_cured { CURED } else { asks };
-    let search = (ui.find_break, ask("break any".to_owned()));
+    let search = (ui.find_break, ask(Command::BreakAny));
     let settings = (ui.settings, Act::Dialog(Some(Dialog::Settings)));
     let buttons = is_cured.then_some(search).into_iter().chain([settings]);
     let buttons = buttons.filter(|_| !runs_program);

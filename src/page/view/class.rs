@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::on_click;
 use super::share::qr;
+use crate::json;
 use crate::page::class::{Class, Phase};
 use crate::page::state::{Act, Dialog, State};
 use crate::words::text::fill;
@@ -105,9 +106,8 @@ pub(super) fn use_class(state: &State, act: &Callback<Act>) {
     });
     use_effect_with(state.class.as_ref().and_then(|_| state.shown()), |shown| {
         let Some(shown) = shown else { return };
-        let shown: js_sys::Array = shown.iter().map(|text| JsValue::from_str(text)).collect();
         let about = CustomEventInit::new();
-        about.set_detail(&shown);
+        about.set_detail(&JsValue::from_str(&json::write(shown)));
         // Fails only for an invalid name.
         let event = CustomEvent::new_with_event_init_dict("shown", &about);
         let _ = event.map(|event| gloo::utils::window().dispatch_event(&event));

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::laws::ask;
 use super::python;
 use super::script::select_line;
+use crate::lab::Command;
 use crate::page::own;
 use crate::page::run::Run;
 use crate::page::scripts::Trouble;
@@ -62,7 +63,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         Act::Code(area.value())
     });
-    let start = |then: Option<&'static str>| {
+    let start = |then: Option<Command>| {
         let (area, trouble, act) = (area.clone(), trouble.clone(), act.clone());
         Callback::from(move |_: MouseEvent| {
             // The state may lag behind the text area by a letter.
@@ -71,7 +72,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                 Ok(run) => {
                     act.emit(Act::Bring(OpenRun(run)));
                     act.emit(Act::Dialog(None));
-                    then.into_iter().for_each(|command| act.emit(ask(command.to_owned())));
+                    then.iter().cloned().for_each(|command| act.emit(ask(command)));
                 }
                 Err(found) => {
                     if found.line > 0 {
@@ -110,7 +111,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                 if *loaded == Some(false) { <p class="trouble">{ NOT_LOADED.say(lang) }</p> }
             </div>
             <div class="buttons-row">
-                <button type="button" class="primary" disabled={!is_ready} onclick={start(Some("break any"))}>
+                <button type="button" class="primary" disabled={!is_ready} onclick={start(Some(Command::BreakAny))}>
                     { Ui::of(lang).find_break }
                 </button>
                 <button type="button" disabled={!is_ready} onclick={start(None)}>{ WATCH.say(lang) }</button>

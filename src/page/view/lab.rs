@@ -1,13 +1,10 @@
-//! The laboratory's sheets, in place of the lesson. They arrive as escaped HTML; the elements say what
-//! a click or a choice does.
+//! The laboratory's sheets, in place of the lesson.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::icons::{Icon, icon};
 use super::on_click;
-use crate::lab::sheet::Place;
+use super::sheet::SheetBlock;
 use crate::page::state::{Act, LabAct, State};
 use crate::words::{Text, Ui};
 
@@ -22,17 +19,11 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
     let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();
-    let parts = sheet.into_iter().flat_map(|sheet| &sheet.parts);
-    let send = |does: fn(&Element) -> Option<LabAct>| {
-        let act = act.clone();
-        move |target: Option<web_sys::EventTarget>| {
-            let element = target.and_then(|target| target.dyn_into::<Element>().ok());
-            if let Some(does) = element.and_then(|element| does(&element)) {
-                act.emit(Act::Lab(does));
-            }
-        }
-    };
-    let (press, fill, slide) = (send(pressed), send(filled), send(slid));
+    let blocks = state.lab.blocks().enumerate().map(|(at, block)| {
+        // The key keeps the focus on a field or button while the blocks around it change.
+        let key = block.field_name().map_or_else(|| at.to_string(), str::to_owned);
+        html! { <SheetBlock {key} {block} {act} /> }
+    });
     html! {
         <section class="panel lesson lab" aria-labelledby="lab-title" aria-busy={sheet.is_none().to_string()}>
             <link rel="stylesheet" href="static/lab.css" />
@@ -51,38 +42,7 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
                     </div>
                 </div>
             }
-            <div onclick={move |event: MouseEvent| press(event.target())} onchange={move |event: Event| fill(event.target())}
-                oninput={move |event: InputEvent| slide(event.target())}>
-                { for parts.map(|part| Html::from_html_unchecked(part.clone().into())) }
-            </div>
+            <div>{ for blocks }</div>
         </section>
     }
-}
-
-/// `visit 1.27` or `ask 0 break go`.
-fn pressed(element: &Element) -> Option<LabAct> {
-    let does = element.closest("[data-does]").ok()??.get_attribute("data-does")?;
-    let (what, of) = does.split_once(' ')?;
-    if what == "visit" {
-        return Place::parse(of).map(LabAct::Visit);
-    }
-    let (run, command) = of.split_once(' ')?;
-    Some(LabAct::Ask(command.to_owned(), run.parse().ok()))
-}
-
-/// A slider, while it is dragged.
-fn slid(element: &Element) -> Option<LabAct> {
-    let slider = element.dyn_ref::<HtmlInputElement>().filter(|input| input.type_() == "range")?;
-    Some(LabAct::Fill(slider.name(), slider.value()))
-}
-
-/// The changed field. A slider has told its value already.
-fn filled(element: &Element) -> Option<LabAct> {
-    let value = match element.dyn_ref::<HtmlInputElement>() {
-        Some(input) if input.type_() == "range" => return None,
-        Some(input) if input.checked() => "on".to_owned(),
-        Some(_) => String::new(),
-        None => element.dyn_ref::<HtmlSelectElement>()?.value(),
-    };
-    Some(LabAct::Fill(element.get_attribute("name")?, value))
 }

@@ -6,6 +6,7 @@ use super::board::BoardProps;
 use super::icons::{Icon, icon};
 use super::on_click;
 use crate::engine::script::{LawReport, judge};
+use crate::lab::Command;
 use crate::ledger::{Law, Verdict};
 use crate::page::state::{Act, LabAct};
 use crate::words::{Lang, Ui, text::labelled};
@@ -21,8 +22,8 @@ pub fn laws(props: &BoardProps) -> Html {
             <h2 id="laws-title">{ ui.laws }</h2>
             <ul>{ for judge(&run).into_iter().map(row) }</ul>
             <div class="buttons-row">
-                { for [(ui.find_break, "break any"), (ui.history, "history")].into_iter().map(|(label, command)| {
-                    html! { <button type="button" onclick={on_click(&props.act, ask(command.to_owned()))}>{ label }</button> }
+                { for [(ui.find_break, Command::BreakAny), (ui.history, Command::History)].into_iter().map(|(label, command)| {
+                    html! { <button type="button" onclick={on_click(&props.act, ask(command))}>{ label }</button> }
                 }) }
             </div>
         </section>
@@ -30,7 +31,7 @@ pub fn laws(props: &BoardProps) -> Html {
 }
 
 /// Asks the laboratory about the current run.
-pub(super) fn ask(command: String) -> Act {
+pub(super) fn ask(command: Command) -> Act {
     Act::Lab(LabAct::Ask(command, None))
 }
 
@@ -50,7 +51,7 @@ fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>, act: &Callba
                     <button type="button" class="link" onclick={on_click(act, Act::Seek(step as usize))}>
                         { (ui.broken_at)(step) }
                     </button>
-                    <button type="button" class="why" onclick={on_click(act, ask(format!("why {}", law.name)))}
+                    <button type="button" class="why" onclick={on_click(act, ask(Command::Why(law.name.into())))}
                         aria-label={labelled(lang, ui.why, law.title.say(lang))}>{ ui.why }</button>
                 </span>
             } else {

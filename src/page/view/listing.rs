@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::laws::ask;
 use super::lesson::task;
 use super::on_click;
+use crate::lab::Command;
 use crate::page::own;
 use crate::page::state::{Act, Dialog, State};
 use crate::protocols::program::recipes;
@@ -26,7 +27,7 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
         <div class="story">
             { task(state, "") }
             <div class="buttons-row">
-                <button type="button" class="primary" onclick={on_click(act, ask("break any".to_owned()))}>{ Ui::of(lang).find_break }</button>
+                <button type="button" class="primary" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button>
                 <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Program)))}>{ EDIT.say(lang) }</button>
             </div>
             if let Some(raised) = raised {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::on_click;
 use crate::engine::{BranchId, Timeline};
+use crate::lab::Command;
 use crate::page::run::{self, Run};
 use crate::page::say;
 use crate::page::state::{Act, LabAct, OpenRun};
@@ -44,7 +45,7 @@ pub fn runs(props: &RunsProps) -> Html {
             <h2 id="runs-title">{ ui.runs }</h2>
             <ul class="run-list">{ for props.runs.iter().enumerate().map(one) }</ul>
             <p class="gloss">{ ui.branches_gloss }</p>
-            <button type="button" onclick={on_click(&props.act, Act::Lab(LabAct::Ask("compare".to_owned(), None)))}>
+            <button type="button" onclick={on_click(&props.act, Act::Lab(LabAct::Ask(Command::Compare, None)))}>
                 { ui.side_by_side }
             </button>
         </section>

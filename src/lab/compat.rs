@@ -1,0 +1,89 @@
+//! The laboratory's interface of version 0.1, for programs that use it: commands as words, sheets as HTML.
+
+use std::ops::Deref;
+
+use super::ask::{Command, Goal};
+use super::sheet::Sheet;
+
+pub const SAY: &str = ".say";
+pub const PAUSE: &str = ".pause";
+pub const STOP: &str = ".stop";
+pub const LEAVE: &str = ".leave";
+pub const EXPERIMENT: &str = "experiment";
+
+/// Tells whether a command is about the current job.
+pub fn is_aside(command: &str) -> bool {
+    !Command::from(command).begins_job()
+}
+
+impl From<&str> for Command {
+    fn from(words: &str) -> Command {
+        match words.split_once(' ').unwrap_or((words, "")) {
+            (SAY, _) => Command::Refresh,
+            (PAUSE, _) => Command::Pause,
+            (STOP, _) => Command::Stop,
+            (LEAVE, _) => Command::Leave,
+            ("history", _) => Command::History,
+            ("what-if", _) => Command::WhatIf,
+            (EXPERIMENT, "") => Command::Experiments,
+            (EXPERIMENT, name) => Command::Experiment(name.into()),
+            ("table", _) => Command::Table,
+            ("why", law) => Command::Why(law.into()),
+            ("compare", _) => Command::Compare,
+            ("break", "") => Command::Form(Goal::Break),
+            ("prove", "") => Command::Form(Goal::Prove),
+            ("break", "any") => Command::BreakAny,
+            ("break", _) => Command::Search(Goal::Break),
+            ("prove", _) => Command::Search(Goal::Prove),
+            ("par", law) => Command::Par(law.into()),
+            _ => Command::Unknown,
+        }
+    }
+}
+
+/// A sheet that has reached the page.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Drawn {
+    sheet: Sheet,
+    /// The HTML of each block; empty in a browser. A field that was just filled in keeps its last HTML.
+    pub parts: Vec<String>,
+}
+
+impl Deref for Drawn {
+    type Target = Sheet;
+
+    fn deref(&self) -> &Sheet {
+        &self.sheet
+    }
+}
+
+impl Drawn {
+    pub(crate) fn new(sheet: Sheet) -> Drawn {
+        Drawn { sheet, parts: Vec::new() }
+    }
+
+    /// Adds the HTML that `write` makes of each block.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn with_parts(
+        self,
+        write: fn(&super::sheet::Block) -> String,
+        last: Option<&Drawn>,
+        filled: &[(String, String)],
+    ) -> Drawn {
+        let part = |block: &super::sheet::Block| {
+            let name = block.field_name().filter(|name| filled.iter().any(|it| it.0 == *name));
+            let mut last = last.iter().flat_map(|last| last.blocks.iter().zip(&last.parts));
+            if let Some((_, part)) = last.find(|it| name.is_some() && it.0.field_name() == name) {
+                return part.clone();
+            }
+            let html = write(block)
+                .replace(" data-place=\"", " data-does=\"visit ")
+                .replace(" selected=\"selected\"", " selected");
+            match html.split_once("<input checked") {
+                Some((start, end)) => [start, &end.replacen('>', " checked>", 1)].join("<input"),
+                None => html,
+            }
+        };
+        Drawn { parts: self.blocks.iter().map(part).collect(), ..self }
+    }
+}

@@ -1,0 +1,171 @@
+//! The text of a session: JSON Lines, one [`Record`] a line.
+//!
+//! Each line is read by itself, so damage costs only that line. The first one lists the others, so a line that is
+//! missing is noticed. A field that is added later must be an `Option` or have a default.
+
+use serde::{Deserialize, Serialize};
+
+use super::run::{SavedRun, SavedTimeline};
+use super::version2;
+use crate::engine::script::View;
+use crate::json;
+use crate::page::notice::{Part, Unreadable};
+use crate::page::pace::Speed;
+use crate::page::state::{State, Tab, Theme};
+use crate::words::Lang;
+
+const VERSION: u32 = 3;
+
+/// A line of a session. Numbers are the places of runs, from 0.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Record {
+    /// The finished lessons, and the link of the course that is followed.
+    Progress {
+        done: Vec<String>,
+        plan: String,
+    },
+    Preferences(Preferences),
+    Draft(String),
+    Script(usize, String),
+    Workspace(Workspace),
+    Run(usize, SavedRun),
+    OtherSide(usize, SavedTimeline),
+}
+
+impl Record {
+    pub(super) fn part(&self) -> Part {
+        match *self {
+            Record::Progress { .. } => Part::Progress,
+            Record::Preferences(_) => Part::Preferences,
+            Record::Draft(_) => Part::Draft,
+            Record::Script(at, _) => Part::Script(at),
+            Record::Workspace(_) => Part::Workspace,
+            Record::Run(at, _) => Part::Run(at),
+            Record::OtherSide(at, _) => Part::OtherSide(at),
+        }
+    }
+}
+
+macro_rules! preferences {
+    ($($field:ident: $type:ty,)*) => {
+        /// The fields of [`State`] that are saved as they are. One that a session lacks stays as on a first visit.
+        #[derive(Default, PartialEq, Serialize, Deserialize)]
+        pub(crate) struct Preferences {
+            $(pub $field: Option<$type>,)*
+        }
+
+        impl Preferences {
+            pub(crate) fn of(state: &State) -> Preferences {
+                Preferences { $($field: Some(state.$field.clone()),)* }
+            }
+
+            pub(super) fn apply(&self, state: &mut State) {
+                $(if let Some(value) = &self.$field {
+                    state.$field.clone_from(value);
+                })*
+            }
+        }
+    };
+}
+
+preferences! {
+    speed: Speed,
+    lang: Lang,
+    theme: Theme,
+    tabs: Vec<Tab>,
+    fit: bool,
+    view: Option<View>,
+}
+
+/// The run and node that are shown, and the tasks that runs belong to.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Workspace {
+    pub shown: usize,
+    pub node: Option<u8>,
+    pub challenge: Option<SavedChallenge>,
+    pub recipe: Option<SavedRecipe>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedChallenge {
+    pub lesson: String,
+    pub run: usize,
+    pub par: Option<u32>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedRecipe {
+    pub id: String,
+    pub published: usize,
+    pub cured: usize,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Contents {
+    version: u32,
+    parts: Vec<Part>,
+}
+
+/// The one field that the first line has in every version.
+#[derive(Deserialize)]
+struct Version {
+    version: u32,
+}
+
+#[derive(Default)]
+pub(super) struct Session {
+    pub records: Vec<Record>,
+    /// The parts that could not be read.
+    pub lost: Vec<Part>,
+}
+
+impl Session {
+    pub(super) fn write(&self) -> String {
+        let parts = self.records.iter().map(Record::part).collect();
+        let mut lines = vec![json::write(&Contents { version: VERSION, parts })];
+        lines.extend(self.records.iter().map(json::write));
+        lines.join("\n")
+    }
+
+    /// Reads as much as it can, and plays nothing.
+    pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
+        let first = text.lines().next().unwrap_or_default();
+        match json::read(first).map(|Version { version }| version).or(version2::version(text)) {
+            Some(2) => return version2::read(text),
+            Some(VERSION) | None => {}
+            Some(other) => return Err(Unreadable::Version(other)),
+        }
+        let records: Vec<Record> = text.lines().filter_map(json::read).collect();
+        if records.is_empty() {
+            return Err(Unreadable::Text(1));
+        }
+        let mut lost = json::read(first).map_or(vec![Part::Contents], |it: Contents| it.parts);
+        lost.retain(|part| records.iter().all(|record| record.part() != *part));
+        Ok(Session { records, lost })
+    }
+
+    /// Returns the user's script that a run was opened from.
+    pub(super) fn own_script(&self, run: usize) -> Option<&String> {
+        self.records.iter().find_map(|record| match record {
+            Record::Script(at, source) if *at == run => Some(source),
+            _ => None,
+        })
+    }
+
+    /// Returns a run as text for the editor: the user's own script, if it has one.
+    pub(super) fn text_of(&self, run: usize) -> Option<String> {
+        let played = self.records.iter().find_map(|record| match record {
+            Record::Run(at, saved) if *at == run => saved.script(),
+            _ => None,
+        });
+        self.own_script(run).or(played).cloned()
+    }
+
+    pub(super) fn workspace(&self) -> Option<&Workspace> {
+        self.records.iter().find_map(|record| match record {
+            Record::Workspace(workspace) => Some(workspace),
+            _ => None,
+        })
+    }
+}

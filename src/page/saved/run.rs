@@ -1,0 +1,176 @@
+//! A saved run: every branch as a script, and how far its lesson has come.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::engine::{BranchId, Move, Script, Timeline, Until};
+use crate::lessons::{self, Lecture, Lesson};
+use crate::page::run::Run;
+use crate::page::scripts;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedRun {
+    pub lesson: Option<SavedLesson>,
+    pub timeline: SavedTimeline,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedLesson {
+    /// Empty for the user's own script.
+    pub id: String,
+    /// The part that is shown, from 1; 0 is the prologue.
+    pub part: usize,
+    pub predictions: Vec<Option<usize>>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedTimeline {
+    pub current: usize,
+    pub position: usize,
+    pub branches: Vec<SavedBranch>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedBranch {
+    pub name: String,
+    /// The parent branch, and the step where this one left it.
+    pub parent: Option<(usize, usize)>,
+    pub script: String,
+}
+
+impl SavedRun {
+    pub(super) fn of(run: &Run) -> SavedRun {
+        let lesson = run.lecture().map(|lecture| SavedLesson {
+            id: lecture.lesson().id.to_owned(),
+            part: lecture.number(),
+            predictions: lecture.predictions().collect(),
+        });
+        SavedRun { lesson, timeline: run.survey(save_timeline) }
+    }
+
+    /// Returns the script of the current branch.
+    pub(super) fn script(&self) -> Option<&String> {
+        Some(&self.timeline.branches.get(self.timeline.current)?.script)
+    }
+
+    /// Plays the run again. `own` is the user's script that it was opened from.
+    pub(super) fn restore(&self, own: Option<Arc<Lesson>>) -> Option<Run> {
+        let timeline = restore_timeline(&self.timeline)?;
+        let lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
+        // If the lesson is gone or has other settings, the run is still good.
+        let lecture = lecture.filter(|lecture| lecture.timeline().setup() == timeline.setup());
+        Some(match (lecture, own) {
+            (Some(mut lecture), _) => {
+                *lecture.timeline_mut() = timeline;
+                Run::of_lesson(lecture)
+            }
+            (None, Some(own)) => Run::with_origin(own, timeline),
+            (None, None) => Run::new(timeline),
+        })
+    }
+}
+
+impl SavedLesson {
+    fn restore(&self, own: Option<&Arc<Lesson>>) -> Option<Lecture> {
+        let lesson = own
+            .or_else(|| lessons::find(&self.id))
+            .filter(|it| !it.script.task.parts.is_empty())?;
+        let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
+        for (part, predicted) in (1..).zip(&self.predictions) {
+            if let Some(choice) = predicted
+                && lecture.turn_to(part)
+            {
+                lecture.predict(*choice);
+            }
+        }
+        lecture.turn_to(self.part);
+        Some(lecture)
+    }
+}
+
+/// Saves the one of a lesson's two runs that is not shown.
+pub(super) fn save_other_side(run: &Run) -> Option<SavedTimeline> {
+    run.teach_aside(|lecture| lecture.aside_mut().map(save_timeline))?
+}
+
+pub(super) fn restore_other_side(saved: &SavedTimeline, run: &Run) -> Option<()> {
+    let kept = restore_timeline(saved)?;
+    run.teach_aside(|lecture| {
+        if let Some(other) = lecture.aside_mut().filter(|other| other.setup() == kept.setup()) {
+            *other = kept;
+        }
+    });
+    Some(())
+}
+
+fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
+    let (current, position) = (timeline.current(), timeline.position());
+    let branches = (0..timeline.branches().len()).map(BranchId);
+    let branches = branches.map(|id| {
+        timeline.switch(id);
+        save_branch(timeline)
+    });
+    let branches = branches.collect();
+    timeline.switch(current);
+    timeline.seek(position);
+    SavedTimeline { branches, current: current.0, position }
+}
+
+fn save_branch(timeline: &Timeline) -> SavedBranch {
+    let branch = timeline.branch();
+    SavedBranch {
+        name: branch.name.clone(),
+        parent: branch.parent.map(|(from, step)| (from.0, step)),
+        script: scripts::whole(timeline),
+    }
+}
+
+fn restore_timeline(run: &SavedTimeline) -> Option<Timeline> {
+    let (trunk, others) = run.branches.split_first()?;
+    let script = parse(trunk)?;
+    let mut timeline = script.timeline();
+    make_all(&mut timeline, script.moves.iter().map(|one| &one.what))?;
+    timeline.name_branch(BranchId(0), trunk.name.clone());
+    for (number, branch) in (1..).zip(others) {
+        let (parent, step) = branch.parent.filter(|(parent, _)| *parent < number)?;
+        timeline.switch(BranchId(parent));
+        timeline.seek(step);
+        // `fork` first: otherwise the director would continue the parent branch.
+        timeline.fork();
+        make_all(&mut timeline, beyond(parse(branch)?, step).iter())?;
+        if timeline.current() != BranchId(number) {
+            return None;
+        }
+        timeline.name_branch(BranchId(number), branch.name.clone());
+    }
+    timeline.switch(BranchId(run.current));
+    timeline.seek(run.position);
+    Some(timeline)
+}
+
+fn parse(branch: &SavedBranch) -> Option<Script> {
+    Script::parse(&branch.script).ok()
+}
+
+/// The moves of a script after its first `steps` steps.
+fn beyond(script: Script, steps: usize) -> Vec<Move> {
+    let mut skip = u32::try_from(steps).unwrap_or(u32::MAX);
+    let moves = script.moves.into_iter().filter_map(|one| match one.what {
+        Move::Play(Until::Steps(played)) => {
+            let rest = played.saturating_sub(skip);
+            skip = skip.saturating_sub(played);
+            (rest > 0).then_some(Move::Play(Until::Steps(rest)))
+        }
+        other if skip == 0 => Some(other),
+        _ => {
+            skip -= 1;
+            None
+        }
+    });
+    moves.collect()
+}
+
+fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Option<()> {
+    moves.try_for_each(|one| timeline.make(one)).ok()
+}

@@ -1,0 +1,200 @@
+//! Draws the blocks of the laboratory's sheets.
+
+mod field;
+mod svg;
+
+use yew::prelude::*;
+
+use super::on_click;
+use crate::lab::sheet::{Block, Button, File, Item, Line, Place, Row, Tone};
+use crate::page::state::{Act, LabAct};
+use field::SheetField;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct BlockProps {
+    pub block: Block,
+    pub act: Callback<Act>,
+}
+
+#[component]
+pub(super) fn SheetBlock(BlockProps { block, act }: &BlockProps) -> Html {
+    match block {
+        Block::Heading(text) => html! { <h3>{ text }</h3> },
+        Block::Text(one) => {
+            let role = matches!(one.tone, Tone::Good | Tone::Bad).then_some("status");
+            html! { <p class={one.tone.name()} {role}>{ item(one, act) }</p> }
+        }
+        Block::List(items) => html! {
+            <ol class="lab-list">
+                { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one, act) }</li> }) }
+            </ol>
+        },
+        Block::Rows(names, rows) => side_by_side(names, rows, act),
+        Block::Table(heads, lines) => table(heads, lines, act),
+        Block::Bars(moments, lanes) => html! {
+            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| svg::lane(*moments, one, act)) }</div>
+        },
+        Block::Picture(widths) => widths.iter().map(|one| svg::canvas(one, act)).collect(),
+        Block::Field(field) => html! { <SheetField field={field.clone()} {act} /> },
+        Block::Buttons(buttons) => html! {
+            <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
+        },
+        // `crate::figure` has escaped its texts.
+        Block::Figure(svg) => html! {
+            <div class="lab-figure" role="group" tabindex="0">{ Html::from_html_unchecked(svg.clone().into()) }</div>
+        },
+        Block::Files(files) => {
+            html! { <p class="lab-files">{ for files.iter().map(download) }</p> }
+        }
+    }
+}
+
+/// Writes a block's HTML without a browser.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn written(block: &Block) -> String {
+    super::written::<SheetBlock>(BlockProps { block: block.clone(), act: Callback::noop() })
+}
+
+fn visit(place: Place, act: &Callback<Act>) -> Callback<MouseEvent> {
+    on_click(act, Act::Lab(LabAct::Visit(place)))
+}
+
+/// Draws an item, as a button if it leads to a step.
+fn item(item: &Item, act: &Callback<Act>) -> Html {
+    let content = html! {
+        <>
+            if !item.at.is_empty() {
+                <span class="at">{ &item.at }</span>{ " " }
+            }
+            <span class="what">
+                { &item.text }
+                if !item.note.is_empty() {
+                    <small>{ &item.note }</small>
+                }
+            </span>
+        </>
+    };
+    let Some(place) = item.place else { return content };
+    html! {
+        <button type="button" class="line" data-place={place.to_string()} onclick={visit(place, act)}>{ content }</button>
+    }
+}
+
+fn side_by_side(names: &[String], rows: &[Row], act: &Callback<Act>) -> Html {
+    html! {
+        <table class="lab-rows">
+            <thead>
+                <tr><td></td>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr>
+            </thead>
+            <tbody>
+                { for rows.iter().map(|row| html! {
+                    <tr class={row.differs.then_some("differs")}>
+                        <td>{ if row.differs { "≠" } else { "" } }</td>
+                        { for row.cells.iter().map(|cell| html! { <td>{ item(cell, act) }</td> }) }
+                    </tr>
+                }) }
+            </tbody>
+        </table>
+    }
+}
+
+/// Draws a table. Narrow screens lay out its rows as cards, so each cell carries its column's head, and the roles
+/// keep it a table for screen readers.
+fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
+    html! {
+        <div class="lab-table" role="group" tabindex="0">
+            <table role="table">
+                <thead role="rowgroup">
+                    <tr role="row">
+                        <td role="cell"></td>
+                        { for heads.iter().map(|head| html! { <th scope="col" role="columnheader">{ head }</th> }) }
+                    </tr>
+                </thead>
+                <tbody role="rowgroup">
+                    { for lines.iter().enumerate().map(|(key, line)| html! {
+                        <tr {key} role="row">
+                            <th scope="row" role="rowheader">{ item(&line.head, act) }</th>
+                            { for heads.iter().zip(&line.cells).map(|(head, cell)| html! {
+                                <td role="cell" class={cell.tone.name()} data-head={head.clone()}>{ item(cell, act) }</td>
+                            }) }
+                        </tr>
+                    }) }
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+fn button(button: &Button, act: &Callback<Act>) -> Html {
+    let onclick = on_click(act, Act::Lab(LabAct::Ask(button.command.clone(), Some(button.run))));
+    html! { <button type="button" class={button.primary.then_some("primary")} {onclick}>{ &button.label }</button> }
+}
+
+/// Draws a link that has the file's content in its address.
+fn download(file: &File) -> Html {
+    let encoded = |byte: u8| match byte {
+        b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'.' | b'-' | b',' => {
+            char::from(byte).to_string()
+        }
+        _ => format!("%{byte:02x}"),
+    };
+    let content: String = file.content.bytes().map(encoded).collect();
+    let href = format!("data:{};charset=utf-8,{content}", file.mime);
+    html! { <><a {href} download={file.name.clone()}>{ &file.label }</a>{ " " }</> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::sheet::{self, Bar, Field, Kind, Lane, Sheet};
+
+    #[test]
+    fn a_text_is_never_taken_for_more() {
+        let bad = "<img src=x onerror=\"alert(1)\">&";
+        let item = Item { at: bad.into(), text: bad.into(), note: bad.into(), ..Item::default() };
+        let field =
+            |kind| Field { name: "with".into(), label: bad.into(), kind, value: bad.into() };
+        let choice = Kind::Choice(vec![(bad.into(), bad.into())]);
+        let button = Button { label: bad.into(), ..Button::default() };
+        let lane =
+            Lane { name: bad.into(), bars: vec![Bar { item: item.clone(), ..Bar::default() }] };
+        let sheet = Sheet::new("")
+            .with(Block::Heading(bad.into()))
+            .with(Block::Text(item.clone()))
+            .with(Block::List(vec![item.clone()]))
+            .with(Block::Rows(
+                [bad.into(), bad.into()],
+                vec![Row { cells: [item.clone(), item.clone()], differs: true }],
+            ))
+            .with(Block::Table(
+                vec![bad.into()],
+                vec![Line { head: item.clone(), cells: vec![item.clone()] }],
+            ))
+            .with(Block::Bars(1, vec![lane]))
+            .asking([field(Kind::Check), field(choice)])
+            .with(Block::Buttons(vec![button]))
+            .with(Block::Files(vec![File {
+                label: bad.into(),
+                content: bad.into(),
+                ..File::default()
+            }]));
+        for part in sheet.blocks.iter().map(written) {
+            // Quotes need escaping only inside a tag.
+            let mut tags = part.split('<').filter_map(|rest| rest.split('>').next());
+            assert!(!part.contains("<img") && !tags.any(|tag| tag.contains("\"alert")), "{part}");
+            assert!(part.contains("&lt;img src=x onerror=\"alert(1)\"&gt;&amp;"), "{part}");
+        }
+    }
+
+    #[test]
+    fn everything_has_its_part_and_says_what_it_does() {
+        let everything = sheet::tests::everything();
+        let parts: Vec<_> = everything.blocks.iter().map(written).collect();
+        assert!(parts.iter().all(|part| !part.is_empty()));
+        let all = parts.concat();
+        for wanted in ["data-place=\"0.12\"", "class=\"primary\">Go<", "selected", "≠", "unended"]
+        {
+            assert!(all.contains(wanted), "{wanted}: {all}");
+        }
+    }
+}
