@@ -19,7 +19,8 @@ jobs:
             ~/.cargo/registry
             ~/.cache/faultline
           key: tools-${{ hashFiles('.ci/versions', 'Cargo.lock') }}
-      - run: .ci/run
+      # Of the runner's browsers, this one matches its ChromeDriver.
+      - run: CHROMIUM=$(command -v google-chrome) .ci/run
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

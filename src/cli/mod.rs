@@ -100,7 +100,7 @@ enum Serve {
     },
     /// Serve the built page
     Page {
-        /// Folder that `make dist` built [default: the page inside this program]
+        /// Folder that `make dist` built [default: this program's own page, built at the first start if need be]
         #[arg(long)]
         dir: Option<PathBuf>,
         /// Port; 0 picks a free one

@@ -1,6 +1,7 @@
 //! The page on a local port: `serve page`, and `faultline` alone.
 
 mod class;
+mod first_start;
 mod room;
 mod site;
 

@@ -15,9 +15,3 @@ pub fn free_path(name: &str) -> PathBuf {
     let number = COUNT.fetch_add(1, Ordering::Relaxed);
     std::env::temp_dir().join(format!("faultline-{name}-{}-{number}", std::process::id()))
 }
-
-/// Without its server a test is skipped, but fails under `CI`.
-pub fn skip(server: &str) {
-    assert!(std::env::var_os("CI").is_none(), "{server} must be installed for CI");
-    println!("skipped: no {server}");
-}

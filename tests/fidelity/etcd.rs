@@ -1,7 +1,6 @@
 //! Compares the modelled etcd with a real one, answer by answer and event by event.
 //!
-//! Needs Debian's `etcd-server`, or `ETCD` to name another program. Without it the test is skipped,
-//! except under `CI`.
+//! Needs Debian's `etcd-server`, or `ETCD` to name another program.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +13,7 @@ use rand_pcg::Pcg64Mcg;
 use serde_json::{Value, json};
 
 mod gateway;
-mod lasting;
+pub(crate) mod lasting;
 mod random_requests;
 mod real_server;
 
@@ -171,11 +170,8 @@ fn kind(reply: &Result<Response, Error>) -> &'static str {
     }
 }
 
-#[test]
-fn random_requests_are_answered_as_etcd_answers() {
-    let Some(real) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn random_requests_are_answered_as_etcd_answers() {
+    let real = RealServer::start();
     let seed =
         std::env::var("ETCD_FIDELITY_SEED").map_or(SEED, |seed| seed.parse().expect("a number"));
     let mut rng = Pcg64Mcg::seed_from_u64(seed);

@@ -118,8 +118,7 @@ fn alike(modelled: &Stat, real: &Stat, tolerance_ms: &dyn Fn(&Inode) -> u64) -> 
     }
 }
 
-#[test]
-fn random_calls_are_answered_as_linux_answers() {
+pub(crate) fn random_calls_are_answered_as_linux_answers() {
     let mut comparison = Comparison::new();
     let seed =
         std::env::var("FILES_FIDELITY_SEED").map_or(SEED, |seed| seed.parse().expect("a number"));
@@ -164,8 +163,7 @@ fn random_calls_are_answered_as_linux_answers() {
 }
 
 /// The lock recipe in open(2).
-#[test]
-fn a_lock_files_life_is_as_linux_has_it() {
+pub(crate) fn a_lock_files_life_is_as_linux_has_it() {
     let mut both = Comparison::new();
     let path = |text| Path::new(text).expect("a path that is modelled");
     let lock = path("order-42.lock");
@@ -200,15 +198,13 @@ fn a_lock_files_life_is_as_linux_has_it() {
     both.must(&Call::Stat(tokens)).expect("it is there");
 }
 
-#[test]
-fn paths_that_are_not_modelled_are_refused() {
+pub(crate) fn paths_that_are_not_modelled_are_refused() {
     for text in ["", ".", "..", "/a", "a/", "a//b", "a/../b", "nul\0"] {
         assert_eq!(Path::new(text), None, "{text:?}");
     }
 }
 
-#[test]
-fn a_process_that_ends_has_nothing_open() {
+pub(crate) fn a_process_that_ends_has_nothing_open() {
     let (mut model, mut clock) = (FileSystem::default(), Clock::default());
     let path = Path::new("a").expect("a path that is modelled");
     let flags = Flags { create: true, ..Flags::existing(Access::ReadWrite) };

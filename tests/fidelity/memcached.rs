@@ -1,6 +1,6 @@
 //! Compares the modelled memcached with a real one, byte by byte.
 //!
-//! Needs `memcached` on the PATH. Without it the tests are skipped, except under `CI`.
+//! Needs `memcached` on the PATH.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::thread;
@@ -74,11 +74,8 @@ impl Comparison {
     }
 }
 
-#[test]
-fn random_requests_are_answered_as_memcached_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn random_requests_are_answered_as_memcached_answers() {
+    let server = RealServer::start();
     let mut comparison = Comparison::with(&server);
     let seed = std::env::var("MEMCACHED_FIDELITY_SEED");
     let seed = seed.map_or(SEED, |seed| seed.parse().expect("a number"));
@@ -117,11 +114,8 @@ fn random_requests_are_answered_as_memcached_answers() {
     }
 }
 
-#[test]
-fn large_and_strange_requests_are_answered_as_memcached_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn large_and_strange_requests_are_answered_as_memcached_answers() {
+    let server = RealServer::start();
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
     let ours = listener.local_addr().expect("its address").port();
     thread::spawn(move || serve_memcached_on(&listener));

@@ -1,6 +1,6 @@
 //! Compares the modelled Redis with a real one, reply by reply and byte by byte.
 //!
-//! Needs `redis-server` on the PATH. Without it the tests are skipped, except under `CI`.
+//! Needs `redis-server` on the PATH.
 
 use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, TcpListener};
@@ -16,15 +16,15 @@ use faultline::services::redis::{Calendar, Deadlines, Effects, Key, Keyspace, Re
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
-mod append_only;
-mod blocked;
-mod channels;
+pub(crate) mod append_only;
+pub(crate) mod blocked;
+pub(crate) mod channels;
 mod corner_cases;
-mod python_lock;
+pub(crate) mod python_lock;
 mod random_requests;
 mod real_server;
-mod replicas;
-mod stream;
+pub(crate) mod replicas;
+pub(crate) mod stream;
 mod told;
 
 use random_requests::{FIELDS, KEYS, random_request};
@@ -200,11 +200,8 @@ fn unix_ms() -> u64 {
     u64::try_from(since_1970.as_millis()).expect("it is before the year 584 million")
 }
 
-#[test]
-fn random_requests_are_answered_as_redis_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn random_requests_are_answered_as_redis_answers() {
+    let server = RealServer::start();
     let mut comparison = Comparison::with(&server);
     let seed =
         std::env::var("REDIS_FIDELITY_SEED").map_or(SEED, |seed| seed.parse().expect("a number"));
@@ -223,22 +220,16 @@ fn random_requests_are_answered_as_redis_answers() {
     assert!(answered.len() >= 47, "every command was asked: {answered:?}");
 }
 
-#[test]
-fn corner_cases_are_answered_as_redis_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn corner_cases_are_answered_as_redis_answers() {
+    let server = RealServer::start();
     let mut comparison = Comparison::with(&server);
     for request in corner_cases::requests() {
         comparison.ask(&request).unwrap_or_else(|difference| panic!("{difference}"));
     }
 }
 
-#[test]
-fn scripts_are_answered_as_redis_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn scripts_are_answered_as_redis_answers() {
+    let server = RealServer::start();
     let mut comparison = Comparison::with(&server);
     for script in include_str!("redis/scripts.txt").trim_end().split("\n--\n") {
         for before in ["FLUSHALL", "SET k v", "RPUSH l a b"] {
@@ -251,11 +242,8 @@ fn scripts_are_answered_as_redis_answers() {
     }
 }
 
-#[test]
-fn raw_bytes_are_answered_as_redis_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn raw_bytes_are_answered_as_redis_answers() {
+    let server = RealServer::start();
     let ours = serve();
     for bytes in corner_cases::raw_bytes() {
         let [real, modelled] = [server.port, ours].map(|port| show_start(&talk(port, &bytes)));
@@ -277,8 +265,7 @@ fn serve() -> u16 {
     port
 }
 
-#[test]
-fn an_ordinary_client_finds_redis() {
+pub(crate) fn an_ordinary_client_finds_redis() {
     let expected = [
         "Ok(\"OK\")",
         "Ok(nil)",
@@ -293,9 +280,11 @@ fn an_ordinary_client_finds_redis() {
         "Ok(nil)",
     ];
     assert_eq!(client_session(serve()), expected);
-    if let Some(server) = RealServer::start() {
-        assert_eq!(client_session(server.port), expected);
-    }
+}
+
+pub(crate) fn an_ordinary_client_is_answered_as_redis_answers() {
+    let server = RealServer::start();
+    assert_eq!(client_session(serve()), client_session(server.port));
 }
 
 /// A lock's life as the `redis` crate sees it.

@@ -1,7 +1,7 @@
 //! Compares the modelled database with PostgreSQL, using several sessions, and with SQLite where one
 //! connection is enough.
 //!
-//! Needs PostgreSQL's server and `sqlite3`. Without them the tests are skipped, except under `CI`.
+//! Needs PostgreSQL's server and `sqlite3`.
 
 use std::collections::BTreeSet;
 use std::thread;
@@ -12,7 +12,7 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
 mod comparison;
-mod prepared;
+pub(crate) mod prepared;
 mod random_statements;
 mod real_postgres;
 mod real_sqlite;
@@ -58,13 +58,8 @@ fn random_statement(rng: &mut Pcg64Mcg, comparison: &Comparison, session: Sessio
 /// The real server's scheduler decides which of several waits ends first, and on a busy machine it may
 /// do so in an order that the comparison does not foresee. A difference in the model would come again.
 /// So a first difference is only printed, and the same statements must pass a second time.
-#[test]
-fn interleaved_transactions_are_answered_as_postgresql_answers() {
-    let once = || {
-        let server = RealPostgres::start(DEADLOCK_TIMEOUT)?;
-        interleave(&server);
-        Some(())
-    };
+pub(crate) fn interleaved_transactions_are_answered_as_postgresql_answers() {
+    let once = || interleave(&RealPostgres::start(DEADLOCK_TIMEOUT));
     if std::panic::catch_unwind(once).is_err() {
         eprintln!("a difference from PostgreSQL, see above; once more");
         once();
@@ -118,12 +113,9 @@ fn interleave(server: &RealPostgres) {
 
 /// The first session in a deadlock to have waited for a second looks for it, and is the victim: the one
 /// that waited first or, if that one has looked in vain before, the one that closed the cycle.
-#[test]
-fn a_deadlock_ends_for_who_looks_first() {
+pub(crate) fn a_deadlock_ends_for_who_looks_first() {
     let patient = Duration::from_secs(1);
-    let Some(server) = RealPostgres::start(patient) else {
-        return;
-    };
+    let server = RealPostgres::start(patient);
     let row = |name: &str| vec![Condition::Is("name", name.into())];
     let lock = |name| Statement::Select("locks", row(name), Locking::ForUpdate);
     let (one, other) = (Session(1), Session(2));
@@ -154,11 +146,8 @@ fn a_deadlock_ends_for_who_looks_first() {
 }
 
 /// As workers take jobs from a table: each gets another row, until none is left.
-#[test]
-fn everybody_gets_the_first_row_that_nobody_has_locked() {
-    let Some(server) = RealPostgres::start(DEADLOCK_TIMEOUT) else {
-        return;
-    };
+pub(crate) fn everybody_gets_the_first_row_that_nobody_has_locked() {
+    let server = RealPostgres::start(DEADLOCK_TIMEOUT);
     let mut comparison = Comparison::with(&server);
     for id in [1, 2] {
         comparison.ask(Session(0), &Statement::Insert("seats", vec![id.into(), Value::Null]));
@@ -172,11 +161,8 @@ fn everybody_gets_the_first_row_that_nobody_has_locked() {
     comparison.ask(Session(3), &first);
 }
 
-#[test]
-fn a_connection_that_ends_lets_go() {
-    let Some(server) = RealPostgres::start(DEADLOCK_TIMEOUT) else {
-        return;
-    };
+pub(crate) fn a_connection_that_ends_lets_go() {
+    let server = RealPostgres::start(DEADLOCK_TIMEOUT);
     let mut comparison = Comparison::with(&server);
     let (owner, waiter) = (Session(1), Session(2));
     let lock = Statement::Insert("locks", vec!["order-42".into(), Value::Null, 0.into()]);
@@ -194,8 +180,7 @@ fn a_connection_that_ends_lets_go() {
     comparison.hold(&replies);
 }
 
-#[test]
-fn one_connection_is_answered_as_sqlite_answers() {
+pub(crate) fn one_connection_is_answered_as_sqlite_answers() {
     let mut rng = Pcg64Mcg::seed_from_u64(seed());
     let mut model = Model::new();
     let mut statements = Vec::new();

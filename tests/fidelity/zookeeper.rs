@@ -1,6 +1,6 @@
 //! Compares the modelled ZooKeeper with a real one, packet by packet, except for dates.
 //!
-//! Needs Java and Debian's `libzookeeper-java`. Without them the tests are skipped, except under `CI`.
+//! Needs Java and Debian's `libzookeeper-java`.
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -57,11 +57,8 @@ const MET: [&str; 27] = [
 ];
 
 /// Sessions come and go, lose their connections and reconnect, and send random requests.
-#[test]
-fn random_requests_are_answered_as_zookeeper_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn random_requests_are_answered_as_zookeeper_answers() {
+    let server = RealServer::start();
     let seed = std::env::var("ZOOKEEPER_FIDELITY_SEED")
         .map_or(SEED, |seed| seed.parse().expect("a number"));
     let mut rng = Pcg64Mcg::seed_from_u64(seed);
@@ -119,11 +116,8 @@ fn request(xid: i32, request: Request) -> ToServer {
     ToServer::Request { xid, request }
 }
 
-#[test]
-fn conversations_are_answered_as_zookeeper_answers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn conversations_are_answered_as_zookeeper_answers() {
+    let server = RealServer::start();
     let mut both = Comparison::with(&server, LONG_MS);
     for (title, lines) in conversations::ALL {
         hold(&mut both, lines).unwrap_or_else(|difference| panic!("{title}: {difference}"));
@@ -156,11 +150,8 @@ fn hold(both: &mut Comparison, lines: &str) -> Result<(), String> {
 }
 
 /// Real time: a silent session ends, a pinging one does not, a lost connection is not an end.
-#[test]
-fn sessions_live_as_long_as_zookeepers() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn sessions_live_as_long_as_zookeepers() {
+    let server = RealServer::start();
     let mut both = Comparison::with(&server, LONG_MS);
     lives(&mut both).unwrap_or_else(|difference| panic!("{difference}"));
 }

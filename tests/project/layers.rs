@@ -161,3 +161,14 @@ fn only_the_page_knows_the_browser() {
         }
     }
 }
+
+/// Under their own harness, the compiler drops a function with this attribute without a warning.
+#[test]
+fn comparisons_have_no_test_attribute() {
+    let mut files = Vec::new();
+    sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fidelity"), &mut files);
+    for file in files {
+        let source = fs::read_to_string(&file).expect("a readable source");
+        assert!(!source.contains("#[test]"), "{}: list it in main.rs instead", file.display());
+    }
+}

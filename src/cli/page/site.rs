@@ -31,16 +31,14 @@ impl Found {
 }
 
 impl Site {
-    /// The page in this folder. Without one, the page that this program has inside.
+    /// The page in this folder. Without one, the page that this program has inside, or else builds.
     pub(super) fn of(dir: Option<&Path>) -> io::Result<Site> {
         let missing = |message| io::Error::new(io::ErrorKind::NotFound, message);
         let Some(dir) = dir else {
-            return Inside::get("index.html").map(|_| Site::Inside).ok_or_else(|| {
-                missing(
-                    "this program was built without the page: run `make package` in a checkout"
-                        .into(),
-                )
-            });
+            return match Inside::get("index.html") {
+                Some(_) => Ok(Site::Inside),
+                None => super::first_start::built_page().map(Site::Folder),
+            };
         };
         if !dir.is_dir() {
             return Err(missing(format!(

@@ -31,9 +31,8 @@ fn all(prefix: &str) -> Request {
     Request::Op(Op::Range(Range { keys, sort, limit: None, max_create_revision: None }))
 }
 
-#[test]
-fn a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys() {
-    let Some(real) = RealServer::start() else { return };
+pub(crate) fn a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys() {
+    let real = RealServer::start();
     let mut both = both(&real, Server::start(State::default(), 1, &mut Never));
     let (short, long) = (LeaseId(1), LeaseId(2));
     both.ask(1, &Request::LeaseGrant(SHORT));
@@ -69,9 +68,8 @@ fn a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys() {
     }
 }
 
-#[test]
-fn a_server_that_was_killed_comes_back_with_its_keys_and_leases_and_a_higher_term() {
-    let Some(mut real) = RealServer::start() else { return };
+pub(crate) fn a_server_that_was_killed_comes_back_with_its_keys_and_leases_and_a_higher_term() {
+    let mut real = RealServer::start();
     let mut model = Server::start(State::default(), 1, &mut Never);
     let mut terms = Vec::new();
     for round in 0..3 {
@@ -116,10 +114,9 @@ fn look(real: &RealServer, model: Server, round: u64) -> Server {
 }
 
 /// A lease that is nearly over when its server dies has all of its time again.
-#[test]
-fn a_restart_gives_every_lease_its_whole_time() {
+pub(crate) fn a_restart_gives_every_lease_its_whole_time() {
     const SECONDS: u32 = 12;
-    let Some(mut real) = RealServer::start() else { return };
+    let mut real = RealServer::start();
     both(&real, Server::start(State::default(), 1, &mut Never))
         .ask(1, &Request::LeaseGrant(SECONDS));
     std::thread::sleep(Duration::from_secs(5));

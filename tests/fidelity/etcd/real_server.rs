@@ -8,7 +8,8 @@ use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::server::{free_path, free_port, skip};
+use crate::common::server::{free_path, free_port};
+use crate::installed;
 use serde_json::{Value, json};
 
 /// Runs until it is dropped.
@@ -20,20 +21,12 @@ pub(crate) struct RealServer {
 }
 
 impl RealServer {
-    /// `None` if the server is not installed.
-    /// `ETCD` can name another program than the one on the path.
-    pub(crate) fn start() -> Option<Self> {
-        let program = std::env::var_os("ETCD").unwrap_or_else(|| "etcd".into());
-        let version = Command::new(&program).arg("--version").stdout(Stdio::null()).status();
-        if version.is_err() {
-            skip("etcd");
-            return None;
-        }
+    pub(crate) fn start() -> Self {
         let directory = free_path("etcd");
         fs::create_dir_all(&directory).expect("a directory for the server");
         let port = free_port();
         let [clients, peers] = [port, free_port()].map(|port| format!("http://127.0.0.1:{port}"));
-        let mut command = Command::new(program);
+        let mut command = Command::new(installed::etcd().expect("etcd is installed"));
         command
             .arg("--data-dir")
             .arg(&directory)
@@ -43,10 +36,10 @@ impl RealServer {
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(Stdio::null());
-        let process = command.spawn().expect("etcd starts a second time");
+        let process = command.spawn().expect("etcd starts");
         let mut server = Self { command, port, process, directory };
         server.wait_until_ready();
-        Some(server)
+        server
     }
 
     /// Kills the server, as a crash would, and starts it again with what is on its disk.

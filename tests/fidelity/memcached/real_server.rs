@@ -1,12 +1,12 @@
 //! A real `memcached` for the length of a test, and connections to it.
 
-use std::io::{ErrorKind, Read, Write};
+use std::io::{Read, Write};
 use std::net::{Ipv4Addr, Shutdown, TcpStream};
 use std::process::{Child, Command};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::server::{free_port, skip};
+use crate::common::server::free_port;
 
 /// An item that expires at the end of the year 2100, so that the time it has left tells the server's clock.
 pub(crate) const CLOCK: &[u8] = b"set clock 0 2147483647 4\r\ntick\r\n";
@@ -20,29 +20,20 @@ pub(crate) struct RealServer {
 }
 
 impl RealServer {
-    /// `None` if the server is not installed.
-    pub(crate) fn start() -> Option<Self> {
+    pub(crate) fn start() -> Self {
         let port = free_port();
         let mut command = Command::new("memcached");
         // `-u` is asked for if root starts it, and ignored otherwise.
         command.args(["-l", "127.0.0.1", "-U", "0", "-u", "root", "-p", &port.to_string()]);
         // Which item `decr` changes in place would depend on what a thread in the background does.
         command.args(["-o", "no_lru_maintainer"]);
-        match command.spawn() {
-            Ok(process) => {
-                let deadline = Instant::now() + Duration::from_secs(20);
-                while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
-                    assert!(Instant::now() < deadline, "memcached does not listen");
-                    thread::sleep(Duration::from_millis(5));
-                }
-                Some(Self { port, process })
-            }
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                skip("memcached");
-                None
-            }
-            Err(error) => panic!("memcached does not start: {error}"),
+        let process = command.spawn().expect("memcached starts");
+        let deadline = Instant::now() + Duration::from_secs(20);
+        while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
+            assert!(Instant::now() < deadline, "memcached does not listen");
+            thread::sleep(Duration::from_millis(5));
         }
+        Self { port, process }
     }
 }
 

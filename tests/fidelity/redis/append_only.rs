@@ -39,17 +39,14 @@ fn run(server: &RealServer, steps: usize, seed: u64) -> (Comparison, Told) {
     (comparison, told)
 }
 
-#[test]
-fn the_append_only_file_is_what_redis_writes_and_reloads_as_redis_does() {
-    let Some(server) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn the_append_only_file_is_what_redis_writes_and_reloads_as_redis_does() {
+    let server = RealServer::start_with(&OPTIONS);
     let (mut comparison, told) = run(&server, STEPS, SEED);
     let file = server.read_file(FILE);
     told.assert_equals(&file);
     assert!(told.len() > STEPS / 5, "most changes are told: {}", told.len());
 
-    let server = server.restart_with(&OPTIONS).expect("a server that starts again");
+    let server = server.restart_with(&OPTIONS);
     comparison.wire = Wire::connect(server.port);
     comparison.connection = Connection::new(0);
     comparison.scripts = ScriptCache::default();
@@ -59,11 +56,8 @@ fn the_append_only_file_is_what_redis_writes_and_reloads_as_redis_does() {
     comparison.ask_for_everything().unwrap_or_else(|difference| panic!("reloaded: {difference}"));
 }
 
-#[test]
-fn redis_loads_what_the_model_writes() {
-    let Some(server) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn redis_loads_what_the_model_writes() {
+    let server = RealServer::start_with(&OPTIONS);
     let (comparison, _) = run(&server, CUT_STEPS, SEED + 1);
     let mut appender = Appender::default();
     let dated = effects_of(&server.read_file(FILE));
@@ -72,11 +66,8 @@ fn redis_loads_what_the_model_writes() {
     compare_loaded(&ours, comparison.keyspace.len());
 }
 
-#[test]
-fn a_file_that_a_crash_cut_off_loads_as_redis_loads_it() {
-    let Some(server) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn a_file_that_a_crash_cut_off_loads_as_redis_loads_it() {
+    let server = RealServer::start_with(&OPTIONS);
     run(&server, CUT_STEPS, SEED + 2);
     let file = server.read_file(FILE);
     let mut rng = Pcg64Mcg::seed_from_u64(SEED);
@@ -88,7 +79,7 @@ fn a_file_that_a_crash_cut_off_loads_as_redis_loads_it() {
 
 /// Starts a real server and the model with the same file.
 fn compare_loaded(file: &[u8], at_least: usize) {
-    let server = RealServer::start_on(&[("appendonly.aof", file)], &OPTIONS).expect("a server");
+    let server = RealServer::start_on(&[("appendonly.aof", file)], &OPTIONS);
     let mut comparison = Comparison::with(&server);
     comparison.calendar = Calendar::at(unix_ms());
     comparison.keyspace = load(file, &mut comparison.calendar).expect("no damage, only an end");
@@ -98,8 +89,7 @@ fn compare_loaded(file: &[u8], at_least: usize) {
         .unwrap_or_else(|difference| panic!("loaded from {} bytes: {difference}", file.len()));
 }
 
-#[test]
-fn a_damaged_file_is_refused() {
+pub(crate) fn a_damaged_file_is_refused() {
     let keyspace = load(b"*1\r\n$4\r\nPING\r\nnonsense", &mut Calendar::default());
     assert_eq!(keyspace.expect_err("damage").at, 14);
     assert_eq!(load(b"", &mut Calendar::default()), Ok(Keyspace::default()));

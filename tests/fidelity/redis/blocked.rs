@@ -40,12 +40,9 @@ fn await_as_many_blocked(control: &mut Wire, expected: usize) {
     }
 }
 
-#[test]
-fn who_waits_for_a_list_is_served_as_redis_serves() {
+pub(crate) fn who_waits_for_a_list_is_served_as_redis_serves() {
     let options = ["--appendonly", "yes", "--appendfsync", "no"];
-    let Some(server) = RealServer::start_with(&options) else {
-        return;
-    };
+    let server = RealServer::start_with(&options);
     let mut control = Wire::connect(server.port);
     let mut wires: Vec<Wire> = (0..CLIENTS).map(|_| Wire::connect(server.port)).collect();
     let mut rng = Pcg64Mcg::seed_from_u64(SEED);
@@ -85,21 +82,26 @@ fn who_waits_for_a_list_is_served_as_redis_serves() {
     assert_eq!(flat(&told), flat(&real));
 }
 
-/// A queue's worker, a second one that gives up, and one that hangs up while it waits.
-#[test]
-fn a_list_is_waited_for_at_the_model_as_at_redis() {
-    let real = RealServer::start();
-    for port in [Some(serve()), real.as_ref().map(|it| it.port)].into_iter().flatten() {
-        let [mut shop, mut worker, mut hasty, mut gone] = [0; 4].map(|_| Wire::connect(port));
-        gone.say(&Request::words("BRPOP topups 0"));
-        std::thread::sleep(Duration::from_millis(60));
-        drop(gone);
-        std::thread::sleep(Duration::from_millis(60));
-        worker.say(&Request::words("BRPOP topups 0"));
-        assert_eq!(hasty.ask(&Request::words("BRPOP topups 0.05")).0, Reply::NoArray);
-        assert_eq!(shop.ask(&Request::words("LPUSH topups 1 2")).0, Reply::Integer(2));
-        let heard = worker.hear().0;
-        assert_eq!(heard, Reply::Array(vec![Reply::bulk("topups"), Reply::bulk("1")]));
-        assert_eq!(shop.ask(&Request::words("LLEN topups")).0, Reply::Integer(1));
-    }
+pub(crate) fn a_list_is_waited_for_at_the_model() {
+    wait_for_a_list(serve());
+}
+
+pub(crate) fn a_list_is_waited_for_at_redis() {
+    let server = RealServer::start();
+    wait_for_a_list(server.port);
+}
+
+/// Plays a queue's worker, a second one that gives up, and one that hangs up while it waits.
+fn wait_for_a_list(port: u16) {
+    let [mut shop, mut worker, mut hasty, mut gone] = [0; 4].map(|_| Wire::connect(port));
+    gone.say(&Request::words("BRPOP topups 0"));
+    std::thread::sleep(Duration::from_millis(60));
+    drop(gone);
+    std::thread::sleep(Duration::from_millis(60));
+    worker.say(&Request::words("BRPOP topups 0"));
+    assert_eq!(hasty.ask(&Request::words("BRPOP topups 0.05")).0, Reply::NoArray);
+    assert_eq!(shop.ask(&Request::words("LPUSH topups 1 2")).0, Reply::Integer(2));
+    let heard = worker.hear().0;
+    assert_eq!(heard, Reply::Array(vec![Reply::bulk("topups"), Reply::bulk("1")]));
+    assert_eq!(shop.ask(&Request::words("LLEN topups")).0, Reply::Integer(1));
 }

@@ -28,11 +28,8 @@ fn without_time(reply: Reply) -> Reply {
     }
 }
 
-#[test]
-fn a_lock_with_a_count_is_taken_and_announced_as_at_redis() {
-    let Some(server) = RealServer::start() else {
-        return;
-    };
+pub(crate) fn a_lock_with_a_count_is_taken_and_announced_as_at_redis() {
+    let server = RealServer::start();
     let connect = |_| Wire::connect(server.port);
     // A connection that has subscribed can ask for nothing else.
     let (mut askers, mut listeners) = ([0; CLIENTS].map(connect), [0; CLIENTS].map(connect));

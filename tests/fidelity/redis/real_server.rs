@@ -1,14 +1,14 @@
 //! A real `redis-server` for the length of a test, and plain connections to it.
 
 use std::fs;
-use std::io::{ErrorKind, Read, Write};
+use std::io::{Read, Write};
 use std::net::{Ipv4Addr, Shutdown, TcpStream};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::server::{free_path, free_port, skip};
+use crate::common::server::{free_path, free_port};
 use faultline::services::redis::resp::{MAX_BULK, parse_reply};
 use faultline::services::redis::{Reply, Request};
 
@@ -20,18 +20,17 @@ pub(crate) struct RealServer {
 }
 
 impl RealServer {
-    /// `None` if the server is not installed.
-    pub(crate) fn start() -> Option<Self> {
+    pub(crate) fn start() -> Self {
         Self::start_with(&[])
     }
 
     /// The same with more on its command line, and with these files in its directory.
-    pub(crate) fn start_with(options: &[&str]) -> Option<Self> {
+    pub(crate) fn start_with(options: &[&str]) -> Self {
         Self::start_on(&[], options)
     }
 
     /// The same on a directory that holds these files.
-    pub(crate) fn start_on(files: &[(&str, &[u8])], options: &[&str]) -> Option<Self> {
+    pub(crate) fn start_on(files: &[(&str, &[u8])], options: &[&str]) -> Self {
         let directory = free_path("redis");
         fs::create_dir_all(&directory).expect("a directory for the server");
         for (name, content) in files {
@@ -40,9 +39,9 @@ impl RealServer {
         Self::spawn(directory, options)
     }
 
-    fn spawn(directory: PathBuf, options: &[&str]) -> Option<Self> {
+    fn spawn(directory: PathBuf, options: &[&str]) -> Self {
         let port = free_port();
-        let spawned = Command::new("redis-server")
+        let process = Command::new("redis-server")
             .args(["--port", &port.to_string(), "--bind", "127.0.0.1", "--databases", "1"])
             .args([
                 "--save",
@@ -57,25 +56,15 @@ impl RealServer {
             .arg(&directory)
             .stdin(Stdio::null())
             .stdout(Stdio::null())
-            .spawn();
-        match spawned {
-            Ok(process) => {
-                let server = Self { port, process, directory };
-                server.wait_until_ready();
-                Some(server)
-            }
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                let _ = fs::remove_dir_all(&directory);
-                skip("redis-server");
-                None
-            }
-            Err(error) => panic!("redis-server does not start: {error}"),
-        }
+            .spawn()
+            .expect("redis-server starts");
+        let server = Self { port, process, directory };
+        server.wait_until_ready();
+        server
     }
 
-    /// The same server after its process has been killed and started anew, or none if it does not
-    /// start any more.
-    pub(crate) fn restart_with(mut self, options: &[&str]) -> Option<Self> {
+    /// Kills the server, and starts it again with the same files.
+    pub(crate) fn restart_with(mut self, options: &[&str]) -> Self {
         let _ = self.process.kill();
         let _ = self.process.wait();
         Self::spawn(std::mem::take(&mut self.directory), options)

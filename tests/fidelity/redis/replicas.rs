@@ -119,14 +119,9 @@ fn assert_same_role(replica: &mut Node) {
     assert_eq!(modelled, replica.administer("ROLE"));
 }
 
-#[test]
-fn a_master_and_its_replica_answer_as_redis_does_until_and_after_a_failover() {
-    let Some(real_master) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
-    let Some(real_replica) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn a_master_and_its_replica_answer_as_redis_does_until_and_after_a_failover() {
+    let real_master = RealServer::start_with(&OPTIONS);
+    let real_replica = RealServer::start_with(&OPTIONS);
     let mut master = Node::of(&real_master, "first");
     let mut replica = Node::of(&real_replica, "second");
     replica.follow(&mut master);
@@ -180,11 +175,8 @@ fn fail_over(mut master: Node, mut replica: Node, rng: &mut Pcg64Mcg) {
     new.comparison.ask_for_everything().unwrap_or_else(|difference| panic!("after: {difference}"));
 }
 
-#[test]
-fn requests_about_replication_are_refused_as_redis_refuses_them() {
-    let Some(server) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn requests_about_replication_are_refused_as_redis_refuses_them() {
+    let server = RealServer::start_with(&OPTIONS);
     let mut comparison = Comparison::with(&server);
     for line in [
         "WAIT",

@@ -120,11 +120,8 @@ fn show(resync: &Resync) -> String {
     }
 }
 
-#[test]
-fn a_replica_is_told_what_redis_tells_and_wait_counts_as_redis_counts() {
-    let Some(server) = RealServer::start_with(&OPTIONS) else {
-        return;
-    };
+pub(crate) fn a_replica_is_told_what_redis_tells_and_wait_counts_as_redis_counts() {
+    let server = RealServer::start_with(&OPTIONS);
     let mut master = Master::of(&server);
     let mut rng = Pcg64Mcg::seed_from_u64(SEED);
     let (mut waits, mut longest) = (0, 0);

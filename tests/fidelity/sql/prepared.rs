@@ -76,11 +76,8 @@ fn in_postgresql(server: &mut RealPostgres, decision: &str) -> Vec<Seen> {
     vec![promised, back, decided]
 }
 
-#[test]
-fn a_promise_outlives_a_crash_as_in_postgresql() {
-    let Some(mut server) = RealPostgres::start(DEADLOCK_TIMEOUT) else {
-        return;
-    };
+pub(crate) fn a_promise_outlives_a_crash_as_in_postgresql() {
+    let mut server = RealPostgres::start(DEADLOCK_TIMEOUT);
     let crash = "when bank-north promises crash bank-north 1s\n";
     let undecided = format!("{crash}when bank-north promises crash transfers 1s\n");
     for (rules, decision) in [(crash, "COMMIT"), (&undecided, "ROLLBACK")] {

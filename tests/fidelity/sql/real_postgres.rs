@@ -10,7 +10,8 @@ use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::server::{free_path, free_port, skip};
+use crate::common::server::{free_path, free_port};
+use crate::installed;
 use faultline::services::sql::{Reply, SqlError, Value};
 
 /// Nothing takes longer than this but a mistake.
@@ -23,16 +24,6 @@ pub(crate) struct RealPostgres {
     command: Command,
     process: Child,
     directory: PathBuf,
-}
-
-/// Where Debian keeps the programs that do not belong on everybody's PATH.
-fn program(name: &str) -> Option<PathBuf> {
-    let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-    let debian = versions.map(|version| version.path().join("bin"));
-    let path = std::env::var_os("PATH").unwrap_or_default();
-    let mut folders: Vec<PathBuf> = std::env::split_paths(&path).chain(debian).collect();
-    folders.sort();
-    folders.into_iter().map(|folder| folder.join(name)).find(|program| program.is_file())
 }
 
 /// The user and group that may run a server when root may not.
@@ -48,12 +39,9 @@ fn unprivileged(command: &mut Command) -> &mut Command {
 }
 
 impl RealPostgres {
-    /// `None` if the server is not installed.
-    pub(crate) fn start(deadlock_timeout: Duration) -> Option<Self> {
-        let (Some(initdb), Some(postgres)) = (program("initdb"), program("postgres")) else {
-            skip("PostgreSQL");
-            return None;
-        };
+    pub(crate) fn start(deadlock_timeout: Duration) -> Self {
+        let initdb = installed::postgres().expect("PostgreSQL is installed");
+        let postgres = initdb.with_file_name("postgres");
         let directory = free_path("postgres");
         let made = unprivileged(&mut Command::new(initdb))
             .args(["--auth=trust", "--username=postgres", "--no-sync", "--no-locale"])
@@ -83,7 +71,7 @@ impl RealPostgres {
         let server = Self { port, command, process, directory };
         server.connect();
         drop(starting);
-        Some(server)
+        server
     }
 
     /// A connection, as soon as the server takes any.

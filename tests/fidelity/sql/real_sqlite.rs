@@ -1,6 +1,6 @@
 //! SQLite through its shell: what one connection can see of keys, conditions and row counts.
 
-use std::io::{ErrorKind, Write};
+use std::io::Write;
 use std::process::{Command, Stdio};
 use std::thread;
 
@@ -31,7 +31,7 @@ pub(crate) fn compare(schema: &[&str], statements: &[(String, Reply)]) {
         script += &format!("SELECT '#', total_changes();\n{sql};\n");
     }
     script += "SELECT '#', total_changes();\n";
-    let Some(output) = run(script) else { return };
+    let output = run(script);
     let mut steps = output.split("#|").skip(1);
     let mut step = || steps.next().expect("as many steps as statements");
     let mut now = step();
@@ -68,26 +68,18 @@ fn line(row: &[Value]) -> String {
     row.iter().map(text).collect::<Vec<_>>().join("|")
 }
 
-/// What the shell prints, or nothing where there is none, which fails under `CI`.
-fn run(script: String) -> Option<String> {
-    let spawned = Command::new("sqlite3")
+/// Returns what the shell prints.
+fn run(script: String) -> String {
+    let mut shell = Command::new("sqlite3")
         .arg(":memory:")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
-        .spawn();
-    let mut shell = match spawned {
-        Ok(shell) => shell,
-        Err(error) if error.kind() == ErrorKind::NotFound => {
-            assert!(std::env::var_os("CI").is_none(), "sqlite3 must be installed for CI");
-            println!("skipped: no sqlite3");
-            return None;
-        }
-        Err(error) => panic!("sqlite3 does not start: {error}"),
-    };
+        .spawn()
+        .expect("sqlite3 starts");
     let mut input = shell.stdin.take().expect("a pipe");
     let writer = thread::spawn(move || input.write_all(script.as_bytes()));
     let output = shell.wait_with_output().expect("sqlite3 ends");
     writer.join().expect("the writer ends").expect("sqlite3 reads its input");
-    Some(String::from_utf8(output.stdout).expect("UTF-8"))
+    String::from_utf8(output.stdout).expect("UTF-8")
 }

@@ -3,15 +3,13 @@
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::server::{free_path, free_port, skip};
-
-/// Where Debian puts it; the second keeps it quiet.
-const JARS: [&str; 2] = ["/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-nop.jar"];
+use crate::common::server::{free_path, free_port};
+use crate::installed::ZOOKEEPER_JARS;
 
 /// The shortest and the longest time-out that it grants.
 pub(crate) const TIMEOUTS_MS: std::ops::RangeInclusive<u32> = 200..=600_000;
@@ -27,13 +25,7 @@ pub(crate) struct RealServer {
 }
 
 impl RealServer {
-    /// `None` if the server is not installed.
-    pub(crate) fn start() -> Option<Self> {
-        let java = Command::new("java").arg("-version").stderr(Stdio::null()).status();
-        if java.is_err() || !Path::new(JARS[0]).exists() {
-            skip("ZooKeeper with Java");
-            return None;
-        }
+    pub(crate) fn start() -> Self {
         let directory = free_path("zookeeper");
         fs::create_dir_all(&directory).expect("a directory for the server");
         let port = free_port();
@@ -50,16 +42,20 @@ impl RealServer {
         fs::write(&file, configuration).expect("a writable directory");
         let process = Command::new("java")
             .args(["-Xmx128m", "-XX:TieredStopAtLevel=1", "-Dzookeeper.forceSync=no"])
-            .args(["-cp", &JARS.join(":"), "org.apache.zookeeper.server.ZooKeeperServerMain"])
+            .args([
+                "-cp",
+                &ZOOKEEPER_JARS.join(":"),
+                "org.apache.zookeeper.server.ZooKeeperServerMain",
+            ])
             .arg(&file)
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()
-            .expect("Java starts a second time");
+            .expect("Java starts");
         let mut server = Self { port, process, directory };
         server.wait_until_ready();
-        Some(server)
+        server
     }
 
     fn wait_until_ready(&mut self) {

@@ -1,0 +1,103 @@
+//! The simulated servers beside the real ones. A comparison whose server is not installed is ignored.
+//!
+//! Rust's own harness cannot decide that at run time, so the tests are listed in [`main`] and have no attribute.
+//! The compiler warns of one that is not listed.
+
+#[path = "../common/mod.rs"]
+mod common;
+mod installed;
+
+mod etcd;
+#[cfg(target_os = "linux")]
+mod files;
+mod memcached;
+mod redis;
+#[cfg(target_os = "linux")]
+mod sql;
+mod zookeeper;
+
+use std::process::ExitCode;
+
+use libtest_mimic::{Arguments, Trial};
+
+/// Lists tests, which are ignored unless all of these programs are installed.
+macro_rules! needing {
+    ([$($program:ident),*]: $($test:path,)+) => {{
+        let is_missing = [$(installed::$program().is_some()),*].contains(&false);
+        vec![$(trial(stringify!($test), $test).with_ignored_flag(is_missing)),+]
+    }};
+}
+
+fn trial(name: &str, test: fn()) -> Trial {
+    Trial::test(format!("fidelity::{name}"), move || {
+        test();
+        Ok(())
+    })
+}
+
+fn main() -> ExitCode {
+    let tests = [
+        needing! { [etcd]:
+            etcd::random_requests_are_answered_as_etcd_answers,
+            etcd::lasting::a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys,
+            etcd::lasting::a_server_that_was_killed_comes_back_with_its_keys_and_leases_and_a_higher_term,
+            etcd::lasting::a_restart_gives_every_lease_its_whole_time,
+        },
+        #[cfg(target_os = "linux")]
+        needing! { []:
+            files::random_calls_are_answered_as_linux_answers,
+            files::a_lock_files_life_is_as_linux_has_it,
+            files::paths_that_are_not_modelled_are_refused,
+            files::a_process_that_ends_has_nothing_open,
+        },
+        needing! { [memcached]:
+            memcached::random_requests_are_answered_as_memcached_answers,
+            memcached::large_and_strange_requests_are_answered_as_memcached_answers,
+        },
+        needing! { []:
+            redis::an_ordinary_client_finds_redis,
+            redis::append_only::a_damaged_file_is_refused,
+            redis::blocked::a_list_is_waited_for_at_the_model,
+        },
+        needing! { [redis]:
+            redis::random_requests_are_answered_as_redis_answers,
+            redis::corner_cases_are_answered_as_redis_answers,
+            redis::scripts_are_answered_as_redis_answers,
+            redis::raw_bytes_are_answered_as_redis_answers,
+            redis::an_ordinary_client_is_answered_as_redis_answers,
+            redis::append_only::the_append_only_file_is_what_redis_writes_and_reloads_as_redis_does,
+            redis::append_only::redis_loads_what_the_model_writes,
+            redis::append_only::a_file_that_a_crash_cut_off_loads_as_redis_loads_it,
+            redis::blocked::who_waits_for_a_list_is_served_as_redis_serves,
+            redis::blocked::a_list_is_waited_for_at_redis,
+            redis::channels::a_lock_with_a_count_is_taken_and_announced_as_at_redis,
+            redis::replicas::a_master_and_its_replica_answer_as_redis_does_until_and_after_a_failover,
+            redis::replicas::requests_about_replication_are_refused_as_redis_refuses_them,
+            redis::stream::a_replica_is_told_what_redis_tells_and_wait_counts_as_redis_counts,
+        },
+        needing! { [redis, redis_py]:
+            redis::python_lock::the_lock_of_the_python_client_works_as_at_redis,
+        },
+        needing! { [redis_py]:
+            redis::python_lock::the_lock_of_the_python_client_works_at_the_model,
+        },
+        #[cfg(target_os = "linux")]
+        needing! { [postgres]:
+            sql::interleaved_transactions_are_answered_as_postgresql_answers,
+            sql::a_deadlock_ends_for_who_looks_first,
+            sql::everybody_gets_the_first_row_that_nobody_has_locked,
+            sql::a_connection_that_ends_lets_go,
+            sql::prepared::a_promise_outlives_a_crash_as_in_postgresql,
+        },
+        #[cfg(target_os = "linux")]
+        needing! { [sqlite]:
+            sql::one_connection_is_answered_as_sqlite_answers,
+        },
+        needing! { [zookeeper]:
+            zookeeper::random_requests_are_answered_as_zookeeper_answers,
+            zookeeper::conversations_are_answered_as_zookeeper_answers,
+            zookeeper::sessions_live_as_long_as_zookeepers,
+        },
+    ];
+    libtest_mimic::run(&Arguments::from_args(), tests.into_iter().flatten().collect()).exit_code()
+}
