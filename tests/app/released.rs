@@ -57,8 +57,8 @@ fn every_released_session_comes_back_whole() {
         println!("{name}");
         let page = restore(&session, fresh()).expect("a session");
         if CORRECTED.contains(&name.as_str()) {
-            let lost = Notice::Lost { parts: vec![Part::Run(1)], in_editor: Some(1) };
-            assert_eq!(page.notice, Some(lost));
+            assert_eq!(page.notice, Some(Notice::Corrected { run: 1, in_editor: true }));
+            assert!(page.at == 1 && page.run().look().position() > 0, "it plays as far as it can");
             let script = page.draft.expect("the run's script");
             assert!(session.contains(&format!("\n{}:{script}\n", script.len())));
             continue;

@@ -39,6 +39,13 @@ pub(super) struct SavedBranch {
     pub script: String,
 }
 
+/// The share of a run's moves that could be made again. After a correction of its model, some may not fit.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fit {
+    Partly,
+    Whole,
+}
+
 impl SavedRun {
     pub(super) fn of(run: &Run) -> SavedRun {
         let lesson = run.lecture().map(|lecture| SavedLesson {
@@ -55,19 +62,20 @@ impl SavedRun {
     }
 
     /// Plays the run again. `own` is the user's script that it was opened from.
-    pub(super) fn restore(&self, own: Option<Arc<Lesson>>) -> Option<Run> {
-        let timeline = restore_timeline(&self.timeline)?;
+    pub(super) fn restore(&self, own: Option<Arc<Lesson>>) -> Option<(Run, Fit)> {
+        let (timeline, fit) = restore_timeline(&self.timeline)?;
         let lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
         // If the lesson is gone or has other settings, the run is still good.
         let lecture = lecture.filter(|lecture| lecture.timeline().setup() == timeline.setup());
-        Some(match (lecture, own) {
+        let run = match (lecture, own) {
             (Some(mut lecture), _) => {
                 *lecture.timeline_mut() = timeline;
                 Run::of_lesson(lecture)
             }
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
-        })
+        };
+        Some((run, fit))
     }
 }
 
@@ -95,7 +103,7 @@ pub(super) fn save_other_side(run: &Run) -> Option<SavedTimeline> {
 }
 
 pub(super) fn restore_other_side(saved: &SavedTimeline, run: &Run) -> Option<()> {
-    let kept = restore_timeline(saved)?;
+    let (kept, Fit::Whole) = restore_timeline(saved)? else { return None };
     run.teach_aside(|lecture| {
         if let Some(other) = lecture.aside_mut().filter(|other| other.setup() == kept.setup()) {
             *other = kept;
@@ -126,11 +134,11 @@ fn save_branch(timeline: &Timeline) -> SavedBranch {
     }
 }
 
-fn restore_timeline(run: &SavedTimeline) -> Option<Timeline> {
+fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Fit)> {
     let (trunk, others) = run.branches.split_first()?;
     let script = parse(trunk)?;
     let mut timeline = script.timeline();
-    make_all(&mut timeline, script.moves.iter().map(|one| &one.what))?;
+    let mut fit = make_all(&mut timeline, script.moves.iter().map(|one| &one.what));
     timeline.name_branch(BranchId(0), trunk.name.clone());
     for (number, branch) in (1..).zip(others) {
         let (parent, step) = branch.parent.filter(|(parent, _)| *parent < number)?;
@@ -138,7 +146,7 @@ fn restore_timeline(run: &SavedTimeline) -> Option<Timeline> {
         timeline.seek(step);
         // `fork` first: otherwise the director would continue the parent branch.
         timeline.fork();
-        make_all(&mut timeline, beyond(parse(branch)?, step).iter())?;
+        fit = fit.min(make_all(&mut timeline, beyond(parse(branch)?, step).iter()));
         if timeline.current() != BranchId(number) {
             return None;
         }
@@ -146,7 +154,7 @@ fn restore_timeline(run: &SavedTimeline) -> Option<Timeline> {
     }
     timeline.switch(BranchId(run.current));
     timeline.seek(run.position);
-    Some(timeline)
+    Some((timeline, fit))
 }
 
 fn parse(branch: &SavedBranch) -> Option<Script> {
@@ -171,6 +179,6 @@ fn beyond(script: Script, steps: usize) -> Vec<Move> {
     moves.collect()
 }
 
-fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Option<()> {
-    moves.try_for_each(|one| timeline.make(one)).ok()
+fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Fit {
+    moves.try_for_each(|one| timeline.make(one)).map_or(Fit::Partly, |()| Fit::Whole)
 }
