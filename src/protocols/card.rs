@@ -164,11 +164,20 @@ pub struct Slip {
     pub(crate) stamp: Stamp,
     pub(crate) by: Option<NodeId>,
     pub(crate) left: Option<Span>,
+    /// Whether `left` stays the same when the node's clock is set, as other clocks decide.
+    pub(crate) ignores_jumps: bool,
 }
 
 impl Slip {
     pub fn new(label: impl Into<Phrase>, value: impl Into<Phrase>, stamp: Stamp) -> Slip {
-        Slip { label: label.into(), value: value.into(), stamp, by: None, left: None }
+        Slip {
+            label: label.into(),
+            value: value.into(),
+            stamp,
+            by: None,
+            left: None,
+            ignores_jumps: false,
+        }
     }
 
     /// Names the node that wrote it, or has it.

@@ -224,7 +224,7 @@ impl Painter<'_> {
 
     fn memory(&mut self) {
         let is_lost = self.state.health == Health::Down;
-        if !self.state.memory.is_empty() {
+        if !self.state.memory.is_empty() && self.disk_area() == self.place.disk {
             self.pen
                 .say(if is_lost { words::MEMORY_LOST } else { words::IN_MEMORY }.say(self.lang));
             self.pieces(
@@ -235,13 +235,24 @@ impl Painter<'_> {
         }
     }
 
+    /// Returns the place of the disk: the memory's, for a disk that only shows after a crash.
+    fn disk_area(&self) -> Option<Rect> {
+        let memory = self.place.memory;
+        let instead = Rect { y: memory.y - 8.0, h: memory.h + 8.0, ..memory };
+        self.place.disk.or((!self.state.disk.is_empty()).then_some(instead))
+    }
+
     fn disk(&mut self) {
-        let (Some(disk), pieces) = (self.place.disk, &self.state.disk) else { return };
+        let (Some(disk), pieces) = (self.disk_area(), &self.state.disk) else { return };
         let shelf = Rect { x: disk.x + 1.0, y: disk.y + 1.0, w: disk.w - 2.0, h: disk.h - 2.0 };
         self.pen.rect("s-shelf", shelf, CORNER - 1.0);
-        if disk.y > self.place.card.y {
-            self.pen.rect("s-shelf", Rect { h: CORNER, ..shelf }, 0.0);
-            self.pen.rect("s-rim", Rect { h: 1.0, ..shelf }, 0.0);
+        for (paint, thick) in [("s-shelf", CORNER), ("s-rim", 1.0)] {
+            let is_beside = disk.x > self.place.card.x;
+            self.pen.rect(
+                paint,
+                if is_beside { Rect { w: thick, ..shelf } } else { Rect { h: thick, ..shelf } },
+                0.0,
+            );
         }
         self.pen.say(words::ON_DISK.say(self.lang));
         let (paint, remark) = match self.state.health {
@@ -257,7 +268,7 @@ impl Painter<'_> {
         self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
         self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
         self.pen.text(paint, plain(10.0), (x + 17.0, y), w, remark);
-        if pieces.is_empty() {
+        if pieces.is_empty() && self.state.health == Health::Down {
             self.pen.text(
                 "s-quiet",
                 plain(12.0),
@@ -278,6 +289,7 @@ impl Painter<'_> {
         column.passed = Span::us(passed.as_ms().saturating_mul(clock.rate.as_permille().into()));
         column.clock_ms =
             has_clock.then(|| self.moment.time.as_ms() as i64 + clock.set_ms + clock.gained_ms);
+        column.set_ms = clock.set_ms;
         column.pieces(pieces);
     }
 }

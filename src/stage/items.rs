@@ -34,6 +34,8 @@ pub(super) struct Column<'a> {
     pub(super) passed: Span,
     /// The node's clock at that step, if its card shows it.
     pub(super) clock_ms: Option<i64>,
+    /// The sum of that clock's jumps.
+    pub(super) set_ms: i64,
 }
 
 impl<'a> Column<'a> {
@@ -46,7 +48,18 @@ impl<'a> Column<'a> {
     ) -> Column<'a> {
         let margin = (width / 20.0).floor().min(12.0);
         let (x, w) = (x + margin, width - 2.0 * margin);
-        Column { pen, survey, node, x, y, w, step: 0, passed: Span::ZERO, clock_ms: Some(0) }
+        Column {
+            pen,
+            survey,
+            node,
+            x,
+            y,
+            w,
+            step: 0,
+            passed: Span::ZERO,
+            clock_ms: Some(0),
+            set_ms: 0,
+        }
     }
 
     /// Draws pieces, and returns their height.
@@ -102,7 +115,7 @@ impl<'a> Column<'a> {
             Item::Tally(tally) => self.tally(tally),
             Item::Clock => {
                 self.pen.icon("s-quiet", Icon::CLOCK, (self.x + 8.0, self.y + LINE / 2.0), 16.0);
-                let now = self.time_of_day(self.passed).unwrap_or_default();
+                let now = self.time_of_day(self.passed.as_ms() as i64).unwrap_or_default();
                 self.pair("s-ink", (20.0, 0.0), words::ITS_CLOCK.say(self.survey.lang), &now)
             }
             Item::Fact(label, value) => {
@@ -184,9 +197,8 @@ impl<'a> Column<'a> {
         self.pen.colour = before;
     }
 
-    fn time_of_day(&self, after: Span) -> Option<String> {
-        let s = (START_S + (self.clock_ms? + after.as_ms() as i64).div_euclid(1_000))
-            .rem_euclid(24 * 3600);
+    fn time_of_day(&self, after_ms: i64) -> Option<String> {
+        let s = (START_S + (self.clock_ms? + after_ms).div_euclid(1_000)).rem_euclid(24 * 3600);
         Some(format!("{:02}:{:02}:{:02}", s / 3600, s / 60 % 60, s % 60))
     }
 
@@ -219,8 +231,8 @@ impl<'a> Column<'a> {
         h += edge;
         self.pen.behind(first, "s-tinted", self.area(h), (h / 2.0).min(self.w / 9.0));
         if self.w > 140.0 {
-            self.pen.disc("s-tinted", (self.x + 22.0, self.y - 1.0), 4.0);
-            self.pen.disc("s-tinted", (self.x + 15.0, self.y - 6.0), 2.2);
+            self.pen.disc("s-tinted", (self.x + 36.0, self.y - 0.5), 3.6);
+            self.pen.disc("s-tinted", (self.x + 31.0, self.y - 6.5), 1.9);
         }
         h
     }
@@ -307,7 +319,8 @@ impl<'a> Column<'a> {
             Some(node) => self.initial(node, mark, true),
             None => self.pen.icon(ink, icon, mark, 14.0),
         }
-        let end = slip.left.map(|left| match self.time_of_day(left) {
+        let ignored = if slip.ignores_jumps { self.set_ms } else { 0 };
+        let end = slip.left.map(|left| match self.time_of_day(left.as_ms() as i64 - ignored) {
             Some(time) => words::UNTIL.with([time.into()]),
             None => words::LEFT.with([countdown(left.minus(self.passed)).into()]),
         });

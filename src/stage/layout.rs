@@ -12,8 +12,8 @@ use crate::scene::labels::Rect;
 const NARROW: usize = 2;
 const MEDIUM: usize = 4;
 const WIDE: usize = 5;
-/// The width of a head that has the content beside it.
-const SIDE_HEAD: f64 = 150.0;
+/// The head of a flat card, which has its disk, or else its memory, beside it.
+const SIDE: usize = 3;
 const MOST_ZOOM: f64 = 1.5;
 
 /// The areas of a card.
@@ -56,26 +56,26 @@ impl Place {
     /// Sizes a card at the origin, as large as any of its kind in the tier needs to be.
     fn sized(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize, is_flat: bool) -> Place {
         let [memory, disk] = heights(cast, tier, node, width);
-        let (w, disk) = (WIDTHS[width], if disk > 0.0 { disk + 14.0 } else { 0.0 });
-        let head = (30.0 + w / 10.0).min(52.0);
-        let (x, top) =
-            if is_flat { (SIDE_HEAD, if memory > 0.0 { 8.0 } else { 0.0 }) } else { (0.0, head) };
-        let above = top + memory + if memory > 0.0 { 5.0 } else { 0.0 };
-        let h = (above + disk).max(head);
-        let is_bare = is_flat && memory + disk == 0.0;
-        let card = Rect { x: 0.0, y: 0.0, w: if is_bare { x } else { x + w }, h };
-        Place {
-            node,
-            card,
-            head: if is_flat {
-                Rect { w: x, h: h.min(60.0), ..card }
-            } else {
-                Rect { h: head, ..card }
-            },
-            memory: Rect { x, y: top, w, h: memory },
-            disk: (disk > 0.0).then_some(Rect { x, y: above, w, h: h - above }),
-            tier: 0,
-        }
+        let padded = |h: f64, by: f64| if h > 0.0 { h + by } else { 0.0 };
+        let area = |x, y, w, h| Rect { x, y, w, h };
+        let (w, side, disk) = (WIDTHS[width], WIDTHS[SIDE], padded(disk, 14.0));
+        let (head, memory, disk) = if !is_flat {
+            let (head, memory) = ((30.0 + w / 10.0).min(52.0), padded(memory, 5.0));
+            (area(0.0, 0.0, w, head), area(0.0, head, w, memory), area(0.0, head + memory, w, disk))
+        } else if disk > 0.0 {
+            let memory = padded(heights(cast, tier, node, SIDE)[0], 5.0);
+            (
+                area(0.0, 0.0, side, 48.0),
+                area(0.0, 48.0, side, memory),
+                area(side, 0.0, w, disk.max(48.0 + memory)),
+            )
+        } else {
+            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 12.0).max(48.0));
+            let top = (h - memory) / 2.0 + 2.0;
+            (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
+        };
+        let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
+        Place { node, card, head, memory, disk: (disk.h > 0.0).then_some(disk), tier: 0 }
     }
 
     fn moved(self, (x, y): Point, tier: usize) -> Place {
@@ -117,12 +117,10 @@ pub(super) fn turned(in_rows: bool, (x, y): Point) -> Point {
 impl Tier {
     fn of(cast: &Cast, nodes: &[NodeId], width: usize, is_flat: bool, in_rows: bool) -> Tier {
         let cards = nodes.iter().map(|it| Place::sized(cast, nodes, *it, width, is_flat)).collect();
-        let is_joined =
-            |apart: &usize| nodes.iter().zip(&nodes[*apart..]).any(|(a, b)| cast.is_wired(*a, *b));
-        let (between, bow) = match (1..nodes.len()).rfind(is_joined) {
+        let (between, bow) = match cast.longest_wire(nodes) {
             Some(apart) if in_rows => (7.0, Wire::bow(apart, true) * 0.75),
             None if in_rows => (7.0, 0.0),
-            Some(_) if nodes.len() == 2 => (50.0, 0.0),
+            Some(1) => (48.0, 0.0),
             Some(apart) => (18.0, Wire::bow(apart, false) * 0.75 + 20.0),
             None => (18.0, 0.0),
         };
@@ -159,8 +157,8 @@ impl Arrangement {
         let mut merit = if may_be_flat { 0.79 } else { 0.8 };
         let tier = |nodes: &Vec<NodeId>| {
             let each = (width - 5.0) / nodes.len() as f64 - 7.0;
-            let is_flat = may_be_flat && each >= SIDE_HEAD + WIDTHS[MEDIUM];
-            let room = if is_flat { each - SIDE_HEAD } else { each };
+            let is_flat = may_be_flat && each >= WIDTHS[SIDE] + WIDTHS[MEDIUM];
+            let room = if is_flat { each - WIDTHS[SIDE] } else { each };
             let width =
                 (0..=widest(cast, nodes, WIDE)).rfind(|it| WIDTHS[*it] <= room).unwrap_or(0);
             // Texts shrink on the narrowest cards.

@@ -17,6 +17,8 @@ use crate::words::{Lang, stage as words};
 const HEIGHT: f64 = 25.0;
 /// Further messages in one direction of a wire join the stack of the last.
 const MOST_APART: u16 = 3;
+/// With more messages under way, each direction has one stack.
+const CROWD: usize = 5;
 /// An envelope that takes longer says when it is due.
 const SLOW: Span = Span::ms(200);
 
@@ -79,7 +81,9 @@ pub(super) fn envelopes(run: &Timeline, survey: &Survey) -> Vec<Envelope> {
         }
     };
     let mut all: Vec<Envelope> = Vec::new();
-    for flight in world.flights() {
+    let flights = world.flights();
+    let is_crowded = flights.len() > CROWD;
+    for flight in flights {
         let (at, remaining, fifo) = (flight.at, flight.remaining, flight.fifo);
         let post = if cuts.contains(&(at.from, at.to)) {
             Post::Blocked
@@ -90,7 +94,8 @@ pub(super) fn envelopes(run: &Timeline, survey: &Survey) -> Vec<Envelope> {
         };
         // Nodes that send while they first start do so before any step.
         let number = numbers.number(at).unwrap_or(u32::MAX - all.len() as u32);
-        match all.last_mut().filter(|_| at.nth >= MOST_APART) {
+        let stacks = at.nth >= if is_crowded || post == Post::Blocked { 1 } else { MOST_APART };
+        match all.last_mut().filter(|_| stacks) {
             Some(stack) => stack.count += 1,
             None => all.push(Envelope {
                 remaining,
@@ -121,6 +126,12 @@ impl Envelope {
         for envelope in &moment.mail {
             let InFlight { from, to, .. } = envelope.at;
             let Some(wire) = layout.wire(from, to) else { continue };
+            // The answer tells more than the opened request beside it.
+            if envelope.post == Post::Read
+                && placed.iter().any(|it| (it.at.from, it.at.to) == (to, from))
+            {
+                continue;
+            }
             let cut = wire
                 .cut_at(&moment.cuts)
                 .map_or(0.5, |(end, share)| if end == from { share } else { 1.0 - share });
@@ -129,7 +140,7 @@ impl Envelope {
                 Post::Lost(Fate::Dropped) => (0.5, 0.05..0.95),
                 Post::Blocked | Post::Lost(Fate::AtACut) => (cut - 0.15, 0.05..cut),
                 Post::Unread | Post::Lost(_) => (0.94, 0.05..0.95),
-                Post::Read => (0.94, 0.45..0.95),
+                Post::Read => (0.94, 0.55..0.95),
             };
             let area = |share, is_bare| {
                 around(wire.at(from, share), envelope.width(is_bare) + 4.0, HEIGHT + 3.0)
@@ -150,7 +161,7 @@ impl Envelope {
             let stack = placed
                 .last_mut()
                 .filter(|it| (it.at.from, it.at.to) == (from, to) && envelope.is_under_way());
-            let (share, is_bare) = match (free(false), stack) {
+            let (share, is_bare) = match (free(envelope.post == Post::Blocked), stack) {
                 (Some(found), _) => found,
                 (None, _) if envelope.post == Post::Read => continue,
                 (None, Some(stack)) => {

@@ -1,13 +1,11 @@
 //! Everything that the stage shows after one step, before it has a place.
 
-use std::mem::discriminant;
-
 use super::content::{self, Piece, Wait};
 use super::mail::{self, Envelope};
 use super::survey::{Survey, cards, claims};
 use crate::engine::Timeline;
 use crate::kernel::{Action, Jump, NodeId, Rate, Span};
-use crate::protocols::card::{Card, Item};
+use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::simulation::{Health, TimerView};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::Says;
@@ -66,14 +64,16 @@ impl Moment {
                 _ => content::memory(node, &card, &claims, &waits, &survey.names),
             };
             let disk = content::disk(&card, world.durable_card(node).as_ref());
-            survey.measure(step, node, [&memory, &disk]);
-            // A lease has its own ring.
+            survey.measure(step, node, Some(health), [&memory, &disk]);
+            // A lease has its own ring, and the timers of a server only tidy up.
+            let is_server = matches!(survey.cast.kind(node), Machine::Server | Machine::Cache);
             let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
             let timer = world.timers(node).into_iter().min_by_key(|it| it.remaining);
-            let timer = timer.filter(|_| health == Health::Up && !has_lease).map(|timer| {
-                let whole = survey.whole(node, &timer.name, timer.remaining);
-                (timer, whole)
-            });
+            let timer =
+                timer.filter(|_| health == Health::Up && !has_lease && !is_server).map(|timer| {
+                    let whole = survey.whole(node, &timer.name, timer.remaining);
+                    (timer, whole)
+                });
             let mut own = claims.iter().filter(|(of, whose, _)| *of == node && *whose == node);
             let crown = own.find_map(|(.., says)| match says {
                 Says::Leads(_) => Some(false),
@@ -116,10 +116,6 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 /// Lists what a node had in memory at the last step before its crash.
 fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
-    // A server shows what it has in both places once: in memory, and on disk only while it is down.
-    let now = run.world().card(node).unwrap_or_default();
-    let has = |disk: &[Item], item| disk.iter().any(|it| discriminant(it) == item);
-    card.memory.retain(|it| has(&card.disk, discriminant(it)) || !has(&now.disk, discriminant(it)));
     count(run, node, &mut card);
     content::memory(node, &card, &claims(run.index(), step), &[], names)
 }

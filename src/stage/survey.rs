@@ -9,7 +9,7 @@ use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::{Cents, Claimed};
 use crate::protocols::card::{Card, Cell, Item, Machine};
-use crate::protocols::simulation::Simulation;
+use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::{Content, contents};
 use crate::scene::palette;
@@ -135,6 +135,8 @@ impl Survey {
             self.cast.connect(message.from, message.to);
         }
         self.logged.clear();
+        self.scales.iter_mut().for_each(|it| it.opening.clear());
+        self.measured.fill(Default::default());
         let mut world = branch.world(0);
         let mut cards = cards(&world);
         for step in 0..=branch.len().min(MOST_STEPS) {
@@ -153,7 +155,7 @@ impl Survey {
                     }
                 }
                 let memory = content::memory(node, card, &claims, &waits, &self.names);
-                self.measure(step, node, [&memory, &content::disk(card, None)]);
+                self.measure(step, node, world.health(node), [&memory, &content::disk(card, None)]);
             }
         }
     }
@@ -174,7 +176,17 @@ impl Survey {
     }
 
     /// Makes room for what a node has in memory and on disk at a step.
-    pub(super) fn measure(&mut self, step: usize, node: NodeId, parts: [&[Piece]; 2]) {
+    pub(super) fn measure(
+        &mut self,
+        step: usize,
+        node: NodeId,
+        health: Option<Health>,
+        mut parts: [&[Piece]; 2],
+    ) {
+        // A disk that only shows after a crash takes the memory's place.
+        if health == Some(Health::Down) && self.cast.needs[node.index()].heights[0][1] == 0.0 {
+            parts = [parts[1], &[]];
+        }
         for (part, pieces) in parts.into_iter().enumerate() {
             if self.measured[node.index()][part] == pieces {
                 continue;

@@ -11,16 +11,25 @@ impl Cast {
         self.machines[node.index()]
     }
 
-    /// Tells whether a wire joins two nodes. A worker that is never asked has the wires of the others.
+    /// Tells whether a wire joins two nodes. Workers and replicas can stand in for each other, so each has the wires of
+    /// its like: a missing one would give away how the run ends.
     pub(super) fn is_wired(&self, one: NodeId, other: NodeId) -> bool {
-        let like = |worker: NodeId, other: NodeId| {
-            let is_worker = |node: &NodeId| self.kind(*node) == Machine::Worker;
-            let is_idle = !self.needs[worker.index()].takes_part;
-            is_idle
-                && is_worker(&worker)
-                && self.nodes().filter(is_worker).any(|it| self.talks(it, other))
+        let is_idle = |node: NodeId| !self.needs[node.index()].takes_part;
+        let would_talk = |one: NodeId, other: NodeId| match (self.kind(one), self.kind(other)) {
+            (Machine::Worker, Machine::Bank) if is_idle(other) => true,
+            (Machine::Worker, Machine::Shop | Machine::Worker) if !is_idle(one) => false,
+            (kind @ (Machine::Worker | Machine::Replica), _) => {
+                self.nodes().any(|it| self.kind(it) == kind && self.talks(it, other))
+            }
+            _ => false,
         };
-        one != other && (self.talks(one, other) || like(one, other) || like(other, one))
+        one != other && (self.talks(one, other) || would_talk(one, other) || would_talk(other, one))
+    }
+
+    /// Returns how many places apart two wired nodes of a tier are at most.
+    pub(super) fn longest_wire(&self, tier: &[NodeId]) -> Option<usize> {
+        (1..tier.len())
+            .rfind(|apart| tier.iter().zip(&tier[*apart..]).any(|(a, b)| self.is_wired(*a, *b)))
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -69,7 +78,15 @@ impl Cast {
             if kinds.is_empty() {
                 kinds.push(self.kind(first));
             }
-            let (tier, others) = rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
+            let (mut tier, others): (Vec<_>, _) =
+                rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
+            // One who talks to both others stands between them.
+            if let [a, b, c] = tier[..]
+                && self.is_wired(a, c)
+                && !self.is_wired(b, c)
+            {
+                tier.swap(0, 1);
+            }
             tiers.push(tier);
             rest = others;
         }

@@ -133,14 +133,14 @@ impl Layout {
         let wire = |(first, second): (usize, usize)| {
             let (one, other) = (&self.places[first], &self.places[second]);
             let ([near, far], [other_near, other_far]) = (self.corners(one), self.corners(other));
+            let tier: Vec<_> =
+                self.places.iter().filter(|it| it.tier == one.tier).map(|it| it.node).collect();
             let ends = [one.node, other.node];
             let (from, port) =
                 ((far.0, self.port(cast, first, second)), self.port(cast, second, first));
             if one.tier != other.tier {
                 self.curve(ends, from, (far.0 + other_near.0) / 2.0, (other_near.0, port))
-            } else if !self.in_rows
-                && self.places.iter().filter(|it| it.tier == one.tier).count() == 2
-            {
+            } else if !self.in_rows && cast.longest_wire(&tier) == Some(1) {
                 let middle = (near.0.max(other_near.0) + far.0.min(other_far.0)) / 2.0;
                 self.curve(ends, (middle, far.1), middle, (middle, other_near.1))
             } else {

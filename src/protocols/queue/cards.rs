@@ -14,12 +14,9 @@ pub(super) fn tasks(label: Text, tasks: impl Iterator<Item = PaymentId>) -> Item
 }
 
 /// Shows a task that a worker has for a time, or had.
-pub(super) fn leased(task: PaymentId, worker: Option<NodeId>, left: Option<Span>) -> Item {
+pub(super) fn leased(task: PaymentId, worker: Option<NodeId>, left: Option<Span>) -> Slip {
     let is_over = worker.is_none() || left == Some(Span::ZERO);
     let state =
         if is_over { Text::new("expired", "已过期") } else { Text::new("taken", "已认领") };
-    Slip::new(short::task(task), state, Stamp::Open)
-        .by(worker)
-        .lasting(left.filter(|_| !is_over))
-        .into()
+    Slip::new(short::task(task), state, Stamp::Open).by(worker).lasting(left.filter(|_| !is_over))
 }

@@ -148,6 +148,7 @@ impl Actor for Queue {
             disk.push(match state {
                 State::Active(lock) => {
                     cards::leased(id, lock.map(|it| it.worker), node.remaining(&Timer::Lock(id)))
+                        .into()
                 }
                 State::Failed => {
                     Slip::new(short::task(id), Text::new("failed", "失败"), Stamp::Wrong).into()

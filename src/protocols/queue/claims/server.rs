@@ -7,7 +7,7 @@ use super::wire::{Answer, Lease, Outcome, Statement};
 use crate::kernel::{Countdown, Dated, Jump, NodeId, Rule};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::card::{Card, Item, Machine, Slip};
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
 use crate::text::Text;
@@ -107,7 +107,8 @@ impl Actor for Server {
         let mut disk = vec![cards::tasks(cards::WAITING, waiting.map(|job| job.id))];
         for job in &node.disk.jobs {
             if let State::Claimed(by, left) = job.state {
-                disk.push(cards::leased(job.id, Some(by.worker), Some(left.local())));
+                let claim = cards::leased(job.id, Some(by.worker), Some(left.local()));
+                disk.push(Slip { ignores_jumps: self.told_time, ..claim }.into());
             }
         }
         disk.extend(node.disk.accounts.items());
