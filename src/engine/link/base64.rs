@@ -1,6 +1,7 @@
 //! Base64 for addresses (RFC 4648, section 5), without padding.
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Decoded {
@@ -10,30 +11,16 @@ pub(super) struct Decoded {
 }
 
 pub(super) fn encode(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let bits = (0..3).fold(0, |bits, at| bits << 8 | usize::from(*chunk.get(at).unwrap_or(&0)));
-        let letter = |at: usize| char::from(ALPHABET[bits >> (18 - 6 * at) & 63]);
-        text.extend((0..=chunk.len()).map(letter));
-    }
-    text
+    URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// `None`: the text contains other characters.
+/// Decodes a text that may be cut off anywhere. `None`: it contains other characters.
 pub(super) fn decode(text: &str) -> Option<Decoded> {
-    let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut bits, mut count) = (0u32, 0);
-    for letter in text.bytes() {
-        let value = ALPHABET.iter().position(|known| *known == letter)?;
-        bits = bits << 6 | value as u32;
-        count += 6;
-        if count >= 8 {
-            count -= 8;
-            bytes.push((bits >> count) as u8);
-            bits &= (1 << count) - 1;
-        }
-    }
-    Some(Decoded { bytes, has_rest: bits != 0 || count == 6 })
+    // A truncated link must still give its first bytes, which say how long it was. `A` is six zero bits.
+    let whole_groups = format!("{text}{}", "A".repeat(text.len().next_multiple_of(4) - text.len()));
+    let mut bytes = URL_SAFE_NO_PAD.decode(whole_groups).ok()?;
+    bytes.truncate(text.len() * 3 / 4);
+    Some(Decoded { has_rest: encode(&bytes) != text, bytes })
 }
 
 #[cfg(test)]
