@@ -1,5 +1,7 @@
 //! What can be set in a protocol: switches, each with the famous mistake among its values, and numbers.
 
+mod read;
+
 use std::fmt;
 use std::sync::Arc;
 
@@ -198,11 +200,7 @@ impl Settings {
         let switches = knobs.switches.iter().map(|switch| switch.at(&switch.values[0]));
         let quantities = knobs.quantities.iter().map(|quantity| {
             let Quantity { name, title, range, .. } = *quantity;
-            let value = match range {
-                Range::Time { default, .. } => Value::Time(default),
-                Range::Count { default, .. } => Value::Count(default),
-            };
-            Setting { name, title, value }
+            Setting { name, title, value: Value::default_of(range) }
         });
         let mut all: Vec<Setting> = Vec::new();
         for setting in switches.chain(quantities) {
@@ -266,40 +264,22 @@ impl Settings {
         settings
     }
 
+    /// Looks up a setting by a name that may be unknown, such as one that a user typed.
     pub fn get(&self, name: &str) -> Option<Value> {
         self.iter().find(|setting| setting.name == name).map(|setting| setting.value)
     }
 
-    /// Whether the switch `name` stands at `value`.
-    pub fn is(&self, name: &str, value: &str) -> bool {
-        debug_assert!(
-            self.knobs.switches.iter().any(|it| it.name == name && it.read(value).is_ok()),
-            "no switch {name} with a value {value}"
-        );
-        self.choice(name) == value
+    /// Tells whether the protocol lists this setting among its [`Knobs`].
+    pub(crate) fn offers(&self, name: &str) -> bool {
+        self.get(name).is_some()
     }
+}
 
-    /// The value of a switch by name; empty if there is no such switch.
-    pub fn choice(&self, name: &str) -> &'static str {
-        match self.get(name) {
-            Some(Value::Choice(choice)) => choice.name,
-            _ => "",
-        }
-    }
-
-    /// A time by name; zero if there is no such time.
-    pub fn time(&self, name: &str) -> Span {
-        match self.get(name) {
-            Some(Value::Time(span)) => span,
-            _ => Span::ZERO,
-        }
-    }
-
-    /// A count by name; zero if there is no such count.
-    pub fn count(&self, name: &str) -> u64 {
-        match self.get(name) {
-            Some(Value::Count(count)) => count,
-            _ => 0,
+impl Value {
+    fn default_of(range: Range) -> Value {
+        match range {
+            Range::Time { default, .. } => Value::Time(default),
+            Range::Count { default, .. } => Value::Count(default),
         }
     }
 }

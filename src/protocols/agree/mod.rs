@@ -105,9 +105,13 @@ impl Workload {
     fn of(settings: &Settings) -> Workload {
         Workload {
             // A protocol that cannot set it has one.
-            replicas: settings.count("replicas").max(1) as u8,
-            deposits: settings.count("deposits") as u8,
-            patience: settings.time("ask-again"),
+            replicas: if settings.offers(words::REPLICAS.name) {
+                settings.count_of(&words::REPLICAS) as u8
+            } else {
+                1
+            },
+            deposits: settings.count_of(&words::DEPOSITS) as u8,
+            patience: settings.time_of(&words::ASK_AGAIN),
         }
     }
 

@@ -5,32 +5,34 @@ use crate::protocols::settings::{Quantity, Range};
 use crate::protocols::wording::{MessageWords, TimerWords, Worded, says};
 use crate::text::Text;
 
-pub const WORKLOAD: [Quantity; 3] = [
-    Quantity {
-        name: "replicas",
-        title: Text::new("Replicas", "副本数量"),
-        gloss: Text::new("How many copies of the ledger there are.", "账本共有多少个副本。"),
-        range: Range::Count { default: 3, least: 3, most: 5 },
-    },
-    Quantity {
-        name: "deposits",
-        title: Text::new("Deposits", "存款笔数"),
-        gloss: Text::new(
-            "Each is of 100.00, and asked for by a gateway of its own.",
-            "每笔 100.00，各由一个网关发起。",
-        ),
-        range: Range::Count { default: 2, least: 1, most: 3 },
-    },
-    Quantity {
-        name: "ask-again",
-        title: Text::new("Ask again", "再次请求间隔"),
-        gloss: Text::new(
-            "How long gateways and phone wait for an answer before they ask the next replica.",
-            "网关和手机多久没收到答复，就改问下一个副本。",
-        ),
-        range: Range::Time { default: Span::ms(500), least: Span::ms(100), most: Span::s(600) },
-    },
-];
+pub const WORKLOAD: [Quantity; 3] = [REPLICAS, DEPOSITS, ASK_AGAIN];
+
+pub(super) const REPLICAS: Quantity = Quantity {
+    name: "replicas",
+    title: Text::new("Replicas", "副本数量"),
+    gloss: Text::new("How many copies of the ledger there are.", "账本共有多少个副本。"),
+    range: Range::Count { default: 3, least: 3, most: 5 },
+};
+
+pub(super) const DEPOSITS: Quantity = Quantity {
+    name: "deposits",
+    title: Text::new("Deposits", "存款笔数"),
+    gloss: Text::new(
+        "Each is of 100.00, and asked for by a gateway of its own.",
+        "每笔 100.00，各由一个网关发起。",
+    ),
+    range: Range::Count { default: 2, least: 1, most: 3 },
+};
+
+pub(super) const ASK_AGAIN: Quantity = Quantity {
+    name: "ask-again",
+    title: Text::new("Ask again", "再次请求间隔"),
+    gloss: Text::new(
+        "How long gateways and phone wait for an answer before they ask the next replica.",
+        "网关和手机多久没收到答复，就改问下一个副本。",
+    ),
+    range: Range::Time { default: Span::ms(500), least: Span::ms(100), most: Span::s(600) },
+};
 
 pub(super) const LEADER: Text = Text::new("leader", "领导者");
 pub(super) const CANDIDATE: Text = Text::new("candidate", "候选者");

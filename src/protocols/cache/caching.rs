@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::words::{DECIDE_ON, ON_RETRY, ORDER};
 use crate::ledger::Cents;
 use crate::protocols::settings::Settings;
 use crate::protocols::{HashRing, Row};
@@ -65,9 +66,9 @@ impl Habits {
     /// What a protocol has no switch for, is done well.
     pub(super) fn of(settings: &Settings) -> Habits {
         Habits {
-            decides_on_cache: settings.choice("decide-on") == "cache",
-            cache_first: settings.choice("order") == "cache-first",
-            forgets_on_retry: settings.choice("on-retry") == "answer",
+            decides_on_cache: settings.is_at(&DECIDE_ON, "cache"),
+            cache_first: settings.is_at(&ORDER, "cache-first"),
+            forgets_on_retry: settings.is_at(&ON_RETRY, "answer"),
         }
     }
 }

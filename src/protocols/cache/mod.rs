@@ -114,12 +114,12 @@ pub struct Workload {
 impl Workload {
     fn of(settings: &Settings) -> Workload {
         Workload {
-            balance: Cents::whole(settings.count("balance") as i64),
-            payments: settings.count("payments") as u8,
-            readers: settings.count("readers") as u8,
-            accounts: settings.count("accounts").max(1) as u8,
-            caches: if settings.choice("place").is_empty() { 1 } else { CACHES },
-            patience: settings.time("ask-again"),
+            balance: Cents::whole(settings.count_of(&words::BALANCE) as i64),
+            payments: settings.count_of(&words::PAYMENTS) as u8,
+            readers: settings.count_of(&words::READERS) as u8,
+            accounts: settings.count_of(&words::ACCOUNTS) as u8,
+            caches: if settings.offers(words::PLACE.name) { CACHES } else { 1 },
+            patience: settings.time_of(&words::ASK_AGAIN),
         }
     }
 
@@ -197,8 +197,8 @@ fn run(settings: &Settings, caches: Vec<Member>, caching: Option<Arc<dyn Caching
     let pay = |nth| (NodeId(nth), Message::new(Submit(wire::ERRAND.noun, payment(nth))));
     let show = |nth| (workload.app(nth), Message::new(Show(nth)));
     let commands = (0..workload.payments).map(pay).chain((1..=workload.readers).map(show));
-    let changes: &[Change] = match settings.choice("third-node") {
-        "" => &[],
+    let changes: &[Change] = match settings.choice_of(&words::THIRD_NODE) {
+        _ if !settings.offers(words::THIRD_NODE.name) => &[],
         "leaves-again" => &[Change::Joins, Change::Leaves],
         _ => &[Change::Joins],
     };

@@ -3,47 +3,51 @@ use crate::protocols::Notes;
 use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
-pub const WORKLOAD: [Quantity; 5] = [
-    Quantity {
-        name: "exptime",
-        title: Text::new("Expiry", "过期时间"),
-        gloss: Text::new(
-            "How many seconds a cached balance is kept; 0 means for ever, as in memcached.",
-            "缓存的余额几秒后过期，含义与 memcached 相同；0 表示永不过期。",
-        ),
-        range: Range::Count { default: 0, least: 0, most: 3_600 },
-    },
-    Quantity {
-        name: "balance",
-        title: Text::new("Balance", "初始余额"),
-        gloss: Text::new(
-            "Alice’s balance at first. Each payment is 80.00.",
-            "alice 账户最初的余额。每笔付款 80.00。",
-        ),
-        range: Range::Count { default: 100, least: 0, most: 1_000 },
-    },
-    Quantity {
-        name: "payments",
-        title: Text::new("Payments", "付款笔数"),
-        gloss: Text::new("Each payment has its own gateway.", "每笔付款各由一个网关发起。"),
-        range: Range::Count { default: 2, least: 1, most: 3 },
-    },
-    Quantity {
-        name: "readers",
-        title: Text::new("Readers", "读请求数量"),
-        gloss: Text::new("How many people look at the balance.", "有多少人查看余额。"),
-        range: Range::Count { default: 1, least: 1, most: 9 },
-    },
-    Quantity {
-        name: "ask-again",
-        title: Text::new("Ask again", "再次请求间隔"),
-        gloss: Text::new(
-            "How long a gateway waits for an answer before it asks the other application server.",
-            "网关多久没收到答复，就改问另一台应用服务器。",
-        ),
-        range: Range::Time { default: Span::ms(500), least: Span::ms(100), most: Span::s(600) },
-    },
-];
+pub const WORKLOAD: [Quantity; 5] = [EXPTIME, BALANCE, PAYMENTS, READERS, ASK_AGAIN];
+
+pub(super) const EXPTIME: Quantity = Quantity {
+    name: "exptime",
+    title: Text::new("Expiry", "过期时间"),
+    gloss: Text::new(
+        "How many seconds a cached balance is kept; 0 means for ever, as in memcached.",
+        "缓存的余额几秒后过期，含义与 memcached 相同；0 表示永不过期。",
+    ),
+    range: Range::Count { default: 0, least: 0, most: 3_600 },
+};
+
+pub(super) const BALANCE: Quantity = Quantity {
+    name: "balance",
+    title: Text::new("Balance", "初始余额"),
+    gloss: Text::new(
+        "Alice’s balance at first. Each payment is 80.00.",
+        "alice 账户最初的余额。每笔付款 80.00。",
+    ),
+    range: Range::Count { default: 100, least: 0, most: 1_000 },
+};
+
+pub(super) const PAYMENTS: Quantity = Quantity {
+    name: "payments",
+    title: Text::new("Payments", "付款笔数"),
+    gloss: Text::new("Each payment has its own gateway.", "每笔付款各由一个网关发起。"),
+    range: Range::Count { default: 2, least: 1, most: 3 },
+};
+
+pub(super) const READERS: Quantity = Quantity {
+    name: "readers",
+    title: Text::new("Readers", "读请求数量"),
+    gloss: Text::new("How many people look at the balance.", "有多少人查看余额。"),
+    range: Range::Count { default: 1, least: 1, most: 9 },
+};
+
+pub(super) const ASK_AGAIN: Quantity = Quantity {
+    name: "ask-again",
+    title: Text::new("Ask again", "再次请求间隔"),
+    gloss: Text::new(
+        "How long a gateway waits for an answer before it asks the other application server.",
+        "网关多久没收到答复，就改问另一台应用服务器。",
+    ),
+    range: Range::Time { default: Span::ms(500), least: Span::ms(100), most: Span::s(600) },
+};
 
 pub const ORDER: Switch = Switch {
     name: "order",
@@ -124,6 +128,97 @@ pub(super) const NOTES: Notes = Notes {
             Text::new(
                 "Deleting a cached value because the true one has changed.",
                 "因为真实的值已经改变，而把缓存中的值删除。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const DECIDE_ON: Switch = Switch {
+    name: "decide-on",
+    title: Text::new("Decide on", "放行依据"),
+    gloss: Text::new(
+        "Which balance decides whether a payment is covered.",
+        "用哪个余额来判断付款是否放行。",
+    ),
+    values: &[
+        choice(
+            "database",
+            Text::new("the database’s balance", "数据库余额"),
+            Text::new(
+                "The debit itself checks: UPDATE … WHERE balance >= 80.00. If it changes no row, the payment is declined.",
+                "扣款语句自己检查：UPDATE … WHERE balance >= 80.00。没有更新任何行，就拒绝付款。",
+            ),
+        ),
+        mistake(
+            "cache",
+            Text::new("the cached balance", "缓存余额"),
+            Text::new(
+                "The application compares the cached balance, and then debits without a condition. Two payments at once \
+                 both find it covered.",
+                "应用先比较缓存余额，再无条件扣款。两笔付款同时到来时，都会认为余额足够。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const ACCOUNTS: Quantity = Quantity {
+    name: "accounts",
+    title: Text::new("Accounts", "账户数量"),
+    gloss: Text::new(
+        "Whose balances are cached. The first reader looks at the first account, the second at the second, and so on.",
+        "缓存多少人的余额。第一个请求查看第一个账户，第二个查看第二个，依此类推。",
+    ),
+    range: Range::Count { default: 1, least: 1, most: 9 },
+};
+
+pub(super) const PLACE: Switch = Switch {
+    name: "place",
+    title: Text::new("Place of a key", "键的分布"),
+    gloss: Text::new(
+        "How an application server computes which cache node has a key.",
+        "应用服务器如何计算一个键在哪个缓存节点上。",
+    ),
+    values: &[
+        choice(
+            "ring",
+            Text::new("on a ring", "哈希环"),
+            Text::new(
+                "Keys and nodes are hashed to places on a ring, and a key belongs to the next node. A third node takes \
+                 about a third of the keys.",
+                "键和节点都哈希到一个环上，键归环上的下一个节点。第三个节点加入时，只接管大约三分之一的键。",
+            ),
+        ),
+        mistake(
+            "modulo",
+            Text::new("hash modulo nodes", "哈希取模"),
+            Text::new(
+                "The hash is divided by the number of nodes, and the remainder decides. When a third node joins, two of three \
+                 keys move. When an eleventh joins, ten of eleven do.",
+                "用哈希值对节点数取余。加入第三个节点，三个键里有两个要搬家；加入第十一个，十一个键里有十个要搬家。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const THIRD_NODE: Switch = Switch {
+    name: "third-node",
+    title: Text::new("Third node", "第三个节点"),
+    gloss: Text::new(
+        "What memcached-c does after it has joined the other two.",
+        "memcached-c 加入另外两个节点之后做什么。",
+    ),
+    values: &[
+        choice(
+            "stays",
+            Text::new("stays", "留下"),
+            Text::new("The keys that have moved to it stay there.", "搬到它上面的键就留在那里。"),
+        ),
+        choice(
+            "leaves-again",
+            Text::new("leaves again", "又退出"),
+            Text::new(
+                "Its keys go back to the nodes that had them before. What those still have in memory is shown again.",
+                "它的键回到原来的节点，那些节点内存里留着的旧值会重新被读到。",
             ),
         ),
     ],

@@ -150,18 +150,18 @@ pub struct Workload {
 
 impl Workload {
     pub fn of(settings: &Settings) -> Workload {
-        let payers = match settings.choice("payers") {
+        let payers = match settings.choice_of(&words::PAYERS) {
             "each-other" => Payers::EachOther,
             "shared-limit" => Payers::SharedLimit,
             _ => Payers::Alice,
         };
-        let banks = settings.count("banks") as u8;
+        let banks = settings.count_of(&words::BANKS) as u8;
         Workload {
             banks: if payers == Payers::SharedLimit { 4 } else { banks },
-            transfers: settings.count("transfers") as u8,
-            services: settings.count("transfers") as u8,
-            patience: settings.time("ask-again"),
-            funds: Cents::whole(settings.count("funds") as i64),
+            transfers: settings.count_of(&words::TRANSFERS) as u8,
+            services: settings.count_of(&words::TRANSFERS) as u8,
+            patience: settings.time_of(&words::ASK_AGAIN),
+            funds: Cents::whole(settings.count_of(&words::FUNDS) as i64),
             payers,
         }
     }

@@ -1,45 +1,48 @@
 use crate::kernel::Span;
 use crate::protocols::Notes;
-use crate::protocols::settings::{Quantity, Range};
+use crate::protocols::settings::{Quantity, Range, Switch, choice};
 use crate::protocols::wording::TimerWords;
 use crate::text::Text;
 
-pub const WORKLOAD: [Quantity; 4] = [
-    Quantity {
-        name: "banks",
-        title: Text::new("Banks", "银行数量"),
-        gloss: Text::new(
-            "How many banks take part. Alice pays 100.00 to a customer of each of the others.",
-            "有多少家银行参与。Alice 向其他每家银行的一位顾客各付 100.00。",
-        ),
-        range: Range::Count { default: 2, least: 2, most: 7 },
-    },
-    Quantity {
-        name: "transfers",
-        title: Text::new("Transfers at once", "同时进行的转账"),
-        gloss: Text::new(
-            "With 2, alice pays the same a second time, through another gateway and another transfer service. The \
-             two transfers meet at the banks.",
-            "设为 2 时，alice 会同时再付一次同样的钱，走另一个网关和另一个转账服务。两笔转账在银行相遇。",
-        ),
-        range: Range::Count { default: 1, least: 1, most: 2 },
-    },
-    Quantity {
-        name: "funds",
-        title: Text::new("Alice’s balance", "alice 的余额"),
-        gloss: Text::new("If it is too little, her bank refuses.", "余额不足时，她的银行会拒绝。"),
-        range: Range::Count { default: 1_000, least: 0, most: 1_000_000 },
-    },
-    Quantity {
-        name: "ask-again",
-        title: Text::new("Ask again", "再次请求间隔"),
-        gloss: Text::new(
-            "How long the gateway waits for an answer before it asks again.",
-            "网关多久没收到答复，就再次请求。",
-        ),
-        range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
-    },
-];
+pub const WORKLOAD: [Quantity; 4] = [BANKS, TRANSFERS, FUNDS, ASK_AGAIN];
+
+pub(super) const BANKS: Quantity = Quantity {
+    name: "banks",
+    title: Text::new("Banks", "银行数量"),
+    gloss: Text::new(
+        "How many banks take part. Alice pays 100.00 to a customer of each of the others.",
+        "有多少家银行参与。Alice 向其他每家银行的一位顾客各付 100.00。",
+    ),
+    range: Range::Count { default: 2, least: 2, most: 7 },
+};
+
+pub(super) const TRANSFERS: Quantity = Quantity {
+    name: "transfers",
+    title: Text::new("Transfers at once", "同时进行的转账"),
+    gloss: Text::new(
+        "With 2, alice pays the same a second time, through another gateway and another transfer service. The \
+         two transfers meet at the banks.",
+        "设为 2 时，alice 会同时再付一次同样的钱，走另一个网关和另一个转账服务。两笔转账在银行相遇。",
+    ),
+    range: Range::Count { default: 1, least: 1, most: 2 },
+};
+
+pub(super) const FUNDS: Quantity = Quantity {
+    name: "funds",
+    title: Text::new("Alice’s balance", "alice 的余额"),
+    gloss: Text::new("If it is too little, her bank refuses.", "余额不足时，她的银行会拒绝。"),
+    range: Range::Count { default: 1_000, least: 0, most: 1_000_000 },
+};
+
+pub(super) const ASK_AGAIN: Quantity = Quantity {
+    name: "ask-again",
+    title: Text::new("Ask again", "再次请求间隔"),
+    gloss: Text::new(
+        "How long the gateway waits for an answer before it asks again.",
+        "网关多久没收到答复，就再次请求。",
+    ),
+    range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
+};
 
 /// A coordinator's timer.
 pub(super) fn banks_late() -> TimerWords {
@@ -93,6 +96,39 @@ pub(super) const NOTES: Notes = Notes {
                 "Collects the votes of all banks, decides, and tells them. Here, the transfer \
                  service.",
                 "收集所有银行的投票，作出决定并通知它们。这里是转账服务。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const PAYERS: Switch = Switch {
+    name: "payers",
+    title: Text::new("Who pays", "谁付款"),
+    gloss: Text::new("With two transfers at once.", "两笔转账同时进行时。"),
+    values: &[
+        choice(
+            "alice",
+            Text::new("alice, twice", "alice 付两次"),
+            Text::new(
+                "She pays everybody else, in both transfers.",
+                "两笔转账都由她付给其他所有人。",
+            ),
+        ),
+        choice(
+            "each-other",
+            Text::new("alice and bob, each other", "alice 和 bob 互相付"),
+            Text::new(
+                "The second transfer goes the other way. Both lock the rows in the same order, so one of them goes on.",
+                "第二笔转账方向相反。但两笔都按同样的顺序加锁，所以总有一笔能继续。",
+            ),
+        ),
+        choice(
+            "shared-limit",
+            Text::new("alice and bob, with a shared limit", "alice 和 bob，共用额度"),
+            Text::new(
+                "Alice pays carol, and bob pays dave, so there are always four banks. One account may be overdrawn if the \
+                 other makes up for it.",
+                "alice 付给 carol，bob 付给 dave，所以固定有四家银行。一个账户可以透支，只要另一个账户足以弥补。",
             ),
         ),
     ],

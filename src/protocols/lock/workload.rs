@@ -20,11 +20,11 @@ pub struct Workload {
 impl Workload {
     pub fn of(settings: &Settings) -> Workload {
         Workload {
-            workers: settings.count("workers") as u8,
-            work: settings.time("work"),
-            retry: settings.time("retry"),
-            ask_again: settings.time("ask-again"),
-            bank_timeout: settings.time("bank-timeout"),
+            workers: settings.count_of(&WORKERS) as u8,
+            work: settings.time_of(&WORK),
+            retry: settings.time_of(&RETRY),
+            ask_again: settings.time_of(&ASK_AGAIN),
+            bank_timeout: settings.time_of(&BANK_TIMEOUT),
         }
     }
 }
@@ -51,7 +51,7 @@ const LAST_RENEWALS: u64 = 16;
 /// search would end. The numbers cannot wrap around either: a worker that slept that long would mistake
 /// a live lock for the abandoned one that it saw.
 pub fn longest_hold(settings: &Settings, between_renewals: Span) -> Span {
-    settings.time("work") + Span::us(between_renewals.as_us() * LAST_RENEWALS)
+    settings.time_of(&WORK) + Span::us(between_renewals.as_us() * LAST_RENEWALS)
 }
 
 /// How long after a renewal the next one comes.
@@ -62,55 +62,59 @@ pub const fn third_of(lease: Span) -> Span {
 /// How long a client waits for a server's reply.
 pub const REPLY_TIMEOUT: Span = Span::s(2);
 
-pub const WORKLOAD: [Quantity; 5] = [
-    Quantity {
-        name: "workers",
-        title: Text::new("Workers", "worker 数量"),
-        gloss: Text::new(
-            "How many workers the gateway can ask to pay the order.",
-            "网关可以派给多少个 worker 去支付这个订单。",
-        ),
-        range: Range::Count { default: 2, least: 2, most: 6 },
-    },
-    Quantity {
-        name: "work",
-        title: Text::new("Work", "处理时长"),
-        gloss: Text::new(
-            "How long a worker works between reading that the order is unpaid and charging it, for \
-             a fraud check, say.",
-            "worker 从查到订单未付到发起扣款，中间处理多久，比如做风控检查。",
-        ),
-        range: Range::Time { default: Span::s(2), least: Span::ms(1), most: Span::s(600) },
-    },
-    Quantity {
-        name: "retry",
-        title: Text::new("Retry", "重试间隔"),
-        gloss: Text::new(
-            "How long a worker waits before it asks for the lock again, give or take a quarter.",
-            "worker 没拿到锁时，隔多久再次申请，上下浮动四分之一。",
-        ),
-        range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
-    },
-    Quantity {
-        name: "ask-again",
-        title: Text::new("Ask again", "再次派单间隔"),
-        gloss: Text::new(
-            "How long the gateway waits for a payment before it asks the next worker.",
-            "网关多久没收到支付成功的消息，就改派下一个 worker。",
-        ),
-        range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
-    },
-    Quantity {
-        name: "bank-timeout",
-        title: Text::new("Bank time-out", "银行超时"),
-        gloss: Text::new(
-            "How long a worker waits for the bank. Then it repeats a charge with the same \
-             idempotency key, or gives up a query.",
-            "worker 等银行答复多久。超时后，扣款用同一个幂等键重发，查询则放弃。",
-        ),
-        range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
-    },
-];
+pub const WORKLOAD: [Quantity; 5] = [WORKERS, WORK, RETRY, ASK_AGAIN, BANK_TIMEOUT];
+
+pub(super) const WORKERS: Quantity = Quantity {
+    name: "workers",
+    title: Text::new("Workers", "worker 数量"),
+    gloss: Text::new(
+        "How many workers the gateway can ask to pay the order.",
+        "网关可以派给多少个 worker 去支付这个订单。",
+    ),
+    range: Range::Count { default: 2, least: 2, most: 6 },
+};
+
+const WORK: Quantity = Quantity {
+    name: "work",
+    title: Text::new("Work", "处理时长"),
+    gloss: Text::new(
+        "How long a worker works between reading that the order is unpaid and charging it, for \
+         a fraud check, say.",
+        "worker 从查到订单未付到发起扣款，中间处理多久，比如做风控检查。",
+    ),
+    range: Range::Time { default: Span::s(2), least: Span::ms(1), most: Span::s(600) },
+};
+
+const RETRY: Quantity = Quantity {
+    name: "retry",
+    title: Text::new("Retry", "重试间隔"),
+    gloss: Text::new(
+        "How long a worker waits before it asks for the lock again, give or take a quarter.",
+        "worker 没拿到锁时，隔多久再次申请，上下浮动四分之一。",
+    ),
+    range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
+};
+
+pub(super) const ASK_AGAIN: Quantity = Quantity {
+    name: "ask-again",
+    title: Text::new("Ask again", "再次派单间隔"),
+    gloss: Text::new(
+        "How long the gateway waits for a payment before it asks the next worker.",
+        "网关多久没收到支付成功的消息，就改派下一个 worker。",
+    ),
+    range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
+};
+
+pub(super) const BANK_TIMEOUT: Quantity = Quantity {
+    name: "bank-timeout",
+    title: Text::new("Bank time-out", "银行超时"),
+    gloss: Text::new(
+        "How long a worker waits for the bank. Then it repeats a charge with the same \
+         idempotency key, or gives up a query.",
+        "worker 等银行答复多久。超时后，扣款用同一个幂等键重发，查询则放弃。",
+    ),
+    range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
+};
 
 pub const FENCING: Switch = Switch {
     name: "fencing",

@@ -104,10 +104,10 @@ pub struct Workload {
 impl Workload {
     pub fn of(settings: &Settings) -> Workload {
         Workload {
-            top_ups: settings.count("top-ups") as u32,
-            workers: settings.count("workers") as u8,
-            work: settings.time("work"),
-            slower: settings.count("slower"),
+            top_ups: settings.count_of(&words::TOP_UPS) as u32,
+            workers: settings.count_of(&words::WORKERS) as u8,
+            work: settings.time_of(&words::WORK),
+            slower: settings.count_of(&words::SLOWER),
         }
     }
 

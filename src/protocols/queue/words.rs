@@ -3,41 +3,44 @@ use crate::protocols::Notes;
 use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
-pub const WORKLOAD: [Quantity; 4] = [
-    Quantity {
-        name: "top-ups",
-        title: Text::new("Top-ups", "充值笔数"),
-        gloss: Text::new(
-            "How many top-ups are in the batch, each for another customer.",
-            "这一批有多少笔充值，每笔属于不同的顾客。",
-        ),
-        range: Range::Count { default: 3, least: 1, most: 9 },
-    },
-    Quantity {
-        name: "workers",
-        title: Text::new("Workers", "worker 数量"),
-        gloss: Text::new("How many workers share the batch.", "有多少个 worker 一起处理这批充值。"),
-        range: Range::Count { default: 2, least: 2, most: 6 },
-    },
-    Quantity {
-        name: "work",
-        title: Text::new("Work", "处理时长"),
-        gloss: Text::new(
-            "How long a worker checks a top-up before it asks the bank to credit it.",
-            "worker 请银行入账之前，检查一笔充值需要多久。",
-        ),
-        range: Range::Time { default: Span::s(1), least: Span::ms(1), most: Span::s(7_200) },
-    },
-    Quantity {
-        name: "slower",
-        title: Text::new("Slow worker", "慢 worker"),
-        gloss: Text::new(
-            "How many times longer worker-a takes than the others.",
-            "worker-a 花的时间是其他 worker 的多少倍。",
-        ),
-        range: Range::Count { default: 1, least: 1, most: 100 },
-    },
-];
+pub const WORKLOAD: [Quantity; 4] = [TOP_UPS, WORKERS, WORK, SLOWER];
+
+pub(super) const TOP_UPS: Quantity = Quantity {
+    name: "top-ups",
+    title: Text::new("Top-ups", "充值笔数"),
+    gloss: Text::new(
+        "How many top-ups are in the batch, each for another customer.",
+        "这一批有多少笔充值，每笔属于不同的顾客。",
+    ),
+    range: Range::Count { default: 3, least: 1, most: 9 },
+};
+
+pub(super) const WORKERS: Quantity = Quantity {
+    name: "workers",
+    title: Text::new("Workers", "worker 数量"),
+    gloss: Text::new("How many workers share the batch.", "有多少个 worker 一起处理这批充值。"),
+    range: Range::Count { default: 2, least: 2, most: 6 },
+};
+
+pub(super) const WORK: Quantity = Quantity {
+    name: "work",
+    title: Text::new("Work", "处理时长"),
+    gloss: Text::new(
+        "How long a worker checks a top-up before it asks the bank to credit it.",
+        "worker 请银行入账之前，检查一笔充值需要多久。",
+    ),
+    range: Range::Time { default: Span::s(1), least: Span::ms(1), most: Span::s(7_200) },
+};
+
+pub(super) const SLOWER: Quantity = Quantity {
+    name: "slower",
+    title: Text::new("Slow worker", "慢 worker"),
+    gloss: Text::new(
+        "How many times longer worker-a takes than the others.",
+        "worker-a 花的时间是其他 worker 的多少倍。",
+    ),
+    range: Range::Count { default: 1, least: 1, most: 100 },
+};
 
 pub const KEYED: Switch = Switch {
     name: "effect",

@@ -61,11 +61,11 @@ pub static ENTRIES: &[Entry] = &[
         knobs: Knobs { switches: &words::OF_PRIMARY, quantities: &PAIR },
         sources: SOURCES,
         open: |settings| {
-            let asks_master = settings.is("failover", "by-witness");
+            let asks_master = settings.is_at(&words::FAILOVER, "by-witness");
             let options = Options {
                 asks_master,
-                needs_lease: asks_master && settings.is("lease", "on"),
-                waits_for_backup: settings.is("replicate", "before-answer"),
+                needs_lease: asks_master && settings.is_at(&words::LEASE, "on"),
+                waits_for_backup: settings.is_at(&words::REPLICATE, "before-answer"),
                 anybody_reads: false,
                 tail_speaks: false,
             };
@@ -81,9 +81,9 @@ pub static ENTRIES: &[Entry] = &[
         open: |settings| {
             let options = Options {
                 asks_master: true,
-                needs_lease: settings.is("tail-lease", "on"),
+                needs_lease: settings.is_at(&words::TAIL_LEASE, "on"),
                 waits_for_backup: true,
-                anybody_reads: settings.is("reads", "any-node"),
+                anybody_reads: settings.is_at(&words::READS, "any-node"),
                 tail_speaks: true,
             };
             start(settings, "master", options)

@@ -45,7 +45,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["multi_paxos/leader.rs", "multi_paxos/replica.rs", "multi_paxos/state.rs"],
     open: |settings| {
         let workload = Workload::of(settings);
-        let replica = Replica { workload, fills_holes: settings.is("holes", "filled") };
+        let replica = Replica { workload, fills_holes: settings.is_at(&words::HOLES, "filled") };
         open(settings, NEAR, || replica)
     },
 }];

@@ -9,7 +9,9 @@ pub(super) const GLOSS: Text = Text::new(
     "领导者为每笔存款分配一个编号的槽位，各副本用 Paxos 就每个槽位达成共识。",
 );
 
-pub(super) const SWITCHES: [Switch; 1] = [Switch {
+pub(super) const SWITCHES: [Switch; 1] = [HOLES];
+
+pub(super) const HOLES: Switch = Switch {
     name: "holes",
     title: Text::new("Holes in a new leader’s log", "新领导者日志中的空洞"),
     gloss: Text::new(
@@ -34,7 +36,7 @@ pub(super) const SWITCHES: [Switch; 1] = [Switch {
             ),
         ),
     ],
-}];
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(

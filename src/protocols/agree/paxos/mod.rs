@@ -37,8 +37,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let replica = Replica {
             workload: Workload::of(settings),
-            forces_promises: settings.is("promise", "on-disk"),
-            backs_off: settings.is("back-off", "random"),
+            forces_promises: settings.is_at(&words::PROMISE, "on-disk"),
+            backs_off: settings.is_at(&words::BACK_OFF, "random"),
         };
         open(settings, FAR, || replica)
     },

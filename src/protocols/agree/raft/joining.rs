@@ -10,8 +10,10 @@ use super::election::TIMEOUT;
 use super::log::{Command, Entry, Index};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
+use super::words::JOINS;
 use crate::kernel::NodeId;
 use crate::protocols::actor::Message;
+use crate::protocols::agree::words::REPLICAS;
 use crate::protocols::agree::{FIRST_REPLICA, event};
 
 /// A server that is sent the log, and does not count yet.
@@ -25,9 +27,9 @@ pub struct Learner {
 
 /// The last replica is to join. The first one is told, and passes it on to the leader.
 pub(super) fn commands(settings: &Settings) -> impl Iterator<Item = (NodeId, Message)> {
-    let server = NodeId(FIRST_REPLICA + settings.count("replicas") as u8 - 1);
+    let server = NodeId(FIRST_REPLICA + settings.count_of(&REPLICAS) as u8 - 1);
     let add = move |_| (NodeId(FIRST_REPLICA), Message::new(Rpc::AddServer { server }));
-    (0..settings.count("joins")).map(add)
+    (0..settings.count_of(&JOINS)).map(add)
 }
 
 impl Leading {

@@ -108,24 +108,24 @@ enum Reads {
 impl Options {
     fn of(settings: &Settings) -> Options {
         Options {
-            votes_are_forced: settings.is("vote", "on-disk"),
-            pre_votes: settings.is("pre-vote", "on"),
-            checks_logs: settings.is("up-to-date-check", "on"),
-            counts_own_term_only: settings.is("commit", "own-term"),
-            reads: match settings.choice("reads") {
+            votes_are_forced: settings.is_at(&words::VOTE, "on-disk"),
+            pre_votes: settings.is_at(&words::PRE_VOTE, "on"),
+            checks_logs: settings.is_at(&words::UP_TO_DATE_CHECK, "on"),
+            counts_own_term_only: settings.is_at(&words::COMMIT, "own-term"),
+            reads: match settings.choice_of(&words::READS) {
                 "leader-alone" => Reads::LeaderAlone,
                 "lease" => Reads::Lease,
                 _ => Reads::Index,
             },
-            membership: match settings.choice("membership") {
+            membership: match settings.choice_of(&words::MEMBERSHIP) {
                 "after-own-commit" => Membership::AfterOwnCommit,
                 "before-own-commit" => Membership::BeforeOwnCommit,
                 _ => Membership::Fixed,
             },
-            joins: settings.count("joins") as u8,
-            learns_first: settings.is("join", "caught-up"),
-            has_sessions: settings.is("sessions", "on"),
-            snapshots: match settings.choice("snapshots") {
+            joins: settings.count_of(&words::JOINS) as u8,
+            learns_first: settings.is_at(&words::JOIN, "caught-up"),
+            has_sessions: settings.is_at(&words::SESSIONS, "on"),
+            snapshots: match settings.choice_of(&words::SNAPSHOTS) {
                 "with-sessions" => Snapshots::WithSessions,
                 "without-sessions" => Snapshots::WithoutSessions,
                 _ => Snapshots::Off,

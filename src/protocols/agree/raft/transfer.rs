@@ -5,6 +5,7 @@ use super::lease::runs;
 use super::log::Term;
 use super::server::{Context, Leading, Part, Server, Timer, Volatile};
 use super::wire::Rpc;
+use super::words::TRANSFERS;
 use super::{Settings, election};
 use crate::kernel::NodeId;
 use crate::protocols::actor::Message;
@@ -12,7 +13,7 @@ use crate::protocols::agree::FIRST_REPLICA;
 
 /// Whoever is to lead is asked, and passes it on to the leader.
 pub(super) fn commands(settings: &Settings) -> impl Iterator<Item = (NodeId, Message)> {
-    let targets = (1..=settings.count("transfers") as u8).map(|nth| NodeId(FIRST_REPLICA + nth));
+    let targets = (1..=settings.count_of(&TRANSFERS) as u8).map(|nth| NodeId(FIRST_REPLICA + nth));
     targets.map(|to| (to, Message::new(Rpc::TransferLeadership { to })))
 }
 

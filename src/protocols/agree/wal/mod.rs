@@ -50,10 +50,10 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["wal/server.rs", "wal/disk.rs"],
     open: |settings| {
         let server = Server {
-            writes_log_first: settings.is("write", "log-first"),
-            checks_sums: settings.is("checksum", "on"),
-            compares_lsns: settings.is("redo", "by-page-lsn"),
-            forces_pages: settings.is("pages", "forced"),
+            writes_log_first: settings.is_at(&words::WRITE, "log-first"),
+            checks_sums: settings.is_at(&words::CHECKSUM, "on"),
+            compares_lsns: settings.is_at(&words::REDO, "by-page-lsn"),
+            forces_pages: settings.is_at(&words::PAGES, "forced"),
         };
         open(settings, NEAR, || server)
     },

@@ -63,8 +63,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let server = Server {
             workload: Workload::of(settings),
-            synchronises: settings.is("synchronise", "on"),
-            reads: match settings.choice("reads") {
+            synchronises: settings.is_at(&words::SYNCHRONISE, "on"),
+            reads: match settings.choice_of(&words::READS) {
                 "local" => Reads::Local,
                 "sync" => Reads::Leader,
                 _ => Reads::Quorum,

@@ -15,12 +15,13 @@
 mod words;
 
 use super::memcached::{balance, cached};
+use super::words::{DECIDE_ON, EXPTIME};
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
 use crate::ledger::Cents;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Notes};
 use crate::services::memcached::{Content, Key, Reply, Request};
-use words::{CACHE_ASIDE, DECIDE_ON, DECISION, ON_WRITE};
+use words::{CACHE_ASIDE, DECISION, ON_WRITE};
 
 pub static ENTRIES: &[Entry] = &[
     Entry {
@@ -53,8 +54,8 @@ struct Aside {
 impl Aside {
     fn of(settings: &Settings) -> Aside {
         Aside {
-            exptime: settings.count("exptime") as i32,
-            sets_on_write: settings.choice("on-write") == "set",
+            exptime: settings.count_of(&EXPTIME) as i32,
+            sets_on_write: settings.is_at(&ON_WRITE, "set"),
         }
     }
 }

@@ -13,34 +13,6 @@ pub(super) const CACHE_ASIDE: Text = Text::new(
     "应用在缓存未命中时填充缓存，付款之后删除缓存的余额。慢的读请求可能把旧余额又写回去。",
 );
 
-pub(super) const DECIDE_ON: Switch = Switch {
-    name: "decide-on",
-    title: Text::new("Decide on", "放行依据"),
-    gloss: Text::new(
-        "Which balance decides whether a payment is covered.",
-        "用哪个余额来判断付款是否放行。",
-    ),
-    values: &[
-        choice(
-            "database",
-            Text::new("the database’s balance", "数据库余额"),
-            Text::new(
-                "The debit itself checks: UPDATE … WHERE balance >= 80.00. If it changes no row, the payment is declined.",
-                "扣款语句自己检查：UPDATE … WHERE balance >= 80.00。没有更新任何行，就拒绝付款。",
-            ),
-        ),
-        mistake(
-            "cache",
-            Text::new("the cached balance", "缓存余额"),
-            Text::new(
-                "The application compares the cached balance, and then debits without a condition. Two payments at once \
-                 both find it covered.",
-                "应用先比较缓存余额，再无条件扣款。两笔付款同时到来时，都会认为余额足够。",
-            ),
-        ),
-    ],
-};
-
 pub(super) const ON_WRITE: Switch = Switch {
     name: "on-write",
     title: Text::new("After a payment", "付款之后"),

@@ -22,6 +22,7 @@
 mod words;
 
 use super::memcached::{balance, cached};
+use super::words::EXPTIME;
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
 use crate::ledger::Cents;
 use crate::protocols::Entry;
@@ -65,8 +66,8 @@ pub(super) struct Leases {
 impl Leases {
     pub(super) fn of(settings: &Settings) -> Leases {
         Leases {
-            exptime: settings.count("exptime") as i32,
-            one_for_all: settings.choice("on-expiry") != "everybody-reads",
+            exptime: settings.count_of(&EXPTIME) as i32,
+            one_for_all: !settings.is_at(&ON_EXPIRY, "everybody-reads"),
         }
     }
 }

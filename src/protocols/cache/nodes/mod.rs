@@ -24,6 +24,7 @@ mod words;
 
 use super::lease::Leases;
 use super::memcached::key;
+use super::words::{PLACE, THIRD_NODE};
 use super::{ARENA, CACHES, Caching, Found, cache_name, open};
 use crate::ledger::Cents;
 use crate::protocols::cache::words::CACHED;
@@ -32,7 +33,7 @@ use crate::protocols::{Entry, HashRing, HashedKey, Row};
 use crate::services::memcached::{Key, Reply, Request};
 use crate::text::Text;
 use ketama::Ring;
-use words::{DELETE_ON, PLACE, QUANTITIES, SEVERAL, THIRD_NODE};
+use words::{DELETE_ON, QUANTITIES, SEVERAL};
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -59,8 +60,8 @@ impl Nodes {
         Nodes {
             leases: Leases::of(settings),
             ring: Ring::of((0..CACHES).map(|nth| format!("{}:11211", cache_name(nth)))),
-            uses_ring: settings.is("place", "ring"),
-            deletes_on_both: settings.is("delete-on", "both-lists"),
+            uses_ring: settings.is_at(&PLACE, "ring"),
+            deletes_on_both: settings.is_at(&DELETE_ON, "both-lists"),
         }
     }
 

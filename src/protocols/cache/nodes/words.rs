@@ -1,5 +1,6 @@
 use crate::protocols::Notes;
 use crate::protocols::cache::WORKLOAD;
+use crate::protocols::cache::words::ACCOUNTS;
 use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
@@ -14,45 +15,6 @@ pub(super) const QUANTITIES: [Quantity; 6] = {
     let [exptime, balance, payments, mut readers, ask_again] = WORKLOAD;
     readers.range = Range::Count { default: 1, least: 1, most: 18 };
     [ACCOUNTS, exptime, balance, payments, readers, ask_again]
-};
-
-const ACCOUNTS: Quantity = Quantity {
-    name: "accounts",
-    title: Text::new("Accounts", "账户数量"),
-    gloss: Text::new(
-        "Whose balances are cached. The first reader looks at the first account, the second at the second, and so on.",
-        "缓存多少人的余额。第一个请求查看第一个账户，第二个查看第二个，依此类推。",
-    ),
-    range: Range::Count { default: 1, least: 1, most: 9 },
-};
-
-pub(super) const PLACE: Switch = Switch {
-    name: "place",
-    title: Text::new("Place of a key", "键的分布"),
-    gloss: Text::new(
-        "How an application server computes which cache node has a key.",
-        "应用服务器如何计算一个键在哪个缓存节点上。",
-    ),
-    values: &[
-        choice(
-            "ring",
-            Text::new("on a ring", "哈希环"),
-            Text::new(
-                "Keys and nodes are hashed to places on a ring, and a key belongs to the next node. A third node takes \
-                 about a third of the keys.",
-                "键和节点都哈希到一个环上，键归环上的下一个节点。第三个节点加入时，只接管大约三分之一的键。",
-            ),
-        ),
-        mistake(
-            "modulo",
-            Text::new("hash modulo nodes", "哈希取模"),
-            Text::new(
-                "The hash is divided by the number of nodes, and the remainder decides. When a third node joins, two of three \
-                 keys move. When an eleventh joins, ten of eleven do.",
-                "用哈希值对节点数取余。加入第三个节点，三个键里有两个要搬家；加入第十一个，十一个键里有十个要搬家。",
-            ),
-        ),
-    ],
 };
 
 pub(super) const DELETE_ON: Switch = Switch {
@@ -78,30 +40,6 @@ pub(super) const DELETE_ON: Switch = Switch {
             Text::new(
                 "On the other node the old balance stays, and another application server may show it.",
                 "另一个节点上的旧余额会留下，别的应用服务器可能还在显示它。",
-            ),
-        ),
-    ],
-};
-
-pub(super) const THIRD_NODE: Switch = Switch {
-    name: "third-node",
-    title: Text::new("Third node", "第三个节点"),
-    gloss: Text::new(
-        "What memcached-c does after it has joined the other two.",
-        "memcached-c 加入另外两个节点之后做什么。",
-    ),
-    values: &[
-        choice(
-            "stays",
-            Text::new("stays", "留下"),
-            Text::new("The keys that have moved to it stay there.", "搬到它上面的键就留在那里。"),
-        ),
-        choice(
-            "leaves-again",
-            Text::new("leaves again", "又退出"),
-            Text::new(
-                "Its keys go back to the nodes that had them before. What those still have in memory is shown again.",
-                "它的键回到原来的节点，那些节点内存里留着的旧值会重新被读到。",
             ),
         ),
     ],

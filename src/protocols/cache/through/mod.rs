@@ -40,7 +40,7 @@ const QUANTITIES: [crate::protocols::settings::Quantity; 4] = {
 };
 
 fn cache(settings: &Settings) -> Member {
-    let write = match settings.choice("write") {
+    let write = match settings.choice_of(&WRITE) {
         "through" => Write::Through,
         choice => Write::Behind { logged: choice == "behind-with-log" },
     };

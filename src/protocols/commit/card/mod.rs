@@ -56,10 +56,10 @@ pub static ENTRIES: &[Entry] = &[Entry {
         let service = |transfer| Service {
             workload,
             transfer,
-            keeps_key: settings.is("key", "per-order"),
-            has_outbox: settings.is("event", "outbox"),
+            keeps_key: settings.is_at(&words::KEY, "per-order"),
+            has_outbox: settings.is_at(&words::EVENT, "outbox"),
         };
-        let stores_key_first = settings.is("key-check", "unique");
+        let stores_key_first = settings.is_at(&words::KEY_CHECK, "unique");
         let bank = |customer| Bank { workload, customer, stores_key_first };
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },

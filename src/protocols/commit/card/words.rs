@@ -8,86 +8,88 @@ pub(super) const GLOSS: Text = Text::new(
     "支付服务用同一个幂等键反复请求扣款，直到得到结果；然后发出事件，由 bob 的银行入账。",
 );
 
-pub(super) const SWITCHES: [Switch; 3] = [
-    Switch {
-        name: "key",
-        title: Text::new("Idempotency key", "幂等键"),
-        gloss: Text::new(
-            "By its key, the card API recognises a request that it has seen before.",
-            "扣款接口靠幂等键识别重复的请求。",
+pub(super) const SWITCHES: [Switch; 3] = [KEY, KEY_CHECK, EVENT];
+
+pub(super) const KEY: Switch = Switch {
+    name: "key",
+    title: Text::new("Idempotency key", "幂等键"),
+    gloss: Text::new(
+        "By its key, the card API recognises a request that it has seen before.",
+        "扣款接口靠幂等键识别重复的请求。",
+    ),
+    values: &[
+        choice(
+            "per-order",
+            Text::new("one per order", "每个订单一个"),
+            Text::new(
+                "A repeated request gets the result of the first.",
+                "重试时，得到的是第一次请求的结果。",
+            ),
         ),
-        values: &[
-            choice(
-                "per-order",
-                Text::new("one per order", "每个订单一个"),
-                Text::new(
-                    "A repeated request gets the result of the first.",
-                    "重试时，得到的是第一次请求的结果。",
-                ),
+        mistake(
+            "per-attempt",
+            Text::new("one per attempt", "每次请求一个"),
+            Text::new(
+                "If the answer is lost, the next attempt charges again.",
+                "如果答复丢失，下一次请求会再扣一次款。",
             ),
-            mistake(
-                "per-attempt",
-                Text::new("one per attempt", "每次请求一个"),
-                Text::new(
-                    "If the answer is lost, the next attempt charges again.",
-                    "如果答复丢失，下一次请求会再扣一次款。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "key-check",
-        title: Text::new("Key check", "幂等校验"),
-        gloss: Text::new(
-            "When the card API stores a key that it does not know yet.",
-            "扣款接口什么时候保存新的幂等键。",
         ),
-        values: &[
-            choice(
-                "unique",
-                Text::new("stored, then charged", "先占用，再扣款"),
-                Text::new(
-                    "The key is unique: a second request gets 409 while the first is under way.",
-                    "靠唯一约束占用幂等键：第一个请求处理期间，第二个请求得到 409。",
-                ),
+    ],
+};
+
+pub(super) const KEY_CHECK: Switch = Switch {
+    name: "key-check",
+    title: Text::new("Key check", "幂等校验"),
+    gloss: Text::new(
+        "When the card API stores a key that it does not know yet.",
+        "扣款接口什么时候保存新的幂等键。",
+    ),
+    values: &[
+        choice(
+            "unique",
+            Text::new("stored, then charged", "先占用，再扣款"),
+            Text::new(
+                "The key is unique: a second request gets 409 while the first is under way.",
+                "靠唯一约束占用幂等键：第一个请求处理期间，第二个请求得到 409。",
             ),
-            mistake(
-                "looked-up-first",
-                Text::new("looked up, charged, then stored", "先查询，扣款后才保存"),
-                Text::new(
-                    "Two requests at once both find nothing, and both charge.",
-                    "两个并发请求都查不到记录，于是各扣一次款。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "event",
-        title: Text::new("Event", "事件"),
-        gloss: Text::new(
-            "Where the event for bob’s bank waits until it is published.",
-            "通知 bob 的银行入账的事件，发送之前保存在哪里。",
         ),
-        values: &[
-            choice(
-                "outbox",
-                Text::new("in the outbox", "本地消息表"),
-                Text::new(
-                    "The transaction that marks the order as paid stores it, too, so no crash loses it.",
-                    "它与订单的“已支付”状态在同一个事务里写入，崩溃也不会丢。",
-                ),
+        mistake(
+            "looked-up-first",
+            Text::new("looked up, charged, then stored", "先查询，扣款后才保存"),
+            Text::new(
+                "Two requests at once both find nothing, and both charge.",
+                "两个并发请求都查不到记录，于是各扣一次款。",
             ),
-            mistake(
-                "after-commit",
-                Text::new("in memory, after the commit", "提交后放在内存"),
-                Text::new(
-                    "A crash before it is published loses it: alice has paid, and bob gets nothing.",
-                    "发送之前崩溃，事件就丢了：alice 付了钱，bob 却没收到。",
-                ),
+        ),
+    ],
+};
+
+pub(super) const EVENT: Switch = Switch {
+    name: "event",
+    title: Text::new("Event", "事件"),
+    gloss: Text::new(
+        "Where the event for bob’s bank waits until it is published.",
+        "通知 bob 的银行入账的事件，发送之前保存在哪里。",
+    ),
+    values: &[
+        choice(
+            "outbox",
+            Text::new("in the outbox", "本地消息表"),
+            Text::new(
+                "The transaction that marks the order as paid stores it, too, so no crash loses it.",
+                "它与订单的“已支付”状态在同一个事务里写入，崩溃也不会丢。",
             ),
-        ],
-    },
-];
+        ),
+        mistake(
+            "after-commit",
+            Text::new("in memory, after the commit", "提交后放在内存"),
+            Text::new(
+                "A crash before it is published loses it: alice has paid, and bob gets nothing.",
+                "发送之前崩溃，事件就丢了：alice 付了钱，bob 却没收到。",
+            ),
+        ),
+    ],
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[

@@ -50,7 +50,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["outbox/mod.rs", "outbox/database.rs", "local.rs"],
     open: |settings| {
         let workload = Workload::of(settings);
-        let relay = match settings.choice("relay") {
+        let relay = match settings.choice_of(&words::RELAY) {
             "by-position" => Relay::ByPosition,
             "up-to-open" => Relay::UpToOpen,
             _ => Relay::Unsent,

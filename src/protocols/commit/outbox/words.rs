@@ -8,7 +8,9 @@ pub(super) const GLOSS: Text = Text::new(
     "一个本地事务既扣 alice 的款，又把事件写入本地消息表。转发程序读取这张表并发送事件，由 bob 的银行入账。",
 );
 
-pub(super) const SWITCHES: [Switch; 1] = [Switch {
+pub(super) const SWITCHES: [Switch; 1] = [RELAY];
+
+pub(super) const RELAY: Switch = Switch {
     name: "relay",
     title: Text::new("Relay reads", "转发程序读取"),
     gloss: Text::new(
@@ -44,7 +46,7 @@ pub(super) const SWITCHES: [Switch; 1] = [Switch {
             ),
         ),
     ],
-}];
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(

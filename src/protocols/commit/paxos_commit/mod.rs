@@ -95,7 +95,7 @@ struct Cast {
 
 impl Cast {
     fn of(settings: &Settings) -> Cast {
-        let acceptors = settings.choice("acceptors").parse().unwrap_or(3);
+        let acceptors = settings.choice_of(&words::ACCEPTORS).parse().unwrap_or(3);
         let workload = Workload { services: 1, ..Workload::of(settings) };
         Cast { workload, acceptors }
     }

@@ -7,7 +7,9 @@ pub(super) const GLOSS: Text = Text::new(
     "由多个协调者共同完成的两阶段提交。其中一个崩溃后，另一个能查明决定并完成转账。",
 );
 
-pub(super) const SWITCHES: [Switch; 1] = [Switch {
+pub(super) const SWITCHES: [Switch; 1] = [ACCEPTORS];
+
+pub(super) const ACCEPTORS: Switch = Switch {
     name: "acceptors",
     title: Text::new("Coordinators", "协调者数量"),
     gloss: Text::new(
@@ -27,7 +29,7 @@ pub(super) const SWITCHES: [Switch; 1] = [Switch {
         ),
         choice("5", Text::new("five", "五个"), Text::new("Two may die.", "允许两个崩溃。")),
     ],
-}];
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(

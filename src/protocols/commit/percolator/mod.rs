@@ -68,9 +68,9 @@ pub static ENTRIES: &[Entry] = &[Entry {
         let client = |transfer| Client {
             workload,
             transfer,
-            asks_primary: settings.is("cleanup", "ask-primary"),
-            locks_reads: settings.is("reads", "for-update"),
-            locks_payer_first: settings.is("lock-order", "payer-first"),
+            asks_primary: settings.is_at(&words::CLEANUP, "ask-primary"),
+            locks_reads: settings.is_at(&words::READS, "for-update"),
+            locks_payer_first: settings.is_at(&words::LOCK_ORDER, "payer-first"),
         };
         let oracle = Member::new("oracle", Role::Server, Oracle);
         let auditor = Member::new("auditor", Role::Gateway, client(TRANSFER));

@@ -1,4 +1,5 @@
 use crate::protocols::Notes;
+use crate::protocols::commit::words::PAYERS;
 use crate::protocols::settings::{Switch, choice, mistake};
 use crate::text::Text;
 
@@ -10,7 +11,7 @@ pub(super) const GLOSS: Text = Text::new(
 
 pub(super) const SWITCHES: [Switch; 4] = [CLEANUP, LOCK_ORDER, READS, PAYERS];
 
-const CLEANUP: Switch = Switch {
+pub(super) const CLEANUP: Switch = Switch {
     name: "cleanup",
     title: Text::new("Abandoned lock", "遗留的锁"),
     gloss: Text::new(
@@ -37,7 +38,7 @@ const CLEANUP: Switch = Switch {
     ],
 };
 
-const LOCK_ORDER: Switch = Switch {
+pub(super) const LOCK_ORDER: Switch = Switch {
     name: "lock-order",
     title: Text::new("Order of locks", "加锁顺序"),
     gloss: Text::new(
@@ -64,7 +65,7 @@ const LOCK_ORDER: Switch = Switch {
     ],
 };
 
-const READS: Switch = Switch {
+pub(super) const READS: Switch = Switch {
     name: "reads",
     title: Text::new("Rows only read", "只读的行"),
     gloss: Text::new(
@@ -86,39 +87,6 @@ const READS: Switch = Switch {
             Text::new(
                 "Write skew: with a shared limit, alice and bob each pay from their own account, and overdraw it together.",
                 "写偏斜：共用额度时，alice 和 bob 各从自己的账户付款，合起来就透支了。",
-            ),
-        ),
-    ],
-};
-
-const PAYERS: Switch = Switch {
-    name: "payers",
-    title: Text::new("Who pays", "谁付款"),
-    gloss: Text::new("With two transfers at once.", "两笔转账同时进行时。"),
-    values: &[
-        choice(
-            "alice",
-            Text::new("alice, twice", "alice 付两次"),
-            Text::new(
-                "She pays everybody else, in both transfers.",
-                "两笔转账都由她付给其他所有人。",
-            ),
-        ),
-        choice(
-            "each-other",
-            Text::new("alice and bob, each other", "alice 和 bob 互相付"),
-            Text::new(
-                "The second transfer goes the other way. Both lock the rows in the same order, so one of them goes on.",
-                "第二笔转账方向相反。但两笔都按同样的顺序加锁，所以总有一笔能继续。",
-            ),
-        ),
-        choice(
-            "shared-limit",
-            Text::new("alice and bob, with a shared limit", "alice 和 bob，共用额度"),
-            Text::new(
-                "Alice pays carol, and bob pays dave, so there are always four banks. One account may be overdrawn if the \
-                 other makes up for it.",
-                "alice 付给 carol，bob 付给 dave，所以固定有四家银行。一个账户可以透支，只要另一个账户足以弥补。",
             ),
         ),
     ],

@@ -66,7 +66,7 @@ pub static ENTRIES: &[Entry] = &[
                 local: local_bank(settings, customer),
                 workload,
                 steps: steps(settings),
-                has_outbox: settings.is("outbox", "on"),
+                has_outbox: settings.is_at(&words::OUTBOX, "on"),
             };
             Nodes::new(workload, service, bank).open(settings, &LAWS)
         },
@@ -78,12 +78,12 @@ pub use words::NOTES;
 /// The banks in the order of the steps.
 fn steps(settings: &Settings) -> Vec<NodeId> {
     let mut steps: Vec<NodeId> = Workload::of(settings).banks().collect();
-    if settings.is("order", "credit-first") {
+    if settings.is_at(&words::ORDER, "credit-first") {
         steps.reverse();
     }
     steps
 }
 
 fn local_bank(settings: &Settings, customer: Account) -> LocalBank {
-    LocalBank { customer, spends: settings.is("bob", "spends"), overdraws: false }
+    LocalBank { customer, spends: settings.is_at(&words::BOB, "spends"), overdraws: false }
 }

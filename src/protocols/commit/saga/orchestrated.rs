@@ -1,6 +1,6 @@
 //! The orchestrated saga: the transfer service runs the steps, and logs how far it has come.
 
-use super::words::SAGA;
+use super::words::{SAGA, SAGA_LOG};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -133,7 +133,7 @@ impl Saga {
             workload: Workload::of(settings),
             transfer,
             steps: super::steps(settings),
-            has_log: settings.is("saga-log", "durable"),
+            has_log: settings.is_at(&SAGA_LOG, "durable"),
         }
     }
 

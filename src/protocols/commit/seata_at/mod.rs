@@ -49,7 +49,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         // The global locks are in one place.
         let workload = Workload { services: 1, ..Workload::of(settings) };
-        let spends_at_once = settings.is("other-writes", "plain");
+        let spends_at_once = settings.is_at(&words::OTHER_WRITES, "plain");
         let bank = |customer| Branch { customer, spends_at_once };
         Nodes::new(workload, |_| Coordinator { workload }, bank).open(settings, &LAWS)
     },

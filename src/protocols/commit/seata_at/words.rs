@@ -8,7 +8,9 @@ pub(super) const GLOSS: Text = Text::new(
     "每家银行立即在本地提交，并保留修改前的数据。转账有结果之前，全局锁不让别人修改这一行。",
 );
 
-pub(super) const SWITCHES: [Switch; 1] = [Switch {
+pub(super) const SWITCHES: [Switch; 1] = [OTHER_WRITES];
+
+pub(super) const OTHER_WRITES: Switch = Switch {
     name: "other-writes",
     title: Text::new("Other payments", "其他写入"),
     gloss: Text::new(
@@ -30,7 +32,7 @@ pub(super) const SWITCHES: [Switch; 1] = [Switch {
             ),
         ),
     ],
-}];
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(

@@ -50,8 +50,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
         let bank = |customer| Bank {
             workload,
             customer,
-            records_empty_rollback: settings.is("empty-rollback", "recorded"),
-            confirms_once: settings.is("confirm", "idempotent"),
+            records_empty_rollback: settings.is_at(&words::EMPTY_ROLLBACK, "recorded"),
+            confirms_once: settings.is_at(&words::CONFIRM, "idempotent"),
         };
         let nodes = Nodes::new(workload, manager, bank);
         Nodes { delivery: Delivery::Unordered, ..nodes }.open(settings, &LAWS)

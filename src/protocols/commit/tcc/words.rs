@@ -8,57 +8,58 @@ pub(super) const GLOSS: Text = Text::new(
     "每家银行先预留自己的部分，账户不加锁。全部预留成功就 Confirm，否则 Cancel，释放预留。",
 );
 
-pub(super) const SWITCHES: [Switch; 2] = [
-    Switch {
-        name: "empty-rollback",
-        title: Text::new("Empty rollback", "空回滚"),
-        gloss: Text::new(
-            "What a bank does if Cancel arrives, but no Try has.",
-            "银行没有收到 Try，却收到了 Cancel 时怎么处理。",
+pub(super) const SWITCHES: [Switch; 2] = [EMPTY_ROLLBACK, CONFIRM];
+
+pub(super) const EMPTY_ROLLBACK: Switch = Switch {
+    name: "empty-rollback",
+    title: Text::new("Empty rollback", "空回滚"),
+    gloss: Text::new(
+        "What a bank does if Cancel arrives, but no Try has.",
+        "银行没有收到 Try，却收到了 Cancel 时怎么处理。",
+    ),
+    values: &[
+        choice(
+            "recorded",
+            Text::new("recorded", "记录"),
+            Text::new(
+                "The fence log remembers the Cancel, so a late Try is refused.",
+                "在 fence 表中记下这次 Cancel，迟到的 Try 会被拒绝。",
+            ),
         ),
-        values: &[
-            choice(
-                "recorded",
-                Text::new("recorded", "记录"),
-                Text::new(
-                    "The fence log remembers the Cancel, so a late Try is refused.",
-                    "在 fence 表中记下这次 Cancel，迟到的 Try 会被拒绝。",
-                ),
+        mistake(
+            "ignored",
+            Text::new("ignored", "忽略"),
+            Text::new(
+                "A late Try hangs: it reserves money that nobody will release.",
+                "迟到的 Try 会造成悬挂：预留的金额再也没有人释放。",
             ),
-            mistake(
-                "ignored",
-                Text::new("ignored", "忽略"),
-                Text::new(
-                    "A late Try hangs: it reserves money that nobody will release.",
-                    "迟到的 Try 会造成悬挂：预留的金额再也没有人释放。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "confirm",
-        title: Text::new("Repeated Confirm", "重复的 Confirm"),
-        gloss: Text::new(
-            "What a bank does if it gets Confirm again, because its answer was lost.",
-            "银行的答复丢失，因而再次收到 Confirm 时怎么处理。",
         ),
-        values: &[
-            choice(
-                "idempotent",
-                Text::new("idempotent", "幂等"),
-                Text::new(
-                    "The fence log tells that the transfer is booked, so the bank only answers.",
-                    "fence 表显示已经入账，银行只答复，不再记账。",
-                ),
+    ],
+};
+
+pub(super) const CONFIRM: Switch = Switch {
+    name: "confirm",
+    title: Text::new("Repeated Confirm", "重复的 Confirm"),
+    gloss: Text::new(
+        "What a bank does if it gets Confirm again, because its answer was lost.",
+        "银行的答复丢失，因而再次收到 Confirm 时怎么处理。",
+    ),
+    values: &[
+        choice(
+            "idempotent",
+            Text::new("idempotent", "幂等"),
+            Text::new(
+                "The fence log tells that the transfer is booked, so the bank only answers.",
+                "fence 表显示已经入账，银行只答复，不再记账。",
             ),
-            mistake(
-                "not-idempotent",
-                Text::new("not idempotent", "不幂等"),
-                Text::new("It books the transfer again.", "同一笔转账再记一次账。"),
-            ),
-        ],
-    },
-];
+        ),
+        mistake(
+            "not-idempotent",
+            Text::new("not idempotent", "不幂等"),
+            Text::new("It books the transfer again.", "同一笔转账再记一次账。"),
+        ),
+    ],
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(

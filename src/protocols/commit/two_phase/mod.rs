@@ -117,15 +117,15 @@ impl Variant {
     fn of(settings: &Settings) -> Variant {
         Variant {
             workload: Workload::of(settings),
-            presume: match settings.choice("presume") {
+            presume: match settings.choice_of(&words::PRESUME) {
                 "nothing" => Presume::Nothing,
                 "commit" => Presume::Commit,
                 _ => Presume::Abort,
             },
-            forces_decision: settings.is("decision-log", "forced"),
-            forces_refusal: settings.is("refusal-log", "forced"),
-            forces_prepare: settings.is("prepare-log", "forced"),
-            in_doubt: match settings.choice("in-doubt") {
+            forces_decision: settings.is_at(&words::DECISION_LOG, "forced"),
+            forces_refusal: settings.is_at(&words::REFUSAL_LOG, "forced"),
+            forces_prepare: settings.is_at(&words::PREPARE_LOG, "forced"),
+            in_doubt: match settings.choice_of(&words::IN_DOUBT) {
                 "wait" => InDoubt::Wait,
                 "decide-alone" => InDoubt::DecideAlone,
                 _ => InDoubt::AskOthers,

@@ -111,20 +111,20 @@ impl TwoLocks {
             ("time-out", Policy::TimeOut),
             ("detection", Policy::Detection),
         ];
-        let set = policies.into_iter().find(|(name, _)| settings.is("policy", name));
+        let set = policies.into_iter().find(|(name, _)| settings.is_at(&words::POLICY, name));
         TwoLocks {
             policy: set.map_or(Policy::None, |(_, policy)| policy),
-            keeps_timestamp: settings.is("begin-anew", "same-timestamp"),
-            youngest: settings.is("victim", "youngest"),
-            visit: settings.time("visit"),
-            wait_timeout: settings.time("wait-timeout"),
+            keeps_timestamp: settings.is_at(&words::BEGIN_ANEW, "same-timestamp"),
+            youngest: settings.is_at(&words::VICTIM, "youngest"),
+            visit: settings.time_of(&words::VISIT),
+            wait_timeout: settings.time_of(&words::WAIT_TIMEOUT),
         }
     }
 }
 
 fn begin(settings: &Settings) -> Simulation {
     let locks = TwoLocks::of(settings);
-    let audits = settings.count("audits") as u32;
+    let audits = settings.count_of(&words::AUDITS) as u32;
     let vault = |account| {
         let vault = Vault { account, policy: locks.policy };
         Member::new(format!("vault-{account}"), Role::Server, vault)

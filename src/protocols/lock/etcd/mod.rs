@@ -36,7 +36,7 @@ pub mod client;
 pub mod serving;
 mod words;
 
-use super::{ARENA, IGNORED, Job, Lock, Progress, open, released};
+use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released};
 use crate::kernel::{Dated, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
@@ -167,11 +167,11 @@ fn prefix(order: PaymentId) -> Key {
 
 impl EtcdLock {
     pub(crate) fn of(settings: &Settings) -> EtcdLock {
-        let seconds = settings.time("lease").as_ms().div_ceil(1_000);
+        let seconds = settings.time_of(&super::LEASE).as_ms().div_ceil(1_000);
         EtcdLock {
-            fencing: settings.is("fencing", "on"),
-            watches_from_now: settings.is("watch-from", "now"),
-            checks_own_key: settings.is("after-waiting", "checked"),
+            fencing: settings.is_at(&FENCING, "on"),
+            watches_from_now: settings.is_at(&words::WATCH_FROM, "now"),
+            checks_own_key: settings.is_at(&words::AFTER_WAITING, "checked"),
             time_to_live: u32::try_from(seconds).unwrap_or(u32::MAX),
         }
     }

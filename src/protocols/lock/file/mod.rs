@@ -44,7 +44,10 @@ mod wire;
 mod words;
 
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, longest_hold, open, released, third_of};
+use super::{
+    ARENA, Cx, FENCING, IGNORED, Job, Lock, Progress, WATCHDOG, longest_hold, open, released,
+    third_of,
+};
 use crate::kernel::{Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
@@ -99,22 +102,22 @@ struct FileLock {
 
 impl FileLock {
     pub(crate) fn of(settings: &Settings) -> FileLock {
-        let stale_after = settings.time("stale-after");
+        let stale_after = settings.time_of(&words::STALE_AFTER);
         FileLock {
-            exclusive: settings.is("mode", "excl"),
-            steal: if settings.is("steal", "next-generation") {
+            exclusive: settings.is_at(&words::MODE, "excl"),
+            steal: if settings.is_at(&words::STEAL, "next-generation") {
                 Steal::NextGeneration
-            } else if settings.is("steal", "unlink") {
+            } else if settings.is_at(&words::STEAL, "unlink") {
                 Steal::Unlink
             } else {
                 Steal::Off
             },
-            cached: settings.is("attributes", "cached"),
-            fencing: settings.is("fencing", "on"),
-            watchdog: settings.is("watchdog", "on"),
+            cached: settings.is_at(&words::ATTRIBUTES, "cached"),
+            fencing: settings.is_at(&FENCING, "on"),
+            watchdog: settings.is_at(&WATCHDOG, "on"),
             stale_after,
             longest_hold: longest_hold(settings, third_of(stale_after)),
-            actimeo: settings.time("actimeo"),
+            actimeo: settings.time_of(&words::ACTIMEO),
         }
     }
 }

@@ -49,8 +49,8 @@ pub struct Lamport {
 impl Lamport {
     pub fn of(settings: &Settings) -> Lamport {
         Lamport {
-            fencing: settings.is("fencing", "on"),
-            unordered: settings.is("links", "unordered"),
+            fencing: settings.is_at(&FENCING, "on"),
+            unordered: settings.is_at(&LINKS, "unordered"),
         }
     }
 }
@@ -221,34 +221,32 @@ impl Client {
     }
 }
 
-const SWITCHES: [Switch; 3] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "links",
-        title: Text::new("Links between workers", "worker 之间的链路"),
-        gloss: Text::new(
-            "Whether messages from one worker to another may overtake each other.",
-            "同一个 worker 发给另一个 worker 的消息，是否可能后发先到。",
+const SWITCHES: [Switch; 3] = [FENCING, KEY, LINKS];
+
+const LINKS: Switch = Switch {
+    name: "links",
+    title: Text::new("Links between workers", "worker 之间的链路"),
+    gloss: Text::new(
+        "Whether messages from one worker to another may overtake each other.",
+        "同一个 worker 发给另一个 worker 的消息，是否可能后发先到。",
+    ),
+    values: &[
+        choice(
+            "fifo",
+            Text::new("in order", "先发先到"),
+            Text::new(
+                "As over one connection: what is sent first arrives first.",
+                "像同一条 TCP 连接：先发先到。",
+            ),
         ),
-        values: &[
-            choice(
-                "fifo",
-                Text::new("in order", "先发先到"),
-                Text::new(
-                    "As over one connection: what is sent first arrives first.",
-                    "像同一条 TCP 连接：先发先到。",
-                ),
+        mistake(
+            "unordered",
+            Text::new("in any order", "不保证顺序"),
+            Text::new(
+                "An acknowledgement overtakes a request that its receiver should have seen \
+                 first.",
+                "确认比先发出的请求更早到达，而对方本该先看到那个请求。",
             ),
-            mistake(
-                "unordered",
-                Text::new("in any order", "不保证顺序"),
-                Text::new(
-                    "An acknowledgement overtakes a request that its receiver should have seen \
-                     first.",
-                    "确认比先发出的请求更早到达，而对方本该先看到那个请求。",
-                ),
-            ),
-        ],
-    },
-];
+        ),
+    ],
+};

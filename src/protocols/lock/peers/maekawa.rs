@@ -41,6 +41,7 @@ use super::quorum::quorum;
 use super::{LATENCY, letters, listed, row};
 use crate::kernel::{Dated, Delivery, Link, NodeId, Rule};
 use crate::protocols::actor;
+use crate::protocols::lock::workload::WORKERS;
 use crate::protocols::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
 use crate::protocols::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::protocols::wording::{MessageWords, says};
@@ -61,9 +62,9 @@ pub struct Maekawa {
 impl Maekawa {
     pub fn of(settings: &Settings) -> Maekawa {
         Maekawa {
-            workers: settings.count("workers") as u8,
-            inquires: settings.is("inquire", "on"),
-            tells_displaced: settings.is("failed", "to-all-later"),
+            workers: settings.count_of(&WORKERS) as u8,
+            inquires: settings.is_at(&INQUIRE, "on"),
+            tells_displaced: settings.is_at(&FAILED, "to-all-later"),
         }
     }
 }
@@ -390,59 +391,60 @@ fn put<T: Ord>(all: &mut Vec<T>, one: T) {
     }
 }
 
-const SWITCHES: [Switch; 2] = [
-    Switch {
-        name: "inquire",
-        title: Text::new("INQUIRE", "INQUIRE 询问"),
-        gloss: Text::new(
-            "What a member does when an earlier request comes than the one it is locked for.",
-            "成员已为某个请求锁定，又来了更早的请求时怎么办。",
+const SWITCHES: [Switch; 2] = [INQUIRE, FAILED];
+
+const INQUIRE: Switch = Switch {
+    name: "inquire",
+    title: Text::new("INQUIRE", "INQUIRE 询问"),
+    gloss: Text::new(
+        "What a member does when an earlier request comes than the one it is locked for.",
+        "成员已为某个请求锁定，又来了更早的请求时怎么办。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("on", "开"),
+            Text::new(
+                "It asks the later request to give it back if that cannot succeed.",
+                "询问较晚的请求：如果不能成功，就把它让出来。",
+            ),
         ),
-        values: &[
-            choice(
-                "on",
-                Text::new("on", "开"),
-                Text::new(
-                    "It asks the later request to give it back if that cannot succeed.",
-                    "询问较晚的请求：如果不能成功，就把它让出来。",
-                ),
+        mistake(
+            "off",
+            Text::new("off", "关"),
+            Text::new(
+                "Nobody gives a member back, and three workers may wait for each other: a \
+                 deadlock.",
+                "谁也不让出成员，三个 worker 就可能互相等待而死锁。",
             ),
-            mistake(
-                "off",
-                Text::new("off", "关"),
-                Text::new(
-                    "Nobody gives a member back, and three workers may wait for each other: a \
-                     deadlock.",
-                    "谁也不让出成员，三个 worker 就可能互相等待而死锁。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "failed",
-        title: Text::new("Who is told FAILED", "FAILED 发给谁"),
-        gloss: Text::new(
-            "Which requests a member tells that another comes first.",
-            "成员会把“另有请求排在前面”告诉哪些请求。",
         ),
-        values: &[
-            choice(
-                "to-all-later",
-                Text::new("all later requests", "所有较晚的请求"),
-                Text::new(
-                    "Sanders, 1987: also a request that was first until an earlier one came.",
-                    "Sanders 1987：原本排第一、后来被更早的请求超过的，也会收到。",
-                ),
+    ],
+};
+
+const FAILED: Switch = Switch {
+    name: "failed",
+    title: Text::new("Who is told FAILED", "FAILED 发给谁"),
+    gloss: Text::new(
+        "Which requests a member tells that another comes first.",
+        "成员会把“另有请求排在前面”告诉哪些请求。",
+    ),
+    values: &[
+        choice(
+            "to-all-later",
+            Text::new("all later requests", "所有较晚的请求"),
+            Text::new(
+                "Sanders, 1987: also a request that was first until an earlier one came.",
+                "Sanders 1987：原本排第一、后来被更早的请求超过的，也会收到。",
             ),
-            mistake(
-                "to-newcomers",
-                Text::new("only new requests", "只发给新来的请求"),
-                Text::new(
-                    "As published in 1985: a request that is no longer first is not told, and \
-                     keeps members that others need.",
-                    "如 1985 年论文所述：不再排第一的请求收不到通知，便一直占着别人需要的成员。",
-                ),
+        ),
+        mistake(
+            "to-newcomers",
+            Text::new("only new requests", "只发给新来的请求"),
+            Text::new(
+                "As published in 1985: a request that is no longer first is not told, and \
+                 keeps members that others need.",
+                "如 1985 年论文所述：不再排第一的请求收不到通知，便一直占着别人需要的成员。",
             ),
-        ],
-    },
-];
+        ),
+    ],
+};

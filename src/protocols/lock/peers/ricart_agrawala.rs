@@ -62,9 +62,9 @@ pub struct RicartAgrawala {
 impl RicartAgrawala {
     pub fn of(settings: &Settings) -> RicartAgrawala {
         RicartAgrawala {
-            fencing: settings.is("fencing", "on"),
-            breaks_ties: settings.is("ties", "lower-node"),
-            durable: settings.is("logical-clock", "on-disk"),
+            fencing: settings.is_at(&FENCING, "on"),
+            breaks_ties: settings.is_at(&TIES, "lower-node"),
+            durable: settings.is_at(&LOGICAL_CLOCK, "on-disk"),
         }
     }
 }
@@ -223,60 +223,59 @@ impl RicartAgrawala {
     }
 }
 
-const SWITCHES: [Switch; 4] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "ties",
-        title: Text::new("Equal numbers", "编号相同时"),
-        gloss: Text::new(
-            "What a worker does when a request has the same number as its own.",
-            "请求的编号与自己的相同时，worker 怎么办。",
+const SWITCHES: [Switch; 4] = [FENCING, KEY, TIES, LOGICAL_CLOCK];
+
+const TIES: Switch = Switch {
+    name: "ties",
+    title: Text::new("Equal numbers", "编号相同时"),
+    gloss: Text::new(
+        "What a worker does when a request has the same number as its own.",
+        "请求的编号与自己的相同时，worker 怎么办。",
+    ),
+    values: &[
+        choice(
+            "lower-node",
+            Text::new("the lower node goes first", "节点号小的优先"),
+            Text::new(
+                "Number and node together put all requests in one order.",
+                "编号加上节点号，所有请求就有唯一的顺序。",
+            ),
         ),
-        values: &[
-            choice(
-                "lower-node",
-                Text::new("the lower node goes first", "节点号小的优先"),
-                Text::new(
-                    "Number and node together put all requests in one order.",
-                    "编号加上节点号，所有请求就有唯一的顺序。",
-                ),
+        mistake(
+            "reply-to-both",
+            Text::new("both reply", "双方都答复"),
+            Text::new(
+                "Neither waits for the other, and both get the lock.",
+                "谁也不等谁，于是双方都拿到锁。",
             ),
-            mistake(
-                "reply-to-both",
-                Text::new("both reply", "双方都答复"),
-                Text::new(
-                    "Neither waits for the other, and both get the lock.",
-                    "谁也不等谁，于是双方都拿到锁。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "logical-clock",
-        title: Text::new("Clock", "时钟"),
-        gloss: Text::new(
-            "Whether a worker’s clock survives a crash.",
-            "worker 的逻辑时钟在崩溃后是否保留。",
         ),
-        values: &[
-            choice(
-                "on-disk",
-                Text::new("on disk", "写入磁盘"),
-                Text::new(
-                    "It is saved before any message that carries it is sent.",
-                    "先落盘，再发送带有它的消息。",
-                ),
+    ],
+};
+
+const LOGICAL_CLOCK: Switch = Switch {
+    name: "logical-clock",
+    title: Text::new("Clock", "时钟"),
+    gloss: Text::new(
+        "Whether a worker’s clock survives a crash.",
+        "worker 的逻辑时钟在崩溃后是否保留。",
+    ),
+    values: &[
+        choice(
+            "on-disk",
+            Text::new("on disk", "写入磁盘"),
+            Text::new(
+                "It is saved before any message that carries it is sent.",
+                "先落盘，再发送带有它的消息。",
             ),
-            mistake(
-                "in-memory",
-                Text::new("in memory", "只在内存里"),
-                Text::new(
-                    "After a crash the worker counts from the start, and gets ahead of requests \
-                     that it replied to.",
-                    "崩溃后从头计数，于是会抢到自己已经同意的请求前面。",
-                ),
+        ),
+        mistake(
+            "in-memory",
+            Text::new("in memory", "只在内存里"),
+            Text::new(
+                "After a crash the worker counts from the start, and gets ahead of requests \
+                 that it replied to.",
+                "崩溃后从头计数，于是会抢到自己已经同意的请求前面。",
             ),
-        ],
-    },
-];
+        ),
+    ],
+};

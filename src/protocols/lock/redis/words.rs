@@ -10,90 +10,89 @@ pub(super) const LOCK: Text = Text::new(
     "谁在 Redis 里创建了键，谁就持有锁。键到期自动删除，以 Redis 的时钟为准，持有者未必知道。",
 );
 
-pub(super) const SWITCHES: [Switch; 7] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "release",
-        title: Text::new("Release", "释放锁的方式"),
-        gloss: Text::new(
-            "How a worker releases the lock when it is done or gives up.",
-            "worker 完成或放弃时怎样释放锁。",
+pub(super) const SWITCHES: [Switch; 7] =
+    [FENCING, KEY, RELEASE, ACQUIRE, RESULT, WATCHDOG, PERSISTENCE];
+
+pub(super) const RELEASE: Switch = Switch {
+    name: "release",
+    title: Text::new("Release", "释放锁的方式"),
+    gloss: Text::new(
+        "How a worker releases the lock when it is done or gives up.",
+        "worker 完成或放弃时怎样释放锁。",
+    ),
+    values: &[
+        choice(
+            "compare-and-delete",
+            Text::new("compare and delete", "先比较再删除"),
+            Text::new(
+                "A script deletes the key only if it still holds the worker’s own token, in one step.",
+                "用脚本原子地完成：键里仍是自己的标识时才删除。",
+            ),
         ),
-        values: &[
-            choice(
-                "compare-and-delete",
-                Text::new("compare and delete", "先比较再删除"),
-                Text::new(
-                    "A script deletes the key only if it still holds the worker’s own token, in one step.",
-                    "用脚本原子地完成：键里仍是自己的标识时才删除。",
-                ),
+        mistake(
+            "delete",
+            Text::new("delete without checking", "直接删除"),
+            Text::new(
+                "DEL deletes the key, whoever created it. A late worker releases somebody else’s lock.",
+                "DEL 不管键是谁创建的都会删掉，迟到的 worker 会释放别人的锁。",
             ),
-            mistake(
-                "delete",
-                Text::new("delete without checking", "直接删除"),
-                Text::new(
-                    "DEL deletes the key, whoever created it. A late worker releases somebody else’s lock.",
-                    "DEL 不管键是谁创建的都会删掉，迟到的 worker 会释放别人的锁。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "acquire",
-        title: Text::new("Acquire", "获取锁的方式"),
-        gloss: Text::new(
-            "The commands by which a worker asks Redis for the lock and its time to live.",
-            "worker 用哪些命令申请锁并设置过期时间。",
         ),
-        values: &[
-            choice(
-                "set-nx-px",
-                Text::new("one SET with NX and PX", "一条带 NX 和 PX 的 SET"),
-                Text::new(
-                    "One command creates the key and sets its time to live: both or neither.",
-                    "一条命令同时创建键并设置过期时间：要么都成功，要么都不做。",
-                ),
+    ],
+};
+
+pub(super) const ACQUIRE: Switch = Switch {
+    name: "acquire",
+    title: Text::new("Acquire", "获取锁的方式"),
+    gloss: Text::new(
+        "The commands by which a worker asks Redis for the lock and its time to live.",
+        "worker 用哪些命令申请锁并设置过期时间。",
+    ),
+    values: &[
+        choice(
+            "set-nx-px",
+            Text::new("one SET with NX and PX", "一条带 NX 和 PX 的 SET"),
+            Text::new(
+                "One command creates the key and sets its time to live: both or neither.",
+                "一条命令同时创建键并设置过期时间：要么都成功，要么都不做。",
             ),
-            mistake(
-                "setnx-then-expire",
-                Text::new("SETNX, then EXPIRE", "先 SETNX，再 EXPIRE"),
-                Text::new(
-                    "If the worker crashes between the two commands, the lock never expires.",
-                    "如果 worker 在两条命令之间崩溃，锁就永远不会过期。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "result",
-        title: Text::new("Reply to the request", "加锁请求的答复"),
-        gloss: Text::new(
-            "Whether a worker checks Redis’ reply when it asks for the lock.",
-            "申请锁之后，worker 是否检查 Redis 的答复。",
         ),
-        values: &[
-            choice(
-                "checked",
-                Text::new("checked", "检查"),
-                Text::new(
-                    "Nil means that somebody else has the lock: the worker waits and tries again.",
-                    "答复为空表示锁在别人手里：worker 稍后重试。",
-                ),
+        mistake(
+            "setnx-then-expire",
+            Text::new("SETNX, then EXPIRE", "先 SETNX，再 EXPIRE"),
+            Text::new(
+                "If the worker crashes between the two commands, the lock never expires.",
+                "如果 worker 在两条命令之间崩溃，锁就永远不会过期。",
             ),
-            mistake(
-                "ignored",
-                Text::new("ignored", "不检查"),
-                Text::new(
-                    "The worker goes ahead as if it had the lock, whatever Redis replies.",
-                    "不管 Redis 怎么答复，worker 都当作拿到了锁继续执行。",
-                ),
+        ),
+    ],
+};
+
+pub(super) const RESULT: Switch = Switch {
+    name: "result",
+    title: Text::new("Reply to the request", "加锁请求的答复"),
+    gloss: Text::new(
+        "Whether a worker checks Redis’ reply when it asks for the lock.",
+        "申请锁之后，worker 是否检查 Redis 的答复。",
+    ),
+    values: &[
+        choice(
+            "checked",
+            Text::new("checked", "检查"),
+            Text::new(
+                "Nil means that somebody else has the lock: the worker waits and tries again.",
+                "答复为空表示锁在别人手里：worker 稍后重试。",
             ),
-        ],
-    },
-    WATCHDOG,
-    PERSISTENCE,
-];
+        ),
+        mistake(
+            "ignored",
+            Text::new("ignored", "不检查"),
+            Text::new(
+                "The worker goes ahead as if it had the lock, whatever Redis replies.",
+                "不管 Redis 怎么答复，worker 都当作拿到了锁继续执行。",
+            ),
+        ),
+    ],
+};
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
 

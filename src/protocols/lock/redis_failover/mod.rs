@@ -22,7 +22,7 @@ use super::redis_server::{
     self, Acquire, Ask, Client, KeyLock, Persistence, is_granted, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open};
+use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
 use crate::kernel::{Rule, Span};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::lock::ledger::Fence;
@@ -49,7 +49,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let [one, two, monitor] = SERVERS;
         let redis = Server { persistence: Persistence::of(settings) };
-        let sentinel = Monitor { down_after: settings.time("down-after") };
+        let sentinel = Monitor { down_after: settings.time_of(&words::DOWN_AFTER) };
         let servers = [
             Member::new(one, Role::Server, redis),
             Member::new(two, Role::Server, redis),
@@ -82,11 +82,11 @@ impl FailoverLock {
                 acquire: Acquire::SetNxPx,
                 compares: true,
                 checks_result: true,
-                fencing: settings.is("fencing", "on"),
-                watchdog: settings.is("watchdog", "on"),
-                lease: settings.time("lease"),
+                fencing: settings.is_at(&FENCING, "on"),
+                watchdog: settings.is_at(&WATCHDOG, "on"),
+                lease: settings.time_of(&LEASE),
             },
-            waits: settings.is("wait", "one-replica"),
+            waits: settings.is_at(&words::WAIT, "one-replica"),
         }
     }
 

@@ -14,34 +14,7 @@ pub(super) const FAILOVER: Text = Text::new(
 );
 
 pub(super) const SWITCHES: [Switch; 5] = [
-    Switch {
-        name: "wait",
-        title: Text::new("WAIT for the replica", "用 WAIT 等待副本"),
-        gloss: Text::new(
-            "Whether a worker that was granted the lock first asks if the replica has it, too.",
-            "worker 拿到锁之后，是否先确认副本也有这把锁，再继续。",
-        ),
-        values: &[
-            choice(
-                "one-replica",
-                Text::new("until the replica has it", "等副本同步"),
-                Text::new(
-                    "The lock survives the master. But nobody gets it while there is no replica, and a \
-                     replica that loses its data still loses the lock.",
-                    "主节点崩溃后锁还在。但没有副本时谁也拿不到锁；副本自己丢了数据，锁照样会丢。",
-                ),
-            ),
-            mistake(
-                "off",
-                Text::new("not at all", "不等"),
-                Text::new(
-                    "The master’s reply is enough. If it dies before the replica knows, the lock is granted \
-                     again.",
-                    "主节点答复了就算拿到锁。如果它在同步给副本之前崩溃，同一把锁会再授予别人。",
-                ),
-            ),
-        ],
-    },
+    WAIT,
     Switch {
         values: &[FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, Choice { is_mistake: true, ..NO_FILE }],
         ..PERSISTENCE
@@ -51,18 +24,46 @@ pub(super) const SWITCHES: [Switch; 5] = [
     WATCHDOG,
 ];
 
-pub(super) const QUANTITIES: [Quantity; 7] = with_workload([
-    LEASE,
-    Quantity {
-        name: "down-after",
-        title: Text::new("Failover after", "故障切换等待时间"),
-        gloss: Text::new(
-            "How long the master may be silent before the monitor promotes the replica.",
-            "主节点失联多久之后，监视器把副本提升为主节点。",
+pub(super) const WAIT: Switch = Switch {
+    name: "wait",
+    title: Text::new("WAIT for the replica", "用 WAIT 等待副本"),
+    gloss: Text::new(
+        "Whether a worker that was granted the lock first asks if the replica has it, too.",
+        "worker 拿到锁之后，是否先确认副本也有这把锁，再继续。",
+    ),
+    values: &[
+        choice(
+            "one-replica",
+            Text::new("until the replica has it", "等副本同步"),
+            Text::new(
+                "The lock survives the master. But nobody gets it while there is no replica, and a \
+                 replica that loses its data still loses the lock.",
+                "主节点崩溃后锁还在。但没有副本时谁也拿不到锁；副本自己丢了数据，锁照样会丢。",
+            ),
         ),
-        range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
-    },
-]);
+        mistake(
+            "off",
+            Text::new("not at all", "不等"),
+            Text::new(
+                "The master’s reply is enough. If it dies before the replica knows, the lock is granted \
+                 again.",
+                "主节点答复了就算拿到锁。如果它在同步给副本之前崩溃，同一把锁会再授予别人。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const QUANTITIES: [Quantity; 7] = with_workload([LEASE, DOWN_AFTER]);
+
+pub(super) const DOWN_AFTER: Quantity = Quantity {
+    name: "down-after",
+    title: Text::new("Failover after", "故障切换等待时间"),
+    gloss: Text::new(
+        "How long the master may be silent before the monitor promotes the replica.",
+        "主节点失联多久之后，监视器把副本提升为主节点。",
+    ),
+    range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[

@@ -17,7 +17,7 @@ pub struct Persistence(Option<Appendfsync>);
 
 impl Persistence {
     pub fn of(settings: &Settings) -> Persistence {
-        Persistence(match settings.choice("persistence") {
+        Persistence(match settings.choice_of(&PERSISTENCE) {
             "fsync-always" => Some(Appendfsync::Always),
             "fsync-everysec" => Some(Appendfsync::Everysec),
             "fsync-no" => Some(Appendfsync::No),

@@ -31,7 +31,10 @@ use super::redis_server::{
     self, Ask, Call, Message, Persistence, Server, hold, is_granted, lock_key,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, Lock, ORDER, Progress, REPLY_TIMEOUT, event, open, third_of};
+use super::{
+    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, REPLY_TIMEOUT, event, open,
+    third_of,
+};
 use crate::kernel::{Clock, Rule, Span};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::settings::Knobs;
@@ -47,10 +50,10 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["redisson/mod.rs", "redis_server/mod.rs"],
     open: |settings| {
         let lock = Redisson {
-            fencing: settings.is("fencing", "on"),
-            watchdog: settings.is("watchdog", "on"),
-            renews_until_0: settings.is("renews-until", "count-0"),
-            lease: settings.time("lease"),
+            fencing: settings.is_at(&FENCING, "on"),
+            watchdog: settings.is_at(&words::WATCHDOG, "on"),
+            renews_until_0: settings.is_at(&words::RENEWS_UNTIL, "count-0"),
+            lease: settings.time_of(&LEASE),
         };
         let persistence = Persistence::of(settings);
         let redis = Server { persistence, clock: Clock::Wall, stays_away: None };

@@ -32,7 +32,7 @@ use super::redis_server::{
     Ask, Call, Message, Persistence, Server, WAITS_FOR_REDIS, delete_own, lock_key, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open};
+use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
 use crate::kernel::{Clock, Rule, Span};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::settings::Knobs;
@@ -48,12 +48,20 @@ pub static ENTRIES: &[Entry] = &[Entry {
     knobs: Knobs { switches: &words::SWITCHES, quantities: &words::QUANTITIES },
     sources: &["redlock/mod.rs", "redis_server/mod.rs"],
     open: |settings| {
-        let lock =
-            Redlock { masters: settings.count("masters") as u8, lease: settings.time("lease") };
+        let lock = Redlock {
+            masters: settings.count_of(&words::MASTERS) as u8,
+            lease: settings.time_of(&LEASE),
+        };
         let master = Server {
             persistence: Persistence::of(settings),
-            clock: if settings.is("clock", "monotonic") { Clock::Monotonic } else { Clock::Wall },
-            stays_away: settings.is("restart", "delayed").then(|| lock.lease + lock.drift()),
+            clock: if settings.is_at(&words::CLOCK, "monotonic") {
+                Clock::Monotonic
+            } else {
+                Clock::Wall
+            },
+            stays_away: settings
+                .is_at(&words::RESTART, "delayed")
+                .then(|| lock.lease + lock.drift()),
         };
         let masters = 1..=lock.masters;
         let masters = masters.map(|n| Member::new(format!("redis-{n}"), Role::Server, master));

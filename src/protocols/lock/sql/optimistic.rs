@@ -39,7 +39,7 @@ pub struct OptimisticVersion {
 
 impl OptimisticVersion {
     pub fn of(settings: &Settings) -> OptimisticVersion {
-        OptimisticVersion { checks: settings.is("check", "on") }
+        OptimisticVersion { checks: settings.is_at(&CHECK, "on") }
     }
 }
 
@@ -130,7 +130,9 @@ fn holder(database: &Database) -> Option<NodeId> {
     super::marked(database.tables().first()?.committed().next()?.get(1)?)
 }
 
-pub const SWITCHES: [Switch; 1] = [Switch {
+pub const SWITCHES: [Switch; 1] = [CHECK];
+
+const CHECK: Switch = Switch {
     name: "check",
     title: Text::new("Version check", "版本检查"),
     gloss: Text::new(
@@ -155,4 +157,4 @@ pub const SWITCHES: [Switch; 1] = [Switch {
             ),
         ),
     ],
-}];
+};

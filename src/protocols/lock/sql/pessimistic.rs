@@ -62,17 +62,17 @@ pub struct PessimisticLock {
 impl PessimisticLock {
     pub fn of(settings: &Settings) -> PessimisticLock {
         PessimisticLock {
-            token: if settings.is("token", "sequence") {
+            token: if settings.is_at(&TOKEN, "sequence") {
                 Token::Sequence
-            } else if settings.is("token", "row-version") {
+            } else if settings.is_at(&TOKEN, "row-version") {
                 Token::RowVersion
             } else {
                 Token::Off
             },
-            idle: settings.is("idle", "closed").then(|| settings.time("idle-timeout")),
-            same_order: settings.is("lock-order", "same"),
-            detection: settings.is("detection", "on"),
-            lock_timeout: settings.time("lock-timeout"),
+            idle: settings.is_at(&IDLE, "closed").then(|| settings.time_of(&IDLE_TIMEOUT)),
+            same_order: settings.is_at(&LOCK_ORDER, "same"),
+            detection: settings.is_at(&DETECTION, "on"),
+            lock_timeout: settings.time_of(&LOCK_TIMEOUT),
         }
     }
 }
@@ -215,134 +215,138 @@ fn holder(database: &Database) -> Option<NodeId> {
     u8::try_from(session.0).ok().map(NodeId)
 }
 
-pub const SWITCHES: [Switch; 4] = [
-    Switch {
-        name: "token",
-        title: Text::new("Fencing token", "栅栏令牌的来源"),
-        gloss: Text::new(
-            "Where the number comes from that the bank compares.",
-            "银行比较的编号从哪里来。",
-        ),
-        values: &[
-            choice(
-                "sequence",
-                Text::new("a sequence", "序列"),
-                Text::new(
-                    "nextval is never rolled back. Here the number is durable at once. PostgreSQL \
-                     promises that only at commit, so draw it over a second connection.",
-                    "nextval 不会回滚。这里编号取出即落盘；PostgreSQL 要到提交才保证，所以应当用另\
-                     一条连接取号并提交。",
-                ),
-            ),
-            mistake(
-                "row-version",
-                Text::new("a column of the row", "行里的一列"),
-                Text::new(
-                    "Rolled back with the transaction: the next owner gets the same number again.",
-                    "随事务一起回滚：下一个持有者会得到同样的编号。",
-                ),
-            ),
-            choice(
-                "off",
-                Text::new("none", "没有"),
-                Text::new("The bank trusts every request.", "银行来者不拒。"),
-            ),
-        ],
-    },
-    Switch {
-        name: "idle",
-        title: Text::new("Idle transactions", "空闲事务"),
-        gloss: Text::new(
-            "What the server does about a session that is idle in an open transaction.",
-            "会话开着事务却一直空闲时，服务器怎么办。",
-        ),
-        values: &[
-            choice(
-                "closed",
-                Text::new("closed", "关闭"),
-                Text::new(
-                    "The server ends the session after a time-out and releases its locks.",
-                    "超时后，服务器终止会话并释放它的锁。",
-                ),
-            ),
-            mistake(
-                "kept",
-                Text::new("kept", "保留"),
-                Text::new(
-                    "PostgreSQL’s default. A dead owner’s rows stay locked until TCP keep-alive \
-                     notices, after about two hours. That is not modelled here.",
-                    "PostgreSQL 默认如此：持有者的机器崩溃后，行会一直锁到 TCP keepalive 发现为止，\
-                     约两小时。这里没有模拟。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "lock-order",
-        title: Text::new("Order of locking", "加锁顺序"),
-        gloss: Text::new(
-            "The order in which workers lock the order’s row and the customer’s row.",
-            "worker 按什么顺序锁订单行和顾客行。",
-        ),
-        values: &[
-            choice(
-                "same",
-                Text::new("the same for all", "全都相同"),
-                Text::new("No two workers wait for each other.", "不会出现互相等待。"),
-            ),
-            mistake(
-                "opposite",
-                Text::new("opposite", "相反"),
-                Text::new(
-                    "Each worker holds what the other wants: a deadlock.",
-                    "两个 worker 各自持有对方想要的行：死锁。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "detection",
-        title: Text::new("Deadlock detection", "死锁检测"),
-        gloss: Text::new(
-            "Whether the server looks for sessions that wait for each other in a cycle.",
-            "服务器是否检测会话之间的循环等待。",
-        ),
-        values: &[
-            choice(
-                "on",
-                Text::new("on", "开"),
-                Text::new(
-                    "A session that has waited for a second checks, and is ended if it is part of \
-                     a cycle.",
-                    "会话等待一秒后开始检测，若处在循环中就被终止。",
-                ),
-            ),
-            mistake(
-                "off",
-                Text::new("off", "关"),
-                Text::new("Only lock time-outs end a deadlock.", "只有锁超时才能解除死锁。"),
-            ),
-        ],
-    },
-];
+pub const SWITCHES: [Switch; 4] = [TOKEN, IDLE, LOCK_ORDER, DETECTION];
 
-pub const QUANTITIES: [Quantity; 7] = with_workload([
-    Quantity {
-        name: "idle-timeout",
-        title: Text::new("Idle time-out", "空闲超时"),
-        gloss: Text::new(
-            "How long a session may be idle in a transaction before the server ends it.",
-            "会话在事务中空闲多久，就会被服务器终止。",
+const TOKEN: Switch = Switch {
+    name: "token",
+    title: Text::new("Fencing token", "栅栏令牌的来源"),
+    gloss: Text::new(
+        "Where the number comes from that the bank compares.",
+        "银行比较的编号从哪里来。",
+    ),
+    values: &[
+        choice(
+            "sequence",
+            Text::new("a sequence", "序列"),
+            Text::new(
+                "nextval is never rolled back. Here the number is durable at once. PostgreSQL \
+                 promises that only at commit, so draw it over a second connection.",
+                "nextval 不会回滚。这里编号取出即落盘；PostgreSQL 要到提交才保证，所以应当用另\
+                 一条连接取号并提交。",
+            ),
         ),
-        range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(600) },
-    },
-    Quantity {
-        name: "lock-timeout",
-        title: Text::new("Lock time-out", "锁超时"),
-        gloss: Text::new(
-            "How long a statement waits for a locked row before it fails.",
-            "语句等待行锁多久就失败。",
+        mistake(
+            "row-version",
+            Text::new("a column of the row", "行里的一列"),
+            Text::new(
+                "Rolled back with the transaction: the next owner gets the same number again.",
+                "随事务一起回滚：下一个持有者会得到同样的编号。",
+            ),
         ),
-        range: Range::Time { default: Span::s(10), least: Span::s(1), most: Span::s(600) },
-    },
-]);
+        choice(
+            "off",
+            Text::new("none", "没有"),
+            Text::new("The bank trusts every request.", "银行来者不拒。"),
+        ),
+    ],
+};
+
+const IDLE: Switch = Switch {
+    name: "idle",
+    title: Text::new("Idle transactions", "空闲事务"),
+    gloss: Text::new(
+        "What the server does about a session that is idle in an open transaction.",
+        "会话开着事务却一直空闲时，服务器怎么办。",
+    ),
+    values: &[
+        choice(
+            "closed",
+            Text::new("closed", "关闭"),
+            Text::new(
+                "The server ends the session after a time-out and releases its locks.",
+                "超时后，服务器终止会话并释放它的锁。",
+            ),
+        ),
+        mistake(
+            "kept",
+            Text::new("kept", "保留"),
+            Text::new(
+                "PostgreSQL’s default. A dead owner’s rows stay locked until TCP keep-alive \
+                 notices, after about two hours. That is not modelled here.",
+                "PostgreSQL 默认如此：持有者的机器崩溃后，行会一直锁到 TCP keepalive 发现为止，\
+                 约两小时。这里没有模拟。",
+            ),
+        ),
+    ],
+};
+
+const LOCK_ORDER: Switch = Switch {
+    name: "lock-order",
+    title: Text::new("Order of locking", "加锁顺序"),
+    gloss: Text::new(
+        "The order in which workers lock the order’s row and the customer’s row.",
+        "worker 按什么顺序锁订单行和顾客行。",
+    ),
+    values: &[
+        choice(
+            "same",
+            Text::new("the same for all", "全都相同"),
+            Text::new("No two workers wait for each other.", "不会出现互相等待。"),
+        ),
+        mistake(
+            "opposite",
+            Text::new("opposite", "相反"),
+            Text::new(
+                "Each worker holds what the other wants: a deadlock.",
+                "两个 worker 各自持有对方想要的行：死锁。",
+            ),
+        ),
+    ],
+};
+
+const DETECTION: Switch = Switch {
+    name: "detection",
+    title: Text::new("Deadlock detection", "死锁检测"),
+    gloss: Text::new(
+        "Whether the server looks for sessions that wait for each other in a cycle.",
+        "服务器是否检测会话之间的循环等待。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("on", "开"),
+            Text::new(
+                "A session that has waited for a second checks, and is ended if it is part of \
+                 a cycle.",
+                "会话等待一秒后开始检测，若处在循环中就被终止。",
+            ),
+        ),
+        mistake(
+            "off",
+            Text::new("off", "关"),
+            Text::new("Only lock time-outs end a deadlock.", "只有锁超时才能解除死锁。"),
+        ),
+    ],
+};
+
+pub const QUANTITIES: [Quantity; 7] = with_workload([IDLE_TIMEOUT, LOCK_TIMEOUT]);
+
+const IDLE_TIMEOUT: Quantity = Quantity {
+    name: "idle-timeout",
+    title: Text::new("Idle time-out", "空闲超时"),
+    gloss: Text::new(
+        "How long a session may be idle in a transaction before the server ends it.",
+        "会话在事务中空闲多久，就会被服务器终止。",
+    ),
+    range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(600) },
+};
+
+const LOCK_TIMEOUT: Quantity = Quantity {
+    name: "lock-timeout",
+    title: Text::new("Lock time-out", "锁超时"),
+    gloss: Text::new(
+        "How long a statement waits for a locked row before it fails.",
+        "语句等待行锁多久就失败。",
+    ),
+    range: Range::Time { default: Span::s(10), least: Span::s(1), most: Span::s(600) },
+};

@@ -68,19 +68,19 @@ pub struct RowLock {
 
 impl RowLock {
     pub fn of(settings: &Settings) -> RowLock {
-        let lease = settings.time("lease");
+        let lease = settings.time_of(&LEASE);
         RowLock {
-            unique_key: settings.is("unique-key", "on"),
-            take_over: if settings.is("take-over", "conditional-update") {
+            unique_key: settings.is_at(&UNIQUE_KEY, "on"),
+            take_over: if settings.is_at(&TAKE_OVER, "conditional-update") {
                 TakeOver::ConditionalUpdate
-            } else if settings.is("take-over", "delete") {
+            } else if settings.is_at(&TAKE_OVER, "delete") {
                 TakeOver::Delete
             } else {
                 TakeOver::Off
             },
-            by_timestamp: settings.is("release-by", "timestamp"),
-            fencing: settings.is("fencing", "on"),
-            watchdog: settings.is("watchdog", "on"),
+            by_timestamp: settings.is_at(&RELEASE_BY, "timestamp"),
+            fencing: settings.is_at(&FENCING, "on"),
+            watchdog: settings.is_at(&WATCHDOG, "on"),
             lease,
             longest_hold: longest_hold(settings, third_of(lease)),
         }
@@ -289,98 +289,97 @@ fn holder(database: &Database) -> Option<NodeId> {
     super::marked(row.get(1)?)
 }
 
-pub const SWITCHES: [Switch; 6] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "unique-key",
-        title: Text::new("Primary key", "主键"),
-        gloss: Text::new(
-            "Whether the table allows only one row per name.",
-            "表里同一个名字是否只允许有一行。",
+pub const SWITCHES: [Switch; 6] = [FENCING, KEY, UNIQUE_KEY, TAKE_OVER, RELEASE_BY, WATCHDOG];
+
+const UNIQUE_KEY: Switch = Switch {
+    name: "unique-key",
+    title: Text::new("Primary key", "主键"),
+    gloss: Text::new(
+        "Whether the table allows only one row per name.",
+        "表里同一个名字是否只允许有一行。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("on", "有"),
+            Text::new(
+                "A second INSERT of the same name fails with 23505.",
+                "再次插入同名的行会以 23505 失败。",
+            ),
         ),
-        values: &[
-            choice(
-                "on",
-                Text::new("on", "有"),
-                Text::new(
-                    "A second INSERT of the same name fails with 23505.",
-                    "再次插入同名的行会以 23505 失败。",
-                ),
+        mistake(
+            "off",
+            Text::new("off", "没有"),
+            Text::new(
+                "Every INSERT succeeds, so every worker thinks it has the lock.",
+                "每次 INSERT 都成功，于是每个 worker 都以为拿到了锁。",
             ),
-            mistake(
-                "off",
-                Text::new("off", "没有"),
-                Text::new(
-                    "Every INSERT succeeds, so every worker thinks it has the lock.",
-                    "每次 INSERT 都成功，于是每个 worker 都以为拿到了锁。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "take-over",
-        title: Text::new("Abandoned lock", "被遗弃的锁"),
-        gloss: Text::new(
-            "What a worker does about a row that has not changed for a whole lease.",
-            "一行在整个租约时长内都没有变化时，worker 怎么办。",
         ),
-        values: &[
-            choice(
-                "conditional-update",
-                Text::new("updates it if unchanged", "未变则更新"),
-                Text::new(
-                    "UPDATE … WHERE version = v: of all workers that saw version v, one succeeds.",
-                    "UPDATE … WHERE version = v：看到版本 v 的 worker 中只有一个成功。",
-                ),
+    ],
+};
+
+const TAKE_OVER: Switch = Switch {
+    name: "take-over",
+    title: Text::new("Abandoned lock", "被遗弃的锁"),
+    gloss: Text::new(
+        "What a worker does about a row that has not changed for a whole lease.",
+        "一行在整个租约时长内都没有变化时，worker 怎么办。",
+    ),
+    values: &[
+        choice(
+            "conditional-update",
+            Text::new("updates it if unchanged", "未变则更新"),
+            Text::new(
+                "UPDATE … WHERE version = v: of all workers that saw version v, one succeeds.",
+                "UPDATE … WHERE version = v：看到版本 v 的 worker 中只有一个成功。",
             ),
-            mistake(
-                "delete",
-                Text::new("deletes it", "删除它"),
-                Text::new(
-                    "DELETE by name, then INSERT: the second worker deletes the new row of the \
-                     first.",
-                    "先按名字 DELETE，再 INSERT：后一个 worker 会删掉前一个刚插入的行。",
-                ),
-            ),
-            choice(
-                "off",
-                Text::new("waits", "一直等"),
-                Text::new(
-                    "Nobody ever takes over. If the owner dies, the row stays for ever.",
-                    "从不接管。持有者一旦崩溃，行就永远留在那里。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "release-by",
-        title: Text::new("Release by", "释放的依据"),
-        gloss: Text::new(
-            "How a release finds the row to delete.",
-            "释放锁时，凭什么找到要删除的那一行。",
         ),
-        values: &[
-            choice(
-                "owner",
-                Text::new("its owner", "持有者"),
-                Text::new(
-                    "The release finds the row as long as this worker owns it.",
-                    "只要行仍属于这个 worker，就能找到。",
-                ),
+        mistake(
+            "delete",
+            Text::new("deletes it", "删除它"),
+            Text::new(
+                "DELETE by name, then INSERT: the second worker deletes the new row of the \
+                 first.",
+                "先按名字 DELETE，再 INSERT：后一个 worker 会删掉前一个刚插入的行。",
             ),
-            mistake(
-                "timestamp",
-                Text::new("the time it was taken", "加锁时间"),
-                Text::new(
-                    "The column keeps seconds, the worker’s clock has microseconds: no row \
-                     matches.",
-                    "列只精确到秒，worker 的时钟精确到微秒：一行也匹配不到。",
-                ),
+        ),
+        choice(
+            "off",
+            Text::new("waits", "一直等"),
+            Text::new(
+                "Nobody ever takes over. If the owner dies, the row stays for ever.",
+                "从不接管。持有者一旦崩溃，行就永远留在那里。",
             ),
-        ],
-    },
-    WATCHDOG,
-];
+        ),
+    ],
+};
+
+const RELEASE_BY: Switch = Switch {
+    name: "release-by",
+    title: Text::new("Release by", "释放的依据"),
+    gloss: Text::new(
+        "How a release finds the row to delete.",
+        "释放锁时，凭什么找到要删除的那一行。",
+    ),
+    values: &[
+        choice(
+            "owner",
+            Text::new("its owner", "持有者"),
+            Text::new(
+                "The release finds the row as long as this worker owns it.",
+                "只要行仍属于这个 worker，就能找到。",
+            ),
+        ),
+        mistake(
+            "timestamp",
+            Text::new("the time it was taken", "加锁时间"),
+            Text::new(
+                "The column keeps seconds, the worker’s clock has microseconds: no row \
+                 matches.",
+                "列只精确到秒，worker 的时钟精确到微秒：一行也匹配不到。",
+            ),
+        ),
+    ],
+};
 
 pub const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);

@@ -37,9 +37,9 @@ impl ZooKeeperLock {
     pub(super) fn ephemeral(settings: &Settings) -> ZooKeeperLock {
         ZooKeeperLock {
             recipe: Recipe::Ephemeral(Ephemeral {
-                deletes_any: settings.is("delete", "any-owner"),
+                deletes_any: settings.is_at(&DELETE, "any-owner"),
             }),
-            fencing: settings.is("fencing", "on"),
+            fencing: settings.is_at(&FENCING, "on"),
             timeout: timeout(settings),
         }
     }
@@ -76,34 +76,29 @@ impl ZooKeeperLock {
     }
 }
 
-const SWITCHES: [Switch; 3] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "delete",
-        title: Text::new("Release", "释放锁的方式"),
-        gloss: Text::new(
-            "How a worker releases the node of its lock.",
-            "worker 怎样释放锁的节点。",
+const SWITCHES: [Switch; 3] = [FENCING, KEY, DELETE];
+
+const DELETE: Switch = Switch {
+    name: "delete",
+    title: Text::new("Release", "释放锁的方式"),
+    gloss: Text::new("How a worker releases the node of its lock.", "worker 怎样释放锁的节点。"),
+    values: &[
+        choice(
+            "own",
+            Text::new("close the session", "关闭会话"),
+            Text::new(
+                "ZooKeeper deletes what this session has created, and nothing else.",
+                "ZooKeeper 只删除这个会话创建的节点。",
+            ),
         ),
-        values: &[
-            choice(
-                "own",
-                Text::new("close the session", "关闭会话"),
-                Text::new(
-                    "ZooKeeper deletes what this session has created, and nothing else.",
-                    "ZooKeeper 只删除这个会话创建的节点。",
-                ),
+        mistake(
+            "any-owner",
+            Text::new("delete by name", "按名字删除"),
+            Text::new(
+                "The node is deleted whoever owns it now, so a late worker releases somebody \
+                 else’s lock.",
+                "不管节点现在是谁的都会删掉，迟到的 worker 会释放别人的锁。",
             ),
-            mistake(
-                "any-owner",
-                Text::new("delete by name", "按名字删除"),
-                Text::new(
-                    "The node is deleted whoever owns it now, so a late worker releases somebody \
-                     else’s lock.",
-                    "不管节点现在是谁的都会删掉，迟到的 worker 会释放别人的锁。",
-                ),
-            ),
-        ],
-    },
-];
+        ),
+    ],
+};

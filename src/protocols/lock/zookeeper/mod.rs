@@ -82,7 +82,7 @@ pub use words::NOTES;
 /// The session time-out, as the server grants it.
 fn timeout(settings: &Settings) -> Span {
     let [least, most] = [TIMEOUTS_MS.start(), TIMEOUTS_MS.end()].map(|ms| Span::ms((*ms).into()));
-    settings.time("session-timeout").clamp(least, most)
+    settings.time_of(&words::SESSION_TIMEOUT).clamp(least, most)
 }
 
 fn open(settings: &Settings, lock: ZooKeeperLock, folders: Vec<Path>) -> Simulation {

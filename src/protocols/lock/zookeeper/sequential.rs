@@ -45,10 +45,10 @@ impl ZooKeeperLock {
     pub(super) fn sequential(settings: &Settings) -> ZooKeeperLock {
         ZooKeeperLock {
             recipe: Recipe::Sequential(Sequential {
-                guid: settings.is("guid", "on"),
-                herd: settings.is("watch", "parent"),
+                guid: settings.is_at(&GUID, "on"),
+                herd: settings.is_at(&WATCH, "parent"),
             }),
-            fencing: settings.is("fencing", "on"),
+            fencing: settings.is_at(&FENCING, "on"),
             timeout: timeout(settings),
         }
     }
@@ -221,60 +221,59 @@ fn in_folder(job: Job, name: &str) -> Path {
     format!("{}/{name}", lock_path(job.order)).into()
 }
 
-const SWITCHES: [Switch; 4] = [
-    FENCING,
-    KEY,
-    Switch {
-        name: "guid",
-        title: Text::new("GUID in the name", "名字里的 GUID"),
-        gloss: Text::new(
-            "Whether a node’s name says who created it, for a client that lost the reply.",
-            "节点名能否说明是谁创建的，供没收到答复的客户端辨认。",
+const SWITCHES: [Switch; 4] = [FENCING, KEY, GUID, WATCH];
+
+const GUID: Switch = Switch {
+    name: "guid",
+    title: Text::new("GUID in the name", "名字里的 GUID"),
+    gloss: Text::new(
+        "Whether a node’s name says who created it, for a client that lost the reply.",
+        "节点名能否说明是谁创建的，供没收到答复的客户端辨认。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("on", "开"),
+            Text::new(
+                "After a lost connection the client lists the queue and finds its node.",
+                "断线之后，客户端查询队列，就能找到自己的节点。",
+            ),
         ),
-        values: &[
-            choice(
-                "on",
-                Text::new("on", "开"),
-                Text::new(
-                    "After a lost connection the client lists the queue and finds its node.",
-                    "断线之后，客户端查询队列，就能找到自己的节点。",
-                ),
+        mistake(
+            "off",
+            Text::new("off", "关"),
+            Text::new(
+                "It creates a second node, and waits for ever behind its own first one.",
+                "它会再创建一个节点，然后永远排在自己的第一个节点后面。",
             ),
-            mistake(
-                "off",
-                Text::new("off", "关"),
-                Text::new(
-                    "It creates a second node, and waits for ever behind its own first one.",
-                    "它会再创建一个节点，然后永远排在自己的第一个节点后面。",
-                ),
-            ),
-        ],
-    },
-    Switch {
-        name: "watch",
-        title: Text::new("Watch", "监听"),
-        gloss: Text::new(
-            "What a waiting worker asks ZooKeeper to notify it of.",
-            "排队的 worker 请 ZooKeeper 通知它什么变化。",
         ),
-        values: &[
-            choice(
-                "predecessor",
-                Text::new("the node before", "前一个节点"),
-                Text::new(
-                    "Each node that is deleted wakes one worker.",
-                    "每删除一个节点，只唤醒一个 worker。",
-                ),
+    ],
+};
+
+const WATCH: Switch = Switch {
+    name: "watch",
+    title: Text::new("Watch", "监听"),
+    gloss: Text::new(
+        "What a waiting worker asks ZooKeeper to notify it of.",
+        "排队的 worker 请 ZooKeeper 通知它什么变化。",
+    ),
+    values: &[
+        choice(
+            "predecessor",
+            Text::new("the node before", "前一个节点"),
+            Text::new(
+                "Each node that is deleted wakes one worker.",
+                "每删除一个节点，只唤醒一个 worker。",
             ),
-            choice(
-                "parent",
-                Text::new("the whole queue", "整个队列"),
-                Text::new(
-                    "Every change of the queue wakes all waiting workers, and each checks again: a \
-                     thundering herd.",
-                    "队列一有变化，所有等待的 worker 都被唤醒，各自再查一遍：这就是惊群。",
-                ),
+        ),
+        choice(
+            "parent",
+            Text::new("the whole queue", "整个队列"),
+            Text::new(
+                "Every change of the queue wakes all waiting workers, and each checks again: a \
+                 thundering herd.",
+                "队列一有变化，所有等待的 worker 都被唤醒，各自再查一遍：这就是惊群。",
             ),
-        ],
-    },
-];
+        ),
+    ],
+};

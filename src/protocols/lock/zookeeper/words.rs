@@ -19,7 +19,9 @@ pub(super) const SEQUENTIAL: Text = Text::new(
      被删除，哪怕 worker 还没察觉。",
 );
 
-pub(super) const QUANTITIES: [Quantity; 6] = with_workload([Quantity {
+pub(super) const QUANTITIES: [Quantity; 6] = with_workload([SESSION_TIMEOUT]);
+
+pub(super) const SESSION_TIMEOUT: Quantity = Quantity {
     name: "session-timeout",
     title: Text::new("Session time-out", "会话超时"),
     gloss: Text::new(
@@ -29,7 +31,7 @@ pub(super) const QUANTITIES: [Quantity; 6] = with_workload([Quantity {
          跳。ZooKeeper 只接受 4 到 40 秒。",
     ),
     range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(600) },
-}]);
+};
 
 pub const NOTES: Notes = Notes {
     limits: &[

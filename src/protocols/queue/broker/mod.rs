@@ -47,16 +47,16 @@ pub static ENTRIES: &[Entry] = &[
         knobs: Knobs { switches: &[words::ACKNOWLEDGE, KEYED], quantities: &words::QUANTITIES },
         sources: &["broker/mod.rs", "broker/consumer.rs", "broker/server.rs"],
         open: |settings| {
-            let acknowledge = if settings.is("acknowledge", "late") {
+            let acknowledge = if settings.is_at(&words::ACKNOWLEDGE, "late") {
                 Acknowledge::Late
             } else {
                 Acknowledge::Early
             };
-            let prefetch = settings.count("prefetch") as usize;
-            let keyed = settings.is("effect", "keyed");
+            let prefetch = settings.count_of(&words::PREFETCH) as usize;
+            let keyed = settings.is_at(&KEYED, "keyed");
             let workload = Workload::of(settings);
             let consumer = Consumer { workload, acknowledge, prefetch, steals: false };
-            open(settings, settings.time("visibility-timeout"), keyed, consumer)
+            open(settings, settings.time_of(&words::VISIBILITY_TIMEOUT), keyed, consumer)
         },
     },
     Entry {
@@ -66,8 +66,8 @@ pub static ENTRIES: &[Entry] = &[
         knobs: Knobs { switches: &[words::SHARE], quantities: &WORKLOAD },
         sources: &["broker/mod.rs", "broker/consumer.rs", "broker/server.rs"],
         open: |settings| {
-            let prefetch = if settings.is("share", "pull") { 1 } else { usize::MAX };
-            let steals = settings.is("share", "steal");
+            let prefetch = if settings.is_at(&words::SHARE, "pull") { 1 } else { usize::MAX };
+            let steals = settings.is_at(&words::SHARE, "steal");
             let (workload, acknowledge) = (Workload::of(settings), Acknowledge::Late);
             let consumer = Consumer { workload, acknowledge, prefetch, steals };
             open(settings, words::VISIBILITY, true, consumer)

@@ -79,25 +79,27 @@ pub(super) const VISIBILITY: Span = Span::s(3_600);
 
 pub(super) const QUANTITIES: [Quantity; 6] = {
     let [top_ups, workers, work, slower] = WORKLOAD;
-    let visibility = Quantity {
-        name: "visibility-timeout",
-        title: Text::new("Visibility time-out", "可见性超时"),
-        gloss: Text::new(
-            "How long the broker waits for an acknowledgement before it hands out the task again.",
-            "broker 等待确认多久，超过后再次分发任务。",
-        ),
-        range: Range::Time { default: VISIBILITY, least: Span::ms(100), most: Span::s(86_400) },
-    };
-    let prefetch = Quantity {
-        name: "prefetch",
-        title: Text::new("Prefetch", "预取数量"),
-        gloss: Text::new(
-            "How many unacknowledged tasks a worker may have. The clock of the visibility time-out runs for all of them.",
-            "一个 worker 最多持有多少个未确认的任务。它们的可见性超时都在计时。",
-        ),
-        range: Range::Count { default: 4, least: 1, most: 9 },
-    };
-    [visibility, prefetch, top_ups, workers, work, slower]
+    [VISIBILITY_TIMEOUT, PREFETCH, top_ups, workers, work, slower]
+};
+
+pub(super) const VISIBILITY_TIMEOUT: Quantity = Quantity {
+    name: "visibility-timeout",
+    title: Text::new("Visibility time-out", "可见性超时"),
+    gloss: Text::new(
+        "How long the broker waits for an acknowledgement before it hands out the task again.",
+        "broker 等待确认多久，超过后再次分发任务。",
+    ),
+    range: Range::Time { default: VISIBILITY, least: Span::ms(100), most: Span::s(86_400) },
+};
+
+pub(super) const PREFETCH: Quantity = Quantity {
+    name: "prefetch",
+    title: Text::new("Prefetch", "预取数量"),
+    gloss: Text::new(
+        "How many unacknowledged tasks a worker may have. The clock of the visibility time-out runs for all of them.",
+        "一个 worker 最多持有多少个未确认的任务。它们的可见性超时都在计时。",
+    ),
+    range: Range::Count { default: 4, least: 1, most: 9 },
 };
 
 pub const NOTES: Notes = Notes {

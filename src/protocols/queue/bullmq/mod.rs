@@ -42,12 +42,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
 pub use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
-    let lock = settings.time("lock-duration");
+    let lock = settings.time_of(&words::LOCK);
     let queue = Queue {
         workload: Workload::of(settings),
         lock,
-        check: settings.time("stalled-interval"),
-        most_stalls: settings.count("max-stalled") as u8,
+        check: settings.time_of(&words::CHECK),
+        most_stalls: settings.count_of(&words::STALLS) as u8,
     };
     Nodes {
         queue: Member::new("bullmq", Role::Server, queue),
@@ -56,7 +56,7 @@ fn open(settings: &Settings) -> Simulation {
             enqueue: |top_ups| Message::new(Say::AddJobs(top_ups.to_vec())),
             is_queued: |message| matches!(message.get(), Some(Say::Added)),
         },
-        bank: Some(settings.is("effect", "keyed")),
+        bank: Some(settings.is_at(&KEYED, "keyed")),
         others: Vec::new(),
     }
     .open(settings)

@@ -15,7 +15,7 @@ pub(super) const QUANTITIES: [Quantity; 7] = {
     [LOCK, CHECK, STALLS, top_ups, workers, work, slower]
 };
 
-const LOCK: Quantity = Quantity {
+pub(super) const LOCK: Quantity = Quantity {
     name: "lock-duration",
     title: Text::new("Lock duration", "锁的时长"),
     gloss: Text::new(
@@ -25,7 +25,7 @@ const LOCK: Quantity = Quantity {
     range: Range::Time { default: Span::s(30), least: Span::ms(100), most: Span::s(3_600) },
 };
 
-const CHECK: Quantity = Quantity {
+pub(super) const CHECK: Quantity = Quantity {
     name: "stalled-interval",
     title: Text::new("Stall check", "停滞检查间隔"),
     gloss: Text::new(
@@ -35,7 +35,7 @@ const CHECK: Quantity = Quantity {
     range: Range::Time { default: Span::s(30), least: Span::ms(100), most: Span::s(3_600) },
 };
 
-const STALLS: Quantity = Quantity {
+pub(super) const STALLS: Quantity = Quantity {
     name: "max-stalled",
     title: Text::new("Stalls forgiven", "允许停滞次数"),
     gloss: Text::new(

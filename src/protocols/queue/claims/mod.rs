@@ -56,12 +56,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
 pub use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
-    let told_time = settings.is("clock", "worker");
+    let told_time = settings.is_at(&words::CLOCK, "worker");
     let claims = Claims {
-        lease: settings.time("lease"),
+        lease: settings.time_of(&words::LEASE),
         tells_time: told_time,
-        heartbeat: settings.is("heartbeat", "on"),
-        checked: settings.is("end", "if-claimed"),
+        heartbeat: settings.is_at(&words::HEARTBEAT, "on"),
+        checked: settings.is_at(&words::END, "if-claimed"),
     };
     Nodes {
         // Jobs and accounts are in one database.

@@ -51,12 +51,13 @@ pub static ENTRIES: &[Entry] = &[Entry {
 pub use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
-    let server = Server { workload: Workload::of(settings), idle: settings.time("idle-timeout") };
+    let server =
+        Server { workload: Workload::of(settings), idle: settings.time_of(&words::IDLE_TIMEOUT) };
     Nodes {
         // Jobs and accounts are in one database.
         queue: Member::new("bank", Role::Server, server),
         bank: None,
-        feed: Rows { in_transaction: settings.is("effect", "in-transaction") },
+        feed: Rows { in_transaction: settings.is_at(&words::EFFECT, "in-transaction") },
         errand: Errand {
             enqueue: |top_ups| {
                 let rows = top_ups.iter().map(|id| vec![i64::from(id.0).into(), "waiting".into()]);

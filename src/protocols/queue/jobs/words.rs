@@ -11,7 +11,9 @@ pub(super) const JOBS: Text = Text::new(
      重新变为空闲。",
 );
 
-pub(super) const SWITCHES: [Switch; 1] = [Switch {
+pub(super) const SWITCHES: [Switch; 1] = [EFFECT];
+
+pub(super) const EFFECT: Switch = Switch {
     name: "effect",
     title: Text::new("Credit", "入账"),
     gloss: Text::new(
@@ -37,22 +39,23 @@ pub(super) const SWITCHES: [Switch; 1] = [Switch {
             ),
         ),
     ],
-}];
+};
 
 pub(super) const QUANTITIES: [Quantity; 5] = {
     let [top_ups, workers, work, slower] = WORKLOAD;
-    let idle = Quantity {
-        name: "idle-timeout",
-        title: Text::new("Idle time-out", "空闲超时"),
-        gloss: Text::new(
-            "How long a worker may hold a row without a word: idle_in_transaction_session_timeout, which PostgreSQL has off \
-             by default. A longer job is rolled back every time, and never ends.",
-            "worker 占着一行、没有任何动静，最多允许多久。对应 PostgreSQL 的 idle_in_transaction_session_timeout，默认关闭。\
-             比它更久的任务每次都会回滚，永远做不完。",
-        ),
-        range: Range::Time { default: Span::s(60), least: Span::s(1), most: Span::s(86_400) },
-    };
-    [idle, top_ups, workers, work, slower]
+    [IDLE_TIMEOUT, top_ups, workers, work, slower]
+};
+
+pub(super) const IDLE_TIMEOUT: Quantity = Quantity {
+    name: "idle-timeout",
+    title: Text::new("Idle time-out", "空闲超时"),
+    gloss: Text::new(
+        "How long a worker may hold a row without a word: idle_in_transaction_session_timeout, which PostgreSQL has off \
+         by default. A longer job is rolled back every time, and never ends.",
+        "worker 占着一行、没有任何动静，最多允许多久。对应 PostgreSQL 的 idle_in_transaction_session_timeout，默认关闭。\
+         比它更久的任务每次都会回滚，永远做不完。",
+    ),
+    range: Range::Time { default: Span::s(60), least: Span::s(1), most: Span::s(86_400) },
 };
 
 pub const NOTES: Notes = Notes {

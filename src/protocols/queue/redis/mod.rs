@@ -46,7 +46,7 @@ pub static ENTRIES: &[Entry] = &[
         gloss: words::RELIABLE,
         knobs: Knobs { switches: &[KEYED], quantities: &words::QUANTITIES },
         sources: &["redis/mod.rs", "redis/reaper.rs", "redis/server.rs"],
-        open: |settings| open(settings, Lists { reliable: true }, settings.is("effect", "keyed")),
+        open: |settings| open(settings, Lists { reliable: true }, settings.is_at(&KEYED, "keyed")),
     },
 ];
 
@@ -56,7 +56,7 @@ const WAITING: &str = "topups";
 const WORKING: &str = "working";
 
 fn open(settings: &Settings, lists: Lists, keyed: bool) -> Simulation {
-    let reaper = Reaper { patience: settings.time("dead-after") };
+    let reaper = Reaper { patience: settings.time_of(&words::DEAD_AFTER) };
     let reaper = lists.reliable.then(|| Member::new("reaper", Role::Server, reaper));
     let server = Server { workload: Workload::of(settings), lists };
     Nodes {

@@ -20,7 +20,7 @@ pub(super) const QUANTITIES: [Quantity; 5] = {
     [DEAD_AFTER, top_ups, workers, work, slower]
 };
 
-const DEAD_AFTER: Quantity = Quantity {
+pub(super) const DEAD_AFTER: Quantity = Quantity {
     name: "dead-after",
     title: Text::new("Taken for dead after", "判定死亡时间"),
     gloss: Text::new(
