@@ -151,7 +151,7 @@ impl Candidate {
         let id = format!("{}/{}", self.entry.arena.id, self.entry.id);
         let set: String = self.set.iter().map(|setting| format!("set {setting}\n")).collect();
         let text = format!("run {id}\n{set}{settings}{rule}\n");
-        let script = Script::parse(&text).ok()?;
+        let script = Script::parse_with(&text, &[self.entry]).ok()?;
         let mut run = script.timeline();
         run.limit(MOST_STEPS);
         // A run that never ends has been seen for long enough.

@@ -57,17 +57,20 @@ pub struct Name {
     pub title: Text,
 }
 
-/// A protocol that this program has.
+/// A protocol's definition: its name, its settings, and how to build its nodes.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
+    /// The workload that it runs under.
     pub arena: &'static Arena,
     /// As scripts write it.
     pub id: &'static str,
     /// What it does, in a sentence or two.
     pub gloss: Text,
+    /// The settings that scripts can change.
     pub knobs: Knobs,
     /// The files of its rules, in its arena's folder.
     pub sources: &'static [&'static str],
+    /// Builds the simulation, usually by the arena's `open`.
     pub open: fn(&Settings) -> Simulation,
 }
 

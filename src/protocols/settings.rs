@@ -33,6 +33,7 @@ pub struct Choice {
     pub is_mistake: bool,
 }
 
+/// Defines a value of a switch that is not a mistake.
 pub const fn choice(name: &'static str, title: Text, gloss: Text) -> Choice {
     Choice { name, title, gloss, is_mistake: false }
 }
@@ -196,6 +197,7 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// Sets every knob to its default.
     pub fn defaults(knobs: Knobs) -> Settings {
         let switches = knobs.switches.iter().map(|switch| switch.at(&switch.values[0]));
         let quantities = knobs.quantities.iter().map(|quantity| {
@@ -218,7 +220,7 @@ impl Settings {
         self.program = self.knobs.run_programs().then_some(program);
     }
 
-    /// What can be set.
+    /// Returns the switches and quantities that can be set.
     pub fn knobs(&self) -> Knobs {
         self.knobs
     }
@@ -243,7 +245,7 @@ impl Settings {
         Ok(())
     }
 
-    /// By name.
+    /// Lists all settings, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = Setting> + '_ {
         self.all.iter().copied()
     }

@@ -41,7 +41,7 @@ impl Text {
     }
 }
 
-/// What nodes say to each other.
+/// A message that can describe itself.
 pub trait Worded {
     fn words(&self) -> MessageWords;
 
@@ -114,7 +114,7 @@ macro_rules! says {
 }
 pub(crate) use says;
 
-/// What a node waits for.
+/// A timer that can describe itself.
 pub trait Timed {
     fn words(&self) -> TimerWords;
 }

@@ -9,7 +9,7 @@ use crate::engine::timeline::{MoveError, Timeline};
 use crate::kernel::{Action, Seed, Span, Step};
 use crate::ledger::Verdict;
 
-/// The start of a run. For a timed search, the first customer has asked; the adversary decides when the others do.
+/// Starts a run to search from. In a timed search, the first request has been submitted.
 pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {
     let setup = Setup { seed: Seed::Least, ..setup.clone() };
     let mut timeline = Timeline::new(setup, Vec::new());
@@ -53,7 +53,7 @@ fn follow(timeline: &mut Timeline, step: Step) -> Result<(), MoveError> {
 }
 
 impl Found {
-    /// The whole run as a script that expects the broken laws. `from` is where the search began.
+    /// Writes the run as a script that expects the broken laws. `from` is where the search began.
     pub fn script(&self, from: &Timeline, title: &str) -> Result<Script, MoveError> {
         let mut timeline = Timeline::new(from.setup().clone(), from.rules().to_vec());
         for one in &from.moves(from.position()) {
@@ -66,7 +66,6 @@ impl Found {
         let expectations = self.laws.iter().map(broken);
         let expectations = expectations.map(|what| Lined { line: 0, what }).collect();
         let script = Script { expectations, ..Script::of(&timeline, title) };
-        // Reading it back sets the line numbers.
-        Ok(Script::parse(&script.to_string()).unwrap_or(script))
+        Ok(script.with_line_numbers())
     }
 }

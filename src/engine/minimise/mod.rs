@@ -79,6 +79,6 @@ impl trial::Draft {
         let mut script = Script::new(self.setup.clone(), self.rules.clone(), self.moves.clone());
         script.title = title.into();
         script.expectations = vec![Lined { line: 0, what: expectation }];
-        Script::parse(&script.to_string()).unwrap_or(script)
+        script.with_line_numbers()
     }
 }

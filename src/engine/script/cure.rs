@@ -104,7 +104,7 @@ pub(super) fn cure_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Cha
             Ok(Change::Set { name, value })
         }
         "run" => {
-            let entry = super::parse::run_line(phrase.words)?.entry;
+            let entry = super::parse::run_line(phrase.words, &[])?.entry;
             Ok(Change::Run(entry.arena.id, entry.id))
         }
         "restart" => {

@@ -118,7 +118,7 @@ use std::str::FromStr;
 
 use super::instruction::{Move, Rule};
 use super::timeline::Timeline;
-use crate::catalog::Setup;
+use crate::catalog::{Entry, Setup};
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, Law, PaymentId, Verdict};
 use crate::text::Said;
@@ -143,6 +143,7 @@ impl<T: PartialEq> PartialEq for Lined<T> {
 
 impl<T: Eq> Eq for Lined<T> {}
 
+/// An `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expectation {
     Law(Law, Verdict),
@@ -158,7 +159,9 @@ pub enum Expectation {
     Fingerprint(u64),
 }
 
-/// Comparisons ignore line numbers.
+/// A run as text: a setup, faults, moves and expectations.
+///
+/// `Display` prints it without comments and blank lines. Comparisons ignore line numbers.
 #[derive(Clone, Debug)]
 pub struct Script {
     /// One line; may be empty.
@@ -189,15 +192,21 @@ impl PartialEq for Script {
 impl Eq for Script {}
 
 impl Script {
-    /// Reports up to a hundred mistakes at once.
+    /// Reads a script for a built-in protocol. Reports up to a hundred mistakes at once.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
-        parse::parse(text, None)
+        Script::parse_with(text, &[])
+    }
+
+    /// Reads a script whose `run` line may also name one of your `own` protocols. They take
+    /// precedence over built-in ones of the same name. `cure run` knows only the built-in ones.
+    pub fn parse_with(text: &str, own: &[&'static Entry]) -> Result<Script, ScriptErrors> {
+        parse::parse(text, None, own)
     }
 
     /// Reads a script for another setup than it names: the same faults with another setting or
     /// protocol. The script's own `run`, `set` and `seed` must still be valid.
     pub fn parse_in(text: &str, setup: &Setup) -> Result<Script, ScriptErrors> {
-        parse::parse(text, Some(setup))
+        parse::parse(text, Some(setup), &[setup.entry])
     }
 
     /// The script that leads to the current step of a timeline. It expects nothing.
@@ -205,11 +214,15 @@ impl Script {
         let (setup, rules) = (timeline.setup().clone(), timeline.rules().to_vec());
         let mut script = Script::new(setup, rules, timeline.moves(timeline.position()));
         script.title = title.split_whitespace().collect::<Vec<_>>().join(" ").as_str().into();
-        // Reading it back sets the line numbers.
-        Script::parse(&script.to_string()).unwrap_or(script)
+        script.with_line_numbers()
     }
 
-    /// It tells and expects nothing.
+    /// Numbers the lines, by printing the script and reading it back.
+    pub(crate) fn with_line_numbers(self) -> Script {
+        Script::parse_with(&self.to_string(), &[self.setup.entry]).unwrap_or(self)
+    }
+
+    /// Makes a script without texts or expectations.
     pub fn new(setup: Setup, rules: Vec<Rule>, moves: Vec<Move>) -> Script {
         let moves = moves.into_iter().map(|what| Lined { line: 0, what }).collect();
         let (title, task, expectations) = (Said::default(), Task::default(), Vec::new());

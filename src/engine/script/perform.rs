@@ -15,6 +15,7 @@ use crate::ledger::{Cents, Law, Verdict};
 /// The most alternatives that a [`Halt`] suggests.
 const MOST_OFFERS: usize = 8;
 
+/// The result of [`Script::play`].
 pub struct Performance {
     pub timeline: Timeline,
     /// The step after each move; the first is 0.
@@ -25,6 +26,7 @@ pub struct Performance {
     pub unmet: Vec<Unmet>,
 }
 
+/// A move that could not be made, with the reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Halt {
     /// Counted from 0.
@@ -38,6 +40,7 @@ pub struct Halt {
     pub instead: Vec<String>,
 }
 
+/// An expectation that the run did not meet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unmet {
     /// 0 if it is in no line.
@@ -58,6 +61,7 @@ pub enum Found {
     Fingerprint(Fingerprint),
 }
 
+/// A law's verdict on a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LawReport {
     pub law: Law,
@@ -67,10 +71,12 @@ pub struct LawReport {
 }
 
 impl Script {
+    /// Starts a run with the script's setup and rules, and makes no move.
     pub fn timeline(&self) -> Timeline {
         Timeline::new(self.setup.clone(), self.rules.clone())
     }
 
+    /// Makes the script's moves, then checks its expectations.
     pub fn play(&self) -> Performance {
         let (mut timeline, mut stops) = (self.timeline(), vec![0]);
         for (number, one) in self.moves.iter().enumerate() {

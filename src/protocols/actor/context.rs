@@ -9,6 +9,7 @@ use crate::protocols::Role;
 use crate::protocols::event::Happening;
 use crate::protocols::wording::Worded;
 
+/// An actor's access to the network, its timers and its disk during one step.
 pub struct Cx<'a, 'w, A> {
     system: &'a System,
     context: &'a mut Context<'w, System>,
@@ -20,25 +21,28 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         Cx { system, context, of: PhantomData }
     }
 
+    /// Returns this node's id.
     pub fn me(&self) -> NodeId {
         self.context.me()
     }
 
-    /// All nodes with this role, in order.
+    /// Lists the nodes with this role, in order.
     pub fn nodes(&self, role: Role) -> impl Iterator<Item = NodeId> + use<'a, A> {
         let members = (0..).map(NodeId).zip(&self.system.members);
         members.filter(move |(_, member)| member.role == role).map(|(id, _)| id)
     }
 
-    /// The protocol's `n`-th server, from 0.
+    /// Returns the protocol's `n`-th server, from 0. Panics if there is none.
     pub fn server(&self, n: u8) -> NodeId {
         self.nodes(Role::Server).nth(n.into()).expect("a protocol knows its servers")
     }
 
+    /// Sends a message. Faults may lose, delay or duplicate it.
     pub fn send(&mut self, to: NodeId, message: impl Data + Dated + Worded) {
         self.send_message(to, Message::new(message));
     }
 
+    /// Sends a message whose type is already erased.
     pub fn send_message(&mut self, to: NodeId, message: Message) {
         self.context.send(to, message);
     }
@@ -48,6 +52,7 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.set_timer(Timer::new(timer.into()), after);
     }
 
+    /// Stops a timer, if it runs.
     pub fn cancel_timer(&mut self, timer: impl Into<A::Timer>) {
         self.context.cancel_timer(&Timer::new(timer.into()));
     }
@@ -60,11 +65,12 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         left
     }
 
-    /// What is left of a timer by the node's own clock, if it runs.
+    /// Returns the time left on a running timer, by the node's own clock.
     pub fn remaining(&self, timer: impl Into<A::Timer>) -> Option<Span> {
         self.context.remaining(&Timer::new(timer.into()))
     }
 
+    /// Reads the disk, unsynced writes included.
     pub fn disk(&self) -> &A::Disk {
         self.context.disk().get().expect("a disk is its actor's own")
     }
@@ -87,17 +93,17 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         self.context.sync();
     }
 
-    /// A random span between `low` and `high`, both included.
+    /// Draws a random span from `low` to `high`, both included. A search takes `low`.
     pub fn draw(&mut self, low: Span, high: Span) -> Span {
         self.context.draw(low, high)
     }
 
-    /// The same, to break a tie: this node is the `nth` of so many.
+    /// Draws a span to break a tie among `of` nodes, of which this is the `nth`.
     pub fn draw_apart(&mut self, low: Span, high: Span, nth: u8, of: u8) -> Span {
         self.context.draw_apart(low, high, nth, of)
     }
 
-    /// Tells those who watch.
+    /// Records an event, which the diagram shows and scripts can wait for.
     pub fn happens(&mut self, what: impl Into<Happening>) {
         self.context.happens(what.into());
     }

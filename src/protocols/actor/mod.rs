@@ -8,6 +8,8 @@ mod erased;
 mod opaque;
 mod system;
 
+use std::any::{TypeId, type_name};
+use std::cell::Cell;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -22,26 +24,42 @@ pub use erased::AnyActor;
 pub use opaque::Message;
 pub use system::{Member, System, score};
 
-/// Every run is one of these.
+/// The state of all actors and of the network at one moment.
 pub type World = crate::kernel::World<System>;
 
-/// What a node can keep.
+/// A value that a node can keep or send. The search compares and hashes it.
 pub trait Data: Clone + Debug + Eq + Hash + Send + Sync + 'static {}
 
 impl<T: Clone + Debug + Eq + Hash + Send + Sync + 'static> Data for T {}
 
-/// What runs on a node: a state machine that sees the network, the clock and the disk only through its
-/// context.
+/// The program of a node: a state machine that sees the network, the clock and the disk only
+/// through its context, [`Cx`].
+///
+/// `self` holds its configuration and never changes. Handlers return the name of the rule that ran.
 pub trait Actor: Send + Sync + Sized + 'static {
-    /// What a crash destroys.
+    /// The state that a crash destroys.
     type Memory: Data;
-    /// What it leaves.
+    /// The state that survives a crash, once it is synced.
     type Disk: Data + Dated;
-    /// What the node waits for. Timers due together end in the order of this type.
+    /// The node's timers. Those due together fire in the order of this type.
     type Timer: Data + Ord + Timed;
 
-    /// The disk before the first start.
-    fn new_disk(&self) -> Self::Disk;
+    /// Returns the disk before the first start. Every actor must implement this or [`Actor::format`].
+    fn new_disk(&self) -> Self::Disk {
+        // Each default calls the other. An actor with neither gets a message, not a stack overflow.
+        thread_local!(static FORMATTING: Cell<Option<TypeId>> = const { Cell::new(None) });
+        let (this, outer) = (Some(TypeId::of::<Self>()), FORMATTING.take());
+        assert!(this != outer, "{} must implement Actor::new_disk", type_name::<Self>());
+        FORMATTING.set(this);
+        let disk = self.format();
+        FORMATTING.set(outer);
+        disk
+    }
+
+    /// Returns the same as [`Actor::new_disk`], under its other name.
+    fn format(&self) -> Self::Disk {
+        self.new_disk()
+    }
 
     /// Starts, for the first time or after a crash.
     fn boot(&self, cx: &mut Cx<'_, '_, Self>) -> Self::Memory;
@@ -55,6 +73,7 @@ pub trait Actor: Send + Sync + Sized + 'static {
         cx: &mut Cx<'_, '_, Self>,
     ) -> Rule;
 
+    /// Handles a timer that has fired.
     fn on_timer(
         &self,
         _memory: &mut Self::Memory,
@@ -64,15 +83,17 @@ pub trait Actor: Send + Sync + Sized + 'static {
         Rule("ignore")
     }
 
+    /// Chooses the clock that a timer runs on.
     fn clock(&self, _timer: &Self::Timer) -> Clock {
         Clock::Monotonic
     }
 
+    /// Describes the node's memory and disk for display.
     fn glance(&self, _node: &Seen<'_, Self>) -> Glance {
         Glance::default()
     }
 
-    /// Tells what the laws are judged by.
+    /// Adds the node's bookings and claims to the score that the laws judge.
     fn report(&self, _node: &Seen<'_, Self>, _score: &mut Score) {}
 
     /// Lists what the stage shows of the node. By default, the first rows of its glance.

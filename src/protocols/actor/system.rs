@@ -12,7 +12,7 @@ use crate::protocols::event::Happening;
 use crate::protocols::settings::Settings;
 use crate::protocols::{Glance, Role};
 
-/// A node.
+/// A node: its name in scripts, its role, and the actor that runs on it.
 #[derive(Clone)]
 pub struct Member {
     /// Lower case, unique.
@@ -22,6 +22,7 @@ pub struct Member {
 }
 
 impl Member {
+    /// Puts `actor` on a node. The name must be lower case and unique.
     pub fn new(name: impl Into<String>, role: Role, actor: impl AnyActor + 'static) -> Member {
         Member { name: name.into(), role, actor: Arc::new(actor) }
     }

@@ -86,9 +86,10 @@ fn outcome(deposit: &Payment) -> Outcome {
 
 pub const AMOUNT: Cents = Cents::whole(100);
 
-/// Between replicas in one data centre, and in different cities.
-const NEAR: Link = Link { delivery: Delivery::Unordered, latency: (Span::ms(1), Span::ms(2)) };
-const FAR: Link = Link { latency: (Span::ms(50), Span::ms(60)), ..NEAR };
+/// A link between replicas in one data centre.
+pub const NEAR: Link = Link { delivery: Delivery::Unordered, latency: (Span::ms(1), Span::ms(2)) };
+/// A link between replicas in different cities.
+pub const FAR: Link = Link { latency: (Span::ms(50), Span::ms(60)), ..NEAR };
 
 const PHONE: NodeId = NodeId(0);
 const FIRST_REPLICA: u8 = 1;
@@ -102,7 +103,8 @@ pub struct Workload {
 }
 
 impl Workload {
-    fn of(settings: &Settings) -> Workload {
+    /// Reads the quantities of [`WORKLOAD`].
+    pub fn of(settings: &Settings) -> Workload {
         Workload {
             // A protocol that cannot set it has one.
             replicas: if settings.offers(words::REPLICAS.name) {
@@ -115,21 +117,25 @@ impl Workload {
         }
     }
 
-    fn replicas(self) -> impl Iterator<Item = NodeId> + Clone {
+    /// Lists all replicas.
+    pub fn replicas(self) -> impl Iterator<Item = NodeId> + Clone {
         (FIRST_REPLICA..FIRST_REPLICA + self.replicas).map(NodeId)
     }
 
-    fn others(self, me: NodeId) -> impl Iterator<Item = NodeId> + Clone {
+    /// Lists all replicas but `me`.
+    pub fn others(self, me: NodeId) -> impl Iterator<Item = NodeId> + Clone {
         self.replicas().filter(move |replica| *replica != me)
     }
 
-    fn majority(self) -> usize {
+    /// Returns the size of the smallest majority.
+    pub fn majority(self) -> usize {
         usize::from(self.replicas / 2 + 1)
     }
 }
 
-/// Begins a run. Each deposit has its gateway, and each of them asks another replica first.
-fn open<A: Actor>(
+/// Builds a simulation of replicas that `replica` makes. Each deposit has its own gateway, and each
+/// gateway asks a different replica first.
+pub fn open<A: Actor>(
     settings: &Settings,
     between_replicas: Link,
     replica: impl Fn() -> A,
@@ -137,8 +143,9 @@ fn open<A: Actor>(
     open_with(settings, between_replicas, replica, None, Vec::new())
 }
 
-/// The same, with a server that helps the replicas, and what somebody can ask of them. The server comes after them.
-fn open_with<A: Actor>(
+/// Builds a simulation like [`open`], with a `helper` server after the replicas, and commands for
+/// their `administration`.
+pub fn open_with<A: Actor>(
     settings: &Settings,
     between_replicas: Link,
     replica: impl Fn() -> A,

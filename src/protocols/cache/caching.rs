@@ -8,10 +8,12 @@ use crate::protocols::settings::Settings;
 use crate::protocols::{HashRing, Row};
 use crate::services::memcached::{Key, Reply, Request};
 
+/// A caching strategy: the requests that application servers send to memcached.
 pub trait Caching: fmt::Debug + Send + Sync {
     /// Asks for the balance.
     fn look_up(&self, key: Key) -> Request;
 
+    /// Interprets the reply to [`Caching::look_up`].
     fn found(&self, reply: &Reply) -> Found;
 
     /// The balance was not there, and the database has told it.

@@ -157,8 +157,8 @@ impl Workload {
     }
 }
 
-/// Begins a run with one or more memcached beside the database.
-fn open(settings: &Settings, caching: impl Caching + 'static) -> Simulation {
+/// Builds a simulation of application servers that use memcached as `caching` says.
+pub fn open(settings: &Settings, caching: impl Caching + 'static) -> Simulation {
     let workload = Workload::of(settings);
     let memcached = |nth| {
         let name = if workload.caches == 1 { "memcached".into() } else { cache_name(nth) };

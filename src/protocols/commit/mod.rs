@@ -233,6 +233,7 @@ pub struct Nodes {
 }
 
 impl Nodes {
+    /// Makes a `service` for each transfer and a `bank` for each account.
     pub fn new<S: Actor, B: Actor>(
         workload: Workload,
         service: impl Fn(PaymentId) -> S,
@@ -258,7 +259,7 @@ impl Nodes {
         }
     }
 
-    /// Begins a run.
+    /// Builds a simulation of these nodes and their gateways, judged by `laws`.
     pub fn open(mut self, settings: &Settings, laws: &'static [Law]) -> Simulation {
         let workload = self.workload;
         let gateway = |(transfer, asks)| {

@@ -12,6 +12,7 @@ use crate::protocols::Row;
 use crate::protocols::actor::{self, Data, Message};
 use crate::protocols::wording::Timed;
 
+/// The context of a worker that uses the lock `L`.
 pub type Cx<'a, 'w, L> = actor::Cx<'a, 'w, Worker<L>>;
 
 /// The client of a lock. Its servers, if it has any, are actors of their own. Without servers, workers may
@@ -19,10 +20,11 @@ pub type Cx<'a, 'w, L> = actor::Cx<'a, 'w, Worker<L>>;
 ///
 /// Rules are named after their functions, so that the page can show the source of the one that ran.
 pub trait Lock: Clone + Debug + Send + Sync + 'static {
-    /// What a worker remembers of the lock.
+    /// The lock's state in a worker's memory.
     type Client: Data + Default;
-    /// What it keeps over a crash.
+    /// The lock's state on a worker's disk.
     type Disk: Data + Dated + Default;
+    /// The client's timers, or [`Never`](crate::protocols::Never).
     type Timer: Data + Ord + Timed;
 
     /// The link between a worker and a server, or between two workers. By default, a connection within a
@@ -36,6 +38,7 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         Self::Client::default()
     }
 
+    /// Begins to acquire the lock. Returns [`Progress::Pending`] if the answer comes later.
     fn acquire(
         &self,
         client: &mut Self::Client,
@@ -43,10 +46,10 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         cx: &mut Cx<'_, '_, Self>,
     ) -> (Rule, Progress);
 
-    /// The worker is done with the lock, or gives up.
+    /// Releases the lock, when the worker is done or gives up.
     fn release(&self, client: &mut Self::Client, job: Job, cx: &mut Cx<'_, '_, Self>);
 
-    /// `job` is what the worker is at, if anything.
+    /// Handles a message from a server or a peer. `job` is the worker's current attempt, if any.
     fn on_message(
         &self,
         _client: &mut Self::Client,
@@ -57,6 +60,7 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         IGNORED
     }
 
+    /// Handles one of the client's timers.
     fn on_timer(
         &self,
         _client: &mut Self::Client,
@@ -67,19 +71,21 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
         IGNORED
     }
 
-    /// What the page shows of its memory.
+    /// Describes the client's memory for display.
     fn glance(&self, _client: &Self::Client) -> Vec<Row> {
         Vec::new()
     }
 
+    /// Describes the client's disk for display.
     fn glance_disk(&self, _disk: &Self::Disk) -> Vec<Row> {
         Vec::new()
     }
 }
 
-/// What a lock tells its worker.
+/// A lock's report to its worker after a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
+    /// Nothing has changed for the worker.
     Pending,
     /// The worker holds the lock, as far as its client knows.
     Granted {
@@ -104,6 +110,7 @@ impl From<()> for Progress {
     }
 }
 
+/// The result of a handler that has no use for its input.
 pub const IGNORED: (Rule, Progress) = (Rule("ignore"), Progress::Pending);
 
 /// A server has answered the release of the job with this number: whether the worker still had the lock.

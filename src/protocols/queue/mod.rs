@@ -130,7 +130,7 @@ impl Workload {
     }
 }
 
-/// What a protocol brings.
+/// The parts of a queue protocol: its server, and the workers' feed from it.
 pub struct Nodes<F> {
     pub queue: Member,
     pub feed: F,
@@ -143,7 +143,7 @@ pub struct Nodes<F> {
 }
 
 impl<F: Feed> Nodes<F> {
-    /// Begins a run.
+    /// Builds a simulation of the gateway, the queue, the workers and the bank.
     pub fn open(self, settings: &Settings) -> Simulation {
         let workload = Workload::of(settings);
         let gateway = Batch { workload, errand: self.errand };
