@@ -1,4 +1,5 @@
 //! The project itself: its layers and its manual.
 
 mod layers;
-mod readme;
+mod manual;
+mod naming;

@@ -1,4 +1,4 @@
-//! The README shows the smallest lock, and says where to begin in the other arenas. No other code may name a
+//! The manual shows the smallest lock, and says where to begin in the other arenas. No other code may name a
 //! protocol.
 
 use std::fs;
@@ -14,10 +14,10 @@ fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_else(|why| panic!("{path}: {why}"))
 }
 
-/// The README's Rust blocks.
+/// The manual's Rust blocks.
 fn quoted() -> Vec<String> {
-    let readme = read("README.md");
-    let blocks = readme.split("```rust\n").skip(1);
+    let manual = read("docs/writing-a-protocol.md");
+    let blocks = manual.split("```rust\n").skip(1);
     blocks.map(|block| block.split("```").next().unwrap_or_default().to_owned()).collect()
 }
 
@@ -39,14 +39,14 @@ fn modules(arena: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_readme_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
+fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
     let blocks = quoted();
     let list = read("src/protocols/lock/mod.rs");
     assert!(list.lines().any(|line| line.trim() == blocks[0].trim()), "{}", blocks[0]);
     assert_eq!(blocks[1..], [read("src/protocols/lock/none.rs")]);
-    let readme = read("README.md");
+    let manual = read("docs/writing-a-protocol.md");
     let linked = |arena: &str| {
-        let files = readme.split("](").filter_map(|link| Some(link.split_once(')')?.0));
+        let files = manual.split("](../").filter_map(|link| Some(link.split_once(')')?.0));
         let mut its = files.filter(|file| file.starts_with(&format!("src/protocols/{arena}/")));
         its.any(|file| root().join(file).is_file())
     };
