@@ -2,15 +2,18 @@
 
 use std::fmt;
 
+use super::words::{DECIDE_ON, ON_RETRY, ORDER};
 use crate::ledger::Cents;
 use crate::protocols::settings::Settings;
 use crate::protocols::{HashRing, Row};
 use crate::services::memcached::{Key, Reply, Request};
 
+/// A caching strategy: the requests that application servers send to memcached.
 pub trait Caching: fmt::Debug + Send + Sync {
     /// Asks for the balance.
     fn look_up(&self, key: Key) -> Request;
 
+    /// Interprets the reply to [`Caching::look_up`].
     fn found(&self, reply: &Reply) -> Found;
 
     /// The balance was not there, and the database has told it.
@@ -65,9 +68,9 @@ impl Habits {
     /// What a protocol has no switch for, is done well.
     pub(super) fn of(settings: &Settings) -> Habits {
         Habits {
-            decides_on_cache: settings.choice("decide-on") == "cache",
-            cache_first: settings.choice("order") == "cache-first",
-            forgets_on_retry: settings.choice("on-retry") == "answer",
+            decides_on_cache: settings.is_at(&DECIDE_ON, "cache"),
+            cache_first: settings.is_at(&ORDER, "cache-first"),
+            forgets_on_retry: settings.is_at(&ON_RETRY, "answer"),
         }
     }
 }

@@ -153,18 +153,18 @@ pub struct Workload {
 
 impl Workload {
     pub fn of(settings: &Settings) -> Workload {
-        let payers = match settings.choice("payers") {
+        let payers = match settings.choice_of(&words::PAYERS) {
             "each-other" => Payers::EachOther,
             "shared-limit" => Payers::SharedLimit,
             _ => Payers::Alice,
         };
-        let banks = settings.count("banks") as u8;
+        let banks = settings.count_of(&words::BANKS) as u8;
         Workload {
             banks: if payers == Payers::SharedLimit { 4 } else { banks },
-            transfers: settings.count("transfers") as u8,
-            services: settings.count("transfers") as u8,
-            patience: settings.time("ask-again"),
-            funds: Cents::whole(settings.count("funds") as i64),
+            transfers: settings.count_of(&words::TRANSFERS) as u8,
+            services: settings.count_of(&words::TRANSFERS) as u8,
+            patience: settings.time_of(&words::ASK_AGAIN),
+            funds: Cents::whole(settings.count_of(&words::FUNDS) as i64),
             payers,
         }
     }
@@ -236,6 +236,7 @@ pub struct Nodes {
 }
 
 impl Nodes {
+    /// Makes a `service` for each transfer and a `bank` for each account.
     pub fn new<S: Actor, B: Actor>(
         workload: Workload,
         service: impl Fn(PaymentId) -> S,
@@ -261,7 +262,7 @@ impl Nodes {
         }
     }
 
-    /// Begins a run.
+    /// Builds a simulation of these nodes and their gateways, judged by `laws`.
     pub fn open(mut self, settings: &Settings, laws: &'static [Law]) -> Simulation {
         let workload = self.workload;
         let gateway = |(transfer, asks)| {

@@ -108,10 +108,10 @@ pub struct Workload {
 impl Workload {
     pub fn of(settings: &Settings) -> Workload {
         Workload {
-            top_ups: settings.count("top-ups") as u32,
-            workers: settings.count("workers") as u8,
-            work: settings.time("work"),
-            slower: settings.count("slower"),
+            top_ups: settings.count_of(&words::TOP_UPS) as u32,
+            workers: settings.count_of(&words::WORKERS) as u8,
+            work: settings.time_of(&words::WORK),
+            slower: settings.count_of(&words::SLOWER),
         }
     }
 
@@ -134,7 +134,7 @@ impl Workload {
     }
 }
 
-/// What a protocol brings.
+/// The parts of a queue protocol: its server, and the workers' feed from it.
 pub struct Nodes<F> {
     pub queue: Member,
     pub feed: F,
@@ -147,7 +147,7 @@ pub struct Nodes<F> {
 }
 
 impl<F: Feed> Nodes<F> {
-    /// Begins a run.
+    /// Builds a simulation of the gateway, the queue, the workers and the bank.
     pub fn open(self, settings: &Settings) -> Simulation {
         let workload = Workload::of(settings);
         let gateway = Batch { workload, errand: self.errand };
