@@ -9,6 +9,8 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use litemap::LiteMap;
+
 use super::director::Director;
 use super::index::{Index, UnderWay};
 use super::instruction::Instruction;
@@ -20,6 +22,7 @@ use crate::protocols::simulation::{Simulation, StepRecord};
 const STRIDE: usize = 64;
 
 const KEPT_STRETCHES: usize = 8;
+const KEPT_SINGLES: usize = 512;
 
 /// An index into [`Timeline::branches`](super::Timeline::branches).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -76,6 +79,7 @@ pub struct Branch {
     /// At the end.
     director: Director,
     records: RefCell<VecDeque<Stretch>>,
+    singles: RefCell<LiteMap<usize, Rc<StepRecord>>>,
 }
 
 impl Branch {
@@ -90,6 +94,7 @@ impl Branch {
             index,
             director,
             records: RefCell::default(),
+            singles: RefCell::default(),
         }
     }
 
@@ -104,6 +109,7 @@ impl Branch {
             index: self.index.until(step, self.under_way(step), self.world(step).score()),
             director: self.director(step).into_owned(),
             records: RefCell::default(),
+            singles: RefCell::default(),
         }
     }
 
@@ -191,6 +197,19 @@ impl Branch {
     pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let at = step.checked_sub(1).filter(|at| *at < self.len())?;
         self.stretch(at / STRIDE).get(at % STRIDE).cloned()
+    }
+
+    /// Returns a record and caches it by itself: a picture of the whole run needs, in every frame, a few steps from
+    /// more stretches than are kept.
+    pub(crate) fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        let mut singles = self.singles.borrow_mut();
+        if !singles.contains_key(&step) {
+            if singles.len() >= KEPT_SINGLES {
+                singles.clear();
+            }
+            singles.insert(step, self.record(step)?);
+        }
+        singles.get(&step).cloned()
     }
 
     /// The records from the `number`-th kept world up to the next.

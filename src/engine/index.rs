@@ -128,6 +128,52 @@ impl Index {
         between(&self.arrivals, first, last, |(step, _)| *step)
     }
 
+    /// Returns the message that arrived or was lost in a step.
+    pub(crate) fn arrival(&self, step: usize) -> Option<&MessageLine> {
+        self.messages.get(self.arrivals_between(step, step).first()?.1 as usize)
+    }
+
+    /// Lists the step that sent the message of `step`. For a reply, also the arrivals of earlier replies to the same
+    /// round of requests: the last vote decides only with the others.
+    pub(crate) fn causes(&self, step: usize) -> Vec<usize> {
+        let Some(line) = self.arrival(step) else { return Vec::new() };
+        let sent_in = |step: u32| &self.messages[self.sent_between(step as usize, step as usize)];
+        let handled = |line: &MessageLine| line.ended.filter(|(_, fate)| *fate == Fate::Handled);
+        let request = self.arrival(line.sent as usize).filter(|request| request.from == line.to);
+        let round = request.map_or(&[][..], |request| sent_in(request.sent));
+        let replies = round.iter().filter_map(handled).flat_map(|(step, _)| sent_in(step));
+        let heard = replies.filter(|reply| reply.to == line.to).filter_map(handled);
+        let earlier = heard.map(|(at, _)| at as usize).filter(|at| *at < step);
+        earlier.chain([line.sent as usize]).collect()
+    }
+
+    pub(crate) fn is_news(&self, step: usize) -> bool {
+        self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
+    }
+
+    /// Tells whether a step is news, or sends a message whose arrival is.
+    pub(crate) fn makes_news(&self, step: usize) -> bool {
+        let sent = &self.messages[self.sent_between(step, step)];
+        let mut arrivals = sent.iter().filter_map(|line| line.ended);
+        self.is_news(step) || arrivals.any(|(at, _)| self.is_news(at as usize))
+    }
+
+    pub(crate) fn is_paused(&self, node: NodeId, step: usize) -> bool {
+        since(&self.healths, step).get(node.index()) == Some(&Health::Paused)
+    }
+
+    /// Returns the first step that happens later than `time`.
+    pub(crate) fn first_after(&self, time: Span) -> usize {
+        self.times.partition_point(|at| *at <= time) + 1
+    }
+
+    /// Tells whether a node ever acts, is written to, or claims something.
+    pub(crate) fn takes_part(&self, node: NodeId) -> bool {
+        self.nodes.contains(&Some(node))
+            || self.messages.iter().any(|line| line.to == node)
+            || self.claims(0).iter().any(|claim| claim.lane == node)
+    }
+
     pub fn under_way(&self) -> &UnderWay {
         &self.under_way
     }

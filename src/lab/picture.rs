@@ -7,7 +7,7 @@ use crate::engine::Timeline;
 use crate::kernel::{Fate, NodeId, Span};
 use crate::protocols::simulation::Health;
 use crate::scene::labels::{Face, width};
-use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, colours, duration};
+use crate::scene::{Arrow, Bar, BarKind, Mark, Scale, Scene, Viewport, duration};
 use crate::words::Lang;
 
 /// The style sheet shows the one that fits.
@@ -53,7 +53,7 @@ impl Picture<'_> {
         let mut parts = self.axis(scene);
         parts.extend(scene.lanes.iter().flat_map(|lane| {
             let (y, frame) = (line(lane.node), &scene.frame);
-            let own = format!("diagram-own {}", colours(lane.node.0.into()));
+            let own = format!("diagram-own {}", lane.colour);
             [
                 Shape::rect(&own, [0.0, y - 7.0], [4.0, 14.0], 0.0),
                 Shape::text("", [8.0, y + 4.0], &lane.name),
@@ -158,10 +158,10 @@ fn bar(bar: &Bar, shift: f64) -> Shape {
     let (x, y) = (bar.x + shift, line(bar.lane) + 5.0);
     let class = match bar.kind {
         BarKind::Doubt => "lab-doubt".to_owned(),
-        _ => format!("diagram-holder {}", colours(bar.holder.0.into())),
+        _ => format!("diagram-holder {}", bar.colour),
     };
-    // What is cut off says nothing.
-    let label = bar.label.as_ref().filter(|label| !label.text.contains('…'));
+    // Here there is no room above a bar.
+    let label = bar.label.as_ref().filter(|label| label.x >= bar.x);
     let mut shapes = vec![Shape::rect("", [x, y], [bar.w.max(1.0), 15.0], 3.0)];
     shapes.extend(label.map(|label| Shape::text("", [label.x + shift, y + 11.5], &label.text)));
     Shape::Group { class, tooltip: Some(bar.name.clone()), place: None, shapes }

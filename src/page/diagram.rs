@@ -3,6 +3,7 @@
 //! Every item is a component with its layout as properties. So a step redraws only the items that it
 //! changed and moves the others with one `transform`.
 
+mod axis;
 mod dock;
 mod flight;
 mod history;
@@ -10,6 +11,8 @@ mod item;
 mod lane;
 mod shapes;
 mod size;
+#[cfg(test)]
+mod tests;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -19,13 +22,16 @@ use yew::prelude::*;
 use super::run::Run;
 use super::selection::Selection;
 use super::state::Act;
+use crate::protocols::simulation::Health;
+use crate::scene::digits::tenths;
 use crate::scene::slots::Slots;
-use crate::scene::{Scene, Viewport};
+use crate::scene::{Bar, Focus, Scene, Viewport};
 use crate::words::Lang;
 use crate::words::diagram::{DiagramWords, diagram};
+use axis::BreakItem;
 use dock::DockProps;
 use flight::{FlightItem, TimerItem};
-use history::{ArrowItem, BandItem, BarItem, BarText, FlagItem, MarkItem, TickItem};
+use history::{ArrowItem, BandItem, BarItem, BarText, FlagItem, MarkItem};
 use item::{Item, drawn, list};
 use lane::LaneHead;
 use shapes::px;
@@ -73,7 +79,7 @@ struct Acts {
 }
 
 impl Acts {
-    /// With the mouse or a finger.
+    /// Handles a click or tap.
     fn select(&self, selection: Selection) {
         self.by_key.set(false);
         self.act.emit(Act::Select(Some(selection)));
@@ -101,13 +107,12 @@ fn prefix() -> AttrValue {
     AttrValue::from(format!("diagram{number}"))
 }
 
-/// The elements that show bars, arrows, marks, steps and timers.
+/// The elements that show bars, arrows, marks and timers.
 #[derive(Default)]
 struct Elements {
     bars: Slots,
     arrows: Slots,
     marks: Slots,
-    ticks: Slots,
     timers: Slots,
 }
 
@@ -116,7 +121,6 @@ struct Keys {
     bars: Vec<usize>,
     arrows: Vec<usize>,
     marks: Vec<usize>,
-    ticks: Vec<usize>,
     timers: Vec<usize>,
 }
 
@@ -128,10 +132,19 @@ impl Elements {
                 .arrows
                 .assign(scene.arrows.iter().map(|arrow| arrow.number.into()).collect()),
             marks: self.marks.assign(scene.marks.iter().map(|mark| mark.step as u64).collect()),
-            ticks: self.ticks.assign(scene.ticks.iter().map(|tick| tick.step as u64).collect()),
             timers: self.timers.assign(scene.timers.iter().map(|tick| tick.number()).collect()),
         }
     }
+}
+
+/// Collects the steps that the lesson's current part and "Why?" talk about.
+fn focus(run: &Run, causes: Option<&Vec<usize>>) -> Focus {
+    let part = run.lecture().filter(|lecture| lecture.is_on_its_way()).map(|lecture| {
+        let end = lecture.target() + 1;
+        // The prologue shows the damage, and tells no steps.
+        if lecture.number() == 0 { end..end } else { end - lecture.steps()..end }
+    });
+    Focus { part, named: causes.cloned().unwrap_or_default() }
 }
 
 #[component]
@@ -142,9 +155,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let (width, height) = use_size(&room, props.size);
     let (lang, fit) = (props.lang, props.fit);
     let viewport = Viewport { width: width.into(), height: height.into(), lang, fit };
-    let scene = use_memo((props.timeline.clone(), viewport), |(handle, viewport)| {
-        Scene::of(&handle.look(), viewport)
+    let shown = (props.timeline.clone(), viewport, props.causes.clone());
+    let scene = use_memo(shown, |(run, viewport, causes)| {
+        Scene::focused(&run.look(), viewport, &focus(run, causes.as_ref()))
     });
+    let slider = axis::use_slider(&scene, &props.act, words);
     let elements = use_mut_ref(Elements::default);
     let keys = elements.borrow_mut().show(&scene);
     let prefix = use_memo((), |()| prefix());
@@ -164,10 +179,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let summary = format!("{id}-summary");
     let plot = format!("url(#{id}-plot)");
     let shift = shapes::shift(scene.shift, 0.0);
-    let heads = scene.lanes.iter().map(|lane| {
+    let named = scene.lanes.iter().filter(|lane| frame.has(lane.node) && frame.gutter > 0.0);
+    let heads = named.map(|lane| {
         let selected = props.selected == Some(Selection::Node(lane.node));
         let id = format!("{id}-n{}", lane.node.0).into();
         let (lane, acts) = (Rc::clone(lane), acts.clone());
+        // A head does not change when the playhead moves.
+        let frame = frame.ended(0.0);
         drawn(lane.node.0, Item::LaneHead(LaneHead { lane, frame, selected, words, id, acts }))
     });
     html! {
@@ -175,7 +193,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <div class="diagram" ref={room}>
                 <p id={summary.clone()} class="diagram-summary">{ scene.summary.clone() }</p>
                 <svg
-                    class="diagram-drawing"
+                    class={classes!("diagram-drawing", frame.is_strip.then_some("diagram-strip"))}
+                    data-plot={[frame.start(), frame.width - frame.reserve, frame.top, frame.axis].map(tenths).join(" ")}
                     width={px(frame.width)}
                     height={px(frame.height)}
                     viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))}
@@ -184,46 +203,22 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     aria-describedby={summary}
                 >
                     { shapes::definitions(&id, &frame) }
-                    { backdrop(&scene) }
-                    { playhead(&scene) }
+                    { axis::ground(&scene, words) }
                     <g clip-path={plot}>
-                        { ground(&scene) }
-                        <g transform={shift.clone()}>
+                        <g class="diagram-content" transform={shift}>
                             { content(&scene, &keys, &acts, props, &id, words) }
-                        </g>
-                        <g transform={shift}>
-                            { under_way(&scene, &keys, &acts, props.selected.as_ref(), &id, words) }
-                            { texts(&scene, &keys, props.selected.as_ref()) }
+                            if !frame.is_strip {
+                                { axis::times(&scene) }
+                                { under_way(&scene, &keys, &acts, props.selected.as_ref(), &id, words) }
+                            }
                         </g>
                     </g>
-                    { playhead_label(&scene, words) }
+                    { axis::knob(&scene, &props.act) }
+                    { slider }
                     { list(heads) }
                 </svg>
             </div>
             { dock::dock(&below, &place) }
-        </>
-    }
-}
-
-/// The part of the axis that is still ahead.
-fn backdrop(scene: &Scene) -> Html {
-    let frame = &scene.frame;
-    let width = frame.width - frame.playhead;
-    let height = frame.axis - frame.top;
-    html! {
-        <rect class="diagram-ahead" x={px(frame.playhead)} y={px(frame.top)} width={px(width)}
-            height={px(height)} />
-    }
-}
-
-/// Lanes, axis and the scale ahead: they stay while the content scrolls.
-fn ground(scene: &Scene) -> Html {
-    let (frame, shift) = (&scene.frame, scene.shift);
-    html! {
-        <>
-            { list(scene.lanes.iter().map(|lane| lane::line(lane, shift, frame))) }
-            { shapes::axis_line(frame) }
-            { list(scene.moments.iter().map(|moment| shapes::moment(moment, frame, moment.x + shift))) }
         </>
     }
 }
@@ -240,19 +235,27 @@ fn content(
     let step = chosen_step(props.selected.as_ref());
     let is_faded = |step| props.causes.as_ref().is_some_and(|causes| !causes.contains(&step));
     let frame = scene.frame;
-    let bands = scene.bands.iter().map(|band| {
-        let key = format!("{}-{}", band.node.0, band.since);
-        drawn(key, Item::Band(BandItem { band: Rc::clone(band), id: id.clone() }))
+    let bands = |health| {
+        list(scene.bands.iter().filter(|band| band.health == health).map(|band| {
+            let key = format!("{}-{}", band.node.0, band.since);
+            drawn(key, Item::Band(BandItem { band: Rc::clone(band), id: id.clone() }))
+        }))
+    };
+    let band_texts = scene.bands.iter().filter_map(|band| {
+        let class =
+            if band.health == Health::Down { "diagram-down-text" } else { "diagram-paused-text" };
+        Some(shapes::text(band.label.as_ref()?, class))
     });
-    let bars =
-        scene.bars.iter().zip(&keys.bars).map(|(bar, key)| {
-            drawn(*key, Item::Bar(BarItem { bar: Rc::clone(bar), id: id.clone() }))
-        });
-    let ticks = scene.ticks.iter().zip(&keys.ticks).map(|(tick, key)| {
-        let is_here = tick.step == scene.position;
-        let (tick, acts) = (Rc::clone(tick), acts.clone());
-        drawn(*key, Item::Tick(TickItem { tick, axis: frame.axis, is_here, acts }))
-    });
+    let bars = |item: fn(Rc<Bar>) -> Item| {
+        list(scene.bars.iter().zip(&keys.bars).map(|(bar, key)| drawn(*key, item(Rc::clone(bar)))))
+    };
+    let breaks =
+        scene.breaks.iter().filter(|gap| gap.is_opaque || !frame.is_strip).enumerate().map(
+            |(nth, gap)| {
+                let (gap, acts) = (Rc::clone(gap), acts.clone());
+                drawn(nth, Item::Break(BreakItem { gap, axis: frame.axis, words, acts }))
+            },
+        );
     let arrows = scene.arrows.iter().zip(&keys.arrows).map(|(arrow, key)| {
         let selected = step == Some(arrow.step);
         drawn(
@@ -266,7 +269,10 @@ fn content(
         )
     });
     let flags = scene.flags.iter().map(|flag| {
-        drawn(flag.step, Item::Flag(FlagItem { flag: Rc::clone(flag), frame, acts: acts.clone() }))
+        drawn(
+            flag.step,
+            Item::Flag(FlagItem { flag: Rc::clone(flag), axis: frame.axis, acts: acts.clone() }),
+        )
     });
     let marks = scene.marks.iter().zip(&keys.marks).map(|(mark, key)| {
         let selected = step == Some(mark.step);
@@ -275,36 +281,16 @@ fn content(
     });
     html! {
         <>
-            { list(bands) }
-            { list(bars) }
-            { list(ticks) }
-            { list(scene.breaks.iter().map(|one| shapes::gap(one, scene, &words, &acts.act))) }
-            { list(arrows) }
+            { bands(Health::Paused) }
+            { bars(|bar| Item::Bar(BarItem { bar })) }
+            { bands(Health::Down) }
+            { list(breaks) }
             { list(flags) }
+            { axis::playhead(scene) }
+            { list(arrows) }
+            <g class="diagram-texts">{ bars(|bar| Item::BarText(BarText { bar })) }</g>
+            <g class="diagram-texts">{ list(band_texts) }</g>
             { list(marks) }
-        </>
-    }
-}
-
-fn texts(scene: &Scene, keys: &Keys, selected: Option<&Selection>) -> Html {
-    let step = chosen_step(selected);
-    let arrow_texts = scene.arrows.iter().zip(&keys.arrows).map(|(arrow, key)| {
-        let is_on = step == Some(arrow.step);
-        let class = if is_on { "diagram-wire diagram-on" } else { "diagram-wire" };
-        shapes::keyed_text(*key, &arrow.label, class)
-    });
-    let mark_texts = scene.marks.iter().zip(&keys.marks).map(|(mark, key)| {
-        let class = match (mark.kind.is_fault(), mark.is_wrong) {
-            (true, _) => "diagram-said diagram-fault",
-            (false, true) => "diagram-said diagram-wrong",
-            (false, false) => "diagram-said",
-        };
-        shapes::keyed_text(*key, &mark.label, class)
-    });
-    html! {
-        <>
-            <g class="diagram-texts">{ for arrow_texts }</g>
-            <g class="diagram-texts">{ for mark_texts }</g>
         </>
     }
 }
@@ -325,10 +311,8 @@ fn under_way(
     id: &AttrValue,
     words: Words,
 ) -> Html {
-    let bar_texts = scene.bars.iter().zip(&keys.bars);
-    let bar_texts =
-        bar_texts.map(|(bar, key)| drawn(*key, Item::BarText(BarText { bar: Rc::clone(bar) })));
-    let timers = scene.timers.iter().zip(&keys.timers).map(|(tick, key)| {
+    let timers = scene.timers.iter().zip(&keys.timers);
+    let timers = timers.filter(|(tick, _)| scene.frame.has(tick.node)).map(|(tick, key)| {
         let name = Selection::Timer { node: tick.node, name: tick.timer.clone() };
         let id = format!("{id}-t{}-{}", tick.node.0, tick.timer).into();
         let (tick, acts) = (Rc::clone(tick), acts.clone());
@@ -344,30 +328,8 @@ fn under_way(
     });
     html! {
         <>
-            { list(bar_texts) }
             { list(timers) }
             { list(flights) }
         </>
-    }
-}
-
-fn playhead(scene: &Scene) -> Html {
-    let (x, frame) = (px(scene.frame.playhead + 0.5), &scene.frame);
-    html! {
-        <line class="diagram-playhead" x1={x.clone()} x2={x} y1={px(frame.top - 8.0)}
-            y2={px(frame.axis + 8.0)} />
-    }
-}
-
-fn playhead_label(scene: &Scene, words: Words) -> Html {
-    let (x, y) = (scene.frame.playhead, scene.frame.axis);
-    html! {
-        <g class="diagram-now" aria-hidden="true">
-            <rect x={px(x - 42.0)} y={px(y + 9.0)} width="84" height="24" rx="12" />
-            <text x={px(x)} y={px(y + 25.5)} text-anchor="middle">{ scene.now.clone() }</text>
-            <text class="diagram-ahead-title" x={px(x + 10.0)} y={px(scene.frame.top - 6.0)}>
-                { format!("{} →", words.under_way) }
-            </text>
-        </g>
     }
 }

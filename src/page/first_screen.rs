@@ -1,9 +1,7 @@
 //! The page's first screen as HTML, for its index.html: the damage is in sight before the program has loaded.
 //!
 //! The page's own components write it, in each language. Only the diagram depends on the size of its place, which
-//! nobody knows yet. So it is there for some widths, with rules by which static/skeleton.js fits it.
-
-mod fitted;
+//! nobody knows yet. So it is there for some sizes, and static/skeleton.js stretches the nearest.
 
 use yew::Callback;
 
@@ -11,10 +9,18 @@ use super::diagram::{Diagram, DiagramProps};
 use super::state::State;
 use super::view::app::{App, AppProps};
 use super::view::written;
+use crate::scene::Frame;
 use crate::words::Lang;
 
-/// From each of these widths on, another drawing is shown: on a phone, a tablet, a desktop and a projector.
-const WIDTHS: [(i32, i32); 4] = [(0, 390), (500, 690), (900, 1019), (1300, 1489)];
+/// The least size of a place, and the size of the drawing for it. The last that a place is large enough for is shown.
+const SIZES: [((f64, f64), (i32, i32)); 6] = [
+    ((0.0, 0.0), (390, 48)),
+    ((Frame::NARROW, 63.0), (1024, 80)),
+    ((0.0, Frame::STRIP), (390, 400)),
+    ((Frame::NARROW, Frame::STRIP), (960, 220)),
+    ((1240.0, Frame::STRIP), (1440, 236)),
+    ((Frame::NARROW, 400.0), (1000, 600)),
+];
 
 /// In every language.
 pub fn screens() -> String {
@@ -24,23 +30,21 @@ pub fn screens() -> String {
 fn screen(lang: Lang) -> String {
     let state = State::new(lang, true);
     let page = written::<App>(AppProps { state: state.clone(), size: (0, 0) });
-    let drawings = WIDTHS.map(|(from, width)| {
-        let draw = |width: i32, height: i32| {
-            let diagram = written::<Diagram>(DiagramProps {
-                timeline: state.run().clone(),
-                lang,
-                size: (width, height),
-                fit: state.fit,
-                selected: None,
-                causes: None,
-                act: Callback::noop(),
-            });
-            // Every diagram has its own ids.
-            let id = diagram.split("-summary\"").next().and_then(|it| it.rsplit('"').next());
-            diagram.replace(id.unwrap_or_default(), &format!("first-{}-{from}", lang.tag()))
-        };
-        let lanes = state.run().look().world().names().len() as i32;
-        fitted::drawing(from, width, lanes, draw)
+    let drawings = SIZES.map(|((width, height), size)| {
+        let diagram = written::<Diagram>(DiagramProps {
+            timeline: state.run().clone(),
+            lang,
+            size,
+            fit: state.fit,
+            selected: None,
+            causes: None,
+            act: Callback::noop(),
+        });
+        // Every diagram has its own ids.
+        let id = diagram.split("-summary\"").next().and_then(|it| it.rsplit('"').next());
+        let own = format!("first-{}-{width}-{height}", lang.tag());
+        let fits = format!("<div data-fits=\"{width} {height}\"");
+        diagram.replace(id.unwrap_or_default(), &own).replacen("<div", &fits, 1)
     });
     let place =
         page.find("class=\"diagram-place\"").and_then(|at| Some(at + page[at..].find('>')? + 1));
@@ -66,9 +70,12 @@ mod tests {
                 assert!(screen.contains(said), "{said}");
             }
             let drawings: Vec<_> = screen.split("data-fits=").skip(1).collect();
-            assert_eq!(drawings.len(), WIDTHS.len());
+            assert_eq!(drawings.len(), SIZES.len());
             for drawing in drawings {
-                assert!(drawing.contains("width={"), "it does not say how it fits a wider place");
+                assert!(
+                    drawing.contains("data-plot="),
+                    "it does not say how it fits a wider place"
+                );
             }
         }
     }

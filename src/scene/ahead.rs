@@ -1,8 +1,9 @@
 //! What is still to come: messages in flight and running timers.
 
 use super::Plan;
-use super::arrows::{beside, wire};
-use super::labels::{ABOVE, Face, LINE, Label, Placer, shorten};
+use super::arrows::{door, route};
+use super::labels::Label;
+use super::route::Route;
 use super::track::duration;
 use crate::engine::{Instruction, Trigger};
 use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
@@ -33,6 +34,10 @@ pub struct Flight {
     pub label: Option<Label>,
     /// For screen readers.
     pub name: String,
+    /// The line as drawn. It ends early if the message waits at a paused node.
+    pub(crate) route: Route,
+    pub(crate) colour: &'static str,
+    pub(super) short: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -64,6 +69,9 @@ impl TimerTick {
 /// The least distance between two targets on a lane.
 const APART: f64 = 27.0;
 
+/// Beyond so many messages in flight, the others are plain lines.
+pub(super) const DETAILED: usize = 24;
+
 /// An item that still needs its place on the lane.
 enum Due {
     Flight(FlightView),
@@ -71,7 +79,7 @@ enum Due {
 }
 
 /// The soonest first.
-pub(super) fn ahead(plan: &Plan<'_>, placer: &mut Placer) -> (Vec<Flight>, Vec<TimerTick>) {
+pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
     let mut due: Vec<(Span, NodeId, Due)> = Vec::new();
     let mut expect = |remaining, node, what| {
         let at = due.partition_point(|(r, n, _)| (*r, *n) <= (remaining, node));
@@ -90,15 +98,9 @@ pub(super) fn ahead(plan: &Plan<'_>, placer: &mut Placer) -> (Vec<Flight>, Vec<T
         let x = plan.ahead.x(remaining).max(*last + APART).round();
         *last = x;
         match due {
-            Due::Flight(view) => flights.extend(flight(plan, view, x)),
+            Due::Flight(view) => flights.extend(flight(plan, view, x, flights.len())),
             Due::Timer(tick) => timers.push(TimerTick { at: (x, tick.at.1), ..tick }),
         }
-    }
-    for tick in &mut timers {
-        tick.label = name_of(plan, tick, placer);
-    }
-    for flight in &mut flights {
-        flight.label = text_of(plan, flight, placer);
     }
     (flights, timers)
 }
@@ -153,7 +155,7 @@ fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     })
 }
 
-fn flight(plan: &Plan<'_>, view: FlightView, x: f64) -> Option<Flight> {
+fn flight(plan: &Plan<'_>, view: FlightView, x: f64, nth: usize) -> Option<Flight> {
     let number = plan.under_way.number(view.at)?;
     let line = plan.index.messages().get(number as usize)?;
     let (from, to) = (plan.frame.line(view.at.from), plan.frame.line(view.at.to));
@@ -162,7 +164,12 @@ fn flight(plan: &Plan<'_>, view: FlightView, x: f64) -> Option<Flight> {
     let words = plan.words;
     let said = [plan.name(view.at.from), plan.name(view.at.to), &view.text];
     let left = fill(words.arrives_in, &[&duration(view.remaining)]);
+    let may_wait = nth < DETAILED && view.remaining.is_zero();
+    let door = may_wait.then(|| door(plan, line, plan.position)).flatten();
     Some(Flight {
+        route: route(plan, line, (door.unwrap_or(x), to)),
+        colour: plan.colour_of_message(line),
+        short: words.phrase(&view.short),
         number,
         at: view.at,
         remaining: view.remaining,
@@ -175,43 +182,5 @@ fn flight(plan: &Plan<'_>, view: FlightView, x: f64) -> Option<Flight> {
         name: format!("{} · {left}", fill(words.message, &said)),
         text: view.text,
         gloss: view.gloss,
-    })
-}
-
-/// The maximum widths of a label, tried in this order. In the last, only a whole text says anything.
-const WIDTHS: [f64; 3] = [240.0, 140.0, 84.0];
-
-/// Beside the part of the arrow that lies ahead.
-fn text_of(plan: &Plan<'_>, flight: &Flight, placer: &mut Placer) -> Option<Label> {
-    let (left, right) = (plan.track.end() + 4.0, plan.right());
-    WIDTHS.into_iter().find_map(|widest| {
-        let text = wire(plan, (&flight.text, flight.gloss), widest)?;
-        if widest == WIDTHS[2] && text.contains('…') {
-            return None;
-        }
-        let places = beside(&plan.frame, &text, (flight.now, flight.end)).filter(|label| {
-            let room = label.room;
-            let inside = room.x >= left && room.x + room.w <= right;
-            inside && plan.frame.is_open(room.y, room.y + room.h)
-        });
-        placer.first_free(places)
-    })
-}
-
-/// Above its tick.
-fn name_of(plan: &Plan<'_>, tick: &TimerTick, placer: &mut Placer) -> Option<Label> {
-    let (left, right) = (plan.track.end() + 4.0, plan.right());
-    [160.0, 120.0, 60.0].into_iter().find_map(|widest| {
-        let text = shorten(&tick.title, Face::Sans, widest)?;
-        let w = super::labels::width(&text, Face::Sans) + 4.0;
-        let rows = [tick.at.1 - ABOVE, tick.at.1 - ABOVE - LINE];
-        let places = rows.into_iter().flat_map(|y| {
-            [(tick.at.0 - w / 2.0, y), (tick.at.0 - 8.0, y), (tick.at.0 + 8.0 - w, y)]
-        });
-        let inside = places.filter(|(x, y)| {
-            let open = plan.frame.is_open(y - LINE / 2.0, y + LINE / 2.0);
-            open && *x >= left && x + w <= right
-        });
-        placer.first_free(inside.map(|(x, y)| Label::at(text.clone(), Face::Sans, x, y)))
     })
 }

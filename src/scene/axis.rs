@@ -1,8 +1,8 @@
 //! The time axis, with the flags of broken laws.
 
 use super::Plan;
-use super::labels::{Face, Label, Placer, Rect, shorten, width};
-use super::track::{LONG, duration, moment};
+use super::labels::{Face, LINE, Label, Placer, Rect, shorten, width};
+use super::track::{LONG, duration, is_busy, moment};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::words::diagram::fill;
@@ -19,7 +19,7 @@ pub struct Tick {
     pub name: String,
 }
 
-/// A long wait, or many steps that do not matter, in little room.
+/// A long wait, or folded steps, in little room.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Break {
     /// The step that followed.
@@ -27,7 +27,10 @@ pub struct Break {
     /// How many steps are not shown.
     pub hidden: usize,
     pub x: f64,
-    /// The duration, if there is room.
+    pub(crate) w: f64,
+    /// Whether changes of bars are folded too, so that it must cover them.
+    pub(crate) is_opaque: bool,
+    /// The duration and number of folded steps, if there is room.
     pub label: Option<Label>,
 }
 
@@ -48,72 +51,65 @@ pub struct Moment {
 }
 
 /// Distance of the labels below the axis.
-const BELOW: f64 = 21.0;
+const BELOW: f64 = 12.0;
 
 /// The area of the playhead's own label.
 fn pill(plan: &Plan<'_>) -> Rect {
-    Rect { x: plan.track.end() - 42.0, y: plan.frame.axis + 8.0, w: 84.0, h: 24.0 }
+    Rect { x: plan.track.end() - 38.0, y: plan.frame.axis, w: 76.0, h: 24.0 }
 }
 
-/// The visible steps, and the long waits between them.
+/// Lays out the visible steps, and the long waits and folds between them.
 pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     let (track, words) = (&plan.track, plan.words);
-    let y = plan.frame.axis + BELOW;
-    let pill = pill(plan);
-    let mut last = f64::MIN;
-    let (mut ticks, mut breaks) = (Vec::new(), Vec::new());
     let mut placer = Placer::default();
-    for (last_step, step) in track.steps() {
-        let (x, before) = (track.x(step), track.x(last_step));
-        let time = moment(plan.index.time(step));
-        let w = width(&time, Face::Sans) + 4.0;
-        let label = Label::at(time.clone(), Face::Sans, x - w / 2.0, y);
-        let is_free = label.room.x >= last + 10.0;
-        if is_free {
-            last = label.room.x + label.room.w;
-        }
-        let waited = plan.index.time(step).minus(plan.index.time(last_step));
-        let hidden = step.saturating_sub(last_step + 1);
-        if waited >= LONG || hidden >= MANY {
-            breaks.push(gap(plan, (step, hidden), (before, x), waited, &mut placer));
+    placer.take(pill(plan));
+    let mut write = |text: &str, x: f64, margin: f64| {
+        let (at, w) = ((x, plan.frame.axis + BELOW), width(text, Face::Sans) + 4.0);
+        let room = Rect::around(at, w, LINE);
+        let fits = room.x >= plan.left() && placer.is_free(&Rect::around(at, w + margin, LINE));
+        fits.then(|| {
+            placer.take(room);
+            Label::within(text, room)
+        })
+    };
+    let (mut ticks, mut breaks, mut waits) = (Vec::new(), Vec::new(), Vec::new());
+    for (before, step) in track.steps().filter(|(_, step)| track.x(*step) > plan.left() - 24.0) {
+        let (from, x, time) = (track.x(before), track.x(step), plan.index.time(step));
+        let (waited, hidden) =
+            (time.minus(plan.index.time(before)), step.saturating_sub(before + 1));
+        if waited >= LONG || hidden > 0 {
+            let (x, w) = ((from + x) / 2.0, ((x - from) * 0.5).max(x - from - 32.0).max(3.0));
+            let is_opaque = is_busy(plan.index.claim_changes(), before, step)
+                || is_busy(plan.index.posting_changes(), before, step)
+                || is_busy(plan.index.health_changes(), before, step);
+            let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
+            let label =
+                (hidden >= MANY && !plan.frame.is_strip).then(|| write(&text(), x, 8.0)).flatten();
+            breaks.push(Break { step, hidden, x, w, is_opaque, label });
         }
         let name = match step {
-            0 => fill(words.start, &[&time]),
-            _ => fill(words.step, &[&step.to_string(), &time]),
+            0 => fill(words.start, &[&moment(time)]),
+            _ => fill(words.step, &[&step.to_string(), &moment(time)]),
         };
-        let label = Some(label).filter(|label| is_free && !label.room.overlaps(&pill));
-        ticks.push(Tick { step, x, from: before.min(x - 28.0) + 14.0, label, name });
+        ticks.push(Tick { step, x, from, label: None, name });
+        waits.push(if step == 0 { LONG } else { waited });
     }
-    let left = plan.left() - 24.0;
-    ticks.retain(|tick| tick.x > left);
-    breaks.retain(|one| one.x > left);
-    ticks.iter_mut().for_each(|tick: &mut Tick| plan.keep_whole(&mut tick.label));
-    breaks.iter_mut().for_each(|one| plan.keep_whole(&mut one.label));
+    // The times after long waits say the most.
+    let mut written = Vec::new();
+    for (least, margin) in [(LONG, 24.0), (Span::ms(50), 48.0), (Span::us(1), 160.0)] {
+        for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
+            let text = duration(plan.index.time(tick.step));
+            if !written.contains(&text) {
+                tick.label = write(&text, tick.x, margin);
+                written.extend(tick.label.is_some().then_some(text));
+            }
+        }
+    }
     (ticks, breaks)
 }
 
-/// So many steps that are not shown have a sign, however short they took.
+/// A fold of so many steps says how many.
 const MANY: usize = 12;
-
-fn gap(
-    plan: &Plan<'_>,
-    (step, hidden): (usize, usize),
-    (from, to): (f64, f64),
-    waited: Span,
-    placer: &mut Placer,
-) -> Break {
-    let x = (from + to) / 2.0;
-    let brief = duration(waited);
-    let full = fill(plan.words.folded, &[&brief, &hidden.to_string()]);
-    let full = (hidden >= MANY).then_some(full);
-    let labels = full.into_iter().chain([brief]).map(|text| {
-        let w = width(&text, Face::Sans) + 4.0;
-        Label::at(text, Face::Sans, x - w / 2.0, plan.frame.axis)
-    });
-    // The next tick's room is its own.
-    let inside = labels.filter(|label| hidden < MANY || label.room.w <= to - from + 24.0);
-    Break { step, hidden, x, label: placer.first_free(inside) }
-}
 
 /// The moments ahead that have a mark.
 const MARKED: [Span; 5] = [Span::ms(10), Span::ms(100), Span::s(1), Span::s(10), Span::s(60)];
@@ -134,7 +130,7 @@ pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
 }
 
 /// The visible steps that broke a law.
-pub(super) fn flags(plan: &Plan<'_>) -> Vec<Flag> {
+pub(super) fn flags(plan: &Plan<'_>, placer: &mut Placer) -> Vec<Flag> {
     let mut flags: Vec<Flag> = Vec::new();
     for (law, step) in plan.index.breaks() {
         let step = *step as usize;
@@ -149,24 +145,21 @@ pub(super) fn flags(plan: &Plan<'_>) -> Vec<Flag> {
             }
         }
     }
-    let mut placer = Placer::default();
-    for flag in &mut flags {
+    for flag in flags.iter_mut().rev() {
         let breaches: Vec<_> = flag.laws.iter().map(|law| plan.words.breach(*law)).collect();
         let text = breaches.join(" · ");
-        flag.label = flag_label(plan, flag.x, &text, &mut placer);
+        flag.label =
+            (!plan.frame.is_strip).then(|| flag_label(plan, flag.x, &text, placer)).flatten();
         flag.name = fill(plan.words.summary_break, &[&flag.step.to_string(), &text]);
     }
     flags
 }
 
 fn flag_label(plan: &Plan<'_>, x: f64, text: &str, placer: &mut Placer) -> Option<Label> {
-    let y = plan.frame.top / 2.0 - 1.0;
-    [400.0, 180.0, 110.0, 60.0].into_iter().find_map(|widest| {
+    [400.0, 180.0, 110.0].into_iter().find_map(|widest| {
         let text = shorten(text, Face::Strong, widest)?;
-        let w = width(&text, Face::Strong) + 4.0;
-        let places = [x - 8.0 - w, x + 8.0];
-        let last = plan.track.end() - 7.0;
-        let inside = places.into_iter().filter(|x| *x >= plan.left() && x + w <= last);
-        placer.first_free(inside.map(|x| Label::at(text.clone(), Face::Strong, x, y)))
+        let w = width(&text, Face::Strong) + 12.0;
+        let inside = [x - w, x].into_iter().filter(|x| *x >= plan.left() && x + w <= plan.right());
+        placer.first_free(inside.map(|x| Label::within(&text, Rect { x, y: 1.0, w, h: LINE })))
     })
 }

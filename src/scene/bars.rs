@@ -3,8 +3,8 @@
 
 use super::Plan;
 use super::claims::{But, Content, Says, contents};
-use super::frame::BAR;
-use super::labels::{Face, Label, shorten, width};
+use super::labels::{Label, Rect};
+use crate::engine::News;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, PaymentId};
 use crate::words::diagram::fill;
@@ -19,7 +19,7 @@ pub enum BarKind {
     Doubt,
     /// A payment is booked here.
     Booked,
-    /// It will be, or not.
+    /// Not settled yet, and not wrong: promised, in doubt, reserved, or about to be brought up to date.
     Promised,
 }
 
@@ -41,9 +41,16 @@ pub struct Bar {
     pub expected: Option<f64>,
     pub label: Option<Label>,
     pub name: String,
+    pub(crate) colour: &'static str,
+    /// Candidates for its label, longest first.
+    pub(super) texts: Vec<String>,
 }
 
 impl Bar {
+    pub(super) fn area(&self) -> Rect {
+        Rect { x: self.x, y: self.y, w: self.w, h: self.h }
+    }
+
     /// Unique within the run.
     pub fn number(&self) -> u64 {
         let [lane, holder, kind] = [self.lane.0, self.holder.0, self.kind as u8].map(u64::from);
@@ -53,16 +60,17 @@ impl Bar {
 }
 
 impl Says {
-    fn kind(self, lane: NodeId, holder: NodeId) -> BarKind {
+    /// Chooses the bar. Copies and old leaders lag behind in every run, so that is wrong only in one that `is_troubled`.
+    fn kind(self, lane: NodeId, holder: NodeId, is_troubled: bool) -> BarKind {
         match self {
             Says::OnRecord => BarKind::Record,
             Says::Leads(_) if lane != holder => BarKind::Record,
             Says::Shows(_) => BarKind::Record,
             Says::Believes | Says::WorksOn(_) | Says::Leads(_) => BarKind::Belief,
-            Says::BelievesBut(_) | Says::InDoubt | Says::Reserved | Says::Undoable => {
-                BarKind::Doubt
-            }
-            Says::BothWorkOn(..) | Says::Replaced(..) | Says::ShowsBut(..) => BarKind::Doubt,
+            Says::InDoubt | Says::Reserved | Says::Undoable => BarKind::Promised,
+            Says::Replaced(..) | Says::ShowsBut(..) if !is_troubled => BarKind::Promised,
+            Says::Replaced(..) | Says::ShowsBut(..) => BarKind::Doubt,
+            Says::BelievesBut(_) | Says::BothWorkOn(..) => BarKind::Doubt,
         }
     }
 }
@@ -72,22 +80,22 @@ const OPENING: usize = 64;
 
 pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
     let changes = plan.index.claim_changes();
-    let first =
-        changes.partition_point(|(since, _)| *since as usize <= plan.track.base()).max(1) - 1;
     let last = changes.partition_point(|(since, _)| *since as usize <= plan.position);
-    let seen = changes.get(first..last).unwrap_or(&[]);
-    let served = changes[..last].iter().take(OPENING).chain(seen);
+    let seen = plan.track.changes(changes);
+    let served = changes[..last].iter().take(OPENING).chain(seen.iter().copied());
     let served =
         served.into_iter().any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some());
 
     let mut open: Vec<(Content, usize)> = Vec::new();
     let mut bars = Vec::new();
+    let trouble = plan.index.news().iter().find(|(_, it)| matches!(it, News::Fault | News::Broken));
+    let trouble = trouble.map_or(usize::MAX, |(step, _)| *step as usize);
     for (since, claims) in seen {
         let (claims, since) = (contents(claims, served), *since as usize);
         open.retain(|(claim, began)| {
             let goes_on = claims.contains(claim);
             if !goes_on {
-                bars.extend(bar(plan, claim, *began, Some(since)));
+                join(&mut bars, bar(plan, claim, *began, Some(since), trouble));
             }
             goes_on
         });
@@ -97,42 +105,63 @@ pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
             }
         }
     }
-    bars.extend(open.iter().filter_map(|(claim, began)| bar(plan, claim, *began, None)));
+    for (claim, began) in &open {
+        join(&mut bars, bar(plan, claim, *began, None, trouble));
+    }
     bars
 }
 
-fn bar(plan: &Plan<'_>, content: &Content, since: usize, until: Option<usize>) -> Option<Bar> {
-    let (lane, holder, says) = *content;
-    let kind = says.kind(lane, holder);
-    let end = until.map_or(plan.track.end(), |step| plan.track.x(step));
-    let x = plan.track.x(since);
-    if end <= plan.left() {
-        return None;
+/// Adds a bar. A contradiction that goes on for another reason stays one bar, with the texts that are true of all of it.
+fn join(bars: &mut Vec<Bar>, bar: Bar) {
+    let last = bars.iter_mut().rev().find(|last| last.lane == bar.lane).filter(|last| {
+        [last.kind, bar.kind] == [BarKind::Doubt; 2]
+            && (last.x + last.w - bar.x).abs() < 0.01
+            && last.texts.iter().filter(|text| bar.texts.contains(text)).count() > 1
+    });
+    let Some(last) = last else { return bars.push(bar) };
+    last.w += bar.w;
+    last.texts.retain(|text| bar.texts.contains(text));
+    if !last.name.contains(&bar.name) {
+        last.name = format!("{} · {}", last.name, bar.name);
     }
-    let said = said(plan, holder, says);
-    let mut bar = Bar {
+}
+
+/// Lays out a claim. `trouble` is the step of the first fault or broken law.
+fn bar(
+    plan: &Plan<'_>,
+    content: &Content,
+    since: usize,
+    until: Option<usize>,
+    trouble: usize,
+) -> Bar {
+    let (lane, holder, says) = *content;
+    let last = until.unwrap_or(plan.position);
+    let kind = says.kind(lane, holder, trouble <= last);
+    let x = plan.track.x(since);
+    let mut texts = said(plan, holder, says);
+    texts.extend((kind == BarKind::Doubt).then(|| "!".to_owned()));
+    Bar {
         kind,
         lane,
         holder,
         payment: None,
         since,
         x,
-        w: end - x,
+        w: plan.track.x(last) - x,
         y: plan.frame.bar(lane),
-        h: BAR,
+        h: plan.frame.bar_height(),
         expected: until.is_none().then(|| expected(plan, kind, lane)).flatten(),
         label: None,
-        name: said.first().cloned().unwrap_or_default(),
-    };
-    bar.label = label(plan, &bar, &said, until.is_none());
-    Some(bar)
+        name: texts.first().cloned().unwrap_or_default(),
+        colour: plan.colour(holder),
+        texts,
+    }
 }
 
 /// The texts of a bar, longest first.
 fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
     let words = plan.words;
     let name = |node| plan.name(node);
-    let doubt = |text: String| vec![text, "!".to_owned()];
     match says {
         Says::OnRecord => vec![fill(words.on_record, &[name(holder)]), name(holder).to_owned()],
         Says::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
@@ -143,11 +172,11 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
                 But::Also(other) => fill(words.but_also, &[name(other)]),
                 But::LeaseOver => words.but_lease_over.to_owned(),
             };
-            vec![full, words.believes_but.to_owned(), "!".to_owned()]
+            vec![full, words.believes_but.to_owned(), words.believes_short.to_owned()]
         }
-        Says::InDoubt => doubt(words.in_doubt.to_owned()),
-        Says::Reserved => doubt(words.reserved.to_owned()),
-        Says::Undoable => doubt(words.undoable.to_owned()),
+        Says::InDoubt => vec![words.in_doubt.to_owned()],
+        Says::Reserved => vec![words.reserved.to_owned()],
+        Says::Undoable => vec![words.undoable.to_owned()],
         Says::WorksOn(task) => vec![fill(words.works_on, &[task.to_string()]), task.to_string()],
         Says::BothWorkOn(task, other) => {
             let task = task.to_string();
@@ -158,37 +187,20 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
             vec![fill(words.leads, &[name(holder), &term]), fill(words.leads_short, &[&term])]
         }
         Says::Replaced(term, other) => {
-            doubt(fill(words.but_replaced, &[&term.to_string(), name(other)]))
+            let term = term.to_string();
+            vec![fill(words.but_replaced, &[&term, name(other)]), fill(words.leads_short, &[&term])]
         }
         Says::Shows(balance) => vec![balance.to_string()],
         Says::ShowsBut(balance, original) => {
             let (balance, original) = (balance.to_string(), original.to_string());
-            vec![fill(words.but_has, &[&balance, name(holder), &original]), balance, "!".to_owned()]
+            vec![fill(words.but_has, &[&balance, name(holder), &original]), balance]
         }
     }
 }
 
-/// The longest text that fits into the visible part of the bar. An open doubt may also use the space
-/// right of the playhead.
-fn label(plan: &Plan<'_>, bar: &Bar, said: &[String], is_open: bool) -> Option<Label> {
-    let y = bar.y + bar.h / 2.0;
-    let face = if bar.kind == BarKind::Doubt { Face::Strong } else { Face::Sans };
-    let x = bar.x.max(plan.left()) + 6.0;
-    let inside = bar.x + bar.w - x - 8.0;
-    let now = plan.track.end();
-    let is_free_ahead = bar.kind == BarKind::Doubt && is_open;
-    let beside = if is_free_ahead { plan.right() - now - 20.0 } else { 0.0 };
-    let found = said.iter().find_map(|text| {
-        let w = width(text, face);
-        let x = if w <= inside { Some(x) } else { (w <= beside).then_some(now + 9.0) };
-        x.map(|x| Label::at(text.clone(), face, x, y))
-    });
-    found.or_else(|| Some(Label::at(shorten(said.last()?, face, inside)?, face, x, y)))
-}
-
 /// Where the timer that ends the lease stands.
 fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
-    if kind == BarKind::Doubt {
+    if kind == BarKind::Doubt || plan.frame.is_strip {
         return None;
     }
     let view = plan.timeline.world().node(lane)?;

@@ -1,36 +1,31 @@
 //! Measures of the drawing, in pixels.
 
-use super::labels::LINE;
-use super::postings;
+use super::labels::{self, Face};
+use crate::engine::Timeline;
 use crate::kernel::NodeId;
 use crate::protocols::Role;
-use crate::protocols::simulation::Simulation;
 use crate::words::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {
     pub width: f64,
-    /// The target height; lanes adapt within limits. 0 uses the natural height.
+    /// The lanes share it, as long as their names can be read. 0 uses the natural height.
     pub height: f64,
     pub lang: Lang,
     /// Show the whole run, drawn smaller, not the last steps in full.
     pub fit: bool,
 }
 
-/// Above this number, lanes are closer together.
-const MANY: usize = 6;
+/// The height of a bar.
+const BAR: f64 = 16.0;
 
-/// Height of the flags above the lanes.
-const TOP: f64 = 30.0;
+/// The distance between the names and the first step.
+pub(super) const MARGIN: f64 = 12.0;
 
-/// Height of the time axis.
-const AXIS: f64 = 40.0;
-
-/// Height of a lease or belief bar.
-pub(super) const BAR: f64 = 20.0;
-
-/// Between the names and the first step.
-pub(super) const MARGIN: f64 = 30.0;
+/// Heights of a lane: the least for its name, the least for labels in comfort, and without a given height.
+const LEAST: f64 = 13.0;
+const TIGHT: f64 = 48.0;
+const NATURAL: f64 = 80.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
@@ -44,38 +39,65 @@ pub struct Frame {
     pub playhead: f64,
     /// Where the playhead is when there is nothing to fit.
     usual: f64,
-    lanes: usize,
+    /// The room that is kept for the future.
+    pub(crate) reserve: f64,
+    /// Whether there is room only for bars, faults, broken laws and the playhead.
+    pub(crate) is_strip: bool,
+    /// One bit for each node that has no lane.
+    absent: u64,
     /// Whether what nodes have booked stands below their bars, not in their place.
     pub(super) two_rows: bool,
 }
 
 impl Frame {
-    pub(super) fn of(viewport: &Viewport, world: &Simulation) -> Frame {
-        let lanes = world.names().len();
-        // A replica has a leader and a log.
-        let two_rows = !world.nodes_as(Role::Replica).is_empty();
+    /// A lower place gets a strip.
+    pub(crate) const STRIP: f64 = 130.0;
+    /// A narrower place gets narrower margins.
+    pub(crate) const NARROW: f64 = 600.0;
+
+    /// Measures a drawing. If the run `is_known` to its end, tight lanes leave out nodes that never take part.
+    pub(super) fn of(viewport: &Viewport, timeline: &Timeline, is_known: bool) -> Frame {
+        let names = timeline.world().names();
         let width = viewport.width.max(280.0).round();
-        let gutter = match width {
-            w if w < 500.0 => 82.0,
-            w if w < 900.0 => 124.0,
-            _ => 150.0,
+        let (is_given, is_narrow) = (viewport.height > 0.0, width < Frame::NARROW);
+        let is_strip = is_given && viewport.height < Frame::STRIP;
+        let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (10.0, 22.0, LEAST) };
+        let room = viewport.height - top - below;
+        let leaves_out =
+            is_known && is_given && !timeline.is_empty() && room < TIGHT * names.len() as f64;
+        let idle = (0..names.len().min(63) as u8)
+            .filter(|node| leaves_out && !timeline.index().takes_part(NodeId(*node)));
+        let absent = idle.fold(0u64, |bits, node| bits | 1 << node);
+        let count = (names.len() - absent.count_ones() as usize).max(1) as f64;
+        let lane = if is_given { (room / count).max(least) } else { NATURAL };
+        let longest = names.iter().map(|it| labels::width(it, Face::Strong)).fold(56.0, f64::max);
+        let gutter = match is_narrow {
+            _ if is_strip && (is_narrow || lane < 11.0) => 0.0,
+            true => longest.min(84.0).ceil() + 10.0,
+            false => longest.min(140.0).ceil() + 24.0,
         };
-        let (least, natural, most) = match lanes {
-            0..=MANY => (58.0, 92.0, 116.0),
-            // Closer together, so that the last one and the time stay visible.
-            _ => (56.0, 72.0, 116.0),
+        let reserve = match is_narrow {
+            _ if is_strip => MARGIN,
+            true => 60.0,
+            false => 110.0,
         };
-        let least = if two_rows { 84.0 } else { least };
-        let count = lanes.max(1) as f64;
-        let fitting = (viewport.height - TOP - AXIS) / count;
-        let lane =
-            if viewport.height > 0.0 { fitting.min(most).max(least) } else { natural }.floor();
-        let axis = TOP + lane * count;
-        let part = |part: f64| (gutter + (width - gutter) * part).floor();
-        let usual = part(0.7);
-        let playhead = if viewport.fit { part(0.84).min(width - 84.0).max(usual) } else { usual };
-        let height = axis + AXIS;
-        Frame { width, height, gutter, top: TOP, lane, axis, playhead, usual, lanes, two_rows }
+        let usual = (gutter + (width - gutter) * 0.7).floor();
+        let axis = (top + lane * count).round();
+        Frame {
+            width,
+            height: axis + below,
+            gutter,
+            top,
+            lane,
+            axis,
+            playhead: if viewport.fit || is_strip { width - reserve } else { usual },
+            usual,
+            reserve,
+            is_strip,
+            absent,
+            // A replica has a leader and a log.
+            two_rows: !timeline.world().nodes_as(Role::Replica).is_empty(),
+        }
     }
 
     /// While the run is too short to fill the past, the playhead is at the end of the run and moves
@@ -85,12 +107,12 @@ impl Frame {
     }
 
     /// The playhead is at the end of a run of this length.
-    pub(super) fn ended(self, length: f64) -> Frame {
+    pub(crate) fn ended(self, length: f64) -> Frame {
         Frame { playhead: self.start() + length, ..self }
     }
 
     /// Where a run begins that is seen as a whole.
-    pub(super) fn start(&self) -> f64 {
+    pub(crate) fn start(&self) -> f64 {
         self.gutter + MARGIN
     }
 
@@ -111,46 +133,55 @@ impl Frame {
 
     /// Width of the axis ahead.
     pub fn future(&self) -> f64 {
-        let room = |playhead: f64| self.width - playhead - self.nearest() - 24.0;
+        let room = |playhead: f64| self.width - playhead - self.nearest() - 14.0;
         room(self.playhead).min(room(self.usual) * 1.6).max(24.0)
     }
 
+    /// Tells whether a node has a lane.
+    pub(crate) fn has(&self, node: NodeId) -> bool {
+        self.absent >> node.0.min(63) & 1 == 0
+    }
+
+    /// Returns the left edge of the names.
+    pub(crate) fn indent(&self) -> f64 {
+        if self.width < Frame::NARROW { 6.0 } else { 16.0 }
+    }
+
     pub fn lane_top(&self, node: NodeId) -> f64 {
-        self.top + self.lane * node.index() as f64
+        let absent_above = (self.absent & ((1 << node.0.min(63)) - 1)).count_ones();
+        self.top + self.lane * f64::from(u32::from(node.0) - absent_above)
     }
 
     /// The lane's centre line.
     pub fn line(&self, node: NodeId) -> f64 {
-        self.lane_top(node) + (self.lane * 0.44).floor() + 0.5
+        (self.lane_top(node) + self.lane / 2.0).floor() + 0.5
     }
 
-    /// The top of the lane's bars, below its line.
+    /// The top of the lane's bars.
     pub fn bar(&self, node: NodeId) -> f64 {
-        self.line(node) + 9.5
+        self.line(node) - self.bar_height() / 2.0
+    }
+
+    pub(crate) fn bar_height(&self) -> f64 {
+        ((self.lane * 0.41).floor() * 2.0).clamp(2.0, BAR)
     }
 
     /// The top and the height of what a lane has booked.
     pub(super) fn posting(&self, node: NodeId) -> (f64, f64) {
-        let bar = self.bar(node);
-        if self.two_rows { (bar + BAR + 3.0, postings::HEIGHT) } else { (bar, BAR) }
+        let (top, height) = (self.bar(node), self.bar_height());
+        (if self.two_rows { top + height + 2.0 } else { top }, height)
     }
 
-    /// The nearest height to `y` where a line of text touches no lane's line or bar.
-    pub(super) fn open_near(&self, y: f64) -> Option<f64> {
-        let nearby = [0.0, -3.0, 3.0, -6.0, 6.0, -10.0, 10.0, -14.0, 14.0];
-        nearby.map(|by| y + by).into_iter().find(|y| self.is_open(y - LINE / 2.0, y + LINE / 2.0))
+    /// Tells whether there is room for what lanes have booked.
+    pub(super) fn has_postings(&self) -> bool {
+        !self.two_rows || self.lane >= NATURAL
     }
 
-    /// Whether a label fits between two heights without touching a lane's line or bar.
-    pub(super) fn is_open(&self, from: f64, to: f64) -> bool {
-        if from < self.top || to > self.axis - 8.0 {
-            return false;
-        }
-        let nodes = (0..self.lanes).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
-        nodes.into_iter().all(|node| {
-            let line = self.line(node);
-            let (row, height) = self.posting(node);
-            from >= row + height + 1.0 || to <= line - 8.0
-        })
+    /// Lists the middles of the gaps between lanes, on the way from one height to another.
+    pub(super) fn gaps(&self, from: f64, to: f64) -> impl Iterator<Item = f64> {
+        let [from, to] = [from, to].map(|y| ((y - self.top) / self.lane) as i32);
+        let rows =
+            (0..(to - from).abs()).map(move |n| if to > from { from + n + 1 } else { from - n });
+        rows.map(|row| self.top + self.lane * f64::from(row))
     }
 }

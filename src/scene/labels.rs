@@ -8,9 +8,6 @@ pub const TEXT: f64 = 12.0;
 /// Line height.
 pub const LINE: f64 = 16.0;
 
-/// From a lane's line up to the centre of the text above it. With more, the closest lanes would have no room for it.
-pub(super) const ABOVE: f64 = 17.0;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Face {
     /// Messages, rules and timers.
@@ -29,6 +26,14 @@ pub struct Rect {
 }
 
 impl Rect {
+    pub(super) fn around((x, y): (f64, f64), w: f64, h: f64) -> Rect {
+        Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
+    }
+
+    pub(crate) fn centre(&self) -> (f64, f64) {
+        (self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
     pub fn overlaps(&self, other: &Rect) -> bool {
         self.x < other.x + other.w
             && other.x < self.x + self.w
@@ -66,6 +71,10 @@ pub struct Label {
 }
 
 impl Label {
+    pub(super) fn within(text: &str, room: Rect) -> Label {
+        Label { text: text.to_owned(), x: room.x + 2.0, y: room.centre().1 + TEXT * 0.35, room }
+    }
+
     /// `x` is the left edge, `y` the centre.
     pub fn at(text: String, face: Face, x: f64, y: f64) -> Label {
         let room = Rect { x, y: y - LINE / 2.0, w: width(&text, face) + 4.0, h: LINE };

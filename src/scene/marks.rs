@@ -1,11 +1,13 @@
 //! Marks: what a step did at a node.
 
-use super::Plan;
-use super::labels::{ABOVE, Face, LINE, Label, Placer, width};
+use super::labels::Label;
 use super::lanes::factor;
 use super::track::duration;
+use super::{Arrow, Flight, Plan, Rank};
 use crate::engine::By;
 use crate::kernel::{Action, InFlight, Jump, NodeId, Span};
+use crate::protocols::Role;
+use crate::protocols::card::Machine;
 use crate::protocols::simulation::{Event, StepRecord};
 use crate::words::diagram::fill;
 
@@ -46,40 +48,74 @@ pub struct Mark {
     pub label: Option<Label>,
     /// For screen readers.
     pub name: String,
+    pub(crate) colour: &'static str,
+    /// Whether the node did something, and waited until it was on disk.
+    pub(crate) is_durable: bool,
+    pub(crate) rank: Rank,
+    /// Half the height of the bar that it lies on, or 0.
+    pub(crate) cover: f64,
+    /// Candidates for its label, longest first.
+    pub(super) texts: Vec<String>,
 }
 
+impl Mark {
+    /// Tells whether it is a round sign: a fault, or a broken law.
+    pub(crate) fn is_sign(&self) -> bool {
+        self.is_wrong || self.kind.is_fault()
+    }
+}
+
+/// Lays out the marks of the drawn steps, without labels yet.
+pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
+    let telling = telling(plan);
+    let steps = plan.track.steps().map(|(_, step)| step);
+    let steps = steps.filter(|step| !plan.frame.is_strip || plan.index.is_news(*step));
+    let marks = steps.filter_map(|step| mark(plan, step, telling.contains(&step), messages));
+    marks.filter(|mark| !plan.frame.is_strip || mark.is_sign()).collect()
+}
+
+/// The drawn messages, on which delays and duplications are marked.
+type Messages<'a> = (&'a [Arrow], &'a [Flight]);
+
 /// The steps that broke a law, and those before at which the same happened: both charges of an order.
-pub(super) fn telling(plan: &Plan<'_>) -> Vec<usize> {
-    let events = plan.index.events_between(plan.track.base(), plan.position);
+fn telling(plan: &Plan<'_>) -> Vec<usize> {
+    let events = plan.track.steps().flat_map(|(_, step)| plan.index.events_between(step, step));
+    let events: Vec<_> = events.collect();
     let breaks: Vec<_> = plan.index.breaks().iter().map(|(_, step)| *step).collect();
     let broke = events.iter().filter(|(step, _)| breaks.contains(step));
     // The first number is the payment's.
     let what = |event: &Event| (event.node, event.verb.name, event.numbers.first().copied());
     let broke: Vec<_> = broke.map(|(_, event)| what(event)).collect();
     let same = events.iter().filter(|(_, event)| broke.contains(&what(event)));
-    let same = same.map(|(step, _)| *step as usize).filter(|step| plan.track.has(*step));
+    let same = same.map(|(step, _)| *step as usize);
     let mut steps: Vec<_> = same.collect();
     steps.dedup();
     steps
 }
 
 /// `None` if the step did nothing to a node or to a message in flight.
-pub(super) fn mark(
-    plan: &Plan<'_>,
-    step: usize,
-    is_telling: bool,
-    placer: &mut Placer,
-) -> Option<Mark> {
-    let record = plan.timeline.record(step)?;
+fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) -> Option<Mark> {
+    let record = plan.record(step)?;
     let entry = plan.timeline.branch().log().get(step.checked_sub(1)?)?;
     let by_hand = matches!(entry.by, By::Hand { .. });
+    let is_wrong = plan.index.breaks().iter().any(|(_, broken)| *broken as usize == step);
     let (kind, node, said) = reading(plan, &record)?;
+    if node.is_ok_and(|node| !plan.frame.has(node)) {
+        return None;
+    }
     let x = plan.track.x(step);
     let at = match node {
         Ok(node) => (x, plan.frame.line(node)),
-        Err(message) => (x, on_the_way(plan, step, x, message)),
+        Err(message) => (x, on_the_way(plan, step, message, messages)),
     };
-    let label = said.as_deref().and_then(|text| word(plan, text, at, &record, placer));
+    let is_customer = node.is_ok_and(|it| plan.timeline.world().role(it) == Some(Role::Gateway));
+    let is_durable = record.forced && !is_customer && !record.events.is_empty();
+    let on_disk = said.as_ref().filter(|_| is_durable).map(|it| fill(plan.words.on_disk, &[it]));
+    // A coordinator's write is the decision itself.
+    let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
+    let last = record.events.iter().skip(1).last().map(|it| it.verb.label.say(plan.words.lang));
+    let texts = [on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
+    let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let mut name =
         fill(plan.words.step, &[&step.to_string(), &super::moment(plan.index.time(step))]);
     for part in [Some(what(plan, &record)), said].into_iter().flatten().filter(|s| !s.is_empty()) {
@@ -89,31 +125,22 @@ pub(super) fn mark(
     if by_hand {
         name.push_str(&format!(" · {}", plan.words.by_hand));
     }
-    let is_wrong = plan.index.breaks().iter().any(|(_, broken)| *broken as usize == step);
-    Some(Mark { step, kind, by_hand, is_telling, is_wrong, at, label, name })
-}
-
-/// Above the mark, on the side without arrows.
-fn word(
-    plan: &Plan<'_>,
-    text: &str,
-    (x, line): (f64, f64),
-    record: &StepRecord,
-    placer: &mut Placer,
-) -> Option<Label> {
-    let w = width(text, Face::Strong) + 4.0;
-    let (left, middle, right) = (x + 7.0 - w, x - w / 2.0, x - 5.0);
-    let from_above = record.arrived.as_ref().is_some_and(|arrival| arrival.at.from < arrival.at.to);
-    let to_above = record.sent.iter().any(|sent| sent.at.to < sent.at.from);
-    let order = match (from_above, to_above) {
-        (false, false) => [middle, right, left],
-        (true, _) => [right + 12.0, right, left - 14.0],
-        (false, true) => [left - 14.0, left, right],
-    };
-    let rows = [line - ABOVE, line - ABOVE - LINE];
-    let places = rows.into_iter().flat_map(|y| order.map(|x| (x, y)));
-    let open = places.filter(|(_, y)| plan.frame.is_open(y - LINE / 2.0, y + LINE / 2.0));
-    placer.first_free(open.map(|(x, y)| Label::at(text.to_string(), Face::Strong, x, y)))
+    let (colour, cover) = (plan.colour(node.unwrap_or_else(|at| at.from)), plan.cover(at));
+    Some(Mark {
+        step,
+        kind,
+        by_hand,
+        is_telling,
+        is_wrong,
+        at,
+        label: None,
+        name,
+        colour,
+        is_durable,
+        rank: plan.rank(step),
+        cover,
+        texts,
+    })
 }
 
 /// Kind, place (a node or a message) and word.
@@ -133,6 +160,10 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
     let to = |node: NodeId| [plan.name(node).to_string()];
     let fault = |kind, node, said: String| Some((kind, Ok(node), Some(said)));
     match record.step.action {
+        // Elsewhere the cross on its arrow shows it.
+        Action::Drop(at) if plan.frame.is_strip => {
+            Some((MarkKind::Message, Err(at), Some(words.dropped.into())))
+        }
         Action::Elapse | Action::Drop(_) => None,
         Action::Deliver(at) => {
             record.rule.map(|_| (MarkKind::Handled, Ok(at.to), events(plan, record)))
@@ -200,29 +231,16 @@ fn what(plan: &Plan<'_>, record: &StepRecord) -> String {
     }
 }
 
-/// The height of a message at a step: exact if it was alone on its link, else halfway between the lanes.
-fn on_the_way(plan: &Plan<'_>, step: usize, x: f64, at: InFlight) -> f64 {
-    let (from, to) = (plan.frame.line(at.from), plan.frame.line(at.to));
-    let mut carried = plan.index.sent_between(plan.track.base(), step - 1).filter_map(|number| {
-        let line = plan.index.messages().get(number)?;
-        let still = line.ended.is_none_or(|(end, _)| end as usize > step);
-        (line.from == at.from && line.to == at.to && still).then_some((number, *line))
+/// Finds the height of a message at a step: on its line if that is drawn, else halfway between the lanes.
+fn on_the_way(plan: &Plan<'_>, step: usize, at: InFlight, (arrows, flights): Messages<'_>) -> f64 {
+    let ended = arrows.iter().filter(|it| it.step > step).map(|it| (it.number, it.route));
+    let all = ended.chain(flights.iter().map(|it| (it.number, it.route)));
+    let mut on_link = all.filter(|(number, _)| {
+        let line = plan.index.messages()[*number as usize];
+        (line.from, line.to) == (at.from, at.to) && (line.sent as usize) < step
     });
-    let (Some((number, line)), None) = (carried.next(), carried.next()) else {
-        return (from + to) / 2.0;
-    };
-    let end = match line.ended.filter(|(end, _)| *end as usize <= plan.position) {
-        Some((end, _)) => plan.track.x(end as usize),
-        None => due(plan, number),
-    };
-    let start = plan.track.x(line.sent as usize);
-    from + (to - from) * ((x - start) / (end - start).max(1.0)).clamp(0.0, 1.0)
-}
-
-/// Where a message in flight will arrive.
-fn due(plan: &Plan<'_>, number: usize) -> f64 {
-    let flights = plan.timeline.world().flights();
-    let is_it = |at| plan.under_way.number(at).is_some_and(|one| one as usize == number);
-    let flight = flights.into_iter().find(|flight| is_it(flight.at));
-    flight.map_or(plan.ahead.start, |flight| plan.ahead.x(flight.remaining))
+    match on_link.nth(at.nth.into()).filter(|_| !plan.frame.is_strip) {
+        Some((_, route)) => route.at(route.part_before(plan.track.x(step))).1,
+        None => (plan.frame.line(at.from) + plan.frame.line(at.to)) / 2.0,
+    }
 }

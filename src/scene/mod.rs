@@ -1,6 +1,6 @@
 //! The layout of the diagram, without drawing.
 //!
-//! It reads only the visible steps and what is in flight, so the length of a run does not matter.
+//! It reads the records of the drawn steps only, so the length of a run hardly matters.
 //! Coordinates are pixels. Horizontally, the content has its own, and [`Scene::shift`] moves it under
 //! the playhead. So an item that stays visible stays equal from step to step and is not redrawn.
 
@@ -13,14 +13,19 @@ pub mod digits;
 mod frame;
 pub mod labels;
 mod lanes;
+mod lettering;
 mod marks;
 mod postings;
+mod route;
 mod scale;
 pub mod slots;
+mod story;
 mod track;
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod truths;
 
 use std::rc::Rc;
 
@@ -30,15 +35,20 @@ pub use axis::{Break, Flag, Moment, Tick};
 pub use bars::{Bar, BarKind};
 pub use frame::{Frame, Viewport};
 pub use lanes::{Band, Lane};
+pub(crate) use lettering::Rank;
 pub use marks::{Mark, MarkKind};
+pub(crate) use route::Route;
 pub use scale::Scale;
+pub(crate) use story::Focus;
 pub use track::{Ahead, Track, duration, moment};
 
-use crate::engine::{Index, Timeline, UnderWay};
+use crate::engine::{Index, MessageLine, Timeline, UnderWay};
 use crate::kernel::NodeId;
-use crate::protocols::simulation::Simulation;
+use crate::protocols::card::Machine;
+use crate::protocols::simulation::{Simulation, StepRecord};
 use crate::words::diagram::{DiagramWords, diagram, fill};
-use labels::{Label, Placer};
+use labels::{Placer, Rect};
+use lettering::Items;
 
 /// The class that gives an element the colours of a node's lane.
 pub fn colours(node: usize) -> String {
@@ -80,6 +90,7 @@ pub struct Scene {
     pub moments: Vec<Rc<Moment>>,
     /// For screen readers.
     pub summary: String,
+    track: Track,
 }
 
 /// What every part of the layout needs.
@@ -90,30 +101,72 @@ struct Plan<'a> {
     frame: Frame,
     track: Track,
     ahead: Ahead,
-    /// Whether the whole run is to fit.
-    fit: bool,
+    focus: &'a Focus,
+    /// The areas of bars and bands.
+    covered: Vec<Rect>,
+    machines: Vec<Machine>,
+    palette: Vec<&'static str>,
     names: Vec<String>,
     under_way: UnderWay,
     position: usize,
 }
 
 impl<'a> Plan<'a> {
-    fn of(timeline: &'a Timeline, viewport: &Viewport) -> Plan<'a> {
-        let frame = Frame::of(viewport, timeline.world());
-        let past = frame.past() - frame::MARGIN;
-        let track = Track::of(timeline.index(), timeline.position(), past, viewport.fit);
-        let frame = if track.is_whole { frame.with_run(track.end()) } else { frame };
-        Plan::on(timeline, viewport, frame, track)
+    fn new(
+        timeline: &'a Timeline,
+        viewport: &Viewport,
+        focus: &'a Focus,
+        frame: Frame,
+        track: Track,
+    ) -> Plan<'a> {
+        let (world, position) = (timeline.world(), timeline.position());
+        Plan {
+            timeline,
+            index: timeline.index(),
+            words: diagram(viewport.lang),
+            frame,
+            ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
+            track,
+            focus,
+            covered: Vec::new(),
+            machines: world.machines(),
+            palette: palette(world),
+            names: world.names(),
+            under_way: timeline.under_way(position),
+            position,
+        }
     }
 
-    fn on(timeline: &'a Timeline, viewport: &Viewport, frame: Frame, track: Track) -> Plan<'a> {
-        let names = timeline.world().names();
-        let (index, position) = (timeline.index(), timeline.position());
-        let ahead = Ahead { start: track.end() + frame.nearest(), width: frame.future() };
-        let under_way = timeline.under_way(position);
-        let words = diagram(viewport.lang);
-        let fit = viewport.fit;
-        Plan { timeline, index, words, frame, track, ahead, fit, names, under_way, position }
+    fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        self.timeline.branch().cached_record(step)
+    }
+
+    fn colour(&self, node: NodeId) -> &'static str {
+        self.palette.get(node.index()).unwrap_or(&GREY)
+    }
+
+    /// Returns the sender's colour, or else the receiver's.
+    fn colour_of_message(&self, line: &MessageLine) -> &'static str {
+        self.colour(if self.colour(line.from) == GREY { line.to } else { line.from })
+    }
+
+    fn rank(&self, step: usize) -> Rank {
+        if self.focus.has(step) {
+            Rank::InFocus
+        } else if self.index.makes_news(step) {
+            Rank::News
+        } else if self.track.is_dense {
+            Rank::Background
+        } else {
+            Rank::Other
+        }
+    }
+
+    /// Returns half the height of the bar or band at a point of a lane, or 0.
+    fn cover(&self, (x, y): (f64, f64)) -> f64 {
+        let on_lane = self.covered.iter().filter(|area| (area.centre().1 - y).abs() < 0.1);
+        let here = on_lane.filter(|area| area.x - 0.1 <= x && x <= area.x + area.w + 2.1);
+        here.map(|area| area.h / 2.0).fold(0.0, f64::max)
     }
 
     fn name(&self, node: NodeId) -> &str {
@@ -125,17 +178,6 @@ impl<'a> Plan<'a> {
         self.track.end() - self.frame.past()
     }
 
-    /// Removes a label that the edge would cut off.
-    fn keep_whole(&self, label: &mut Option<Label>) {
-        let right = self.right() + 4.0;
-        if label
-            .as_ref()
-            .is_some_and(|it| it.room.x < self.left() - 4.0 || it.room.x + it.room.w > right)
-        {
-            *label = None;
-        }
-    }
-
     /// The right edge of the visible part.
     fn right(&self) -> f64 {
         self.track.end() + self.frame.width - self.frame.playhead - 4.0
@@ -145,21 +187,46 @@ impl<'a> Plan<'a> {
 impl Scene {
     /// The layout at the timeline's current step.
     pub fn of(timeline: &Timeline, viewport: &Viewport) -> Scene {
-        Scene::planned(Plan::of(timeline, viewport))
+        Scene::focused(timeline, viewport, &Focus::default())
+    }
+
+    /// Lays out the current step, with room and labels first for the steps in `focus`.
+    pub(crate) fn focused(timeline: &Timeline, viewport: &Viewport, focus: &Focus) -> Scene {
+        let frame = Frame::of(viewport, timeline, focus.part.is_some());
+        let (index, position) = (timeline.index(), timeline.position());
+        let past = frame.past() - frame::MARGIN;
+        let track = match viewport.fit {
+            // A strip is a slider, so its scale stays from one part of a lesson to the next.
+            _ if frame.is_strip => Track::fitted(index, position, past, &Focus::default()),
+            true => Track::fitted(index, position, past, focus),
+            false => Track::of(index, position, past, false),
+        };
+        let frame = if track.is_whole { frame.with_run(track.end()) } else { frame };
+        Scene::planned(Plan::new(timeline, viewport, focus, frame, track))
+    }
+
+    /// Finds the step nearest to a place in the drawing.
+    pub(crate) fn step_at(&self, x: f64) -> usize {
+        self.track.step_at(x - self.shift)
     }
 
     /// The layout of the run so far, on an axis that it shares with others and that ends at the right edge.
     pub fn beside(timeline: &Timeline, viewport: &Viewport, scale: &Scale) -> Scene {
-        let frame = Frame::of(viewport, timeline.world());
+        let frame = Frame::of(viewport, timeline, false);
         let track = scale.track(timeline, frame.reach());
-        Scene::planned(Plan::on(timeline, viewport, frame.ended(track.end()), track))
+        Scene::planned(Plan::new(
+            timeline,
+            viewport,
+            &Focus::default(),
+            frame.ended(track.end()),
+            track,
+        ))
     }
 
-    fn planned(plan: Plan<'_>) -> Scene {
+    fn planned(mut plan: Plan<'_>) -> Scene {
         let mut placer = Placer::default();
-        let (marks, arrows) = history(&plan, &mut placer);
-        let bars = [postings::postings(&plan), bars::bars(&plan)].concat();
-        let (flights, timers) = ahead::ahead(&plan, &mut placer);
+        let flags = axis::flags(&plan, &mut placer);
+        let Items { bands, bars, arrows, flights, timers, marks } = items(&mut plan, placer);
         let lanes = lanes::lanes(&plan);
         let (ticks, breaks) = axis::ticks(&plan);
         Scene {
@@ -168,8 +235,8 @@ impl Scene {
             position: plan.position,
             now: moment(plan.timeline.now()),
             summary: summary(&plan, &lanes, flights.len(), timers.len()),
-            bands: shared(lanes::bands(&plan)),
-            flags: shared(axis::flags(&plan)),
+            bands: shared(bands),
+            flags: shared(flags),
             moments: shared(axis::moments(&plan)),
             lanes: shared(lanes),
             bars: shared(bars),
@@ -180,34 +247,43 @@ impl Scene {
             ticks: shared(ticks),
             breaks: shared(breaks),
             frame: plan.frame,
+            track: plan.track,
         }
     }
 }
 
-/// The past, step by step, so that later labels do not move earlier ones. Where the whole run is to fit, there
-/// is no room for every label, so what broke a law comes first.
-fn history(plan: &Plan<'_>, placer: &mut Placer) -> (Vec<Mark>, Vec<Arrow>) {
-    let mut pending = arrows::ended(plan).into_iter().peekable();
-    let telling = marks::telling(plan);
-    let first = if plan.fit { &telling[..] } else { &[] };
-    let mut marks: Vec<Mark> =
-        first.iter().filter_map(|step| marks::mark(plan, *step, true, placer)).collect();
-    let mut arrows = Vec::new();
-    for (_, step) in plan.track.steps() {
-        if !first.contains(&step) {
-            marks.extend(marks::mark(plan, step, telling.contains(&step), placer));
-        }
-        while let Some(mut arrow) = pending.next_if(|arrow| arrow.step <= step) {
-            arrow.label = arrows::label(plan, &arrow, &arrows, placer);
-            arrows.push(arrow);
+/// Among more arrows than these, neither bows nor labels find room.
+const MOST_LABELLED: usize = 300;
+
+/// Lays out what lies among the lanes: bars, then the lines that end at them, then texts in the room that is left.
+fn items(plan: &mut Plan<'_>, placer: Placer) -> Items {
+    let mut bands = lanes::bands(plan);
+    let mut bars = postings::postings(plan);
+    bars.extend(bars::bars(plan));
+    plan.covered = bars.iter().map(Bar::area).chain(bands.iter().map(Band::area)).collect();
+    let mut arrows = if plan.frame.is_strip { Vec::new() } else { arrows::ended(plan) };
+    let (mut flights, timers) = ahead::ahead(plan);
+    let is_detailed = !plan.frame.is_strip && arrows.len() <= MOST_LABELLED;
+    if is_detailed {
+        let under_way = flights.iter_mut().take(ahead::DETAILED).map(|it| &mut it.route);
+        let mut earlier = Vec::new();
+        for route in arrows.iter_mut().map(|it| &mut it.route).chain(under_way) {
+            *route = route.avoiding(&earlier);
+            earlier.push(*route);
         }
     }
-    let left = plan.left();
-    marks.retain(|mark| mark.at.0 > left - 24.0);
-    arrows.retain(|arrow: &Arrow| arrow.end.0 > left - 24.0);
-    marks.iter_mut().for_each(|mark| plan.keep_whole(&mut mark.label));
-    arrows.iter_mut().for_each(|arrow| plan.keep_whole(&mut arrow.label));
-    (marks, arrows)
+    let mut marks = marks::marks(plan, (&arrows, &flights));
+    let left = plan.left() - 24.0;
+    bands.retain(|band| band.x + band.w > left);
+    bars.retain(|bar| bar.x + bar.w > left);
+    arrows.retain(|arrow| arrow.end.0 > left);
+    marks.retain(|mark| mark.at.0 > left);
+    let mut items = Items { bands, bars, arrows, flights, timers, marks };
+    lettering::label_bars(plan, &mut items);
+    if is_detailed {
+        lettering::label_the_rest(plan, &mut items, placer);
+    }
+    items
 }
 
 fn shared<T>(items: Vec<T>) -> Vec<Rc<T>> {

@@ -3,8 +3,7 @@
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
-use super::frame::BAR;
-use super::labels::{Face, Label, width};
+use super::labels::{Face, width};
 use crate::engine::Posting;
 use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed};
@@ -15,10 +14,7 @@ use crate::words::diagram::fill;
 const GAP: f64 = 2.0;
 
 pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
-    let changes = plan.index.posting_changes();
-    let first = changes.partition_point(|(since, _)| *since as usize <= plan.track.base());
-    let seen = changes[first.max(1) - 1..].iter();
-    let seen = seen.take_while(|(since, _)| *since as usize <= plan.position);
+    let seen = plan.track.changes(plan.index.posting_changes());
     let mut bars = Vec::new();
     // Others only pass payments on.
     let passes_on = [Role::Gateway, Role::Worker, Role::Acceptor]
@@ -26,7 +22,7 @@ pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
     let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
     for node in nodes.filter(|node| !passes_on.iter().flatten().any(|other| other == node)) {
         let mut stretch: (usize, Vec<Posting>) = (0, Vec::new());
-        for (since, all) in seen.clone() {
+        for (since, all) in &seen {
             let mut own: Vec<_> = all.iter().filter(|it| it.at == node).copied().collect();
             // The last one is sure to be seen.
             own.sort_by_key(|posting| posting.times > 1);
@@ -50,7 +46,7 @@ fn cells(
     let mut x = plan.track.x(*since);
     let says_more = |claim: &Claim| claim.lane == lane && claim.kind != Claimed::Held;
     let is_covered = !plan.frame.two_rows && plan.index.claims(*since).iter().any(says_more);
-    if end <= plan.left() || is_covered {
+    if is_covered || !plan.frame.has_postings() {
         return Vec::new();
     }
     // The latest ones matter most.
@@ -88,16 +84,23 @@ fn cell(plan: &Plan<'_>, lane: NodeId, since: usize, posting: &Posting, (x, w): 
     let payment = arena.payment.say(plan.words.lang).replace("{id}", &id);
     let full = fill(says, &[&payment, &posting.times.to_string()]);
     let (y, h) = plan.frame.posting(lane);
-    let face = if kind == BarKind::Doubt { Face::Strong } else { Face::Sans };
-    let left = x.max(plan.left()) + 5.0;
     let brief = if kind == BarKind::Doubt { short(posting) } else { payment };
-    let mut said = [full.clone(), brief, short(posting)]
-        .into_iter()
-        .filter(|text| width(text, face) + 6.0 <= x + w - left);
-    let label = said.next().map(|text| Label::at(text, face, left, y + h / 2.0));
-    let payment = Some(posting.payment);
-    Bar { kind, lane, holder: lane, payment, since, x, w, y, h, expected: None, label, name: full }
+    let texts = vec![full.clone(), brief, short(posting)];
+    let (payment, colour) = (Some(posting.payment), plan.colour(lane));
+    Bar {
+        kind,
+        lane,
+        holder: lane,
+        payment,
+        since,
+        x,
+        w,
+        y,
+        h,
+        expected: None,
+        label: None,
+        name: full,
+        colour,
+        texts,
+    }
 }
-
-/// Of the cells below the bars, where a lane has both.
-pub(super) const HEIGHT: f64 = BAR - 4.0;

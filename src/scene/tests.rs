@@ -267,22 +267,15 @@ fn no_label_is_cut_off_at_an_edge() {
     });
 }
 
-/// Arrows, and texts that are cut short.
-fn clutter(timeline: &Timeline, viewport: &Viewport) -> (usize, usize) {
-    let scene = Scene::of(timeline, viewport);
-    let marks = scene.marks.iter().map(|mark| &mark.label);
-    let labels = marks.chain(scene.arrows.iter().map(|arrow| &arrow.label));
-    let cut = labels.flatten().filter(|label| label.text.ends_with('…')).count();
-    (scene.arrows.len(), cut)
-}
-
 #[test]
 fn every_story_can_be_read() {
     let viewport = Viewport { width: 1040.0, height: 628.0, lang: Lang::En, fit: true };
     for script in scripts::BUILT_IN {
         let timeline = Script::parse(script.text).unwrap().play().timeline;
-        let (arrows, cut) = clutter(&timeline, &viewport);
-        assert!(arrows <= 40 && cut <= 3, "{}: {arrows} arrows, {cut} cut labels", script.id);
+        let scene = Scene::of(&timeline, &viewport);
+        let marks = scene.marks.iter().map(|mark| &mark.label);
+        let mut labels = marks.chain(scene.arrows.iter().map(|arrow| &arrow.label)).flatten();
+        assert!(labels.all(|label| !label.text.ends_with('…')), "{}", script.id);
     }
 }
 

@@ -5,7 +5,8 @@
 //! as the next ten seconds.
 
 use super::digits::decimal;
-use crate::engine::{Index, News};
+use super::story::{Focus, Story};
+use crate::engine::Index;
 use crate::kernel::Span;
 
 /// The layout begins at a multiple of this, so that steps keep their coordinates while the playhead
@@ -26,106 +27,120 @@ pub struct Track {
     pub is_whole: bool,
     /// The first visible step.
     pub first_visible: usize,
-    /// With their places, in order. The first one stands for all before it.
-    steps: Vec<(usize, f64)>,
+    /// Steps and their places, in order. Those in between are folded.
+    places: Vec<(usize, f64)>,
+    /// The steps that are drawn, in order. The last is the current one.
+    drawn: Vec<usize>,
+    /// Whether routine steps recede.
+    pub(super) is_dense: bool,
 }
 
+/// The most causes that are drawn for a current step inside a fold.
+const CAUSES_IN_A_FOLD: usize = 16;
+
 impl Track {
-    /// The steps up to `position`, of which the last ones fill `past` pixels. With `fit`, only those that matter,
-    /// and smaller, so that the whole run would fill them.
+    /// Lays out the steps up to `position`, of which the last ones fill `past` pixels. With `fit`, the whole run does.
     pub fn of(index: &Index, position: usize, past: f64, fit: bool) -> Track {
         let position = position.min(index.len());
-        let story = if fit { Some(story(index, past)) } else { None };
-        let scale = story.as_ref().map_or(1.0, |story| scale(index, story, past));
-        // The current step is always shown.
-        let shown = |nth: usize| match &story {
-            Some(story) => {
-                story.get(nth).copied().filter(|step| *step < position).unwrap_or(position)
-            }
-            None => nth,
-        };
-        let last =
-            story.as_ref().map_or(position, |story| story.partition_point(|step| *step < position));
-        let advance = |nth: usize| {
-            let natural = advance(index.time(shown(nth)).minus(index.time(shown(nth - 1))));
-            if fit { natural.min(QUIET) * scale } else { natural }
-        };
-        let mut first_visible = last;
+        if fit {
+            return Track::fitted(index, position, past, &Focus::default());
+        }
+        let advance = |step: usize| advance(index.time(step).minus(index.time(step - 1)));
+        let mut first_visible = position;
         let mut filled = 0.0;
         while first_visible > 0 && filled <= past {
             filled += advance(first_visible);
             first_visible -= 1;
         }
         let base = first_visible.saturating_sub(LEAD) / CHUNK * CHUNK;
+        let mut places = vec![(base, 0.0)];
         let mut x = 0.0;
-        let mut steps = Vec::with_capacity(last - base + 1);
-        steps.push((shown(base), x));
-        for nth in base + 1..=last {
-            x += advance(nth);
-            steps.push((shown(nth), x));
+        // Some steps ahead have places too, so that the playhead can be dragged there.
+        for step in base + 1..=index.len().min(position + CHUNK) {
+            x += advance(step);
+            places.push((step, x));
         }
-        Track { is_whole: base == 0, first_visible: shown(first_visible), steps }
+        Track {
+            is_whole: base == 0,
+            first_visible,
+            places,
+            drawn: (base..=position).collect(),
+            is_dense: false,
+        }
     }
 
-    /// All steps of a run, at these places.
+    /// Lays out the whole run on `length` pixels.
+    pub(super) fn fitted(index: &Index, position: usize, length: f64, focus: &Focus) -> Track {
+        let mut story = Story::of(index, focus, length);
+        let (places, is_dense) = (story.places(focus, length), story.is_dense());
+        story.steps.retain(|step| *step <= position);
+        if !story.add([position], story.steps.len() + CAUSES_IN_A_FOLD) {
+            story.insert(position);
+        }
+        Track { is_whole: true, first_visible: 0, places, drawn: story.steps, is_dense }
+    }
+
+    /// Puts all steps of a run at these places.
     pub(super) fn at(xs: Vec<f64>) -> Track {
-        Track { is_whole: true, first_visible: 0, steps: xs.into_iter().enumerate().collect() }
+        let (drawn, places) = ((0..xs.len()).collect(), xs.into_iter().enumerate().collect());
+        Track { is_whole: true, first_visible: 0, places, drawn, is_dense: false }
     }
 
-    /// Each with the one before.
+    /// Lists the drawn steps, each after the one before it.
     pub fn steps(&self) -> impl Iterator<Item = (usize, usize)> {
-        let before = self.steps.iter().take(1).chain(&self.steps);
-        before.zip(&self.steps).map(|((before, _), (step, _))| (*before, *step))
+        let before = self.drawn.iter().take(1).chain(&self.drawn);
+        before.copied().zip(self.drawn.iter().copied())
     }
 
     pub fn has(&self, step: usize) -> bool {
-        self.steps.binary_search_by_key(&step, |(step, _)| *step).is_ok()
+        self.drawn.binary_search(&step).is_ok()
     }
 
     /// The first step of the layout.
     pub fn base(&self) -> usize {
-        self.steps[0].0
+        self.drawn[0]
     }
 
-    /// A step that is not shown stands with the last one before it. Earlier steps are at the left end.
+    /// Returns a step's place. Folded steps share their fold evenly; those before the layout are at its left end.
     pub fn x(&self, step: usize) -> f64 {
-        match self.steps.partition_point(|(shown, _)| *shown <= step) {
-            0 => self.steps[0].1 - 48.0,
-            after => self.steps[after - 1].1,
+        let after = self.places.partition_point(|(placed, _)| *placed <= step);
+        let Some(&(before, x)) = self.places[..after].last() else { return -48.0 };
+        self.places
+            .get(after)
+            .map_or(x, |(next, to)| x + (to - x) * (step - before) as f64 / (next - before) as f64)
+    }
+
+    /// Finds the step nearest to a place.
+    pub(super) fn step_at(&self, x: f64) -> usize {
+        let after = self.places.partition_point(|(_, at)| *at <= x).max(1);
+        let (before, from) = self.places[after - 1];
+        self.places.get(after).map_or(before, |(next, to)| {
+            before + ((x - from) / (to - from) * (next - before) as f64).round() as usize
+        })
+    }
+
+    /// Picks the changes of a value that are drawn. Of a fold that has many, only the last one is.
+    pub(super) fn changes<'c, T>(&self, changes: &'c [(u32, T)]) -> Vec<&'c (u32, T)> {
+        let until = |step| changes.partition_point(|(since, _)| *since as usize <= step);
+        let mut seen: Vec<_> = changes[..until(self.base())].last().into_iter().collect();
+        for (before, step) in self.steps().skip(1) {
+            let first =
+                if is_busy(changes, before, step) { until(step - 1) - 1 } else { until(before) };
+            seen.extend(&changes[first..until(step)]);
         }
+        seen
     }
 
     /// The playhead.
     pub fn end(&self) -> f64 {
-        self.steps[self.steps.len() - 1].1
+        self.x(self.drawn[self.drawn.len() - 1])
     }
 }
 
-/// The width of any long wait where the whole run is to fit.
-const QUIET: f64 = 76.0;
-
-/// Each step of a story has at least this much room.
-const NARROWEST: f64 = 20.0;
-
-/// How small a run is drawn that does not fit, and how large one that has few steps.
-const SMALLEST: f64 = 0.08;
-const LARGEST: f64 = 2.0;
-
-/// From the start on, the steps that matter to somebody who looks at the whole run. If there are too many, only
-/// those that matter more.
-fn story(index: &Index, past: f64) -> Vec<usize> {
-    let room = (past / NARROWEST) as usize;
-    let those = |least| index.news().iter().filter(move |(_, news)| *news >= least);
-    let all = [News::State, News::Fault, News::Money, News::Broken];
-    let least = all.into_iter().find(|least| those(*least).count() <= room).unwrap_or(News::Broken);
-    [0].into_iter().chain(those(least).map(|(step, _)| *step as usize)).collect()
-}
-
-fn scale(index: &Index, story: &[usize], past: f64) -> f64 {
-    let wait = |pair: &[usize]| index.time(pair[1]).minus(index.time(pair[0]));
-    let all: f64 = story.windows(2).map(|pair| advance(wait(pair)).min(QUIET)).sum();
-    // One more, for a current step that does not matter.
-    (past / (all + QUIET).max(1.0)).clamp(SMALLEST, LARGEST)
+/// Tells whether a value changes too often between two steps to draw each change.
+pub(super) fn is_busy<T>(changes: &[(u32, T)], before: usize, step: usize) -> bool {
+    let first = changes.partition_point(|(since, _)| *since as usize <= before);
+    changes.get(first + 8).is_some_and(|(since, _)| (*since as usize) < step)
 }
 
 /// The width of a step after this wait.

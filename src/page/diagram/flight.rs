@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::shapes::{head, near, px, shift, short_of, way};
+use super::shapes::{curve, near, pill, px, shift, tip, unread};
 use super::{Acts, Words};
 use crate::engine::Instruction;
 use crate::kernel::{Action, Span};
@@ -89,6 +89,7 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
     };
     let class = classes!(
         "diagram-flight",
+        flight.colour,
         selected.then_some("diagram-chosen"),
         flight.deliverable.is_err().then_some("diagram-held"),
         drag.is_some().then_some("diagram-dragged"),
@@ -108,7 +109,7 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
             if by >= SLACK {
                 { dragged(flight, ahead, *words, to, by) }
             } else {
-                { near(&flight.label, (0.0, 0.0), "diagram-wire") }
+                { pill(&flight.label) }
             }
         </g>
     }
@@ -116,13 +117,17 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
 
 /// Solid up to now, faint from here on.
 fn course(flight: &Flight, to: (f64, f64)) -> Html {
-    let end = short_of(flight.now, to, 9.0);
+    let waits = flight.route.end.0 < flight.end.0;
+    let route =
+        if waits { flight.route } else { flight.route.ending_at((to.0, flight.route.end.1)) };
+    let now = route.part_before(flight.now.0);
     html! {
         <>
-            <path class="diagram-reach" d={way(flight.start, end)} />
-            <path class="diagram-come" d={way(flight.start, flight.now)} />
-            <path class="diagram-to-go" d={way(flight.now, end)} />
-            <polygon class="diagram-tip" points={head(flight.now, end)} />
+            <path class="diagram-reach" d={curve(&route, 0.0, 1.0)} />
+            <path class="diagram-come" d={curve(&route, 0.0, now)} />
+            <path class="diagram-to-go" d={curve(&route, now, 1.0)} />
+            { tip(&route, if waits { 0.0 } else { 8.0 }) }
+            { unread(&route, to.0) }
         </>
     }
 }

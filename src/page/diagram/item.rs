@@ -3,8 +3,9 @@
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
+use super::axis::BreakItem;
 use super::flight::TimerItem;
-use super::history::{ArrowItem, BandItem, BarItem, BarText, FlagItem, MarkItem, TickItem};
+use super::history::{ArrowItem, BandItem, BarItem, BarText, FlagItem, MarkItem};
 use super::lane::LaneHead;
 
 /// All kinds share one component, since each component adds kilobytes of code.
@@ -16,7 +17,7 @@ pub(super) enum Item {
     BarText(BarText),
     Arrow(ArrowItem),
     Mark(MarkItem),
-    Tick(TickItem),
+    Break(BreakItem),
     Flag(FlagItem),
     Timer(TimerItem),
 }
@@ -35,7 +36,7 @@ fn Drawn(props: &DrawnProps) -> Html {
         Item::BarText(item) => item.draw(),
         Item::Arrow(item) => item.draw(),
         Item::Mark(item) => item.draw(),
-        Item::Tick(item) => item.draw(),
+        Item::Break(item) => item.draw(),
         Item::Flag(item) => item.draw(),
         Item::Timer(item) => item.draw(),
     }

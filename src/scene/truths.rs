@@ -1,0 +1,190 @@
+//! The diagram tells the truth about every built-in script.
+
+use super::*;
+use crate::catalog::{self, Setup};
+use crate::engine::why::why;
+use crate::engine::{Script, Until};
+use crate::scripts::BUILT_IN;
+use crate::words::Lang;
+
+/// Under the stage, alone, and on a phone.
+const PLACES: [Viewport; 3] = [
+    Viewport { width: 1440.0, height: 236.0, lang: Lang::En, fit: true },
+    Viewport { width: 1080.0, height: 680.0, lang: Lang::Zh, fit: true },
+    Viewport { width: 390.0, height: 480.0, lang: Lang::En, fit: true },
+];
+
+/// Checks every script in every place: at its end, and at each stop with the steps since the last in focus.
+fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
+    let mut failures = Vec::new();
+    for script in BUILT_IN {
+        let played = Script::parse(script.text).unwrap().play();
+        let mut timeline = played.timeline;
+        let parts = played.stops.windows(2).map(|pair| (pair[1], Some(pair[0] + 1..pair[1] + 1)));
+        for (step, part) in parts.chain([(timeline.len(), None)]) {
+            timeline.seek(step);
+            let focus = Focus { part, named: Vec::new() };
+            for place in PLACES {
+                let failure = check(&timeline, &focus, &Scene::focused(&timeline, &place, &focus));
+                let (id, width) = (script.id, place.width);
+                failures.extend(failure.map(|it| format!("{id}, step {step}, {width} px: {it}")));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
+}
+
+/// Tells whether a step has its place on the axis, and its message an arrow.
+fn shows(timeline: &Timeline, scene: &Scene, step: usize) -> bool {
+    let has_arrow = scene.arrows.iter().any(|arrow| arrow.step == step);
+    scene.ticks.iter().any(|tick| tick.step == step)
+        && has_arrow == timeline.index().arrival(step).is_some()
+}
+
+#[test]
+fn a_step_is_drawn_or_visibly_folded_for_lack_of_room() {
+    holds(|timeline, _, scene| {
+        let length = scene.frame.width - scene.frame.reserve - scene.frame.start();
+        let is_full = timeline.len() > story::capacity(timeline.index(), length);
+        let is_folded =
+            |step| scene.breaks.iter().any(|it| (it.step - it.hidden..it.step).contains(&step));
+        let lost = (0..=scene.position)
+            .find(|step| shows(timeline, scene, *step) == (is_full && is_folded(*step)));
+        lost.map(|step| format!("step {step}"))
+    });
+}
+
+#[test]
+fn an_arrow_starts_at_its_drawn_cause() {
+    holds(|timeline, _, scene| {
+        let wrong = scene.arrows.iter().find(|arrow| {
+            let sent = timeline.index().messages()[arrow.number as usize].sent as usize;
+            let causes = timeline.index().causes(arrow.step);
+            !scene.ticks.iter().any(|tick| (tick.step, tick.x) == (sent, arrow.route.start.0))
+                || !causes.into_iter().all(|cause| shows(timeline, scene, cause))
+        });
+        wrong.map(|arrow| arrow.name.clone())
+    });
+}
+
+#[test]
+fn a_part_shows_its_news_and_every_kind_of_its_events() {
+    holds(|timeline, focus, scene| {
+        let (index, part) = (timeline.index(), focus.part.clone()?);
+        let events = index.events_between(part.start, part.end - 1);
+        let unseen = events.iter().filter(|(_, event)| {
+            let mut same =
+                events.iter().filter(|(_, it)| (it.node, it.verb) == (event.node, event.verb));
+            !same.any(|(step, _)| shows(timeline, scene, *step as usize))
+        });
+        let news = part.filter(|step| index.is_news(*step) && !shows(timeline, scene, *step));
+        news.chain(unseen.map(|(step, _)| *step as usize)).next().map(|step| format!("step {step}"))
+    });
+}
+
+#[test]
+fn what_why_names_is_drawn() {
+    for script in BUILT_IN {
+        let mut timeline = Script::parse(script.text).unwrap().play().timeline;
+        let Some((law, step)) = timeline.index().breaks().first().copied() else { continue };
+        timeline.seek(step as usize);
+        let Some(account) = why(&timeline, law) else { continue };
+        let named = account.links.iter().map(|link| link.step as usize).collect();
+        let focus = Focus { part: None, named };
+        for place in PLACES {
+            let scene = Scene::focused(&timeline, &place, &focus);
+            assert!(
+                focus.named.iter().all(|step| shows(&timeline, &scene, *step)),
+                "{}",
+                script.id
+            );
+        }
+    }
+}
+
+#[test]
+fn no_two_arrows_lie_on_one_line() {
+    holds(|_, _, scene| {
+        scene.arrows.iter().enumerate().find_map(|(nth, arrow)| {
+            let other =
+                scene.arrows[..nth].iter().find(|it| it.route.distance(&arrow.route) < 1.3)?;
+            Some(format!("steps {} and {}", other.step, arrow.step))
+        })
+    });
+}
+
+#[test]
+fn a_label_touches_its_own_arrow_and_no_other() {
+    holds(|_, _, scene| {
+        let arrows = scene.arrows.iter().map(|it| (it.route, &it.label));
+        let all = arrows.chain(scene.flights.iter().map(|it| (it.route, &it.label)));
+        let points = |route: Route| (0..=16).map(|n| route.at(f64::from(n) / 16.0)).collect();
+        let lines: Vec<Vec<_>> = all.clone().map(|(route, _)| points(route)).collect();
+        all.enumerate().find_map(|(own, (_, label))| {
+            let label = label.as_ref()?;
+            let touches =
+                |nth: &usize| lines[*nth].windows(2).any(|it| label.room.is_crossed(it[0], it[1]));
+            (0..lines.len()).filter(touches).ne([own]).then(|| label.text.clone())
+        })
+    });
+}
+
+/// Plays the usual work of a protocol's arena, without faults.
+fn undisturbed(entry: &'static catalog::Entry) -> Timeline {
+    let text = format!("run {}/{}\n{}", entry.arena.id, entry.id, entry.arena.trials.script);
+    let mut timeline = Script::parse(&text).unwrap().timeline();
+    let _ = timeline.play(Until::Steps(300));
+    timeline
+}
+
+#[test]
+fn correct_work_is_never_red() {
+    let mut red = Vec::new();
+    for entry in catalog::all().filter(|entry| !entry.knobs.run_programs()) {
+        let timeline = undisturbed(entry);
+        // Some protocols are wrong without any fault.
+        if timeline.index().breaks().is_empty() {
+            let scene = Scene::beside(&timeline, &PLACES[0], &Scale::of(&[&timeline]));
+            assert!(!scene.arrows.is_empty() && scene.marks.iter().all(|mark| !mark.is_wrong));
+            let bars = scene.bars.iter().filter(|bar| bar.kind == BarKind::Doubt);
+            red.extend(bars.map(|bar| (entry.id, bar.name.clone())));
+        }
+    }
+    assert_eq!(red, []);
+}
+
+#[test]
+fn two_phase_commit_is_labelled_under_the_stage() {
+    let script = "run commit/two-phase\nat 0s submit transfer 7\nplay until quiet";
+    let timeline = Script::parse(script).unwrap().play().timeline;
+    let scene = Scene::of(&timeline, &Viewport { height: 200.0, ..PLACES[0] });
+    for wire in ["PREPARE", "YES", "COMMIT"] {
+        let labelled =
+            scene.arrows.iter().filter(|it| it.text.starts_with(wire) && it.label.is_some());
+        assert_eq!(labelled.count(), 2, "{wire}");
+    }
+    let mut words = scene.marks.iter().filter_map(|mark| mark.label.as_ref());
+    assert!(words.any(|label| label.text == "commits (on disk)"));
+    let decision = scene.arrows.iter().find(|arrow| arrow.text.starts_with("COMMIT")).unwrap().sent;
+    let first_vote = scene.arrows.iter().find(|arrow| arrow.text.starts_with("YES")).unwrap().step;
+    assert!(timeline.index().causes(decision).contains(&first_vote));
+}
+
+#[test]
+fn the_drawing_fills_its_place_and_dragging_finds_every_step() {
+    let mut timeline =
+        Timeline::new(Setup::of(catalog::find("agree", "raft").unwrap()), Vec::new());
+    timeline.play(Until::Steps(200)).unwrap();
+    for (width, height) in [(390.0, 48.0), (960.0, 70.0), (1440.0, 90.0), (1440.0, 236.0)] {
+        let place = Viewport { width, height, ..PLACES[0] };
+        timeline.seek(0);
+        let grabbed = Scene::of(&timeline, &place);
+        for step in 0..=timeline.len() {
+            timeline.seek(step);
+            let scene = Scene::of(&timeline, &place);
+            assert_eq!((scene.frame.width, scene.frame.height), (width, height));
+            assert_eq!(grabbed.step_at(scene.frame.playhead), step);
+            assert!(height > Frame::STRIP || scene.arrows.is_empty());
+        }
+    }
+}
