@@ -102,13 +102,20 @@ pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Pla
             bar.label = space.beside(end, &bar.texts, Face::Sans, false);
         }
     }
+    let mut said = Vec::new();
     for rank in [Rank::InFocus, Rank::News, Rank::Other] {
         for mark in marks.iter_mut().filter(|it| !it.is_telling && it.rank == rank) {
             // The band that a crash or a pause begins may say it already.
             if bands.iter().any(|band| band.since == mark.step && band.label.is_some()) {
                 continue;
             }
-            mark.label = space.beside(mark.at, &mark.texts, Face::Sans, false);
+            // A lane names its routine once.
+            let word = (mark.at.1, mark.texts.first().cloned());
+            if plan.index.is_news(mark.step) || mark.step == plan.position || !said.contains(&word)
+            {
+                mark.label = space.beside(mark.at, &mark.texts, Face::Sans, false);
+                said.extend(mark.label.is_some().then_some(word));
+            }
         }
     }
     for tick in timers.iter_mut().filter(|tick| plan.frame.has(tick.node)) {

@@ -129,8 +129,14 @@ impl<'a> Story<'a> {
         let mut steps = self.steps.clone();
         steps.push(self.index.len());
         steps.dedup();
-        let mut widths: Vec<_> =
-            steps.windows(2).map(|pair| (pair[1], self.width(pair[0], pair[1], focus))).collect();
+        let firsts = focus.part.as_ref().map_or_else(Vec::new, |part| firsts(self.index, part));
+        let weight = |step| match focus.has(step) {
+            _ if !self.is_dense() || self.index.makes_news(step) || firsts.contains(&step) => 1.0,
+            true => 0.5,
+            false => 0.3,
+        };
+        let width = |pair: &[usize]| (pair[1], self.width(pair[0], pair[1], weight(pair[1])));
+        let mut widths: Vec<_> = steps.windows(2).map(width).collect();
         magnify(&mut widths, focus, length);
         let mut whole: f64 = widths.iter().map(|(_, width)| width).sum();
         if self.index.len() > MOST {
@@ -145,8 +151,8 @@ impl<'a> Story<'a> {
         [(0, 0.0)].into_iter().chain(places).collect()
     }
 
-    /// Weighs the way from one drawn step to the next. The arrival of a message has 1.
-    fn width(&self, before: usize, step: usize, focus: &Focus) -> f64 {
+    /// Measures the way from one drawn step to the next. The arrival of a message takes its `weight`.
+    fn width(&self, before: usize, step: usize, weight: f64) -> f64 {
         let own = if self.index.arrival(step).is_some() { 1.0 } else { 0.5 };
         let wait = match self.index.time(step).minus(self.index.time(before)).as_us() {
             0..100_000 => 0.0,
@@ -154,13 +160,7 @@ impl<'a> Story<'a> {
             _ => 1.2,
         };
         let folded = ((step - before - 1) as f64).sqrt() * 0.25;
-        let recedes = self.is_dense() && !self.index.makes_news(step);
-        let part = match recedes {
-            true if focus.has(step) => 0.6,
-            true => 0.3,
-            false => 1.0,
-        };
-        (own + wait) * part + folded.min(16.0)
+        (own + wait) * weight + folded.min(16.0)
     }
 }
 

@@ -51,11 +51,13 @@ fn listener<E>(act: &Callback<Act>, read: impl Fn(E) -> Option<Act> + 'static) -
     Callback::from(move |event| read(event).into_iter().for_each(|it| act.emit(it)))
 }
 
-/// Draws the foot of the playhead. Except on a strip, it has the time and takes the focus.
+/// Draws the handle of the playhead. Except on a strip, it has the time and takes the focus.
 pub(super) fn knob(scene: &Scene, act: &Callback<Act>) -> Html {
     let transform = shift(scene.frame.playhead, scene.frame.axis);
     if scene.frame.is_strip {
-        return html! { <rect class="diagram-now" {transform} x="-5" y="-7" width="10" height="11" rx="3.5" /> };
+        // At the foot it would cover the last lane, where money moves and most laws break.
+        let transform = shift(scene.frame.playhead, 0.0);
+        return html! { <rect class="diagram-now" {transform} x="-5" width="10" height="9" rx="3.5" /> };
     }
     let step = scene.position;
     let onkeydown = listener(act, move |event| activates(&event).then_some(Act::Seek(step)));
