@@ -163,7 +163,9 @@ impl Frame {
     }
 
     pub(crate) fn bar_height(&self) -> f64 {
-        ((self.lane * 0.41).floor() * 2.0).clamp(2.0, BAR)
+        // Thinner bars let a label pass between them.
+        let most = if self.lane < BAR + labels::LINE + 1.0 { BAR - 2.0 } else { BAR };
+        ((self.lane * 0.41).floor() * 2.0).clamp(2.0, most)
     }
 
     /// The top and the height of what a lane has booked.

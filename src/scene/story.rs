@@ -184,7 +184,9 @@ fn magnify(widths: &mut [(usize, f64)], focus: &Focus, length: f64) {
     }
     widths.iter_mut().filter(|(step, _)| *step > last).for_each(|(_, width)| *width *= 0.35);
     let [inside, outside] = sums(widths);
-    let share = (inside * ROOMY / length).min(0.6);
+    // The other arrows need some pixels each to stay apart.
+    let spare = (1.0 - outside * 10.0 / length).clamp(0.3, 0.6);
+    let share = (inside * ROOMY / length).min(spare);
     let factor = (share / (1.0 - share) * outside / inside).max(1.0);
     widths.iter_mut().filter(|(step, _)| focus.has(*step)).for_each(|(_, width)| *width *= factor);
 }

@@ -1,6 +1,7 @@
 // Every view of the page, held against axe-core. The first visit is, in every combination, elsewhere.
 import { after, before, test } from "node:test";
 import { assertAccessible, start as startSite } from "./harness.mjs";
+import { showLanes } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await startSite()));
@@ -55,17 +56,20 @@ const views = {
   },
   "a selected message": async (page) => {
     await steps(page, 3);
+    await showLanes(page);
     await page.locator(".diagram-flight [role=button]").first().press("Enter");
     await page.locator(".diagram-dock-open").waitFor();
   },
   "the faults of a lane": async (page) => {
     await steps(page, 3);
+    await showLanes(page);
     await page.locator(".diagram-head").nth(1).press("Enter");
     await page.locator(".diagram-dock-open").waitFor();
   },
   "a crashed node and a branch": async (page) => {
     await steps(page, 6);
     await press(page, "ArrowLeft", 2);
+    await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
     await page.locator(".diagram-tool").nth(2).click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });

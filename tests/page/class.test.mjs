@@ -16,7 +16,7 @@ const beatIs = (page, number) => page.locator(`.dots[aria-label="${number} of 10
 const lanesInSight = (page) =>
   page.evaluate(() => {
     const room = document.querySelector(".diagram-place").getBoundingClientRect();
-    return [...document.querySelectorAll(".diagram-head")].map((it) => {
+    return [...document.querySelectorAll(".diagram-head-ground")].map((it) => {
       const { top, bottom, left, right } = it.getBoundingClientRect();
       return top >= room.top - 1 && bottom <= room.bottom + 1 && left >= room.left - 1 && right <= room.right + 1;
     });

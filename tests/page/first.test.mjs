@@ -102,7 +102,7 @@ for (const { touch, ...viewport } of [...sizes, { width: 1920, height: 1080 }, {
     const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch });
     const places = () =>
       page.evaluate(() =>
-        [...document.querySelectorAll(".lesson-title, .lesson-text, .lesson-nav button, .headline, .diagram-name, .diagram-flag-text")]
+        [...document.querySelectorAll(".lesson-title, .lesson-text, .lesson-nav button, .headline, .diagram-name, .diagram-flag-text, .diagram-sign, .diagram-bar-ground")]
           .map((it) => [it.textContent, it.getBoundingClientRect()])
           .filter(([, { width }]) => width > 0)
           .map(([text, { x, y }]) => [text, x, y]),

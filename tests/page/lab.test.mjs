@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, sizes, start, started, themes } from "./harness.mjs";
-import { focusIs, headlineIs, openForm, place, sheet, stepIs, tabTo, told } from "./visitor.mjs";
+import { focusIs, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -226,6 +226,7 @@ for (const { width, height, touch } of sizes) {
   test(`at ${width} × ${height} a step of the account is seen in the diagram`, async () => {
     const { page, close } = await site.open({ ...still, width, height, touch });
     await charged(page);
+    await showLanes(page);
     await button(page, "Why?: An order is charged once").click();
     for (const [told, step, drawn] of [
       [/worker-a is paused/, 5, /^worker-a is paused/],
@@ -328,6 +329,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
     await stepIs(page, step);
   }
   const tools = page.getByRole("group", { name: "What you can do" });
+  await showLanes(page);
   await press(page.locator(".diagram-head", { hasText: "worker-a" }));
   await press(tools.getByRole("button", { name: "Pause", exact: true }));
   await strip.getByText("Faults: 1 ·").waitFor();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { languages, start, started } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, stepIs, walk } from "./visitor.mjs";
+import { headline, headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -48,9 +48,10 @@ for (const { width, height, touch } of screens) {
       await page.getByRole("button", { name: "Play", exact: true }).waitFor();
       const took = await page.evaluate(() => performance.now());
       assert(took < 5_000, `${took} ms`);
-      assert.equal(await charges(page), 2);
       assert((await seen(how(page))).inside, "the one button is in sight");
       assert((await seen(headline(page))).inside, "and what the ledger says");
+      await showLanes(page);
+      assert.equal(await charges(page), 2);
 
       // Nothing moves by itself, neither now nor when the lesson begins.
       const end = await place(page);
@@ -213,6 +214,7 @@ test("Esc closes what is open, in the order in which it lies there", async () =>
 
 test("on a phone the lanes fit beside the story, and a lane’s menu comes from below", async () => {
   const { page, close } = await site.open({ ...still, width: 390, height: 844, touch: true, first: true });
+  await showLanes(page);
   const lanes = page.locator(".diagram-head");
   assert.equal(await lanes.count(), 5);
   for (const lane of await lanes.all()) assert((await seen(lane)).inside, await lane.textContent());
@@ -226,11 +228,13 @@ test("on a phone the lanes fit beside the story, and a lane’s menu comes from 
   await close();
 });
 
-test("where not all lanes fit, the picture scrolls to what has just happened", async () => {
+test("in a low window, what has just happened is in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 844, height: 390, touch: true, first: true });
+  await showLanes(page);
   assert((await seen(page.locator(".diagram-head", { hasText: "bank" }))).inside);
   await how(page).tap();
   await walk(page, 1);
+  await showLanes(page);
   assert((await seen(page.locator(".diagram-head", { hasText: "gateway" }))).inside);
   await close();
 });

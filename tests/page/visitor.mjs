@@ -50,9 +50,17 @@ export async function leave(page) {
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
 }
 
+/** Chooses the timeline where it is only a strip. */
+export async function showLanes(page) {
+  await page.locator(".diagram-drawing").waitFor();
+  if (await page.locator(".diagram-strip").count()) await page.locator(".views [name=timeline]").click();
+  await page.locator(".diagram-head").first().waitFor();
+}
+
 /** Opens the menu of a node's lane, and uses a tool in it. */
 export async function cause(page, node, tool) {
   const dock = page.getByRole("group", { name: "What you can do" });
+  await showLanes(page);
   await page.locator(".diagram-head", { hasText: node }).click();
   await dock.getByRole("button", { name: tool, exact: true }).click();
   await page.keyboard.press("Escape");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { start, started } from "./harness.mjs";
-import { headlineIs, place, sheet, stepIs, walk } from "./visitor.mjs";
+import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -26,6 +26,7 @@ for (const screen of [still, phone]) {
   test(`the menu of a lane covers none, at ${screen.width ?? 1440} pixels`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
     await headlineIs(page, "Order 42 charged twice");
+    await showLanes(page);
     for (const name of ["gateway", "bank"]) {
       await lane(page, name).click();
       await dock(page).waitFor();
@@ -63,6 +64,7 @@ test("after a fault, or any press of the mouse, Space plays", async () => {
 test("on a phone, a message is dragged as far as the finger goes", async () => {
   const { page, context, close } = await site.open(phone);
   await walk(page, 1);
+  await showLanes(page);
   const { x, y, width, height } = await page.locator(".diagram-flight .diagram-grip").boundingBox();
   const [from, line] = [x + width / 2, y + height / 2];
   const finger = await context.newCDPSession(page);
@@ -77,9 +79,26 @@ test("on a phone, a message is dragged as far as the finger goes", async () => {
   await close();
 });
 
+for (const [what, screen] of [["the axis", still], ["the strip", phone]]) {
+  test(`dragging along ${what} seeks`, async () => {
+    const { page, close } = await site.open({ ...screen, first: true });
+    const { of } = await place(page);
+    const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(x + 2, y - 20, { steps: 4 });
+    await stepIs(page, 0);
+    await page.mouse.move(x + width - 2, y, { steps: 4 });
+    await stepIs(page, of);
+    await page.mouse.up();
+    await close();
+  });
+}
+
 test("on a phone, a question leaves most of the diagram in sight", async () => {
   const { page, close } = await site.open({ ...phone, path: "#lesson-the-lock-that-expired-4", first: true });
   await page.locator(".question").waitFor();
+  await showLanes(page);
   assert((await lanesInSight(page)) >= 4);
   await close();
 });

@@ -13,17 +13,20 @@ fn part(lesson: &str, number: usize) -> Run {
 }
 
 #[test]
-fn the_messages_of_a_part_are_labelled_under_the_stage() {
+fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
     let viewport = Viewport { width: 1440.0, height: 236.0, lang: Lang::En, fit: true };
-    let lock = [2, 3, 7].map(|number| ("the-lock-that-expired", number));
-    for (lesson, number) in lock.into_iter().chain([("two-payments-one-balance", 2)]) {
+    for (lesson, number, wire, times) in [
+        ("the-lock-that-expired", 2, "SET", 1),
+        ("the-lock-that-expired", 3, "POST", 2),
+        ("the-lock-that-expired", 7, "unpaid", 2),
+        ("the-lock-that-was-taken-twice", 3, "EVAL", 2),
+        ("two-payments-one-balance", 2, "VALUE ", 2),
+    ] {
         let run = part(lesson, number);
-        let focus = focus(&run, None);
-        let scene = Scene::focused(&run.look(), &viewport, &focus);
-        for step in focus.part.unwrap().filter(|step| run.look().index().arrival(*step).is_some()) {
-            let is_labelled = scene.arrows.iter().any(|it| it.step == step && it.label.is_some());
-            assert!(is_labelled, "{lesson}, part {number}, step {step}");
-        }
+        let scene = Scene::focused(&run.look(), &viewport, &focus(&run, None));
+        let labelled =
+            scene.arrows.iter().filter(|it| it.text.contains(wire) && it.label.is_some());
+        assert_eq!(labelled.count(), times, "{lesson}, part {number}");
     }
 }
 
