@@ -17,8 +17,8 @@ const SIZES: [((f64, f64), (i32, i32)); 6] = [
     ((0.0, 0.0), (390, 48)),
     ((Frame::NARROW, 63.0), (1024, 80)),
     ((0.0, Frame::STRIP), (390, 400)),
-    ((Frame::NARROW, Frame::STRIP), (960, 220)),
-    ((1240.0, Frame::STRIP), (1440, 236)),
+    ((Frame::NARROW, Frame::STRIP), (720, 200)),
+    ((950.0, Frame::STRIP), (1070, 236)),
     ((Frame::NARROW, 400.0), (1000, 600)),
 ];
 

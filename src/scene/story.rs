@@ -137,7 +137,7 @@ impl<'a> Story<'a> {
         };
         let width = |pair: &[usize]| (pair[1], self.width(pair[0], pair[1], weight(pair[1])));
         let mut widths: Vec<_> = steps.windows(2).map(width).collect();
-        magnify(&mut widths, focus, length);
+        magnify(self.index, &mut widths, focus, length);
         let mut whole: f64 = widths.iter().map(|(_, width)| width).sum();
         if self.index.len() > MOST {
             // A long run that grows keeps its scale for a while.
@@ -170,11 +170,19 @@ const ROOMY: f64 = 64.0;
 const WIDEST: f64 = 100.0;
 
 /// Widens the steps in focus on a crowded axis, mostly at the cost of later ones.
-fn magnify(widths: &mut [(usize, f64)], focus: &Focus, length: f64) {
+fn magnify(index: &Index, widths: &mut [(usize, f64)], focus: &Focus, length: f64) {
     let Some(last) = focus.last() else { return };
+    // Mail that a paused node reads now has its arrow, and its label, back where it was sent.
+    let read = widths.iter().filter(|(step, _)| focus.has(*step));
+    let mail = read.filter_map(|(step, _)| index.arrival(*step));
+    let sent: Vec<_> = mail
+        .filter(|it| index.is_paused(it.to, it.sent as usize))
+        .map(|it| it.sent as usize)
+        .collect();
+    let is_wide = |step: usize| focus.has(step) || sent.contains(&(step - 1));
     let sums = |widths: &[(usize, f64)]| {
         [true, false].map(|inside| {
-            let those = widths.iter().filter(|(step, _)| focus.has(*step) == inside);
+            let those = widths.iter().filter(|(step, _)| is_wide(*step) == inside);
             those.map(|(_, width)| width).sum::<f64>()
         })
     };
@@ -188,7 +196,7 @@ fn magnify(widths: &mut [(usize, f64)], focus: &Focus, length: f64) {
     let spare = (1.0 - outside * 10.0 / length).clamp(0.3, 0.6);
     let share = (inside * ROOMY / length).min(spare);
     let factor = (share / (1.0 - share) * outside / inside).max(1.0);
-    widths.iter_mut().filter(|(step, _)| focus.has(*step)).for_each(|(_, width)| *width *= factor);
+    widths.iter_mut().filter(|(step, _)| is_wide(*step)).for_each(|(_, width)| *width *= factor);
 }
 
 /// Lists the steps in which a node first does something of a kind, or first hears from another.

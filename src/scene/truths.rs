@@ -9,7 +9,7 @@ use crate::words::Lang;
 
 /// Under the stage, alone, and on a phone.
 const PLACES: [Viewport; 3] = [
-    Viewport { width: 1440.0, height: 236.0, lang: Lang::En, fit: true },
+    Viewport { width: 1070.0, height: 236.0, lang: Lang::En, fit: true },
     Viewport { width: 1080.0, height: 680.0, lang: Lang::Zh, fit: true },
     Viewport { width: 390.0, height: 480.0, lang: Lang::En, fit: true },
 ];
@@ -157,7 +157,7 @@ fn correct_work_is_never_red() {
 fn two_phase_commit_is_labelled_under_the_stage() {
     let script = "run commit/two-phase\nat 0s submit transfer 7\nplay until quiet";
     let timeline = Script::parse(script).unwrap().play().timeline;
-    let scene = Scene::of(&timeline, &Viewport { height: 200.0, ..PLACES[0] });
+    let scene = Scene::of(&timeline, &Viewport { width: 1440.0, height: 200.0, ..PLACES[0] });
     for wire in ["PREPARE", "YES", "COMMIT"] {
         let labelled =
             scene.arrows.iter().filter(|it| it.text.starts_with(wire) && it.label.is_some());

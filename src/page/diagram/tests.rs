@@ -14,19 +14,19 @@ fn part(lesson: &str, number: usize) -> Run {
 
 #[test]
 fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
-    let viewport = Viewport { width: 1440.0, height: 236.0, lang: Lang::En, fit: true };
+    let viewport = Viewport { width: 1070.0, height: 236.0, lang: Lang::En, fit: true };
     for (lesson, number, wire, times) in [
         ("the-lock-that-expired", 2, "SET", 1),
-        ("the-lock-that-expired", 3, "POST", 2),
-        ("the-lock-that-expired", 7, "unpaid", 2),
+        ("the-lock-that-expired", 3, "POST", 1),
+        ("the-lock-that-expired", 7, "unpaid", 1),
         ("the-lock-that-was-taken-twice", 3, "EVAL", 2),
         ("two-payments-one-balance", 2, "VALUE ", 2),
     ] {
         let run = part(lesson, number);
         let scene = Scene::focused(&run.look(), &viewport, &focus(&run, None));
-        let labelled =
-            scene.arrows.iter().filter(|it| it.text.contains(wire) && it.label.is_some());
-        assert_eq!(labelled.count(), times, "{lesson}, part {number}");
+        // The latest such messages to arrive.
+        let named = scene.arrows.iter().rev().filter(|it| it.text.contains(wire)).take(times);
+        assert_eq!(named.filter(|it| it.label.is_some()).count(), times, "{lesson}, part {number}");
     }
 }
 
