@@ -2,8 +2,13 @@
 
 use super::labels::{Face, LINE, Label, Placer, Rect, width};
 use super::route::Route;
-use super::{Arrow, Band, Bar, BarKind, Flight, Mark, Plan, TimerTick};
+use super::{Arrow, Band, Bar, BarKind, Flight, Mark, MarkKind, Plan, TimerTick};
 use crate::protocols::simulation::Health;
+
+/// Lanes are close if they have less height than this.
+const CLOSE: f64 = 56.0;
+/// A run with fewer steps has room to name every forced write.
+const SHORT: usize = 20;
 
 /// Everything among the lanes that can have a text.
 pub(super) struct Items {
@@ -102,11 +107,18 @@ pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Pla
             bar.label = space.beside(end, &bar.texts, Face::Sans, false);
         }
     }
+    // Close lanes are those under the stage, which tells the routine.
+    let is_close = plan.frame.lane < CLOSE;
     let mut said = Vec::new();
     for rank in [Rank::InFocus, Rank::News, Rank::Other] {
         for mark in marks.iter_mut().filter(|it| !it.is_telling && it.rank == rank) {
             // The band that a crash or a pause begins may say it already.
             if bands.iter().any(|band| band.since == mark.step && band.label.is_some()) {
+                continue;
+            }
+            let is_expiry = mark.kind == MarkKind::Fired && plan.index.is_news(mark.step);
+            let is_forced = mark.is_durable && plan.position < SHORT;
+            if is_close && !is_expiry && !is_forced && mark.step != plan.position {
                 continue;
             }
             // A lane names its routine once.
@@ -118,7 +130,7 @@ pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Pla
             }
         }
     }
-    for tick in timers.iter_mut().filter(|tick| plan.frame.has(tick.node)) {
+    for tick in timers.iter_mut().filter(|tick| !is_close && plan.frame.has(tick.node)) {
         tick.label = space.beside(tick.at, std::slice::from_ref(&tick.title), Face::Sans, false);
     }
 }
@@ -198,7 +210,7 @@ impl Space<'_> {
                 let off = |dx: f64| rows.iter().map(move |dy| (x + dx, y + dy));
                 let level = [(x + w / 2.0 + 8.5, y), (x - w / 2.0 - 8.5, y)];
                 let aside = off(w / 2.0 + 3.0).chain(off(-w / 2.0 - 3.0));
-                let is_tight = frame.lane < 56.0;
+                let is_tight = frame.lane < CLOSE;
                 let places = level.into_iter().filter(|_| is_tight).chain(off(0.0)).chain(level);
                 let mut rooms = places.chain(aside).map(|at| Rect::around(at, w, LINE));
                 let room = rooms.find(|room| self.is_free(room) && (may_cross || is_clear(room)));

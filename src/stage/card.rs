@@ -108,7 +108,7 @@ impl Painter<'_> {
         }
         let room = head.x + head.w - x - 4.0;
         let status = self.status(room);
-        let font = bold((9.0 + head.w / 32.0).min(15.0));
+        let font = bold((7.8 + head.w / 26.0).min(15.0));
         self.pen.text(
             "s-ink s-name",
             font,

@@ -40,6 +40,14 @@ pub(super) struct Wait {
     pub(super) is_in_cycle: bool,
 }
 
+/// The locks of all cards, seen from the nodes that use them.
+#[derive(Default)]
+pub(super) struct Locking {
+    pub(super) waits: Vec<Wait>,
+    /// The holders of locks with names.
+    holders: Vec<NodeId>,
+}
+
 pub(super) fn locks(card: &Card) -> impl Iterator<Item = &LockState> {
     card.memory.iter().chain(&card.disk).filter_map(|item| match item {
         Item::Lock(lock) => Some(lock),
@@ -48,7 +56,7 @@ pub(super) fn locks(card: &Card) -> impl Iterator<Item = &LockState> {
 }
 
 /// Finds who waits for whom, and which of them wait in a cycle.
-pub(super) fn waits(cards: &[Card]) -> Vec<Wait> {
+pub(super) fn locking(cards: &[Card]) -> Locking {
     let mut waits = Vec::new();
     for lock in cards.iter().flat_map(locks) {
         let Some(holder) = lock.holder else { continue };
@@ -65,7 +73,8 @@ pub(super) fn waits(cards: &[Card]) -> Vec<Wait> {
         }
         waits[at].is_in_cycle = reached.contains(&waits[at].waiter);
     }
-    waits
+    let named = cards.iter().flat_map(locks).filter(|it| it.name.is_some());
+    Locking { waits, holders: named.filter_map(|it| it.holder).collect() }
 }
 
 /// Lists a node's beliefs, then the items in its memory.
@@ -73,7 +82,7 @@ pub(super) fn memory(
     node: NodeId,
     card: &Card,
     claims: &[Content],
-    waits: &[Wait],
+    Locking { waits, holders }: &Locking,
     names: &[String],
 ) -> Vec<Piece> {
     let wait = waits.iter().filter(|it| it.waiter == node).find_map(|wait| {
@@ -91,7 +100,8 @@ pub(super) fn memory(
     let mut pieces: Vec<Piece> = wait.map_or_else(|| own.collect(), |wait| vec![wait]);
     pieces.dedup();
     pieces.extend(card.memory.iter().cloned().map(Piece::Item));
-    if pieces.is_empty() {
+    // It may hold one of several locks.
+    if pieces.is_empty() && !holders.contains(&node) {
         pieces.extend(card.vacant.map(Piece::Vacant));
     }
     limited(pieces)

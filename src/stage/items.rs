@@ -388,7 +388,11 @@ impl<'a> Column<'a> {
 
     fn tally(&mut self, tally: &Tally) -> f64 {
         let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
-        let label = format!("{} {yes}/{}", self.said(&tally.label), tally.needed);
+        let (word, count) = (self.said(&tally.label), format!("{yes}/{}", tally.needed));
+        let label = format!("{word} {count}");
+        if plain(12.0).width(&label) + 2.0 + 19.0 * tally.votes.len() as f64 > self.w {
+            return self.pair("s-ink", (0.0, 0.0), &word, &count);
+        }
         let (places, h) = self.flow(&label, &vec![16.0; tally.votes.len()]);
         for ((voter, vote), place) in tally.votes.iter().zip(places) {
             let centre = (place.x + 8.0, place.y + LINE / 2.0);

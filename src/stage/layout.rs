@@ -189,7 +189,7 @@ impl Arrangement {
         } else {
             124.0
         };
-        self.tiers[nth].bow.max(wires)
+        (self.tiers[nth].bow + wires / 3.0).max(wires)
     }
 
     fn length(&self) -> f64 {

@@ -115,6 +115,13 @@ pub(super) fn envelopes(run: &Timeline, survey: &Survey) -> Vec<Envelope> {
 impl Envelope {
     /// Slides each envelope of a moment along its wire to a free place. Without one it loses its text, or joins a stack.
     pub(crate) fn placed(layout: &Layout, moment: &Moment) -> Vec<Envelope> {
+        let (placed, is_tidy) = Envelope::slide(layout, moment, false);
+        if is_tidy { placed } else { Envelope::slide(layout, moment, true).0 }
+    }
+
+    /// Places the envelopes, and tells whether each has found room.
+    fn slide(layout: &Layout, moment: &Moment, all_bare: bool) -> (Vec<Envelope>, bool) {
+        let mut is_tidy = true;
         let mut taken: Vec<Rect> = layout.places.iter().map(|it| it.card).collect();
         for wire in &layout.wires {
             taken.extend(
@@ -161,19 +168,22 @@ impl Envelope {
             let stack = placed
                 .last_mut()
                 .filter(|it| (it.at.from, it.at.to) == (from, to) && envelope.is_under_way());
-            let (share, is_bare) = match (free(envelope.post == Post::Blocked), stack) {
+            let (share, is_bare) = match (free(all_bare || envelope.post == Post::Blocked), stack) {
                 (Some(found), _) => found,
                 (None, _) if envelope.post == Post::Read => continue,
                 (None, Some(stack)) => {
                     stack.count += envelope.count;
                     continue;
                 }
-                (None, None) => free(true).unwrap_or((wish.min(0.6), true)),
+                (None, None) => free(true).unwrap_or_else(|| {
+                    is_tidy = false;
+                    (wish.min(0.6), true)
+                }),
             };
             taken.push(area(share, is_bare));
             placed.push(Envelope { share, is_bare, ..envelope.clone() });
         }
-        placed
+        (placed, is_tidy)
     }
 
     pub(crate) fn is_under_way(&self) -> bool {

@@ -1,6 +1,6 @@
 //! Everything that the stage shows after one step, before it has a place.
 
-use super::content::{self, Piece, Wait};
+use super::content::{self, Locking, Piece, Wait};
 use super::mail::{self, Envelope};
 use super::survey::{Survey, cards, claims};
 use crate::engine::Timeline;
@@ -51,7 +51,7 @@ impl Moment {
     pub(crate) fn of(run: &Timeline, survey: &mut Survey) -> Moment {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
-        let (waits, clocks) = (content::waits(&cards), clocks(run, cards.len()));
+        let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
         let state = |(node, mut card): (NodeId, Card)| {
             count(run, node, &mut card);
             let health = world.health(node).unwrap_or(Health::Down);
@@ -61,7 +61,7 @@ impl Moment {
             let since = same.last().map_or(0, |(at, _)| *at as usize);
             let memory = match health {
                 Health::Down => lost(run, node, since.saturating_sub(1), &survey.names),
-                _ => content::memory(node, &card, &claims, &waits, &survey.names),
+                _ => content::memory(node, &card, &claims, &locking, &survey.names),
             };
             let disk = content::disk(&card, world.durable_card(node).as_ref());
             survey.measure(step, node, Some(health), [&memory, &disk]);
@@ -96,7 +96,7 @@ impl Moment {
             nodes,
             cuts: world.cuts(),
             actor: run.index().node(step),
-            waits,
+            waits: locking.waits,
             mail,
         }
     }
@@ -117,7 +117,7 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
     count(run, node, &mut card);
-    content::memory(node, &card, &claims(run.index(), step), &[], names)
+    content::memory(node, &card, &claims(run.index(), step), &Locking::default(), names)
 }
 
 fn clocks(run: &Timeline, nodes: usize) -> Vec<Clock> {

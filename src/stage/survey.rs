@@ -147,14 +147,14 @@ impl Survey {
                 let is_own = matches!(branch.log()[step - 1].step.action, Action::Fire { .. });
                 self.cast.needs[node.index()].takes_part |= !is_own;
             }
-            let (claims, waits) = (claims(branch.index(), step), content::waits(&cards));
+            let (claims, locking) = (claims(branch.index(), step), content::locking(&cards));
             for (node, card) in (0..).map(NodeId).zip(&cards) {
                 if actor.is_none_or(|actor| actor == node) {
                     for timer in world.timers(node) {
                         self.whole(node, &timer.name, timer.remaining);
                     }
                 }
-                let memory = content::memory(node, card, &claims, &waits, &self.names);
+                let memory = content::memory(node, card, &claims, &locking, &self.names);
                 self.measure(step, node, world.health(node), [&memory, &content::disk(card, None)]);
             }
         }

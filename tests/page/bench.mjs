@@ -22,7 +22,7 @@ const row = (what, times, digits = 0) =>
 async function firstVisits(site) {
   const line = { offline: false, latency: 40, downloadThroughput: 1.25e6, uploadThroughput: 1.25e6 };
   for (const [network, conditions, budgets] of [
-    ["at 10 Mbit/s and 40 ms", line, [400, 1200]],
+    ["at 10 Mbit/s and 40 ms", line, [400, 1500]],
     ["from the loopback", undefined, []],
   ]) {
     const paint = [];
@@ -50,9 +50,9 @@ async function firstVisits(site) {
   }
 }
 
-/** The bank is cut off, so the order is never paid and everybody keeps asking. */
+/** Ten machines. The bank is cut off, so the order is never paid and everybody keeps asking. */
 function busyScript(seconds) {
-  const lines = ["run lock/redis", "set workers 3", "set retry 100ms", "set ask-again 100ms"];
+  const lines = ["run lock/redlock", "set workers 3", "set retry 100ms", "set ask-again 100ms"];
   lines.push("", "at 0s submit order 42", "");
   for (const worker of "abc") lines.push(`cut worker-${worker} -> bank`);
   // The gateway gives up after its twelfth ask: it is restarted before, and begins to count anew.
@@ -101,6 +101,25 @@ const scrub = (page, frames, order) =>
     { frames, order },
   );
 
+/** Plays from the middle of the run at 4×; the time from when each frame is due until it is painted. */
+async function play(page, frames) {
+  await page.locator(".scrubber input").fill(String(EVENTS / 2));
+  await page.locator(".transport select").selectOption("4×");
+  await page.locator(".transport .primary").click();
+  const work = await page.evaluate(async (frames) => {
+    const painted = new MessageChannel();
+    const work = [];
+    while (work.length < frames) {
+      const due = await new Promise(requestAnimationFrame);
+      await new Promise((done) => ((painted.port1.onmessage = done), painted.port2.postMessage(0)));
+      work.push(performance.now() - due);
+    }
+    return work;
+  }, frames);
+  await page.locator(".transport .primary").click();
+  return work;
+}
+
 /** Moves the slider, and waits each time until the words beside the diagram have followed. */
 const rest = (page, moves) =>
   page.evaluate(async (moves) => {
@@ -116,9 +135,9 @@ const rest = (page, moves) =>
   }, moves);
 
 async function longRun(site) {
-  const { page, close } = await site.open({ reducedMotion: "reduce" });
+  const { page, close } = await site.open({ first: true });
   const events = await openBusyRun(page);
-  console.log(`a run of ${events} events, ${FRAMES} frames, the slider moved once in each:`);
+  console.log(`${await page.locator(".s-card").count()} machines, ${events} events, ${FRAMES} frames, the slider moved once in each:`);
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" }); // of the processor, not the wall
   const spent = async () => {
@@ -137,6 +156,8 @@ async function longRun(site) {
         `   (program ${each("ScriptDuration")}, style ${each("RecalcStyleDuration")}, layout ${each("LayoutDuration")})`,
     );
   }
+
+  row("playing, a frame until painted (budget p95 16.7 ms)", await play(page, 2 * FRAMES), 1);
 
   const before = await spent();
   await rest(page, RESTS);

@@ -77,6 +77,7 @@ test("before the program is there, the damage is", async () => {
     const { page, close } = await held({ locale });
     const shown = await page.locator("body").innerText();
     assert(shown.includes(title) && shown.includes(headline), shown);
+    assert.equal(await page.locator(".stage-drawing:visible").count(), 1);
     assert.equal(await page.locator(".diagram-drawing:visible").count(), 1);
     await close();
   }
