@@ -2,8 +2,8 @@
 import { device, follow, zh } from "./room.js";
 
 const [lang, says] = zh
-  ? ["zh", { waits: "等待讲师开始。", away: "与讲师的电脑失去连接，正在重试…", none: "这里没有正在进行的课堂。", full: "手机数量已达上限，请举手投票。", voted: "已投票，结束前可以改。", closed: "投票已结束。", you: "你的选择：", right: "答对了：", wrong: "答错了。正确答案：", answer: "正确答案：", run: "自己试试这次运行" }]
-  : ["en", { waits: "Waiting for the trainer to begin.", away: "No connection to the trainer's computer. Trying again…", none: "There is no class here.", full: "This class has no room for another phone. Please raise your hand instead.", voted: "Your vote is in. You can change it until voting is closed.", closed: "Voting is closed.", you: "You said:", right: "Right:", wrong: "Not quite. The answer:", answer: "The answer:", run: "Try this run yourself" }];
+  ? ["zh", { waits: "等待讲师开始。", away: "与讲师的电脑失去连接，正在重试…", none: "这里没有正在进行的课堂。", full: "手机数量已达上限，请举手投票。", sending: "正在提交投票…", voted: "已投票，结束前可以改。", closed: "投票已结束。", late: "投票已结束，你最后的选择未能及时送达。", you: "你的选择：", right: "答对了：", wrong: "答错了。正确答案：", answer: "正确答案：", run: "自己试试这次运行" }]
+  : ["en", { waits: "Waiting for the trainer to begin.", away: "No connection to the trainer's computer. Trying again…", none: "There is no class here.", full: "This class has no room for another phone. Please raise your hand instead.", sending: "Sending your vote…", voted: "Your vote is in. You can change it until voting is closed.", closed: "Voting is closed.", late: "Voting is closed. Your last choice did not arrive in time.", you: "You said:", right: "Right:", wrong: "Not quite. The answer:", answer: "The answer:", run: "Try this run yourself" }];
 document.documentElement.lang = zh ? "zh-Hans" : "en";
 
 const space = zh ? "" : " "; // after a colon
@@ -11,14 +11,42 @@ const space = zh ? "" : " "; // after a colon
 const [main, state] = [document.querySelector("main"), document.getElementById("state")];
 
 let seen; // what the trainer shows
-let mine = {}; // what was chosen here: the question, the choice
+let mine = {}; // the last choice made here: { question, choice, isIn }; `isIn` once the server has it
+let isSending = false;
 
-async function vote(choice) {
+const hasChosen = () => mine.question === seen.question;
+const isOwed = () => hasChosen() && !mine.isIn;
+
+function vote(choice) {
   mine = { question: seen.question, choice };
   draw();
-  const body = JSON.stringify({ device, ...mine });
-  // If it does not arrive, it is sent again below.
-  await fetch("../class/vote", { method: "POST", headers: { "Content-Type": "application/json" }, body }).catch(() => {});
+  send();
+}
+
+/** Sends the last choice until the server has it. One request at a time, so that an earlier choice cannot overtake it. */
+async function send() {
+  if (isSending) return;
+  isSending = true;
+  for (let pause = 0; seen.phase === "open" && isOwed(); ) {
+    const sent = mine;
+    const body = JSON.stringify({ device, question: sent.question, choice: sent.choice });
+    const request = { method: "POST", headers: { "Content-Type": "application/json" }, body, signal: AbortSignal.timeout?.(5000) };
+    const answer = await fetch("../class/vote", request).catch(() => {});
+    if (answer?.ok) {
+      sent.isIn = true;
+      tell();
+    } else {
+      await new Promise((done) => setTimeout(done, pause));
+      pause = Math.min(2000, 2 * pause + 250);
+    }
+  }
+  isSending = false;
+}
+
+/** Says what has become of this phone's vote. */
+function tell() {
+  const voting = { open: isOwed() ? says.sending : hasChosen() ? says.voted : "", counted: isOwed() ? says.late : says.closed };
+  state.textContent = voting[seen.phase] ?? (seen.title[lang] ? "" : says.waits);
 }
 
 const element = (name, text, more = {}) => Object.assign(document.createElement(name), { textContent: text, ...more });
@@ -26,7 +54,7 @@ const paragraphs = (text) => text.split("\n").filter(Boolean).map((line) => elem
 
 function draw() {
   const { phase, question, title, text, asks, choices, counts, truth, why, link } = seen;
-  const chosen = mine.question === question ? mine.choice : seen.mine;
+  const chosen = hasChosen() && (mine.isIn || phase === "open") ? mine.choice : seen.mine;
   const all = counts?.reduce((sum, count) => sum + count, 0);
   const choice = (said, at) => {
     const item = document.createElement("li");
@@ -61,16 +89,17 @@ function draw() {
     parts.at(-1).append(element("a", says.run, { href: `../?class#${link}` }));
   }
   main.replaceChildren(...parts);
-  state.textContent = phase === "open" && chosen != null ? says.voted : phase === "counted" ? says.closed : title[lang] ? "" : says.waits;
+  tell();
 }
 
 follow(
-  async (shown) => {
+  (shown) => {
     seen = shown;
-    if (seen.mine != null) mine = { question: seen.question, choice: seen.mine }; // from before a reload
+    const isKnown = seen.mine != null && (!isOwed() || (seen.phase !== "open" && seen.mine === mine.choice));
+    if (isKnown) mine = { question: seen.question, choice: seen.mine, isIn: true }; // also from before a reload, or from another tab
+    else if (hasChosen() && seen.phase === "open") mine.isIn = false; // the server was restarted, or the vote was lost
     draw();
-    // The server was started anew, or the vote was lost on its way.
-    if (seen.phase === "open" && mine.question === seen.question && mine.choice !== seen.mine) await vote(mine.choice);
+    send();
   },
   (status) => (state.textContent = { 404: says.none, 405: says.none, 503: says.full }[status] ?? says.away),
 );

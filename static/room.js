@@ -26,12 +26,13 @@ export async function follow(see, miss) {
       const answer = await fetch(new URL(`../class/now?after=${tag}&device=${device}`, import.meta.url), { signal });
       status = answer.status;
       const told = await answer.json();
-      await see(told.seen);
+      see(told.seen);
       ({ tag } = told);
       pause = 1;
     } catch {
       if (waiting.signal.aborted) continue;
       miss(status);
+      tag = ""; // the next answer then comes at once, and shows that the connection is back
       await new Promise((done) => setTimeout(done, 1000 * pause));
       pause = Math.min(8, 2 * pause);
     }

@@ -1,6 +1,7 @@
 //! The page on a local port: `serve page`, and `faultline` alone.
 
 mod class;
+mod connections;
 mod first_start;
 mod room;
 mod site;
@@ -9,6 +10,7 @@ use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::Router;
 use axum::extract::State;
@@ -20,11 +22,15 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
+use crate::page::choices::Guise;
 use class::Class;
 use site::Site;
 
 /// Those that `make dist` puts beside the originals, the smallest first.
 const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
+
+/// The time after which a connection without a request is closed. Browsers open a new one unnoticed.
+const MOST_IDLE: Duration = Duration::from_secs(15);
 
 pub(super) fn serve_page(dir: Option<&Path>, port: u16, json: bool) -> io::Result<()> {
     let site = Site::of(dir)?;
@@ -54,9 +60,7 @@ fn serve(listener: TcpListener, site: Site, class: Option<Class>) -> io::Result<
     let pages = get(answer).with_state(Arc::new(site));
     let class = class.map_or_else(Router::new, |class| class::routes(Arc::new(class)));
     let app = class.fallback_service(pages).layer(axum::middleware::map_response(secure));
-    listener.set_nonblocking(true)?;
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async { axum::serve(tokio::net::TcpListener::from_std(listener)?, app).await })
+    connections::serve(listener, app, MOST_IDLE)
 }
 
 /// Adds what a page cannot say in a meta tag.
@@ -83,8 +87,7 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
     let smaller = CODINGS.into_iter().filter(|(coding, _)| accepts(&asked, coding));
     let smaller = smaller.filter_map(|(coding, ending)| {
         let file = site.read(&format!("{name}{ending}"))?;
-        // An older one is left over from an earlier build.
-        (file.changed >= original.changed).then_some((coding, file))
+        site.is_current(&name, &original, &file).then_some((coding, file))
     });
     let (coding, file) =
         smaller.map(|(coding, file)| (Some(coding), file)).next().unwrap_or((None, original));
@@ -97,7 +100,7 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
     // The browser keeps the file but asks each time whether it changed.
     say(CACHE_CONTROL, "no-cache");
     say(ETAG, &tag);
-    if !uri.query().unwrap_or_default().split('&').any(|word| word == "embed") {
+    if Guise::of_query(uri.query().unwrap_or_default()) != Guise::Embedded {
         say(CONTENT_SECURITY_POLICY, "frame-ancestors 'self'");
     }
     if listed(&asked, IF_NONE_MATCH).any(|known| known.trim_start_matches("W/") == tag) {

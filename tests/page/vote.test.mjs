@@ -1,26 +1,10 @@
 // A class votes: a trainer at the projector and three phones, one of which sleeps, one is reloaded, and the server is
 // started anew in the middle.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
 import { after, before, test } from "node:test";
-import { createInterface } from "node:readline";
 import { chromium } from "playwright-core";
-import { assertAccessible, chromiumArgs, chromiumPath, dist, faultline, started } from "./harness.mjs";
-
-/** Serves a class on this computer only. Returns the trainer's and the students' addresses. */
-async function begin(port = "0") {
-  const child = spawn(faultline, ["serve", "page", "--dir", dist, "--class", "127.0.0.1", "--port", port], {
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const stop = () => new Promise((done) => (child.on("exit", done), child.kill()));
-  const found = [];
-  for await (const line of createInterface({ input: child.stdout })) {
-    found.push(/http:\S+/.exec(line)[0]);
-    if (found.length === 2) break;
-  }
-  const [trainer, students] = found;
-  return { trainer, students, port: new URL(trainer).port, stop };
-}
+import { begin } from "./classroom.mjs";
+import { assertAccessible, chromiumArgs, chromiumPath, started } from "./harness.mjs";
 
 let browser;
 before(async () => (browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs })));

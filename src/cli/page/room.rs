@@ -36,6 +36,12 @@ struct Phone {
     choice: Option<usize>,
 }
 
+impl Phone {
+    fn is_here(&self, now: Duration) -> bool {
+        now.saturating_sub(self.asked) < HERE
+    }
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Room {
     shown: Shown,
@@ -59,13 +65,23 @@ impl Room {
 
     /// Notes that a phone is here. `None`: no further one is let in.
     fn phone(&mut self, device: &str, now: Duration) -> Option<&mut Phone> {
-        let is_full = self.shown.closed || self.phones.len() >= MOST_PHONES;
-        if is_full && !self.phones.contains_key(device) {
+        if !self.phones.contains_key(device) && (self.shown.closed || !self.make_room(now)) {
             return None;
         }
         let phone = self.phones.entry(device.to_owned()).or_default();
         phone.asked = now;
         Some(phone)
+    }
+
+    /// Forgets a phone that has left if the room is full, one without a vote first. `false`: all are still here.
+    fn make_room(&mut self, now: Duration) -> bool {
+        if self.phones.len() < MOST_PHONES {
+            return true;
+        }
+        let gone = self.phones.iter().filter(|(_, phone)| !phone.is_here(now));
+        let first = gone.min_by_key(|(_, phone)| (phone.choice.is_some(), phone.asked));
+        let Some(device) = first.map(|(device, _)| device.clone()) else { return false };
+        self.phones.remove(&device).is_some()
     }
 
     /// One vote a phone: its last choice before voting is closed. `false`: it is not open for this question.
@@ -120,7 +136,7 @@ impl Room {
     }
 
     pub(super) fn count(&self, now: Duration) -> Counted {
-        let here = self.phones.values().filter(|phone| now.saturating_sub(phone.asked) < HERE);
+        let here = self.phones.values().filter(|phone| phone.is_here(now));
         let question = self.shown.question.clone();
         let closed = self.shown.closed;
         Counted { phones: here.count() as u32, question, counts: self.votes(), closed }
@@ -173,6 +189,19 @@ mod tests {
         let votes = (0..2 * MOST_PHONES).filter(|nth| room.vote(&nth.to_string(), "one", 0, NOW));
         assert_eq!(votes.count(), MOST_PHONES);
         assert!(room.see("one more", NOW).is_none() && room.see("0", NOW).is_some());
+    }
+
+    #[test]
+    fn phones_that_have_left_make_room_and_those_with_a_vote_last() {
+        let mut room = Room::default();
+        room.show(shown("one", Phase::Open));
+        room.vote("voter", "one", 0, NOW);
+        (1..MOST_PHONES).for_each(|nth| _ = room.see(&format!("old {nth}"), HERE));
+        let later = 3 * HERE;
+        assert!((1..MOST_PHONES).all(|nth| room.see(&format!("new {nth}"), later).is_some()));
+        assert_eq!(room.count(later).counts, [1, 0, 0]);
+        assert!(room.see("the last", later).is_some() && room.see("too many", later).is_none());
+        assert_eq!(room.count(later).phones as usize, MOST_PHONES);
     }
 
     #[test]

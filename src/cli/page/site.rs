@@ -60,6 +60,19 @@ impl Site {
         }
     }
 
+    /// Tells a compressed form of the file `name` from one that an earlier build left.
+    pub(super) fn is_current(&self, name: &str, original: &Found, compressed: &Found) -> bool {
+        // A copy may get its files in any order. A .gz ends with its original's checksum and length (RFC 1952); a .br has
+        // none, and counts if it came with such a .gz.
+        let is_copied = |gzip: Found| {
+            let trailer = [crc32fast::hash(&original.bytes), original.bytes.len() as u32];
+            gzip.bytes.ends_with(trailer.map(u32::to_le_bytes).as_flattened())
+                && compressed.changed + Duration::from_secs(60) >= gzip.changed
+        };
+        compressed.changed >= original.changed
+            || self.read(&format!("{name}.gz")).is_some_and(is_copied)
+    }
+
     /// Only a plain file of the site: a link may lead elsewhere, and to open a pipe would take for ever.
     pub(super) fn read(&self, name: &str) -> Option<Found> {
         match self {

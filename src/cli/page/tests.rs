@@ -159,6 +159,31 @@ fn a_gzip_older_than_its_original_is_not_sent() {
 }
 
 #[test]
+fn compressed_files_that_were_copied_before_their_original_are_sent() {
+    let site = Served::new();
+    let copy = |name: &str, bytes: &[u8], second: u64| {
+        let mut file = File::create(site.root.join("dist").join(name)).unwrap();
+        file.write_all(bytes).unwrap();
+        file.set_modified(UNIX_EPOCH + Duration::from_secs(second)).unwrap();
+    };
+    let sent = |coding: &str| {
+        let request = format!("Connection: close\r\nAccept-Encoding: {coding}");
+        let head = site.send(&format!("HEAD /page.wasm HTTP/1.1\r\n{request}\r\n\r\n"));
+        header(&head, "Content-Encoding") == Some(coding)
+    };
+    // `printf plain | gzip -n`
+    copy("page.wasm.gz", b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\x2b\xc8\x49\xcc\xcc\x03\x00\xcf\x62\x20\x19\x05\x00\x00\x00", 1_001);
+    copy("page.wasm.br", b"tiny", 1_000);
+    copy("page.wasm", b"plain", 1_002);
+    assert!(sent("gzip") && sent("br"));
+    copy("page.wasm.br", b"of an earlier build", 0);
+    assert!(sent("gzip") && !sent("br"));
+    copy("page.wasm.br", b"tiny", 1_000);
+    copy("page.wasm", b"newer", 1_002);
+    assert!(!sent("gzip") && !sent("br"));
+}
+
+#[test]
 fn an_unchanged_file_is_not_sent_again() {
     let site = Served::new();
     let first = site.get("/page.wasm", "");
@@ -209,7 +234,10 @@ fn other_sites_may_show_it_only_where_that_is_wanted() {
     let site = Served::new();
     let policy = "Content-Security-Policy";
     assert_eq!(header(&site.get("/", ""), policy), Some("frame-ancestors 'self'"));
-    assert_eq!(header(&site.get("/?embed", ""), policy), None);
+    for query in ["/?embed", "/?embed=", "/?utm_source=wiki&embed=1"] {
+        assert_eq!(header(&site.get(query, ""), policy), None, "{query}");
+    }
+    assert!(header(&site.get("/?from=embed", ""), policy).is_some());
 }
 
 #[test]

@@ -1,12 +1,14 @@
 //! A class that votes by phone: how phones get there, and the messages between static/class.js and the page.
 
+use std::cell::RefCell;
+
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit};
 use yew::prelude::*;
 
-use super::on_click;
 use super::share::qr;
+use super::{browser, on_click};
 use crate::json;
 use crate::page::class::{Class, Phase};
 use crate::page::state::{Act, Dialog, State};
@@ -28,6 +30,25 @@ const GONE: Text = Text::new(
     "The server has started a new class. Open the trainer's link that it printed.",
     "服务器已重新开课：请打开它新打印的讲师链接。",
 );
+
+thread_local! {
+    /// The host at which students reach this page, while it leads a class.
+    static STUDENTS: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Returns the link to give to others: at the students' address in a class, and without `?present`.
+pub(super) fn link_for_others(fragment: &str) -> String {
+    let own = browser::address_with("");
+    match STUDENTS.with_borrow(Clone::clone) {
+        Some(host) => format!("http://{host}/#{fragment}"),
+        None => format!("{}#{fragment}", own.split('?').next().unwrap_or_default()),
+    }
+}
+
+/// Tells whether [`link_for_others`] works on this computer only.
+pub(super) fn links_are_local() -> bool {
+    browser::is_local() && STUDENTS.with_borrow(Option::is_none)
+}
 
 fn address(host: &str) -> String {
     format!("http://{host}/class")
@@ -85,6 +106,7 @@ pub(super) fn Invitation(props: &InvitationProps) -> Html {
 /// Passes on what the class has chosen, and what it is to see.
 #[hook]
 pub(super) fn use_class(state: &State, act: &Callback<Act>) {
+    STUDENTS.set(state.class.as_ref().and_then(|class| class.students.first().cloned()));
     use_effect_with(act.clone(), |act| {
         let act = act.clone();
         let options = gloo::events::EventListenerOptions::enable_prevent_default();

@@ -2,7 +2,8 @@
 
 use yew::prelude::*;
 
-use super::browser::{address_with, run_script};
+use super::browser::run_script;
+use super::class::link_for_others;
 use super::share::{COPY_OF, Copied, qr};
 use crate::lessons::LESSONS;
 use crate::lessons::plan::{BUILT_IN, Plan};
@@ -70,7 +71,7 @@ pub(super) fn Planner(props: &PlannerProps) -> Html {
 
 /// What the link leads to, on the screen and on paper. `set` makes the button that changes the plan.
 fn sheet(lang: Lang, plan: &Plan, set: &impl Fn(Plan) -> Callback<MouseEvent>) -> Html {
-    let link = address_with(&plan.link());
+    let link = link_for_others(&plan.link());
     let schedule = plan.schedule(lang);
     let table = |can_change: bool| {
         let earlier = |what: &str, at: usize| {
