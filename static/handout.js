@@ -3,13 +3,30 @@
 const kind = new URL(import.meta.url).search.slice(1).split("-")[0];
 const beside = (name) => new URL(name, import.meta.url);
 
-/** The diagram with its styles, in light colours. */
-async function drawing() {
-  const svg = document.querySelector(".diagram-drawing").cloneNode(true);
-  svg.setAttribute("xmlns", "http://www.w3.org/2000/svg");
-  const style = document.createElementNS("http://www.w3.org/2000/svg", "style");
-  style.textContent = `${await (await fetch(beside("diagram.css"))).text()} :root { background: #fff; color-scheme: light; }`;
-  svg.prepend(style);
+/** The properties that SVG also has as attributes. */
+const PAINTS = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-opacity", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity"];
+const LETTERS = ["font-family", "font-size", "font-weight", "text-anchor", "paint-order"];
+
+/** Rewrites a computed value for programs that know only SVG 1.1. */
+const plain = (value) =>
+  value
+    .replace(/color\(srgb (\S+) (\S+) (\S+)\)/, (_, ...rgb) => `rgb(${rgb.slice(0, 3).map((part) => Math.round(255 * part)).join(", ")})`)
+    .replace("rgba(0, 0, 0, 0)", "none")
+    .replace(/url\(.*(#[\w-]+)"?\)/, "url($1)");
+
+/** The diagram with its light colours as attributes: other programs draw var() and light-dark() black. */
+function drawing() {
+  const shown = document.querySelector(".diagram-drawing");
+  const svg = shown.cloneNode(true);
+  const copies = svg.querySelectorAll("*");
+  shown.style.colorScheme = "light";
+  shown.querySelectorAll("*").forEach((part, nth) => {
+    const style = getComputedStyle(part);
+    for (const name of part.matches("text") ? [...PAINTS, ...LETTERS] : PAINTS) copies[nth].setAttribute(name, plain(style.getPropertyValue(name)));
+  });
+  shown.style.colorScheme = "";
+  svg.removeAttribute("style");
+  svg.insertAdjacentHTML("afterbegin", '<rect width="100%" height="100%" fill="#ffffff"/>');
   return svg;
 }
 
@@ -42,7 +59,7 @@ async function paper() {
   document.body.append(sheet);
   const report = sheet.querySelector("pre");
   if (report) {
-    const picture = Object.assign(new Image(), { src: address(await drawing()), alt: "" });
+    const picture = Object.assign(new Image(), { src: address(drawing()), alt: "" });
     report.before(picture);
     await picture.decode();
   }
@@ -50,6 +67,6 @@ async function paper() {
   print();
 }
 
-if (kind === "svg") save(address(await drawing()), kind);
-if (kind === "png") save(await png(await drawing()), kind);
+if (kind === "svg") save(address(drawing()), kind);
+if (kind === "png") save(await png(drawing()), kind);
 if (kind === "print") await paper();

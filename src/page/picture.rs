@@ -1,5 +1,8 @@
 //! The page's diagram of a run, as an SVG file.
 
+mod inline;
+mod selector;
+
 use yew::Callback;
 
 use super::diagram::{Diagram, DiagramProps};
@@ -22,11 +25,13 @@ pub fn of(timeline: Timeline, lang: Lang) -> String {
         causes: None,
         act: Callback::noop(),
     });
+    // A script's texts may contain characters that XML forbids.
+    let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}');
+    let diagram = diagram.replace(is_forbidden, " ");
     let drawing = diagram.split_once("<svg").and_then(|(_, rest)| rest.split_once("</svg>"));
     let (drawing, _) = drawing.unwrap_or_default();
     let (attributes, content) = drawing.split_once('>').unwrap_or_default();
-    let light = ":root { background: #fff; color-scheme: light; }";
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\"{attributes}><style>{STYLE}{light}</style>{content}</svg>"
-    )
+    let paper = r##"<rect width="100%" height="100%" fill="#ffffff"/>"##;
+    inline::styled(&format!("<svg{attributes}>{paper}{content}</svg>"), STYLE)
+        .expect("Yew writes well-formed markup")
 }

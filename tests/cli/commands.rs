@@ -90,6 +90,19 @@ fn two_numbers_make_a_map() {
     assert!(svg.starts_with("<svg ") && svg.contains("Order 42 charged twice</text>"), "{svg}");
 }
 
+/// `tests/page/colours.test.mjs` compares them with the style sheet's.
+#[test]
+fn the_picture_of_a_run_has_plain_colours() {
+    let svg = stdout(&run(&["run", "the-lock-that-expired", "--svg"]));
+    let picture = roxmltree::Document::parse(&svg).expect("well-formed XML");
+    let attributes = picture.descendants().flat_map(|node| node.attributes());
+    let paints = attributes.filter(|it| ["fill", "stroke"].contains(&it.name()));
+    let paints: Vec<&str> = paints.map(|it| it.value()).collect();
+    let is_plain = |it: &&str| *it == "none" || it.starts_with('#') || it.starts_with("url(#");
+    assert!(paints.len() > 100 && paints.iter().all(is_plain), "{paints:?}");
+    assert!(!svg.contains("<style") && !svg.contains("var("), "{svg}");
+}
+
 #[test]
 fn sweep_refuses_what_it_cannot_vary() {
     for (arguments, message) in [
