@@ -12,12 +12,13 @@ use clap::builder::PossibleValuesParser;
 use serde::Serialize;
 
 use super::progress::ProgressLine;
-use super::{counted, language, write_json};
+use super::{complain, counted, interrupt, language, write_json};
 use crate::catalog::{ARENAS, Arena};
 use crate::engine::costs::{self, PaymentCost};
 use crate::engine::experiment::{Experiment, Measured};
 use crate::experiments::CHANCES;
 use crate::parallel;
+use crate::words::explore::with_commas;
 use crate::words::{Lang, experiment as say};
 
 /// With the arena's name.
@@ -104,16 +105,30 @@ impl Measure {
         let line = ProgressLine::new(Instant::now());
         let sum = Mutex::new((Measured::nothing(experiment), line));
         let threads = self.threads.unwrap_or_else(parallel::all_threads);
-        parallel::for_each(threads, self.seeds.clone(), |seed| {
+        let (first, last) = self.seeds.clone().into_inner();
+        let all = counted((last - first).saturating_add(1), "seed");
+        let so_far = |sum: &Measured| format!("{} of {all}", with_commas(sum.seeds()));
+        interrupt::catch();
+        // A seed that was begun is finished, so those that were measured have no gaps.
+        let seeds =
+            self.seeds.clone().take_while(|seed| *seed == first || !interrupt::is_pressed());
+        parallel::for_each(threads, seeds, |seed| {
             for (nth, curve) in experiment.curves.iter().enumerate() {
                 let measured = experiment.measure(curve, seed);
                 let (sum, line) = &mut *sum.lock().unwrap_or_else(PoisonError::into_inner);
                 sum.add(nth, &measured);
-                line.show(|_| counted(sum.seeds(), "seed"));
+                line.show(|_| so_far(sum));
             }
         });
         let (sum, line) = sum.into_inner().unwrap_or_else(PoisonError::into_inner);
         line.end();
+        if sum.seeds() <= last - first {
+            let next = first + sum.seeds();
+            complain(&format!(
+                "stopped after {}; the rest is --seeds {next}..{last}",
+                so_far(&sum)
+            ));
+        }
         sum
     }
 

@@ -3,17 +3,20 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use clap::builder::PossibleValuesParser;
 use serde::Serialize;
 
-use super::write_json;
-use crate::catalog::{self, Entry, Setup};
+use super::{guess, write_json};
+use crate::catalog::{self, ARENAS, Entry, Setup};
 use crate::protocols::settings::{Quantity, Range, Switch};
-use crate::scripts::BUILT_IN;
 use crate::words::Lang;
 use crate::words::narrate::protocol_title;
 
 #[derive(Args)]
 pub(super) struct List {
+    /// List only this arena's protocols
+    #[arg(value_parser = PossibleValuesParser::new(ARENAS.iter().map(|arena| arena.id)))]
+    arena: Option<String>,
     /// Print JSON
     #[arg(long)]
     json: bool,
@@ -54,17 +57,14 @@ struct QuantityListing {
 
 impl ProtocolListing {
     fn of(entry: &'static Entry) -> ProtocolListing {
-        let arena = entry.arena.id;
-        let path = format!("{arena}/{}", entry.id);
-        let is_for_it = |script: &&crate::scripts::BuiltIn| script.protocol == path;
         ProtocolListing {
-            arena,
+            arena: entry.arena.id,
             id: entry.id,
             title: protocol_title(Lang::En, entry.arena, entry.id),
             switches: entry.knobs.switches.iter().map(SwitchListing::of).collect(),
             quantities: entry.knobs.quantities.iter().map(QuantityListing::of).collect(),
             laws: Setup::of(entry).open().laws().iter().map(|law| law.name).collect(),
-            scripts: BUILT_IN.iter().filter(is_for_it).map(|script| script.id).collect(),
+            scripts: guess::scripts_of(&guess::path(entry)).collect(),
         }
     }
 }
@@ -93,7 +93,8 @@ impl QuantityListing {
 
 impl List {
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        let listings: Vec<ProtocolListing> = catalog::all().map(ProtocolListing::of).collect();
+        let is_wanted = |entry: &&Entry| self.arena.as_ref().is_none_or(|id| id == entry.arena.id);
+        let listings: Vec<_> = catalog::all().filter(is_wanted).map(ProtocolListing::of).collect();
         if self.json {
             return write_json(out, &listings);
         }

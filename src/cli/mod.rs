@@ -6,6 +6,8 @@ mod encoding;
 mod experiment;
 mod explore;
 mod first_screen;
+mod guess;
+mod interrupt;
 mod linearizable;
 mod list;
 mod page;
@@ -26,7 +28,8 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, Parser, Subcommand};
+use clap_complete::Shell;
 use serde::Serialize;
 
 use crate::words::Lang;
@@ -73,6 +76,11 @@ enum Command {
     /// Serve the simulated Redis or memcached, or the built page, on a local port
     #[command(subcommand)]
     Serve(Serve),
+    /// Print the script that completes commands and options in a shell
+    Completions {
+        /// Shell to complete in
+        shell: Shell,
+    },
     /// Write the first screen into the built page
     #[command(hide = true)]
     FirstScreen(first_screen::FirstScreen),
@@ -193,6 +201,7 @@ pub fn main() -> ExitCode {
         Command::Trials(trials) => {
             trials.report().map(|rows| (Outcome::Good, trials.write(&rows, &mut out)))
         }
+        Command::Completions { shell } => Ok((Outcome::Good, out.write_all(&completions(*shell)))),
         Command::Open => served(page::open_page()),
         Command::Serve(serve) => served(serve.run()),
         Command::FirstScreen(screen) => served(screen.write()),
@@ -215,6 +224,7 @@ pub fn main() -> ExitCode {
             (Outcome::Refused, Ok(()))
         }
     };
+    interrupt::pass_on();
     match written {
         // The reader has closed the pipe, as `head` does.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => outcome.into(),
@@ -224,6 +234,13 @@ pub fn main() -> ExitCode {
         }
         Ok(()) => outcome.into(),
     }
+}
+
+/// Generates a shell's completions. They go to memory first, as the generator panics at a closed pipe.
+fn completions(shell: Shell) -> Vec<u8> {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut CommandLine::command(), "faultline", &mut script);
+    script
 }
 
 /// Of a command that prints what it has to say by itself.

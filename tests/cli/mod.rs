@@ -2,6 +2,9 @@
 
 mod commands;
 mod explore;
+mod hints;
 mod json_fields;
 mod linearizable;
+#[cfg(target_os = "linux")]
+mod process;
 mod workers;

@@ -32,6 +32,9 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) happened: Vec<HappenedReport>,
     /// Without clocks, nobody can judge these.
     pub(super) not_judged: Vec<&'static str>,
+    /// The laws whose search had not begun at Ctrl+C.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) not_reached: Vec<&'static str>,
     /// Why the search gave up.
     pub(super) stopped: Option<&'static str>,
     /// With up to so many faults, it had searched every run by then, and no law breaks.
@@ -145,6 +148,9 @@ impl ExploreReport {
 
     fn write_left_out(&self, out: &mut impl Write) -> io::Result<()> {
         self.left_out.iter().try_for_each(|one| one.write(out))?;
+        if !self.not_reached.is_empty() {
+            writeln!(out, "not judged yet: {}", self.not_reached.join(", "))?;
+        }
         if self.not_judged.is_empty() {
             return Ok(());
         }

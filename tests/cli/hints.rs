@@ -1,0 +1,69 @@
+//! Help for whoever does not know a name: short refusals, lists of one arena, and completions.
+
+use std::fs;
+
+use crate::common::command::{faultline, json, run, stderr, stdout};
+
+#[test]
+fn a_refusal_is_short_and_names_the_cause_and_the_next_step() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("hints");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("large.py"), vec![b'#'; 300 << 10]).unwrap();
+    fs::write(folder.join("gbk.py"), b"import bank\n# \xcb\xf8\xb9\xfd\xc6\xda").unwrap();
+    fs::write(folder.join("mine.txt"), "run lock/none\n").unwrap();
+    for (command, expected) in [
+        ("run lock.py", "'lock.py': there is no such file or built-in script\n`faultline list`"),
+        ("run redis.py", "there is no such file or built-in script\n"),
+        ("run large.py", "larger than 256 KiB"),
+        ("explore gbk.py", "line 2 is not UTF-8"),
+        ("run 2pc", "`faultline explore commit/two-phase`, or give one of its scripts: "),
+        ("why lock/redis", "the protocol lock/redis?"),
+        ("run kafka", "the protocol queue/celery?"),
+        ("explore 2pc", "Did you mean 'commit/two-phase'?"),
+        ("explore xyzzy", "there is no protocol 'xyzzy'. `faultline list`"),
+        ("explore my.script", "faultline explore --from my.script"),
+        ("explore mine.txt", "faultline explore --from mine.txt"),
+        ("explore slow-work", "faultline explore --from slow-work"),
+        ("list locks", "lock, commit, queue, agree, cache"),
+    ] {
+        let arguments: Vec<&str> = command.split(' ').collect();
+        let output = faultline(&arguments).current_dir(&folder).output().unwrap();
+        let said = stderr(&output);
+        assert_eq!(output.status.code(), Some(2), "{command}");
+        assert!(said.contains(expected) && said.len() < 400, "{command}: {said}");
+    }
+}
+
+#[test]
+fn list_takes_an_arena() {
+    let mut all = json(&run(&["list", "--json"]));
+    all.as_array_mut().unwrap().retain(|protocol| protocol["arena"] == "queue");
+    assert_eq!(json(&run(&["list", "queue", "--json"])), all);
+    let text = stdout(&run(&["list", "lock"]));
+    assert!(text.contains("lock/redis ") && !text.contains("commit/"), "{text}");
+}
+
+#[test]
+fn every_shell_gets_completions() {
+    for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
+        let script = stdout(&run(&["completions", shell]));
+        assert!(script.contains("max-crashes") && !script.contains('\u{fffd}'), "{shell}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn bash_completes_commands_options_and_arenas() {
+    let script = stdout(&run(&["completions", "bash"]));
+    for (before, begun, completed) in
+        [("", "explo", "explore"), ("run", "--cu", "--cured"), ("list", "que", "queue")]
+    {
+        let press = format!(
+            "COMP_WORDS=(faultline {before} {begun}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1))
+            _faultline faultline {begun} \"${{COMP_WORDS[-2]}}\"; echo ${{COMPREPLY[*]}}"
+        );
+        let mut bash = std::process::Command::new("bash");
+        let output = bash.args(["-c", &format!("{script}\n{press}")]).output().unwrap();
+        assert_eq!(stdout(&output).trim(), completed, "{}", stderr(&output));
+    }
+}
