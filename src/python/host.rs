@@ -67,6 +67,7 @@ impl<'p> Interpreter<'p> {
             printing: Vec::new(),
             steps: 0,
             steps_of_all: 0,
+            turns: 0,
             unasked: 0,
             printed: String::new(),
             paused: None,
@@ -133,11 +134,7 @@ impl<'p> Interpreter<'p> {
                 };
                 Ok(Ending::Raised { error, line })
             }
-            Err(Stop::Endless { line }) => {
-                let error =
-                    "EndlessLoop: this loop runs without calling anything, so no time passes";
-                Ok(Ending::Raised { error: error.into(), line })
-            }
+            Err(Stop::Endless { line, limit }) => Ok(Ending::Raised { error: limit.error(), line }),
             Err(Stop::Pause) => Err(Stop::Pause),
             Err(_) => {
                 let error = "SyntaxError: 'return' outside function, or 'break' outside loop";
@@ -204,7 +201,7 @@ impl<'p> Interpreter<'p> {
         }
         if let Some((reply, rest)) = self.replies.split_first() {
             self.replies = rest;
-            self.steps = 0;
+            (self.turns, self.steps) = (0, 0);
             self.printed.clear();
             return match reply {
                 Reply::Value(value) => Ok(value.value()),

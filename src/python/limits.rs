@@ -8,8 +8,7 @@ use crate::python::operators::LONGEST;
 use crate::python::value::Value;
 use crate::python::{Interpreter, Run, Stop, methods};
 
-/// Work between two replies: turns of loops, calls, and 16 items or letters that are copied. More is an
-/// endless loop.
+/// Work between two replies: turns of loops, calls, and 16 items or letters that are looked at.
 const MOST_STEPS: usize = 100_000;
 
 /// The same, since the program started.
@@ -19,9 +18,42 @@ const MOST_STEPS_OF_ALL: usize = 20 * MOST_STEPS;
 /// stack, and a browser's tab has 1 MB.
 const DEEPEST: usize = 400;
 
+/// The limit that ended a program.
+#[derive(Clone, Copy)]
+pub(super) enum Limit {
+    /// [`MOST_STEPS`], used up mainly by turns of loops and calls.
+    Turns,
+    /// [`MOST_STEPS`], used up mainly by going through large values.
+    Items,
+    /// [`MOST_STEPS_OF_ALL`].
+    Total,
+}
+
+impl Limit {
+    /// Words the error that the program's author reads.
+    pub(super) fn error(self) -> String {
+        match self {
+            Limit::Turns => format!(
+                "EndlessLoop: this loop runs without calling anything, so no time passes; the limit is {MOST_STEPS} steps"
+            ),
+            Limit::Items => format!(
+                "TooMuchWork: a program may look at {} items between two calls to Redis or the bank, and each use of a \
+                 dict or set looks at all its items; use smaller values",
+                16 * MOST_STEPS
+            ),
+            Limit::Total => {
+                format!(
+                    "TooMuchWork: a program may take {MOST_STEPS_OF_ALL} steps in all; do less between its calls"
+                )
+            }
+        }
+    }
+}
+
 impl<'p> Interpreter<'p> {
     /// To be called for each turn of a loop, and for each call.
     pub(super) fn step(&mut self) -> Run<'p, ()> {
+        self.turns += 1;
         self.spend(16)
     }
 
@@ -29,11 +61,15 @@ impl<'p> Interpreter<'p> {
     pub(super) fn spend(&mut self, items: usize) -> Run<'p, ()> {
         self.steps += items;
         self.steps_of_all += items;
-        if self.steps <= 16 * MOST_STEPS && self.steps_of_all <= 16 * MOST_STEPS_OF_ALL {
-            return Ok(());
-        }
-        (self.steps, self.steps_of_all) = (0, 0);
-        Err(Stop::Endless { line: self.line() })
+        let limit = match self.steps > 16 * MOST_STEPS {
+            // A turn of an endless loop may well copy some texts.
+            true if self.turns > MOST_STEPS / 20 => Limit::Turns,
+            true => Limit::Items,
+            false if self.steps_of_all > 16 * MOST_STEPS_OF_ALL => Limit::Total,
+            false => return Ok(()),
+        };
+        (self.turns, self.steps, self.steps_of_all) = (0, 0, 0);
+        Err(Stop::Endless { line: self.line(), limit })
     }
 
     /// To be called before a text or a list of this length is made.

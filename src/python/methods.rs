@@ -90,6 +90,7 @@ impl<'p> Interpreter<'p> {
     ) -> Run<'p> {
         // Collections are searched from one end to the other.
         self.spend(match of {
+            Value::List(_) if name == "append" || (name == "pop" && arguments.is_empty()) => 0,
             Value::List(items) | Value::Set(items) => items.borrow().len(),
             Value::Dict(items) => items.borrow().len(),
             _ => 0,

@@ -104,6 +104,7 @@ enum Stop<'p> {
     /// It would never end, so no `finally` runs either.
     Endless {
         line: u32,
+        limit: limits::Limit,
     },
 }
 
@@ -144,6 +145,8 @@ struct Interpreter<'p> {
     /// Since the last reply; see [`Interpreter::spend`].
     steps: usize,
     steps_of_all: usize,
+    /// Turns of loops and calls since the last reply.
+    turns: usize,
     /// More than 0 while Python calls a method by itself, such as `__eq__`.
     unasked: u32,
     /// Since the last reply.

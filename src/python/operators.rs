@@ -370,10 +370,19 @@ impl<'p> Interpreter<'p> {
                 Value::Str(_) | Value::Bytes(_) | Value::Tuple(_) | Value::List(_),
                 Value::Int(at),
             ) => {
-                let items = self.items(of)?;
-                self.spend(items.len())?;
-                match methods::index(*at, items.len()) {
-                    Some(at) => Ok(items[at].clone()),
+                let pick =
+                    |items: &[Value<'p>]| Some(items[methods::index(*at, items.len())?].clone());
+                let item = match of {
+                    Value::List(items) => pick(&items.borrow()),
+                    Value::Tuple(items) => pick(items),
+                    _ => {
+                        let items = self.items(of)?;
+                        self.spend(items.len())?;
+                        pick(&items)
+                    }
+                };
+                match item {
+                    Some(item) => Ok(item),
                     None => {
                         self.fail("IndexError", format!("{} index out of range", of.type_name()))
                     }

@@ -59,6 +59,17 @@ fn an_endless_loop_ends_with_its_line() {
 }
 
 #[test]
+fn a_loop_that_ends_runs_or_learns_its_limit() {
+    let list = "def pay(order):\n a = []\n for i in range(20000): a.append(i)\n for i in range(20000): a[i] += 1\n print(a.pop())";
+    assert_eq!(after(list, &[]).printed, "20000\n");
+    let (line, error) = raises("def pay(order):\n d = {}\n for i in range(2000): d[i] = i");
+    assert!(
+        line == 3 && error.starts_with("TooMuchWork: a program may look at 1600000 items"),
+        "{error}"
+    );
+}
+
+#[test]
 fn a_mistake_is_told_with_its_line() {
     for (text, line, error) in [
         (
@@ -177,8 +188,8 @@ fn nothing_crashes_or_hangs_who_opens_it() {
         ("a = 'a'\nwhile True: a += a", 3, "MemoryError"),
         ("a = 'a' * 10 ** 12", 2, "MemoryError"),
         ("a = [0]\nwhile True: a += a", 3, "MemoryError"),
-        ("a = [0]\nfor i in range(40): a = [a, a]\nstr(a)", 4, "EndlessLoop"),
-        ("a = {}\nfor i in range(99999): a[i] = i", 3, "EndlessLoop"),
+        ("a = [0]\nfor i in range(40): a = [a, a]\nstr(a)", 4, "TooMuchWork"),
+        ("a = {}\nfor i in range(99999): a[i] = i", 3, "TooMuchWork"),
         ("'%99999999999d' % 1", 2, ""),
         ("f'{1:9999999999}'", 2, ""),
         ("10 ** 10 ** 10", 2, "OverflowError"),
