@@ -19,6 +19,9 @@ const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
 /// Their runs ended in a way that the real servers do not, and the page says that they end differently now.
 const CORRECTED: [&str; 1] = ["longer-than-the-time-out"];
 
+/// The link's 54 steps once led to a broken law. Now they end before it, and the page says so.
+const CUT_SHORT: &str = "nobody-waits";
+
 #[test]
 fn every_released_link_opens_without_a_complaint() {
     let mut renamed = 0;
@@ -34,7 +37,11 @@ fn every_released_link_opens_without_a_complaint() {
         let Ok(Linked::Run(run, said)) = open_link(Lang::En, link) else {
             panic!("{name} is no run");
         };
-        assert_eq!(said.is_some(), CORRECTED.contains(&name), "{name}: {said:?}");
+        assert_eq!(
+            said.is_some(),
+            CORRECTED.contains(&name) || name == CUT_SHORT,
+            "{name}: {said:?}"
+        );
         let run = run.look();
         assert!(!run.is_empty(), "{name} shows nothing");
         let then = link::unpack(link).expect("it was opened").end;

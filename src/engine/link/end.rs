@@ -14,7 +14,7 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use crate::engine::script::judge;
 use crate::engine::timeline::Timeline;
-use crate::kernel::Fingerprint;
+use crate::kernel::{Fingerprint, Span};
 use crate::ledger::Verdict;
 
 const VERSION: u8 = 1;
@@ -58,8 +58,19 @@ impl End {
     /// Whether people see something else at the end of this run. Unknown is not different.
     pub fn differs_from(&self, timeline: &Timeline) -> bool {
         let now = End::of(timeline);
-        self.seen.as_ref().zip(now.seen.as_ref()).is_some_and(|(then, now)| !then.is_like(now))
+        match self.seen.as_ref().zip(now.seen.as_ref()) {
+            Some((then, now)) => !then.is_like(now),
+            None => self.fingerprint != now.fingerprint && stops_early(timeline),
+        }
     }
+}
+
+/// Tells whether the steps of a link without [`Visible`] run out too early. When such links were made, a bank in Paxos Commit
+/// stopped asking after six inquiries, 5 s apart. Now it goes on, which takes more steps.
+fn stops_early(timeline: &Timeline) -> bool {
+    timeline.setup().entry.id == "paxos-commit"
+        && timeline.now() >= Span::s(35)
+        && judge(timeline).iter().any(|law| law.verdict == Verdict::Undecided)
 }
 
 impl Visible {
