@@ -1,0 +1,45 @@
+// The main paths in Firefox and WebKit. All other tests of the page run in Chromium.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { serve } from "./harness.mjs";
+import { launch } from "./webdriver.mjs";
+
+let site;
+before(async () => (site = await serve()));
+after(() => site?.stop());
+
+const PAGE_DOWN = "\uE00F";
+
+for (const engine of ["Firefox", "WebKit"]) {
+  test(`${engine}: the lesson goes on, a machine crashes, a reload keeps it, and presenting fills the window`, async (t) => {
+    const browser = await launch(t, engine);
+    await browser.resize(1920, 1120);
+    await browser.open(site.url);
+    await browser.sees(".headline", "Order 42 charged twice");
+
+    await browser.click(".lesson-nav .primary");
+    await browser.sees(".lesson-nav .dots", "1 of");
+    for (const part of [2, 3]) {
+      await browser.press(PAGE_DOWN);
+      await browser.sees(".lesson-nav .dots", `${part} of`);
+      await browser.sees(".transport button", "Play"); // the part has played to its end
+    }
+
+    await browser.click(".stage-drawing [role=button]", "worker-b,");
+    await browser.click(".stage-menu button", "Crash");
+    await browser.sees(".stage-drawing [role=button]", "crashed");
+
+    await browser.open(site.url);
+    await browser.sees(".stage-drawing [role=button]", "crashed");
+
+    await browser.open(`${site.url}?present=&utm_source=mail`);
+    await browser.sees(".present .stage-drawing");
+    // Engines disagree on the size of what is zoomed, so look at what is in the window's corners.
+    const corners = await browser.run(() => {
+      const isScreen = (x, y) => document.elementFromPoint(x, y)?.closest(".screen") != null;
+      const [right, bottom] = [innerWidth - 2, innerHeight - 2];
+      return { filled: [isScreen(2, 2), isScreen(right, bottom)], overflow: document.documentElement.scrollHeight - innerHeight, isWide: innerWidth >= 1600 };
+    });
+    assert.deepEqual(corners, { filled: [true, true], overflow: 0, isWide: true });
+  });
+}
