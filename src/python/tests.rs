@@ -188,7 +188,7 @@ fn nothing_crashes_or_hangs_who_opens_it() {
         ("a = 'a'\nwhile True: a += a", 3, "MemoryError"),
         ("a = 'a' * 10 ** 12", 2, "MemoryError"),
         ("a = [0]\nwhile True: a += a", 3, "MemoryError"),
-        ("a = [0]\nfor i in range(40): a = [a, a]\nstr(a)", 4, "TooMuchWork"),
+        ("a = [0]\nfor i in range(40): a = [a, a]\nstr(a)", 4, "EndlessLoop"),
         ("a = {}\nfor i in range(99999): a[i] = i", 3, "TooMuchWork"),
         ("'%99999999999d' % 1", 2, ""),
         ("f'{1:9999999999}'", 2, ""),
