@@ -54,6 +54,18 @@ impl Instruction {
         }
     }
 
+    /// Points an instruction at another message, if there is one.
+    pub(super) fn about(self, message: Option<InFlight>) -> Instruction {
+        let (Instruction::Do(action), Some(at)) = (&self, message) else { return self };
+        Instruction::Do(match *action {
+            Action::Deliver(_) => Action::Deliver(at),
+            Action::Drop(_) => Action::Drop(at),
+            Action::Duplicate(_) => Action::Duplicate(at),
+            Action::Delay(_, by) => Action::Delay(at, by),
+            other => other,
+        })
+    }
+
     pub fn message(&self) -> Option<InFlight> {
         match self {
             Instruction::Do(

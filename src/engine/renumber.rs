@@ -1,27 +1,47 @@
-//! Carries instructions over to another protocol of the same arena. It has other servers, so nodes
-//! have other numbers; they are matched by name.
+//! Carries instructions over to another setup. Its nodes and commands have other numbers; they are matched by name.
 
 use crate::engine::{Anchor, Instruction, Rule, Trigger};
 use crate::kernel::{Action, InFlight, NodeId};
+use crate::protocols::Role;
+use crate::protocols::simulation::Simulation;
 
 #[derive(Clone, Debug)]
-pub(super) struct Renumbering(Vec<Option<NodeId>>);
+pub(super) struct Renumbering {
+    nodes: Vec<Option<NodeId>>,
+    commands: Vec<Option<u16>>,
+}
 
 impl Renumbering {
-    pub(super) fn between(old: &[String], new: &[String]) -> Renumbering {
-        let find = |name| new.iter().position(|other| other == name).map(|at| NodeId(at as u8));
-        Renumbering(old.iter().map(find).collect())
+    pub(super) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
+        let (names, commands) = (new.names(), new.commands());
+        let node = |name| names.iter().position(|it| *it == name).map(|at| NodeId(at as u8));
+        let command = |text| commands.iter().find(|it| it.text == text).map(|it| it.nth);
+        Renumbering {
+            nodes: old.names().into_iter().map(node).collect(),
+            commands: old.commands().into_iter().map(|it| command(it.text)).collect(),
+        }
+    }
+
+    /// Lets servers without a namesake stand for each other, in their order: `redis` for `zookeeper`.
+    pub(super) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
+        let mut free = new.nodes_as(Role::Server);
+        free.retain(|it| !self.nodes.contains(&Some(*it)));
+        let mut free = free.into_iter();
+        for server in old.nodes_as(Role::Server) {
+            let found = &mut self.nodes[server.index()];
+            *found = found.or_else(|| free.next());
+        }
     }
 
     pub(super) fn node(&self, old: NodeId) -> Option<NodeId> {
-        self.0.get(old.index()).copied().flatten()
+        self.nodes.get(old.index()).copied().flatten()
     }
 
     fn message(&self, at: InFlight) -> Option<InFlight> {
         Some(InFlight { from: self.node(at.from)?, to: self.node(at.to)?, nth: at.nth })
     }
 
-    /// `None`: a node of it does not exist there.
+    /// `None`: a node or the command does not exist there.
     pub(super) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
         Some(match instruction {
             Instruction::Do(action) => Instruction::Do(self.action(*action)?),
@@ -43,7 +63,8 @@ impl Renumbering {
 
     fn action(&self, action: Action) -> Option<Action> {
         Some(match action {
-            Action::Elapse | Action::Command(_) => action,
+            Action::Elapse => action,
+            Action::Command(nth) => Action::Command((*self.commands.get(usize::from(nth))?)?),
             Action::Deliver(at) => Action::Deliver(self.message(at)?),
             Action::Drop(at) => Action::Drop(self.message(at)?),
             Action::Duplicate(at) => Action::Duplicate(self.message(at)?),
@@ -68,14 +89,28 @@ impl Renumbering {
 mod tests {
     use super::*;
 
+    fn world(text: &str) -> Simulation {
+        crate::engine::Script::parse(text).unwrap().setup.open()
+    }
+
     #[test]
     fn a_node_is_found_by_its_name() {
-        let names = |names: &[&str]| names.iter().map(ToString::to_string).collect::<Vec<_>>();
-        let old = names(&["gateway", "redis", "bank"]);
-        let to = Renumbering::between(&old, &names(&["gateway", "bank"]));
+        let to = Renumbering::between(&world("run lock/redis"), &world("run lock/none"));
         let pause = |node| Instruction::Do(Action::Pause(NodeId(node)));
-        assert_eq!(to.instruction(&pause(2)), Some(pause(1)));
-        assert_eq!(to.instruction(&pause(1)), None, "there is no redis");
+        assert_eq!(to.instruction(&pause(4)), Some(pause(3)));
+        assert_eq!(to.instruction(&pause(3)), None, "there is no redis");
         assert_eq!(to.instruction(&pause(9)), None);
+    }
+
+    #[test]
+    fn a_command_is_found_by_its_words() {
+        let (two, one) = (
+            world("run cache/cache-aside\nset payments 2"),
+            world("run cache/cache-aside\nset payments 1"),
+        );
+        let (to, command) =
+            (Renumbering::between(&two, &one), |nth| Instruction::Do(Action::Command(nth)));
+        assert_eq!(to.instruction(&command(2)), Some(command(1)), "show balance 1");
+        assert_eq!(to.instruction(&command(1)), None, "there is no second payment");
     }
 }

@@ -1,11 +1,10 @@
 //! Plays the same faults under another setup.
 
-use super::branch::By;
-use super::instruction::{Rule, Trigger};
-use super::renumber::Renumbering;
+use super::cue::play_up_to;
+use super::interference::{self, Timing};
 use super::timeline::Timeline;
 use crate::catalog::Setup;
-use crate::kernel::{Action, NodeId, Refusal, Span};
+use crate::kernel::{Refusal, Span};
 
 /// The last stretch ends here: a run that goes on for longer goes round in circles.
 const MOST_STEPS_AT_ONCE: u32 = 5_000;
@@ -29,78 +28,29 @@ pub(super) fn replay_lasting(
     setup: Setup,
     lasting: impl Fn(usize, Span) -> Span,
 ) -> (Timeline, Vec<Lapse>) {
-    let mut count = 0;
-    let mut lasting = |lasts: Option<Span>| {
-        let lasts = lasting(count, lasts?);
-        count += 1;
-        Some(lasts)
-    };
-    let numbers = Renumbering::between(&old.world().names(), &setup.open().names());
-    // In another arena, what a rule waits for may never happen.
-    let happens = |verb| setup.entry.arena.verbs.iter().any(|known| known.name == verb);
-    let starts = |rule: &&Rule| match rule.trigger {
-        Trigger::When(anchor) => happens(anchor.verb),
-        Trigger::At(_) => true,
-    };
-    let rules: Vec<Rule> = old
-        .rules()
-        .iter()
-        .map(|rule| Rule { lasts: lasting(rule.lasts), ..rule.clone() })
-        .collect();
-    let rules = rules.iter().filter(starts).filter_map(|rule| numbers.rule(rule)).collect();
-    let mut new = Timeline::new(setup, rules);
-    let mut lapses = Vec::new();
-    for (step, entry) in (1..).zip(old.branch().log()) {
-        let By::Hand { lasts } = entry.by else { continue };
-        if entry.step.action == Action::Elapse {
-            continue;
-        }
-        let moment = old.index().time(step);
-        play_up_to(&mut new, moment, ties_before(old, step));
-        let wait = moment.minus(new.now());
-        let lasts = lasting(lasts);
-        let given = match numbers.instruction(&old.instruction(step, entry)) {
-            Some(instruction) => new.give(wait, &instruction, lasts),
-            None => Err(Refusal::NoSuchNode(old.index().node(step).unwrap_or(NodeId(0)))),
-        };
-        if let Err(why) = given {
-            lapses.push(Lapse { step, why });
-        }
+    let mut list = interference::list(old, old.len());
+    let mut place = 0;
+    for one in list.iter_mut().filter(|it| it.lasts.is_some()) {
+        one.lasts = one.lasts.map(|lasts| lasting(place, lasts));
+        place += 1;
     }
-    let end = old.index().time(old.len());
-    play_up_to(&mut new, end, MOST_STEPS_AT_ONCE);
-    let here = old.now();
-    let position = (0..=new.len()).rev().find(|step| new.index().time(*step) <= here);
-    new.seek(position.unwrap_or(0));
+    let (mut new, lapses) = interference::play(old, &list, setup, Timing::ByClock);
+    catch_up(&mut new, old);
     (new, lapses)
 }
 
-/// How many steps just before `step` ended at the same time as it.
-fn ties_before(old: &Timeline, step: usize) -> u32 {
-    let moment = old.index().time(step);
-    (1..step).rev().take_while(|before| old.index().time(*before) == moment).count() as u32
-}
-
-/// Plays up to `moment`, with at most `ties` steps at that very moment.
-fn play_up_to(run: &mut Timeline, moment: Span, mut ties: u32) {
-    while let Some(next) = run.next_in().map(|wait| run.now() + wait) {
-        if next > moment || (next == moment && ties == 0) {
-            return;
-        }
-        if next == moment {
-            ties -= 1;
-        }
-        if run.step().is_err() {
-            return;
-        }
-    }
+/// Plays `new` for as long as `old` lasts, and goes to the time at which `old` stands.
+pub(crate) fn catch_up(new: &mut Timeline, old: &Timeline) {
+    play_up_to(new, old.index().time(old.len()), MOST_STEPS_AT_ONCE);
+    new.seek(new.index().first_after(old.now()) - 1);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::catalog;
-    use crate::engine::{Anchor, Instruction, Until};
+    use crate::engine::{Anchor, Instruction, Rule, Trigger, Until};
+    use crate::kernel::{Action, NodeId};
 
     fn run() -> Timeline {
         let submit = Rule {

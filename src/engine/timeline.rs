@@ -129,6 +129,11 @@ impl Timeline {
         self.branch().director(self.position).is_idle() && self.world.world().is_quiet()
     }
 
+    /// Tells whether no rule is planned, and no fault waits for its end.
+    pub(crate) fn is_undisturbed_from_here(&self) -> bool {
+        self.branch().director(self.position).is_idle()
+    }
+
     /// Only then does an open order stay open.
     pub fn is_over(&self) -> bool {
         self.branch().director(self.position).is_idle() && self.world.world().is_over()
@@ -138,6 +143,21 @@ impl Timeline {
         let planned = self.branch().director(self.position).next_planned();
         let planned = planned.map(|time| time.minus(self.now()));
         planned.into_iter().chain(self.world.horizon()).min()
+    }
+
+    /// Tells whether a link has just healed by itself, and the next one heals at the same moment.
+    pub(crate) fn is_mending(&self) -> bool {
+        let heals = |action| matches!(action, Action::Heal(..));
+        self.position == self.len()
+            && self
+                .branch()
+                .log()
+                .last()
+                .is_some_and(|it| it.by == By::Rule(0) && heals(it.step.action))
+            && matches!(
+                self.branch().director(self.position).choose(&self.world, self.now()),
+                Some(Choice::Planned { wait, instruction: Instruction::Do(action), line: 0 }) if wait.is_zero() && heals(action)
+            )
     }
 
     pub fn name_branch(&mut self, id: BranchId, name: String) {

@@ -5,8 +5,8 @@
 
 use litemap::LiteMap;
 
-use super::branch::By;
 use super::instruction::{Instruction, Until};
+use super::interference;
 use super::replay::replay_lasting;
 use super::script::{Vocabulary, judge};
 use super::timeline::Timeline;
@@ -29,14 +29,11 @@ pub enum Dial {
     Fault(usize, Instruction),
 }
 
-/// The faults that end by themselves, with how long they last: those of rules, then those by hand.
+/// The faults that end by themselves, with how long they last: those of rules, then those by hand. The cuts of one
+/// gesture last together, and the first stands for them.
 pub fn faults(run: &Timeline) -> Vec<(Instruction, Span)> {
-    let ruled = run.rules().iter().filter_map(|rule| Some((rule.instruction.clone(), rule.lasts?)));
-    let by_hand = (1..).zip(run.branch().log()).filter_map(|(step, entry)| match entry.by {
-        By::Hand { lasts } => Some((run.instruction(step, entry), lasts?)),
-        _ => None,
-    });
-    ruled.chain(by_hand).collect()
+    let all = interference::list(run, run.len()).into_iter();
+    all.filter_map(|it| Some((it.instructions.into_iter().next()?, it.lasts?))).collect()
 }
 
 /// What became of the money with one value.

@@ -11,6 +11,7 @@ pub mod experiment;
 pub mod explore;
 pub mod filled;
 pub mod history;
+mod my_faults;
 pub mod operations;
 pub mod picture;
 pub mod runner;

@@ -137,7 +137,7 @@ fn begin(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::WhatIf => Box::new(WhatIf::of(run)),
         Command::Experiments => Box::new(experiment::Menu),
         Command::Experiment(name) => experiment::begin(name, arena),
-        Command::Table => Box::new(Table::of(arena, ask.runs.len())),
+        Command::Table => Box::new(Table::of(arena, ask.runs.len()).with_faults_of(run)),
         Command::Why(law) => or(
             Trouble::Unknown,
             catalog::law(law).map(|law| Why::of(run, asked.step as usize, law)),

@@ -1,15 +1,21 @@
 //! Every protocol of an arena under the same faults, as a table of runs.
 
+use super::my_faults::MyFaults;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
 use crate::catalog::Arena;
+use crate::engine::Timeline;
 use crate::engine::costs::Cost;
 use crate::engine::trials::{Candidate, Ending, Fate, candidates, comparable};
-use crate::words::{Lang, trials as say};
+use crate::words::{Lang, Text, trials as say};
+
+const USUAL: Text = Text::new("The usual faults", "常见故障");
 
 /// Filled one row at a time.
 pub struct Table {
     arena: &'static Arena,
+    /// It comes first, if the run has faults.
+    mine: Option<MyFaults>,
     left: std::vec::IntoIter<Candidate>,
     rows: Vec<Row>,
     /// By column; only for recommended settings, and others that are as safe.
@@ -26,7 +32,12 @@ struct Row {
 impl Table {
     pub fn of(arena: &'static Arena, asked: usize) -> Table {
         let left = candidates(arena).into_iter();
-        Table { arena, left, rows: Vec::new(), costs: Vec::new(), asked: asked as u32 }
+        Table { arena, mine: None, left, rows: Vec::new(), costs: Vec::new(), asked: asked as u32 }
+    }
+
+    /// Begins with the faults of a run.
+    pub(super) fn with_faults_of(self, run: Timeline) -> Table {
+        Table { mine: MyFaults::of(run), ..self }
     }
 
     /// The first table: a cell for each trial, which leads to its run.
@@ -73,6 +84,9 @@ fn head(lang: Lang, candidate: &Candidate) -> Item {
 
 impl Job for Table {
     fn work(&mut self) -> bool {
+        if self.mine.as_mut().is_some_and(MyFaults::work) {
+            return false;
+        }
         if let Some(candidate) = self.left.next() {
             let endings =
                 self.arena.trials.all.iter().map(|trial| candidate.put_to(trial)).collect();
@@ -90,6 +104,10 @@ impl Job for Table {
         let trials = self.arena.trials;
         let mut sheet = Sheet { wide: true, ..Sheet::new(trials.title.say(lang)) };
         sheet = sheet.saying(Tone::Plain, self.arena.title.say(lang));
+        if let Some(mine) = &self.mine {
+            sheet =
+                mine.add_to(sheet, lang, self.asked).with(Block::Heading(USUAL.say(lang).into()));
+        }
         sheet = sheet.saying(Tone::Quiet, trials.gloss.say(lang));
         let lines = self.fates(lang, &mut sheet.runs);
         let heads = trials.all.iter().map(|trial| trial.title.say(lang).to_owned());

@@ -190,7 +190,12 @@ impl Lecture {
     }
 
     pub fn target(&self) -> usize {
-        self.pages[self.at].step
+        let step = self.pages[self.at].step;
+        // Where the only damage is that somebody waits in vain, it is seen when they give up, and may be gone later.
+        match self.rehearsals.mistake.timeline().index().breaks() {
+            [(law, broken)] if self.prologue && law.is_of_the_end => step.min(*broken as usize),
+            _ => step,
+        }
     }
 
     /// How many steps lead here from the page before; at least one.

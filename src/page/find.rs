@@ -1,12 +1,13 @@
 //! Finds lessons, recipes, protocols and terms by the words that people bring.
 
 mod known;
+mod topics;
 
 use std::sync::Arc;
 
 use crate::catalog::{self, Entry, Name};
 use crate::engine::script::nearest;
-use crate::lessons::{AS_PUBLISHED, LESSONS, Lesson};
+use crate::lessons::{self, AS_PUBLISHED, LESSONS, Lesson};
 use crate::words::{Lang, Text, glossary};
 
 pub use known::Known;
@@ -26,24 +27,44 @@ pub struct Found {
 
 /// Whatever has all of these words, in any language.
 pub fn find(words: &str, lang: Lang) -> Found {
-    let wanted = words.to_lowercase();
+    let wanted = plain(words);
     if wanted.trim().is_empty() {
         return Found::default();
     }
     let has = |said: &[&str]| {
-        let said = said.join("\n").to_lowercase();
+        let said = plain(&said.join("\n"));
         wanted.split_whitespace().all(|word| said.contains(word))
     };
     let both = |text: Text| [text.en, text.zh];
+    let is_named = |entry: &Entry, name: &Name| has(&[&both(name.title)[..], &[entry.id]].concat());
+    let named: Vec<_> = catalog::entries().filter(|(entry, name)| is_named(entry, name)).collect();
+    let topics = topics::ALL.iter().filter(|(names, _)| {
+        names.iter().any(|name| has(&[name]) || wanted.contains(&plain(name)))
+    });
+    // The best first: by the field's name for it, by its title, by its protocol, by its text.
+    let mut lessons: Vec<_> =
+        topics.flat_map(|(_, ids)| ids.iter().filter_map(|id| lessons::find(id))).collect();
+    lessons.extend(
+        LESSONS
+            .iter()
+            .filter(|it| has(&Lang::ALL.map(|lang| [it.title(lang), it.teaser(lang)]).concat())),
+    );
+    lessons.extend(
+        LESSONS.iter().filter(|it| {
+            named.iter().any(|(entry, _)| std::ptr::eq(*entry, it.script.setup.entry))
+        }),
+    );
+    lessons.extend(LESSONS.iter().filter(|it| {
+        it.script.task.parts.iter().any(|part| has(&Lang::ALL.map(|lang| part.text.say(lang))))
+    }));
+    let mut seen = Vec::new();
+    lessons.retain(|it| !seen.contains(&it.id) && (seen.push(it.id), true).1);
     let found = Found {
         known: known::ALL
             .iter()
             .filter_map(|it| Some((it, *it.names.iter().find(|name| has(&[name]))?)))
             .collect(),
-        lessons: LESSONS
-            .iter()
-            .filter(|it| has(&Lang::ALL.map(|lang| [it.title(lang), it.teaser(lang)]).concat()))
-            .collect(),
+        lessons,
         recipes: AS_PUBLISHED
             .iter()
             .filter(|it| has(&Lang::ALL.map(|lang| it.title(lang))))
@@ -62,8 +83,17 @@ pub fn find(words: &str, lang: Lang) -> Found {
         terms: glossary(lang).into_iter().filter(|(word, _)| has(&[word])).collect(),
         meant: None,
     };
-    let meant = if found.is_empty() { meant(&wanted) } else { None };
+    let meant = if found.is_empty() { meant(&words.to_lowercase()) } else { None };
     Found { meant, ..found }
+}
+
+/// Drops the differences between `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend`.
+fn plain(text: &str) -> String {
+    let narrow = |it: char| match it {
+        '！'..='～' => char::from_u32(it as u32 - 0xFEE0).unwrap_or(it),
+        _ => it,
+    };
+    text.chars().map(narrow).collect::<String>().to_lowercase().replace(['-', '_', '–'], " ")
 }
 
 impl Found {
@@ -128,6 +158,35 @@ mod tests {
         assert!(
             !find("lease", Lang::En).terms.is_empty() && !find("租约", Lang::Zh).terms.is_empty()
         );
+    }
+
+    #[test]
+    fn lessons_are_found_by_the_names_of_the_field_and_by_their_texts() {
+        for (words, first) in [
+            ("double spend", "two-payments-one-balance"),
+            ("Double-Spend", "two-payments-one-balance"),
+            ("overdraft", "two-payments-one-balance"),
+            ("双花", "two-payments-one-balance"),
+            ("lock expiry", "the-lock-that-expired"),
+            ("分布式锁", "the-lock-that-expired"),
+            ("Redis分布式锁", "the-lock-that-expired"),
+            ("分布式事务", "in-doubt-for-ever"),
+            ("２ＰＣ", "in-doubt-for-ever"),
+            ("write skew", "two-accounts-one-limit"),
+            ("写偏斜", "two-accounts-one-limit"),
+            ("double charge", "did-the-charge-go-through"),
+            ("idempotency", "did-the-charge-go-through"),
+            ("pg_snapshot_xmin", "the-event-that-came-late"),
+        ] {
+            assert_eq!(
+                find(words, Lang::En).lessons.first().map(|it| it.id),
+                Some(first),
+                "{words}"
+            );
+        }
+        for id in topics::ALL.iter().flat_map(|(_, ids)| *ids) {
+            assert!(lessons::find(id).is_some(), "{id}");
+        }
     }
 
     #[test]

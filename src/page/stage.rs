@@ -14,7 +14,7 @@ use super::state::Act;
 use crate::scene::digits::{decimal, tenths};
 use crate::stage::{CardDrawing, Envelope, Post, Survey, Wire, deadlock};
 use crate::words::text::{fill, labelled};
-use crate::words::{Lang, stage as words};
+use crate::words::{Lang, narrate, stage as words};
 use motion::{Frame, Motion, Moving};
 use shapes::shapes;
 use touch::{Target, Touch};
@@ -45,7 +45,15 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
     let cards = cards.map(|card| html! { <MachineCard drawing={card} /> });
     let wires = layout.wires.iter().enumerate().map(|(nth, it)| wire(nth, it, survey, &frame));
-    let scissors: Vec<_> = layout.wires.iter().flat_map(|it| it.scissors(&moment.cuts)).collect();
+    let cuts = moment.lone_cuts();
+    let scissors: Vec<_> = layout.wires.iter().flat_map(|it| it.scissors(&cuts)).collect();
+    let walls = frame.picture.walls.iter().enumerate().map(|(nth, wall)| {
+        let label = fill(
+            words::WALL.say(props.lang),
+            &[narrate::groups(props.lang, &survey.names, &wall.partition)],
+        );
+        Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()))
+    });
     let envelopes = frame.envelopes.iter().map(|it| envelope(it, &touch, &motion));
     let on = |handle: fn(&Touch, &PointerEvent)| {
         let touch = Rc::clone(&touch);
@@ -63,6 +71,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 <g>{ for wires }</g>
                 <g class="s-inert">{ shapes(&scissors) }</g>
+                <g>{ for walls }</g>
                 <g>{ for cards }</g>
                 <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
                 <g>{ for envelopes }</g>
@@ -141,11 +150,14 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion) -> Html {
         decimal((size * 100.0) as i64, 2)
     );
     let mut drawn = shapes(&envelope.shapes(remark.as_deref()));
-    if envelope.is_under_way() {
+    let is_read = envelope.post == Post::Read;
+    let can_be_touched = envelope.is_under_way() || is_read;
+    if can_be_touched {
+        let remark = remark.or(is_read.then(|| words::ARRIVED.say(survey.lang).to_owned()));
         let names = [envelope.at.from, envelope.at.to].map(|it| survey.name(it));
         let said = format!("{short} {} ({wire})", remark.unwrap_or_default());
         let label = labelled(survey.lang, &fill(words::ENVELOPE.say(survey.lang), &names), &said);
         drawn = Target::Message(*number).button("s-envelope".into(), label, drawn);
     }
-    html! { <g class={(!envelope.is_under_way()).then_some("s-inert")} {transform}>{ drawn }</g> }
+    html! { <g class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

@@ -39,6 +39,11 @@ impl Machine {
         }
     }
 
+    /// Tells whether it only asks or looks, and is no part of the protocol.
+    pub(crate) fn is_outside(self) -> bool {
+        matches!(self, Machine::Phone | Machine::Shop | Machine::Watcher)
+    }
+
     /// Tells whether it competes with others, and so has a colour of its own.
     pub(crate) fn competes(self) -> bool {
         matches!(self, Machine::Worker | Machine::Coordinator | Machine::Replica)

@@ -5,11 +5,13 @@ use super::lanes::factor;
 use super::track::duration;
 use super::{Arrow, Flight, Plan, Rank};
 use crate::engine::By;
+use crate::engine::partition::{self, Partition};
 use crate::kernel::{Action, InFlight, Jump, NodeId, Span};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::{Event, StepRecord};
 use crate::words::diagram::fill;
+use crate::words::stage;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
@@ -99,7 +101,16 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     let entry = plan.timeline.branch().log().get(step.checked_sub(1)?)?;
     let by_hand = matches!(entry.by, By::Hand { .. });
     let is_wrong = plan.index.breaks().iter().any(|(_, broken)| *broken as usize == step);
-    let (kind, node, said) = reading(plan, &record)?;
+    let log = plan.timeline.branch().log();
+    let (kind, node, said) = match partition::at(log, step, &plan.machines) {
+        None => reading(plan, &record)?,
+        // All its cuts have one mark.
+        Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
+        Some((cuts, Partition([smaller, _]))) => {
+            let said = if cuts { stage::PARTITION } else { stage::RECONNECT };
+            (MarkKind::Link, Ok(smaller[0]), Some(said.say(plan.words.lang).to_lowercase()))
+        }
+    };
     if node.is_ok_and(|node| !plan.frame.has(node)) {
         return None;
     }

@@ -207,7 +207,7 @@ impl Painter<'_> {
         }
         self.pen.colour = FAULT;
         let head = self.place.head;
-        let room = (head.w / tags.len() as f64).max(70.0);
+        let room = (head.w / tags.len() as f64).max(82.0);
         let mut right = head.x + head.w - if head.w > 150.0 { 8.0 } else { 0.0 };
         for (icon, text, value) in tags {
             let long = fill(text.say(self.lang), &[&value]);
@@ -216,7 +216,8 @@ impl Painter<'_> {
                 + self.pen.tag(
                     icon,
                     if is_long { long.trim() } else { &value },
-                    (right, card.y - 4.0),
+                    // On a narrow card the name is right below it.
+                    (right, card.y - if head.w > 150.0 { 4.0 } else { 8.0 }),
                     room,
                 );
         }

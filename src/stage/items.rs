@@ -173,9 +173,11 @@ impl<'a> Column<'a> {
             self.pen.text(paint, strong, (right, y), share * strong.width(value), value);
             return LINE;
         }
-        for (font, x, room, text) in
-            [(thin, left, right - left, label), (strong, right, self.w - 2.0 * margins.1, value)]
-        {
+        // A label that has its line to itself may reach into the margin.
+        for (font, x, room, text) in [
+            (thin, left, self.w - margins.0 - 1.0, label),
+            (strong, right, self.w - 2.0 * margins.1, value),
+        ] {
             for line in font.lines(text, room).into_iter().filter(|it| !it.is_empty()) {
                 self.pen.text(paint, font, (x, y), room, line);
                 y += NEXT_LINE;

@@ -123,10 +123,10 @@ impl Envelope {
     fn slide(layout: &Layout, moment: &Moment, all_bare: bool) -> (Vec<Envelope>, bool) {
         let mut is_tidy = true;
         let mut taken: Vec<Rect> = layout.places.iter().map(|it| it.card).collect();
+        let (walls, cuts) = (moment.walls(layout), moment.lone_cuts());
         for wire in &layout.wires {
             taken.extend(
-                wire.cut_at(&moment.cuts)
-                    .map(|(from, share)| around(wire.at(from, share), 24.0, 24.0)),
+                wire.cut_at(&cuts).map(|(from, share)| around(wire.at(from, share), 24.0, 24.0)),
             );
         }
         let mut placed: Vec<Envelope> = Vec::new();
@@ -139,13 +139,16 @@ impl Envelope {
             {
                 continue;
             }
-            let cut = wire
-                .cut_at(&moment.cuts)
-                .map_or(0.5, |(end, share)| if end == from { share } else { 1.0 - share });
+            let scissors = wire
+                .cut_at(&cuts)
+                .map(|(end, share)| if end == from { share } else { 1.0 - share });
+            let cut = scissors
+                .or_else(|| walls.iter().find_map(|it| it.stops(wire, from)))
+                .unwrap_or(0.5);
             let (wish, range) = match envelope.post {
                 Post::Travelling => (0.35, 0.05..0.95),
                 Post::Lost(Fate::Dropped) => (0.5, 0.05..0.95),
-                Post::Blocked | Post::Lost(Fate::AtACut) => (cut - 0.15, 0.05..cut),
+                Post::Blocked | Post::Lost(Fate::AtACut) => ((cut - 0.15).max(0.06), 0.05..cut),
                 Post::Unread | Post::Lost(_) => (0.94, 0.05..0.95),
                 Post::Read => (0.94, 0.55..0.95),
             };

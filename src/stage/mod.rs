@@ -15,6 +15,7 @@ mod moment;
 mod pen;
 mod survey;
 mod tiers;
+mod wall;
 mod wire;
 
 #[cfg(test)]
@@ -27,4 +28,5 @@ pub(crate) use mail::{Envelope, Post};
 pub(crate) use moment::Moment;
 pub(crate) use pen::{Figure, Point, Shape, around};
 pub(crate) use survey::{Cast, Survey};
+pub(crate) use wall::Wall;
 pub(crate) use wire::Wire;

@@ -3,7 +3,9 @@
 use super::content::{self, Locking, Piece, Wait};
 use super::mail::{self, Envelope};
 use super::survey::{Survey, cards, claims};
+use super::{Layout, Wall};
 use crate::engine::Timeline;
+use crate::engine::partition::{Cut, Partition};
 use crate::kernel::{Action, Jump, NodeId, Rate, Span};
 use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::simulation::{Health, TimerView};
@@ -15,6 +17,7 @@ pub(crate) struct Moment {
     pub(crate) time: Span,
     pub(crate) nodes: Vec<NodeState>,
     pub(crate) cuts: Vec<(NodeId, NodeId)>,
+    pub(super) partitions: Vec<Partition>,
     pub(super) actor: Option<NodeId>,
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
@@ -47,6 +50,17 @@ pub(super) struct Clock {
 }
 
 impl Moment {
+    pub(crate) fn walls(&self, layout: &Layout) -> Vec<Wall> {
+        self.partitions.iter().map(|it| Wall::of(layout, it)).collect()
+    }
+
+    /// Lists the cuts that no wall stands for.
+    pub(crate) fn lone_cuts(&self) -> Vec<Cut> {
+        let is_walled =
+            |(from, to): &Cut| self.partitions.iter().any(|it| it.separates(*from, *to));
+        self.cuts.iter().copied().filter(|it| !is_walled(it)).collect()
+    }
+
     /// Reads the run where it stands, and has the survey make room for that.
     pub(crate) fn of(run: &Timeline, survey: &mut Survey) -> Moment {
         let (world, step) = (run.world(), run.position());
@@ -94,6 +108,7 @@ impl Moment {
             step,
             time: run.now(),
             nodes,
+            partitions: Partition::among(&world.cuts(), &survey.cast.machines),
             cuts: world.cuts(),
             actor: run.index().node(step),
             waits: locking.waits,

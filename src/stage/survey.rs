@@ -36,7 +36,7 @@ pub(super) struct Need {
 /// The part of a survey that decides the layout.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Cast {
-    pub(super) machines: Vec<Machine>,
+    pub(crate) machines: Vec<Machine>,
     pub(super) needs: Vec<Need>,
     /// Pairs of nodes, the lower one first.
     pairs: Vec<(NodeId, NodeId)>,

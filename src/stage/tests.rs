@@ -1,5 +1,8 @@
 //! The stage over every built-in script, and what it shows at the moments that lessons are about.
 
+mod lock_cards;
+mod queue_cards;
+
 use super::pen::WRONG;
 use super::*;
 use crate::engine::Timeline;
@@ -104,7 +107,7 @@ fn two_phase_commit_shows_its_votes_and_its_decision() {
             &["coordinator", "votes 0/2", "PREPARE for bank-north", "PREPARE for bank-south"],
             &["Commit or abort?", "YES for transfers"],
             &["votes 1/2"],
-            &["on disk, decision", "COMMIT for bank-north", "COMMIT for bank-south"],
+            &["on disk, transfer 7, COMMIT", "COMMIT for bank-north", "COMMIT for bank-south"],
         ]);
 }
 
@@ -128,6 +131,22 @@ fn a_deadlock_is_a_cycle_of_arrows() {
                 .count()
         };
         assert_eq!(moments.iter().map(arrows).max(), Some(length), "{id}");
+    }
+}
+
+#[test]
+fn a_partition_is_one_wall_between_its_groups() {
+    let raft = "run agree/raft\nat 0s submit deposit 1\nplay 20 steps\n";
+    for (alone, others, lines) in [("a", ["b", "c"], 1), ("b", ["a", "c"], 2)] {
+        let cuts =
+            others.map(|other| format!("cut replica-{alone} <-> replica-{other}\n")).concat();
+        for room in [DESKTOP, PHONE] {
+            let mut show = Show::of(&format!("{raft}{cuts}"), Lang::En, room);
+            let moment = show.at(show.run.len());
+            let [wall] = &moment.walls(&show.layout)[..] else { panic!("one wall") };
+            let Figure::Path(path) = &wall.shapes()[0].figure else { panic!("a path") };
+            assert_eq!((path.matches('M').count(), moment.lone_cuts()), (lines, vec![]));
+        }
     }
 }
 

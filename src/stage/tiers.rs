@@ -7,7 +7,7 @@ use crate::protocols::card::Machine;
 pub(super) type Tiers = Vec<Vec<NodeId>>;
 
 impl Cast {
-    pub(super) fn kind(&self, node: NodeId) -> Machine {
+    pub(crate) fn kind(&self, node: NodeId) -> Machine {
         self.machines[node.index()]
     }
 
@@ -59,7 +59,7 @@ impl Cast {
         let asks = |node: &NodeId| matches!(self.kind(*node), Machine::Phone | Machine::Shop);
         // Customers who never ask and watchers who never look would only take room.
         let is_silent = self.needs.iter().all(|it| !it.takes_part);
-        let is_extra = |node: &NodeId| asks(node) || self.kind(*node) == Machine::Watcher;
+        let is_extra = |node: &NodeId| self.kind(*node).is_outside();
         let cast = self
             .nodes()
             .filter(|it| is_silent || self.needs[it.index()].takes_part || !is_extra(it));

@@ -43,7 +43,7 @@ impl Wire {
         [(one, other), (other, one)]
     }
 
-    fn points(&self) -> impl Iterator<Item = Point> {
+    pub(super) fn points(&self) -> impl Iterator<Item = Point> {
         (0..=PIECES).map(|nth| self.at(self.ends[0], f64::from(nth) / f64::from(PIECES)))
     }
 
@@ -53,12 +53,19 @@ impl Wire {
 
     /// Tells whether a straight stroke crosses the wire.
     pub(crate) fn is_crossed(&self, from: Point, to: Point) -> bool {
+        self.crossing(self.ends[0], [from, to]).is_some()
+    }
+
+    /// Returns the share of the way from one end at which a straight line crosses the wire.
+    pub(super) fn crossing(&self, end: NodeId, [from, to]: [Point; 2]) -> Option<f64> {
         let is_left =
             |a: Point, b: Point, c: Point| (b.0 - a.0) * (c.1 - a.1) > (b.1 - a.1) * (c.0 - a.0);
         let mut pieces = self.points().zip(self.points().skip(1));
-        pieces.any(|(a, b)| {
+        let piece = pieces.position(|(a, b)| {
             is_left(a, b, from) != is_left(a, b, to) && is_left(from, to, a) != is_left(from, to, b)
-        })
+        })?;
+        let share = (piece as f64 + 0.5) / f64::from(PIECES);
+        Some(if end == self.ends[0] { share } else { 1.0 - share })
     }
 
     /// Finds the scissors of a cut wire: an end from which nothing passes, and the share of the way from there.

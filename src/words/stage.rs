@@ -9,9 +9,9 @@ pub(crate) const HINT: Text =
 pub(crate) const LEGEND: Text = Text::new(
     "On the stage, a card shows a machine’s memory, and below it its disk. A ring is time that runs out. Amber is \
      interference, red is wrong. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
-     wires to cut them.",
+     wires to cut them, or between machines to put a wall there.",
     "舞台上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示人为干预，红色表示出错。\
-     沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断。",
+     沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断，在机器之间划一道则形成分区。",
 );
 pub(crate) const VIEW: Text = Text::new("Picture", "视图");
 pub(crate) const STAGE: Text = Text::new("Stage", "舞台");
@@ -81,3 +81,12 @@ pub(crate) const MEND: Text = Text::new("Mend", "接通");
 pub(crate) const CUT_TO: Text = Text::new("Cut → {}", "切断 → {}");
 pub(crate) const MEND_TO: Text = Text::new("Mend → {}", "接通 → {}");
 pub(crate) const MORE: Text = Text::new("More", "更多");
+pub(crate) const CUT_OFF: Text = Text::new("Cut off", "隔离");
+pub(crate) const RECONNECT: Text = Text::new("Reconnect", "重新连通");
+pub(crate) const WALL: Text = Text::new("Wall: {}", "分区：{}");
+pub(crate) const PARTITION: Text = Text::new("partition", "网络分区");
+pub(crate) const SPLIT: Text = Text::new("The network is split: {}.", "网络出现分区：{}。");
+pub(crate) const JOINED: Text = Text::new("The partition is over: {}.", "网络分区已恢复：{}。");
+pub(crate) const ARRIVED: Text = Text::new("arrived", "已到达");
+pub(crate) const CRASH_BEFORE: Text = Text::new("Crash {} just before", "在此之前让 {} 崩溃");
+pub(crate) const CRASH_AFTER: Text = Text::new("Crash {} just after", "在此之后让 {} 崩溃");

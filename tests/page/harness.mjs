@@ -127,7 +127,7 @@ export const started = (page) =>
 
 /** Opens every panel, and goes from the damage to the beginning of its lesson if the page stands still. */
 export async function settle(page) {
-  const begin = page.locator(".prologue .lesson-nav button");
+  const begin = page.locator(".prologue .lesson-nav .primary");
   if (await page.evaluate(() => matchMedia("(prefers-reduced-motion: reduce)").matches)) {
     if (await begin.isVisible()) await begin.click();
     await begin.waitFor({ state: "detached" });

@@ -59,8 +59,7 @@ impl Cure {
     }
 
     fn rules(&self, setup: &Setup, rules: &[Rule]) -> Vec<Rule> {
-        let names = [setup.clone(), self.setup(setup)].map(|setup| setup.open().names());
-        let numbers = Renumbering::between(&names[0], &names[1]);
+        let numbers = Renumbering::between(&setup.open(), &self.setup(setup).open());
         let mut rules: Vec<Rule> = rules.iter().filter_map(|rule| numbers.rule(rule)).collect();
         for change in &self.changes {
             match change {

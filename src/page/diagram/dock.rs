@@ -8,13 +8,14 @@ use yew::prelude::*;
 
 use super::{Acts, Words};
 use crate::engine::Instruction;
+use crate::engine::partition::Partition;
 use crate::kernel::{Action, Jump, NodeId, Rate, Refusal, Span};
 use crate::page::run::Run;
 use crate::page::selection::Selection;
 use crate::page::state::Act;
-use crate::protocols::simulation::Health;
 use crate::scene::{Flight, Lane, Scene, TimerTick, duration};
 use crate::words::diagram::fill;
+use crate::words::{Text, stage};
 
 pub(super) struct DockProps {
     pub(super) timeline: Run,
@@ -31,11 +32,19 @@ struct Tool {
     instructions: Vec<Instruction>,
     lasts: Option<Span>,
     off: Option<Refusal>,
+    /// The earlier step at which the run branches for it.
+    back_to: Option<usize>,
 }
 
 impl Tool {
     fn new(text: impl Into<String>, action: Action, off: Option<Refusal>) -> Tool {
-        Tool { text: text.into(), instructions: vec![Instruction::Do(action)], lasts: None, off }
+        Tool {
+            text: text.into(),
+            instructions: vec![Instruction::Do(action)],
+            lasts: None,
+            off,
+            back_to: None,
+        }
     }
 
     fn lasting(self, span: Span) -> Tool {
@@ -128,7 +137,9 @@ fn opened(props: &DockProps) -> Option<(String, Vec<Group>, Option<String>)> {
             let name = fill(words.node, &[&lane.all()]);
             Some((name, node_tools(props, lane), Some(format!("n{}", node.0))))
         }
-        Selection::Step(step) => Some((step_name(scene, *step)?, Vec::new(), None)),
+        Selection::Step(step) => {
+            Some((step_name(scene, *step)?, Vec::from_iter(arrived(props, *step)), None))
+        }
     }
 }
 
@@ -162,25 +173,50 @@ fn message(flight: &Flight, words: Words) -> Group {
     Group { title: words.tools, tools }
 }
 
+/// Offers the faults of a message that has arrived, at the moment before it did.
+fn arrived(props: &DockProps, step: usize) -> Option<Group> {
+    let (run, words) = (props.timeline.look(), props.words);
+    let Action::Deliver(at) = run.branch().log().get(step.checked_sub(1)?)?.step.action else {
+        return None;
+    };
+    let before = run.branch().world(step - 1);
+    let delays =
+        DELAYS.map(|by| (fill(words.delay_by, &[&duration(by)]), Action::Delay(at, by), step - 1));
+    let crash = |text: Text, step| {
+        (
+            fill(text.say(words.lang), &[&before.names()[at.to.index()]]),
+            Action::Crash { node: at.to, keep: 0 },
+            step,
+        )
+    };
+    let others = [
+        (words.drop.to_owned(), Action::Drop(at), step - 1),
+        (words.double.to_owned(), Action::Duplicate(at), step - 1),
+        crash(stage::CRASH_BEFORE, step - 1),
+        crash(stage::CRASH_AFTER, step),
+    ];
+    let tool = |(text, action, step)| Tool {
+        back_to: Some(step),
+        ..Tool::new(text, action, before.world().may(&action).err())
+    };
+    Some(Group { title: words.tools, tools: delays.into_iter().chain(others).map(tool).collect() })
+}
+
 fn node_tools(props: &DockProps, lane: &Lane) -> Vec<Group> {
     let (words, node) = (props.words, lane.node);
     let forty = Span::s(40);
-    let crash = || Tool::new(capital(words.crash), Action::Crash { node, keep: 0 }, None);
-    let process = match lane.health {
-        Health::Up => {
-            let pause_for = fill(words.pause_for, &[&duration(forty)]);
-            vec![
-                Tool::new(capital(words.pause), Action::Pause(node), None),
-                Tool::new(pause_for, Action::Pause(node), None).lasting(forty),
-                crash(),
-                Tool::new(words.crash_sending, Action::CrashSending { node, sends: 1 }, None),
-            ]
-        }
-        Health::Paused => {
-            vec![Tool::new(capital(words.resume), Action::Resume(node), None), crash()]
-        }
-        Health::Down => vec![Tool::new(capital(words.restart), Action::Restart(node), None)],
-    };
+    let run = props.timeline.look();
+    // What is impossible keeps its place, so that no button moves under the pointer.
+    let tool =
+        |text: String, action| Tool::new(text, action, run.world().world().may(&action).err());
+    let process = vec![
+        tool(capital(words.pause), Action::Pause(node)),
+        tool(fill(words.pause_for, &[&duration(forty)]), Action::Pause(node)).lasting(forty),
+        tool(capital(words.resume), Action::Resume(node)),
+        tool(capital(words.crash), Action::Crash { node, keep: 0 }),
+        tool(words.crash_sending.into(), Action::CrashSending { node, sends: 1 }),
+        tool(capital(words.restart), Action::Restart(node)),
+    ];
     vec![
         Group { title: words.process, tools: process },
         Group { title: words.clock, tools: clock(node, words) },
@@ -211,13 +247,20 @@ fn links(props: &DockProps, node: NodeId) -> Vec<Tool> {
     let timeline = props.timeline.look();
     let cuts = timeline.world().cuts();
     let others = props.scene.lanes.iter().filter(|lane| lane.node != node);
-    let ways = others.clone().flat_map(|other| [(node, other.node), (other.node, node)]);
-    let (cut, whole): (Vec<_>, Vec<_>) = ways.partition(|way| cuts.contains(way));
+    let wall = Partition::around(node, &timeline.world().machines());
+    let whole = wall.cuts().filter(|way| !cuts.contains(way)).collect();
+    let cut = cuts.iter().copied().filter(|(from, to)| [*from, *to].contains(&node)).collect();
     let every = |text: &str, ways: Vec<(NodeId, NodeId)>, does: fn(NodeId, NodeId) -> Action| {
         let instructions: Vec<_> =
             ways.into_iter().map(|(from, to)| Instruction::Do(does(from, to))).collect();
         let there_are = !instructions.is_empty();
-        there_are.then(|| Tool { text: text.into(), instructions, lasts: None, off: None })
+        there_are.then(|| Tool {
+            text: text.into(),
+            instructions,
+            lasts: None,
+            off: None,
+            back_to: None,
+        })
     };
     let whole = every(props.words.cut_off, whole, Action::Cut);
     let all = whole.into_iter().chain(every(props.words.reconnect, cut, Action::Heal));
@@ -276,10 +319,14 @@ fn tool(
 ) -> Html {
     let onclick = {
         let (acts, instructions, lasts) = (acts.clone(), tool.instructions.clone(), tool.lasts);
-        let (is_off, spent) = (tool.off.is_some(), spent.cloned());
+        let (is_off, spent, back_to) = (tool.off.is_some(), spent.cloned(), tool.back_to);
         Callback::from(move |event: MouseEvent| {
             if !is_off && !spent.as_ref().is_some_and(|spent| spent.replace(true)) {
                 leave(&event);
+                if let Some(step) = back_to {
+                    acts.act.emit(Act::Select(None));
+                    acts.act.emit(Act::Seek(step));
+                }
                 acts.act.emit(Act::Give(instructions.clone(), lasts));
             }
         })

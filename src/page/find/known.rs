@@ -47,8 +47,8 @@ pub(super) const ALL: &[Known] = &[
     known(
         &["Seata"],
         "commit/tcc",
-        "Seata’s TCC mode works like this. Its default, the AT mode, is not here.",
-        "Seata 的 TCC 模式就是这样。它默认的 AT 模式这里没有。",
+        "Seata’s TCC mode works like this. Its default, the AT mode, is “Seata AT”.",
+        "Seata 的 TCC 模式就是这样。它默认的 AT 模式见“Seata AT 模式”。",
     ),
     known(
         &["Temporal", "Cadence", "Camunda", "AWS Step Functions"],

@@ -17,7 +17,7 @@ use crate::words::Lang;
 const VERSION: u32 = 3;
 
 /// A line of a session. Numbers are the places of runs, from 0.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Record {
     /// The finished lessons, and the link of the course that is followed.
@@ -26,7 +26,9 @@ pub(super) enum Record {
         plan: String,
     },
     Preferences(Preferences),
+    /// The text of an editor. Further ones are those of other tabs.
     Draft(String),
+    Code(String),
     Script(usize, String),
     Workspace(Workspace),
     Run(usize, SavedRun),
@@ -34,11 +36,20 @@ pub(super) enum Record {
 }
 
 impl Record {
+    /// Gives it to the run at another place, if it belongs to one.
+    pub(super) fn of_run(mut self, place: usize) -> Record {
+        if let Record::Script(at, _) | Record::Run(at, _) | Record::OtherSide(at, _) = &mut self {
+            *at = place;
+        }
+        self
+    }
+
     pub(super) fn part(&self) -> Part {
         match *self {
             Record::Progress { .. } => Part::Progress,
             Record::Preferences(_) => Part::Preferences,
             Record::Draft(_) => Part::Draft,
+            Record::Code(_) => Part::Code,
             Record::Script(at, _) => Part::Script(at),
             Record::Workspace(_) => Part::Workspace,
             Record::Run(at, _) => Part::Run(at),
@@ -50,7 +61,7 @@ impl Record {
 macro_rules! preferences {
     ($($field:ident: $type:ty,)*) => {
         /// The fields of [`State`] that are saved as they are. One that a session lacks stays as on a first visit.
-        #[derive(Default, PartialEq, Serialize, Deserialize)]
+        #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
         pub(crate) struct Preferences {
             $(pub $field: Option<$type>,)*
         }
@@ -79,7 +90,7 @@ preferences! {
 }
 
 /// The run and node that are shown, and the tasks that runs belong to.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Workspace {
     pub shown: usize,
     pub node: Option<u8>,
@@ -87,21 +98,21 @@ pub(super) struct Workspace {
     pub recipe: Option<SavedRecipe>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedChallenge {
     pub lesson: String,
     pub run: usize,
     pub par: Option<u32>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedRecipe {
     pub id: String,
     pub published: usize,
     pub cured: usize,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct Contents {
     version: u32,
     parts: Vec<Part>,

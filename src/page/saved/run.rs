@@ -9,13 +9,13 @@ use crate::lessons::{self, Lecture, Lesson};
 use crate::page::run::Run;
 use crate::page::scripts;
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedRun {
     pub lesson: Option<SavedLesson>,
     pub timeline: SavedTimeline,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedLesson {
     /// Empty for the user's own script.
     pub id: String,
@@ -24,14 +24,14 @@ pub(super) struct SavedLesson {
     pub predictions: Vec<Option<usize>>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedTimeline {
     pub current: usize,
     pub position: usize,
     pub branches: Vec<SavedBranch>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedBranch {
     pub name: String,
     /// The parent branch, and the step where this one left it.

@@ -1,4 +1,4 @@
-//! The menu of a machine, an envelope or a wire: three faults at most. The timeline's dock has all others.
+//! The menu of a machine, an envelope, a wire or a wall: the usual faults. The timeline's dock has all others.
 
 use std::rc::Rc;
 
@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::motion::Motion;
 use super::touch::{Target, Touch};
 use crate::engine::Instruction;
+use crate::engine::partition::{Cut, Partition};
 use crate::kernel::{Action, NodeId, Refusal, Span};
 use crate::page::selection::Selection;
 use crate::page::state::Act;
@@ -40,6 +41,27 @@ fn choice(motion: &Motion, icon: Icon, text: Text, value: &str, actions: &[Actio
 fn a_while(motion: &Motion) -> Span {
     let [.., longest] = WHILES;
     WHILES.into_iter().find(|it| *it > motion.survey.longest_timer()).unwrap_or(longest)
+}
+
+/// Returns the action that cuts these links, unless all are cut.
+pub(super) fn cut(motion: &Motion, links: impl Iterator<Item = Cut>) -> Option<Act> {
+    let whole = links.filter(|it| !motion.now.moment.cuts.contains(it));
+    let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
+    (!cuts.is_empty()).then_some(Act::Give(cuts, None))
+}
+
+fn reconnect(motion: &Motion, partition: &Partition) -> Choice {
+    let heals: Vec<_> = partition.cuts().map(|(from, to)| Action::Heal(from, to)).collect();
+    choice(motion, Icon::TICK, words::RECONNECT, "", &heals)
+}
+
+/// Offers to cut a node off, or to reconnect it.
+fn for_links(motion: &Motion, node: NodeId) -> Choice {
+    let partition = Partition::around(node, &motion.survey.cast.machines);
+    match cut(motion, partition.cuts()) {
+        Some(act) => Choice { act, ..choice(motion, Icon::SCISSORS, words::CUT_OFF, "", &[]) },
+        None => reconnect(motion, &partition),
+    }
 }
 
 fn for_node(motion: &Motion, node: NodeId, health: Health) -> Vec<Choice> {
@@ -99,7 +121,9 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
     let mut remark = None;
     let (title, area, choices, more) = match target {
         Target::Node(node) => {
-            let choices = for_node(motion, node, motion.now.moment.nodes.get(node.index())?.health);
+            let mut choices =
+                for_node(motion, node, motion.now.moment.nodes.get(node.index())?.health);
+            choices.push(for_links(motion, node));
             (
                 survey.name(node).to_owned(),
                 layout.place(node)?.card,
@@ -117,6 +141,16 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
             }
             let area = around(layout.wire(at.from, at.to)?.at(at.from, envelope.share), 0.0, 28.0);
             (envelope.wire.clone(), area, choices, Some(Selection::Message(number)))
+        }
+        Target::Wall(nth) => {
+            let wall = motion.now.walls.get(nth)?;
+            let title = narrate::groups(survey.lang, &survey.names, &wall.partition);
+            (
+                title,
+                around(wall.middle(), 0.0, 20.0),
+                vec![reconnect(motion, &wall.partition)],
+                None,
+            )
         }
         Target::Wire(nth) => {
             let wire = layout.wires.get(nth)?;

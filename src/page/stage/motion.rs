@@ -10,7 +10,7 @@ use super::StageProps;
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::run::Run;
-use crate::stage::{Cast, Envelope, Layout, Moment, Point, Post, Survey};
+use crate::stage::{Cast, Envelope, Layout, Moment, Point, Post, Survey, Wall};
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
 const TURN: f64 = 0.5;
@@ -20,6 +20,7 @@ const NOTICED: Span = Span::ms(20);
 
 /// A moment with its envelopes in place.
 pub(super) struct Picture {
+    pub(super) walls: Vec<Wall>,
     pub(super) moment: Moment,
     pub(super) envelopes: Vec<Envelope>,
 }
@@ -60,7 +61,11 @@ pub(super) struct Moving {
 
 impl Picture {
     fn of(layout: &Layout, moment: Moment) -> Rc<Picture> {
-        Rc::new(Picture { envelopes: Envelope::placed(layout, &moment), moment })
+        Rc::new(Picture {
+            envelopes: Envelope::placed(layout, &moment),
+            walls: moment.walls(layout),
+            moment,
+        })
     }
 
     pub(super) fn envelope(&self, number: u32) -> Option<&Envelope> {

@@ -1,7 +1,7 @@
 //! Mouse, finger and keyboard on the stage. A touch stops time, so nobody has to hit a moving envelope twice.
 //!
 //! A tap opens a menu. An envelope that is pulled along its wire is delayed, and off it lost. A stroke cuts the wires that
-//! it crosses.
+//! it crosses, or puts a wall between the machines on its two sides.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,13 +12,15 @@ use yew::prelude::*;
 
 use super::menu;
 use super::motion::Motion;
-use crate::engine::Instruction;
-use crate::kernel::{Action, NodeId};
+use crate::engine::partition::Partition;
+use crate::kernel::NodeId;
 use crate::page::state::Act;
 use crate::stage::Point;
 
 /// A pointer that moves less has tapped.
 const SLACK: f64 = 12.0;
+/// A longer stroke between machines of a kind is a wall, whatever wires it misses.
+const WALL: f64 = 110.0;
 
 /// Something that can be touched.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -27,6 +29,8 @@ pub(super) enum Target {
     Message(u32),
     /// A place in the layout's wires.
     Wire(usize),
+    /// A place in the picture's walls.
+    Wall(usize),
 }
 
 impl Target {
@@ -35,6 +39,7 @@ impl Target {
             Target::Node(node) => format!("n{}", node.0),
             Target::Message(number) => format!("m{number}"),
             Target::Wire(nth) => format!("w{nth}"),
+            Target::Wall(nth) => format!("p{nth}"),
         }
     }
 
@@ -47,6 +52,7 @@ impl Target {
         match code.split_at_checked(1)? {
             ("n", node) => node.parse().ok().map(NodeId).map(Target::Node),
             ("m", number) => number.parse().ok().map(Target::Message),
+            ("p", nth) => nth.parse().ok().map(Target::Wall),
             (_, nth) => nth.parse().ok().map(Target::Wire),
         }
     }
@@ -123,12 +129,13 @@ impl Touch {
         )
     }
 
-    /// Stops the run: at the step in sight if an envelope is caught that was just arriving.
+    /// Stops the run. For an envelope that has arrived it goes back to where that was under way, so the run branches there.
     fn stop_time(&self, target: Option<Target>) {
         let motion = self.motion.borrow();
         let has_arrived = |number| !motion.now.envelope(number).is_some_and(|it| it.is_under_way());
         let is_caught = matches!(target, Some(Target::Message(number)) if has_arrived(number));
-        self.step.set(if is_caught { motion.shown } else { motion.now.moment.step });
+        let now = motion.now.moment.step;
+        self.step.set(if is_caught { motion.shown.min(now.saturating_sub(1)) } else { now });
         drop(motion);
         self.act.emit(Act::Seek(self.step.get()));
     }
@@ -176,11 +183,22 @@ impl Touch {
         }
         let [from, to] = self.stroke()?;
         let crossed = motion.layout.wires.iter().filter(|it| it.is_crossed(from, to));
-        let whole = crossed
-            .flat_map(|it| it.directions())
-            .filter(|it| !motion.now.moment.cuts.contains(it));
-        let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
-        (!cuts.is_empty()).then_some(Act::Give(cuts, None))
+        let crossed: Vec<_> = crossed.flat_map(|it| it.directions()).collect();
+        let wall = motion.layout.divided([from, to], &motion.survey.cast.machines);
+        // A stroke over a few of many wires means these wires.
+        let is_meant = |wall: &Partition| {
+            let walled =
+                motion.layout.wires.iter().filter(|it| wall.separates(it.ends[0], it.ends[1]));
+            let is_between_kin = wall.0[0].iter().any(|one| {
+                wall.0[1]
+                    .iter()
+                    .any(|other| motion.survey.cast.kind(*one) == motion.survey.cast.kind(*other))
+            });
+            is_between_kin && (to.0 - from.0).hypot(to.1 - from.1) > WALL
+                || walled.count() <= crossed.len() / 2 && !crossed.is_empty()
+        };
+        let links = wall.filter(is_meant).map_or_else(|| crossed.clone(), |it| it.cuts().collect());
+        menu::cut(&motion, links.into_iter())
     }
 
     pub(super) fn click(&self, event: &MouseEvent) {

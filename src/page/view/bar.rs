@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::icons::{Icon, icon};
 use super::on_click;
+use super::playground::FREE_PLAY;
 use crate::page::state::{Act, Dialog, Theme};
 use crate::words::{Lang, Ui};
 
@@ -14,6 +15,11 @@ pub struct BarProps {
 }
 
 pub fn bar(props: &BarProps) -> Html {
+    bar_with(props, None)
+}
+
+/// Draws the bar, with a button that begins free play.
+pub(super) fn bar_with(props: &BarProps, free_play: Option<Act>) -> Html {
     let ui = Ui::of(props.lang);
     let opens = |label: &'static str, drawing: Icon, dialog: Dialog| {
         html! {
@@ -40,6 +46,12 @@ pub fn bar(props: &BarProps) -> Html {
             </div>
             <nav class="tools" aria-label={ui.tools}>
                 { opens(ui.lessons, Icon::Lesson, Dialog::Lessons) }
+                if let Some(does) = free_play {
+                    <button type="button" class="quiet" title={FREE_PLAY.say(props.lang)} aria-label={FREE_PLAY.say(props.lang)}
+                        onclick={on_click(&props.act, does)}>
+                        { icon(Icon::Bolt) }<span class="word">{ FREE_PLAY.say(props.lang) }</span>
+                    </button>
+                }
                 { opens(ui.settings, Icon::Settings, Dialog::Settings) }
                 { opens(ui.script, Icon::Script, Dialog::Script) }
                 { opens(ui.share, Icon::Share, Dialog::Share) }

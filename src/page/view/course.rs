@@ -74,7 +74,6 @@ pub(super) fn lesson(
     }
 }
 
-/// Runs it under the faults of the current run.
 fn protocol(lang: Lang, arena: &Arena, name: &Name, act: &Callback<Act>) -> Html {
     let does = Act::OpenProtocol(format!("{}/{}", arena.id, name.id));
     html! { <button type="button" onclick={on_click(act, does)}>{ name.title.say(lang) }</button> }

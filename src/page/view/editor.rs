@@ -4,8 +4,9 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::laws::ask;
-use super::python;
 use super::script::select_line;
+use super::toast::TRY_AGAIN;
+use super::{memory, python};
 use crate::lab::Command;
 use crate::page::own;
 use crate::page::run::Run;
@@ -32,8 +33,8 @@ const CODE: Text = Text::new("Your worker in Python", "你的 Python worker");
 const WATCH: Text = Text::new("Watch it run", "先看它正常运行");
 const LOADING: Text = Text::new("The Python interpreter is loading …", "正在加载 Python 解释器……");
 const NOT_LOADED: Text = Text::new(
-    "The Python interpreter could not be loaded. Check the connection and open this editor again.",
-    "Python 解释器加载失败。请检查网络，再重新打开编辑器。",
+    "The Python interpreter could not be loaded. Check the connection.",
+    "Python 解释器加载失败。请检查网络。",
 );
 
 #[derive(Properties, PartialEq)]
@@ -53,12 +54,13 @@ pub fn Editor(props: &EditorProps) -> Html {
     let loaded = use_state(|| can_run().then_some(true));
     {
         let loaded = loaded.clone();
-        use_effect_with((), move |()| {
-            if loaded.is_none() {
+        use_effect_with(loaded.is_none(), move |is_wanted| {
+            if *is_wanted {
                 python::load(Callback::from(move |is_there| loaded.set(Some(is_there))));
             }
         });
     }
+    let retry = loaded.setter();
     let write = act.reform(|event: InputEvent| {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         Act::Code(area.value())
@@ -68,6 +70,8 @@ pub fn Editor(props: &EditorProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             // The state may lag behind the text area by a letter.
             let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
+            // A program can freeze the tab, and then nothing is saved any more.
+            memory::keep_changes();
             match own::open(lang, &area.value()) {
                 Ok(run) => {
                     act.emit(Act::Bring(OpenRun(run)));
@@ -91,6 +95,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     let own = props.run.look().setup().settings.program().map(|program| program.text().to_owned());
     let text = props.code.clone().or(own).unwrap_or_else(|| recipes::ALL[0].text.to_owned());
     let is_ready = *loaded == Some(true);
+    let again = Callback::from(move |_| retry.set(None));
     html! {
         <div class="script own-code">
             <p class="gloss">{ CONTRACT.say(lang) }</p>
@@ -108,7 +113,12 @@ pub fn Editor(props: &EditorProps) -> Html {
                         { what }
                     </p>
                 }
-                if *loaded == Some(false) { <p class="trouble">{ NOT_LOADED.say(lang) }</p> }
+                if *loaded == Some(false) {
+                    <p class="trouble">
+                        { NOT_LOADED.say(lang) }{ " " }
+                        <button type="button" class="link" onclick={again}>{ TRY_AGAIN.say(lang) }</button>
+                    </p>
+                }
             </div>
             <div class="buttons-row">
                 <button type="button" class="primary" disabled={!is_ready} onclick={start(Some(Command::BreakAny))}>

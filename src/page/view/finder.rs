@@ -63,12 +63,15 @@ fn results(lang: Lang, found: &Found, act: &Callback<Act>) -> Html {
             |(entry, name)| protocol(lang, entry, name, fill(known.word.say(lang), &[called]), act),
         )
     };
+    // A common word is in many lessons, which must not push the protocols out of sight.
+    let (best, further) = found.lessons.split_at(found.lessons.len().min(3));
     html! {
         <>
             <ul class="lesson-list">
                 { for found.known.iter().filter_map(nearest) }
-                { for found.lessons.iter().map(|it| course::lesson(lang, it, false, false, act)) }
+                { for best.iter().map(|it| course::lesson(lang, it, false, false, act)) }
                 { for found.protocols.iter().map(|(entry, name)| protocol(lang, entry, name, entry.gloss.say(lang).to_owned(), act)) }
+                { for further.iter().map(|it| course::lesson(lang, it, false, false, act)) }
                 { for found.recipes.iter().map(|recipe| html! {
                     <li>
                         <button type="button" onclick={on_click(act, Act::Recipe(recipe.id, false))}>

@@ -20,6 +20,7 @@ pub enum Icon {
     Share,
     Theme,
     Help,
+    Bolt,
 }
 
 impl Icon {
@@ -39,6 +40,7 @@ impl Icon {
                 "M8 4.2C6.5 3 4.5 2.7 2 3v9c2.500-.3 4.500 0 6 1.200 1.500-1.200 3.500-1.500 6-1.200V3c-2.500-.3-4.500 0-6 1.200zM8 4.200v9"
             }
             Icon::Settings => "M2 5h5M11 5h3M2 11h3M9 11h5M9 3v4M7 9v4",
+            Icon::Bolt => "M9 1.5 3 9h4.5L7 14.5 13 7H8.5z",
             Icon::Script => "M3 3.5h10M3 6.5h7M3 9.5h9M3 12.5h5",
             Icon::Share => {
                 "M6.5 9.5l3-3M7 4.5 9 2.5a3.2 3.2 0 0 1 4.5 4.5l-2 2M9 11.5l-2 2a3.2 3.2 0 0 1-4.5-4.5l2-2"

@@ -36,6 +36,7 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
             if let Some((line, node)) = &ran {
                 <p class="gloss">{ fill(RAN.say(lang), &[node, &line.to_string()]) }</p>
             }
+            if state.is_free() { { super::faults::faults(state, act) } }
             <Lines text={text.to_owned()} ran={ran.map(|(line, _)| line)} {lang} />
         </div>
     }

@@ -1,11 +1,16 @@
 //! Loads the interpreters when a program needs them, and passes runs to them.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use gloo::events::EventListener;
 use js_sys::{Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use super::browser::run_script;
+use super::{history, memory};
+use crate::page::notice::Notice;
 use crate::page::state::Act;
 use crate::protocols::program;
 use crate::python::call::write_request;
@@ -36,11 +41,15 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
 
 /// `then` gets whether it is there.
 pub fn load(then: Callback<bool>) {
+    let waiting = Rc::new(Cell::new(Some(then)));
+    let then =
+        Callback::from(move |loaded| waiting.take().into_iter().for_each(|it| it.emit(loaded)));
     let once = |target: &web_sys::EventTarget, name, loaded| {
         let then = then.clone();
         EventListener::once(target, name, move |_| then.emit(loaded)).forget();
     };
     once(&gloo::utils::window(), "python", true);
+    once(&gloo::utils::window(), "no-python", false);
     // A script runs once for each address, also if it failed.
     match run_script(&format!("static/python.js?{}", js_sys::Date::now())) {
         Ok(script) => once(&script, "error", false),
@@ -55,8 +64,10 @@ pub fn use_python(act: &Callback<Act>) {
     use_effect_with(program::is_awaited(), move |awaited| {
         if *awaited {
             load(Callback::from(move |loaded| {
-                if loaded {
-                    act.emit(Act::PlayAgain);
+                act.emit(if loaded { Act::PlayAgain } else { Act::Notice(Some(Notice::NoPython)) });
+                // The link that brought the program can go, as its run is whole now.
+                if loaded && memory::keep_changes() {
+                    history::show();
                 }
             }));
         }

@@ -10,13 +10,14 @@ use yew::prelude::*;
 use super::board::BoardProps;
 use super::named::coloured;
 use super::on_click;
-use crate::engine::{By, Timeline};
+use crate::engine::{By, Timeline, partition};
 use crate::kernel::TimerChange;
 use crate::page::say;
 use crate::page::state::{Act, State};
 use crate::protocols::simulation::StepRecord;
 use crate::scene::slots::Slots;
-use crate::words::{Lang, Ui, narrate, text::labelled};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Ui, narrate, stage};
 
 /// Steps listed before the current one.
 const LISTED: usize = 12;
@@ -26,7 +27,12 @@ pub fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
     let ui = Ui::of(props.lang);
     let names = run.world().names();
+    let split = partition::at(run.branch().log(), run.position(), &run.world().machines());
     let text = match run.record(run.position()) {
+        Some(_) if let Some((cuts, partition)) = &split => fill(
+            if *cuts { stage::SPLIT } else { stage::JOINED }.say(props.lang),
+            &[narrate::groups(props.lang, &names, partition)],
+        ),
         Some(record) => narrate::step_sentence(props.lang, &names, &record),
         None => ui.before_first.to_owned(),
     };

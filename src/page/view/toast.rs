@@ -8,7 +8,9 @@ use super::on_click;
 use crate::page::notice::Notice;
 use crate::page::say;
 use crate::page::state::Act;
-use crate::words::{Lang, Ui};
+use crate::words::{Lang, Text, Ui};
+
+pub(super) const TRY_AGAIN: Text = Text::new("Try again", "重试");
 
 /// How long news stays.
 const NEWS_MS: u32 = 6_000;
@@ -32,6 +34,9 @@ pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callba
                 <div class={classes!("toast", (!notice.is_news()).then_some("trouble"))}>
                     { icon(if notice.is_news() { Icon::Good } else { Icon::Bad }) }
                     <p>{ say::notice(lang, names, notice) }</p>
+                    if *notice == Notice::NoPython {
+                        <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>
+                    }
                     <button type="button" class="quiet" aria-label={ui.dismiss} onclick={on_click(act, Act::Notice(None))}>
                         { icon(Icon::Close) }
                     </button>

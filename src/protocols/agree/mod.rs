@@ -18,6 +18,7 @@ pub mod multi_paxos;
 pub mod one_entry;
 pub mod paxos;
 pub mod phone;
+pub(super) mod playground;
 pub mod propose_accept;
 pub mod raft;
 mod trials;

@@ -21,7 +21,7 @@ pub(super) const DEPOSITS: Quantity = Quantity {
         "Each is of 100.00, and asked for by a gateway of its own.",
         "每笔 100.00，各由一个网关发起。",
     ),
-    range: Range::Count { default: 2, least: 1, most: 3 },
+    range: Range::Count { default: 2, least: 1, most: 4 },
 };
 
 pub(super) const ASK_AGAIN: Quantity = Quantity {

@@ -12,7 +12,7 @@ fn a_payment_voids_the_lease_that_a_paused_reader_still_has() {
     story.reaches("app-b", "readers 1, my lease 1 |");
     story.act(Action::Pause(story.node("app-b")));
     story.act(pay);
-    story.reaches("database", "| alice 20.00, payment 1 -80.00 Done");
+    story.reaches("database", "reads so far | alice 20.00, payment 1 -80.00 Done");
     story.reaches("memcached", "lease given 1 |");
     story.reaches("memcached", "|");
     story.reaches("app-b", "readers 1, my lease 1 |");

@@ -19,6 +19,7 @@ mod laws;
 pub mod lease;
 pub mod memcached;
 pub mod nodes;
+pub(super) mod playground;
 pub mod through;
 mod trials;
 pub mod wire;

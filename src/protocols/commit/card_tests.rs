@@ -66,6 +66,7 @@ fn english(phrase: &Phrase) -> String {
 fn read(item: &Item) -> Option<String> {
     Some(match item {
         Item::Space => return None,
+        Item::Count(label, _) => english(label),
         Item::Fact(label, value) | Item::Token(label, value) => {
             format!("{} {}", english(label), english(value))
         }

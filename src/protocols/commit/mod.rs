@@ -26,6 +26,7 @@ pub mod local;
 pub mod outbox;
 pub mod paxos_commit;
 pub mod percolator;
+pub(super) mod playground;
 pub mod saga;
 pub mod seata_at;
 pub mod tcc;

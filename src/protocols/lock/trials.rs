@@ -10,9 +10,11 @@ pub(super) static TRIALS: Trials = Trials {
         "How often the order is charged. Each cell is a run: select it to see what happened. The gateway \
          asks a second worker after 10 s, and the work takes 20 s, so two workers always compete. Each \
          protocol comes with its recommended settings first, then without fencing tokens, then with each \
-         of its common mistakes.",
+         of its common mistakes. The optimistic version gets stuck even without a fault: each worker raises the \
+         version before the other one is done.",
         "表中是订单被扣款的次数。每一格都是一次运行，点开就能看到经过。网关 10 秒后改派第二个 worker，而处理需要 \
-         20 秒，所以总有两个 worker 在竞争。每个协议先列推荐的设置，再列去掉栅栏令牌以及换成各种常见错误的情况。",
+         20 秒，所以总有两个 worker 在竞争。每个协议先列推荐的设置，再列去掉栅栏令牌以及换成各种常见错误的情况。\
+         乐观版本号即使没有故障也会卡住：一个 worker 还没做完，另一个就抬高了版本号。",
     ),
     script: "set ask-again 10s\nset retry 500ms\nset work 20s\nat 0s submit order 42\n",
     laws: &[Law::AN_ORDER_IS_CHARGED_ONCE],

@@ -11,13 +11,12 @@ pub mod bank;
 mod batch;
 pub mod broker;
 pub mod bullmq;
-#[cfg(test)]
-mod card_tests;
 mod cards;
 pub mod claims;
 pub mod event;
 pub mod jobs;
 mod laws;
+pub(super) mod playground;
 pub mod polling;
 pub mod redis;
 mod short;

@@ -1,8 +1,13 @@
 //! Instructions as phrases: what a person or a script wants done.
 
-use super::units::{factor, name, ordinal, quoted, span};
-use crate::engine::Instruction;
+use super::labels::phrase;
+use super::units::{factor, list, name, ordinal, quoted, span};
+use crate::engine::interference::{Interference, Source};
+use crate::engine::partition::Partition;
+use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, InFlight, Jump, Rate, Span};
+use crate::protocols::gateway::asks_again;
+use crate::protocols::wording::Phrase;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -26,6 +31,87 @@ pub fn instruction_phrase(
             fill(Text::new("{} for {}", "{}，持续 {}").say(lang), &[phrase, span(lang, lasts)])
         }
     }
+}
+
+/// `replica-a | replica-b, replica-c`
+pub(crate) fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
+    let group = |nodes: &Vec<_>| {
+        nodes
+            .iter()
+            .map(|it| name(names, *it))
+            .collect::<Vec<_>>()
+            .join(Text::new(", ", "、").say(lang))
+    };
+    partition.0.each_ref().map(group).join(" | ")
+}
+
+/// Says what was done to a run, without its length. A message goes by the words on its envelope.
+pub(crate) fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
+    let (names, first) = (run.world().names(), &it.instructions[0]);
+    let (text, values) =
+        match (first, Partition::made_by(&it.instructions, &run.world().machines())) {
+            (_, Some(partition)) if it.is_repair() => {
+                (Text::new("reconnect {}", "重新连通 {}"), vec![groups(lang, &names, &partition)])
+            }
+            (_, Some(partition)) => {
+                (Text::new("partition {}", "分区 {}"), vec![groups(lang, &names, &partition)])
+            }
+            (Instruction::Do(Action::Cut(..) | Action::Heal(..)), _) => {
+                let links = it.instructions.iter().filter_map(|it| match it {
+                    Instruction::Do(Action::Cut(from, to) | Action::Heal(from, to)) => {
+                        Some((*from, *to))
+                    }
+                    _ => None,
+                });
+                let wire = |(from, to)| match links.clone().any(|it| it == (to, from)) {
+                    true => (from < to)
+                        .then(|| format!("{} ↔ {}", name(&names, from), name(&names, to))),
+                    false => Some(format!("{} → {}", name(&names, from), name(&names, to))),
+                };
+                let text = if it.is_repair() {
+                    Text::new("mend {}", "接通 {}")
+                } else {
+                    Text::new("cut {}", "切断 {}")
+                };
+                (text, vec![list(lang, &links.clone().filter_map(wire).collect::<Vec<_>>())])
+            }
+            (Instruction::Fire { node, timer }, _) if asks_again(timer) => {
+                (Text::new("{} asks again", "{} 再次请求"), vec![name(&names, *node)])
+            }
+            (Instruction::Do(Action::Command(nth)), _) => (
+                Text::new("request: {}", "请求：{}"),
+                vec![phrase(lang, &run.world().command_label(*nth))],
+            ),
+            (
+                Instruction::Do(
+                    action @ (Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _)),
+                ),
+                _,
+            ) => {
+                let text = match action {
+                    Action::Drop(_) => Text::new("lose {}{} → {}", "丢弃 {}{} → {}"),
+                    Action::Duplicate(_) => Text::new("duplicate {}{} → {}", "复制 {}{} → {}"),
+                    _ => Text::new("delay {}{} → {}", "延迟 {}{} → {}"),
+                };
+                let short = envelope(run, it, *at).map(|it| quoted(&phrase(lang, &it)) + " ");
+                (text, vec![short.unwrap_or_default(), name(&names, at.from), name(&names, at.to)])
+            }
+            _ => return instruction_phrase(lang, &names, first, None),
+        };
+    fill(text.say(lang), &values)
+}
+
+fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
+    let Source::Hand(steps, _) = &it.source else { return None };
+    let line = run.index().messages().get(run.under_way(steps.start - 1).number(at)? as usize)?;
+    Some(
+        run.branch()
+            .cached_record(line.sent as usize)?
+            .sent
+            .get(usize::from(line.nth_send?))?
+            .short
+            .clone(),
+    )
 }
 
 fn action_phrase(lang: Lang, names: &[String], action: &Action) -> String {

@@ -105,22 +105,12 @@ pub const NOTES: Notes = Notes {
             "银行卡支付没有退款和拒付；事件直接发给银行，不经过消息队列。",
         ),
     ],
-    glossary: &[
-        (
-            Text::new("Idempotency key", "幂等键"),
-            Text::new(
-                "An id that is sent with a request. The receiver recognises a repeated request by it, and answers \
-                 with the first result.",
-                "随请求一起发送；接收方据此识别重复的请求，并返回第一次的结果。",
-            ),
-        ),
-        (
-            Text::new("Outbox", "本地消息表"),
-            Text::new(
-                "A table of events to publish. One local transaction changes it together with the service’s other \
+    glossary: &[(
+        Text::new("Outbox", "本地消息表"),
+        Text::new(
+            "A table of events to publish. One local transaction changes it together with the service’s other \
                  tables, so no event is lost.",
-                "保存待发送事件的表（事务性发件箱）。它与业务表在同一个本地事务里写入，所以不会丢事件。",
-            ),
+            "保存待发送事件的表（事务性发件箱）。它与业务表在同一个本地事务里写入，所以不会丢事件。",
         ),
-    ],
+    )],
 };

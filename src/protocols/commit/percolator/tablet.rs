@@ -134,7 +134,7 @@ impl Actor for Tablet {
         let balance = committed.map(|it| Item::amount(self.customer.owner, it.value.balance));
         let locked = node.disk.lock().zip(versions.last()).map(|(lock, version)| {
             let label = if lock.primary == node.id {
-                phrase!("primary lock", "主锁")
+                phrase!("primary", "主锁")
             } else {
                 phrase!("locked", "已锁定")
             };
@@ -145,7 +145,7 @@ impl Actor for Tablet {
         });
         Card::of([], balance.into_iter().chain(locked))
             .showing_claims()
-            .role(phrase!("database row", "数据库的一行"))
+            .role(phrase!("table row", "表的一行"))
     }
 
     fn machine(&self) -> Option<Machine> {

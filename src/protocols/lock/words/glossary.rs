@@ -55,10 +55,10 @@ pub(super) const GLOSSARY: [(Text, Text); 26] = [
     (
         Text::new("idempotency key", "幂等键"),
         Text::new(
-            "A name for one attempt to charge. The bank charges once per key, however often the \
-             request arrives. Two workers use two keys, so it does not stop a second worker.",
-            "一次扣款尝试的唯一标识。同一个幂等键无论到达多少次，银行只扣一次款。两个 worker 用的\
-             是两个键，所以它挡不住第二个 worker。",
+            "An id that is sent with a request. The bank charges once per key, however often the request arrives. \
+             A key per order stops every second charge; a key per attempt does not stop a second worker.",
+            "随请求一起发送的唯一标识。同一个幂等键无论到达多少次，银行只扣一次款。每个订单一个键，能挡住所有重复扣款；\
+             每次尝试一个键，则挡不住第二个 worker。",
         ),
     ),
     (

@@ -4,14 +4,14 @@ use crate::engine::Script;
 use crate::kernel::NodeId;
 use crate::protocols::card::{Item, LockState, Stamp};
 use crate::scripts::{self, BUILT_IN};
-use crate::text::Lang;
+use crate::words::Lang;
 use crate::words::narrate::phrase;
 
 const A: NodeId = NodeId(1);
 const B: NodeId = NodeId(2);
 
 /// Plays a script, and lists what `pick` finds on a node's card whenever that changes.
-pub(crate) fn story<T: PartialEq>(
+pub(super) fn story<T: PartialEq>(
     script: &str,
     node: &str,
     pick: impl Fn(Item) -> Option<T>,
@@ -29,14 +29,14 @@ pub(crate) fn story<T: PartialEq>(
 }
 
 /// Picks a queue as its label and its tickets: `waiting 1 2`.
-pub(crate) fn queue(item: Item) -> Option<String> {
+pub(super) fn queue(item: Item) -> Option<String> {
     let Item::Queue(label, tickets) = item else { return None };
     let words = std::iter::once(label).chain(tickets.into_iter().map(|(text, _)| text));
     Some(words.map(|it| phrase(Lang::En, &it)).collect::<Vec<_>>().join(" "))
 }
 
 /// Checks every label in the scripts of an arena. A Chinese character is as wide as two letters.
-pub(crate) fn assert_labels_fit(arena: &str) {
+pub(super) fn assert_labels_fit(arena: &str) {
     for script in BUILT_IN.iter().filter(|it| it.protocol.starts_with(arena)) {
         let timeline = Script::parse(script.text).unwrap().play().timeline;
         for record in (1..=timeline.len()).filter_map(|step| timeline.record(step)) {

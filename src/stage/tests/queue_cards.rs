@@ -1,8 +1,8 @@
 //! The cards show what each lesson is about.
 
+use super::lock_cards::{assert_labels_fit, queue, story};
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::{Item, Stamp};
-use crate::protocols::lock::card_tests::{assert_labels_fit, queue, story};
 
 #[test]
 fn labels_fit_their_envelopes() {

@@ -1,0 +1,75 @@
+//! Finds the cure that kept a run's faults from doing harm, by playing them again with each mistake.
+
+use super::instruction::Until;
+use super::interference::{self, Interference, Timing};
+use super::timeline::Timeline;
+use crate::catalog::Setup;
+use crate::ledger::Law;
+use crate::protocols::settings::Setting;
+
+/// A run that has broken no law so many steps after its last fault counts as harmless.
+const MOST_STEPS: usize = 600;
+
+/// Settings with which a run's faults break a law.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Harm {
+    /// One mistake; or two, if one cure hides the other.
+    pub(crate) mistakes: Vec<Setting>,
+    pub(crate) law: Law,
+}
+
+impl Harm {
+    /// Returns a key that sorts the most telling harm first: that of fewer mistakes, then the more serious law.
+    pub(crate) fn rank(&self, setup: &Setup) -> impl Ord + use<> {
+        let seriousness = setup.entry.arena.laws.iter().position(|law| *law == self.law);
+        (self.law.is_of_the_end, self.mistakes.len(), seriousness)
+    }
+}
+
+/// Lists the mistakes that a setup avoids: each alone, then each with the one whose cure hides others.
+pub(crate) fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
+    let switches = setup.entry.knobs.switches.iter();
+    let mistakes = |switch: &'static crate::protocols::settings::Switch| {
+        let all: Vec<_> =
+            switch.values.iter().filter(|it| it.is_mistake).map(|it| switch.at(it)).collect();
+        let is_made = all.iter().any(|it| setup.settings.get(it.name) == Some(it.value));
+        all.into_iter().filter(move |_| !is_made)
+    };
+    let single: Vec<Setting> = switches.flat_map(mistakes).collect();
+    let hiding = single.iter().filter(|it| Some(it.name) == setup.entry.arena.trials.hides);
+    let pairs = hiding.flat_map(|one| {
+        single.iter().filter(|other| other.name != one.name).map(|other| vec![*one, *other])
+    });
+    single.iter().map(|it| vec![*it]).chain(pairs).collect()
+}
+
+pub(crate) fn with_settings(setup: &Setup, settings: &[Setting]) -> Setup {
+    let mut setup = setup.clone();
+    for setting in settings {
+        // They are values of its own switches.
+        let _ = setup.settings.set(setting.name, &setting.value.to_string());
+    }
+    setup
+}
+
+/// Plays on until nothing more happens, and returns the most serious law that is broken by then.
+pub(crate) fn play_out(run: &mut Timeline) -> Option<Law> {
+    run.seek(run.len());
+    run.limit(run.len() + MOST_STEPS);
+    // It may never be quiet.
+    let _ = run.play(Until::Quiet);
+    let mut laws = run.setup().entry.arena.laws.iter().copied();
+    laws.find(|law| run.index().broken_at(*law).is_some())
+}
+
+/// Returns the harm that a run's faults do under a setup with these mistakes, unless they do it without any fault.
+pub(crate) fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Option<Harm> {
+    let setup = with_settings(setup, &mistakes);
+    let breaks = |list: &[Interference]| {
+        play_out(&mut interference::play(run, list, setup.clone(), Timing::ByCue).0)
+    };
+    let mut list = interference::list(run, run.len());
+    let law = breaks(&list)?;
+    list.retain(Interference::is_routine);
+    (breaks(&list) != Some(law)).then_some(Harm { mistakes, law })
+}

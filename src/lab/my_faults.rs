@@ -1,0 +1,144 @@
+//! The faults of one run under every protocol of its arena, one row a protocol.
+
+use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use crate::catalog::{self, Entry, Setup};
+use crate::engine::interference::{self, Interference, Timing};
+use crate::engine::{By, Script, Timeline, cures};
+use crate::ledger::{Law, Settlement};
+use crate::protocols::settings::Setting;
+use crate::words::{Lang, Text, narrate};
+
+const TITLE: Text = Text::new("Your faults", "你制造的故障");
+const GLOSS: Text = Text::new(
+    "Each fault comes after the same event as in your run, or else after the same time. Select a cell to see its run.",
+    "每个故障都在与你的运行相同的事件之后发生；没有该事件时，则按相同的时间。点开格子可查看运行。",
+);
+const HEADS: [Text; 2] = [
+    Text::new("with your settings", "沿用你的设置"),
+    Text::new("with a common mistake", "换成常见错误"),
+];
+const DOES_NOT_FIT: Text = Text::new("a fault does not apply here", "有故障不适用于此协议");
+const NONE: Text = Text::new("–", "–");
+const NO_WORSE: Text = Text::new("no worse", "没有更糟");
+const UNANSWERED: Text = Text::new("the customer still waits", "顾客仍在等待");
+
+pub(super) struct MyFaults {
+    run: Timeline,
+    list: Vec<Interference>,
+    left: Vec<&'static Entry>,
+    rows: Vec<Row>,
+}
+
+struct Row {
+    entry: &'static Entry,
+    /// `None` if a fault does not apply.
+    own: Option<Ending>,
+    mistaken: Option<(Vec<Setting>, Ending)>,
+}
+
+struct Ending {
+    run: Timeline,
+    broken: Option<Law>,
+}
+
+impl Ending {
+    /// Tells whether something has happened that must never happen.
+    fn is_damaged(&self) -> bool {
+        self.broken.is_some_and(|law| !law.is_of_the_end)
+    }
+}
+
+impl MyFaults {
+    /// `None` for a run without faults.
+    pub(super) fn of(run: Timeline) -> Option<MyFaults> {
+        let (list, arena) = (interference::list(&run, run.len()), run.setup().entry.arena);
+        let offered = |it: &&Entry| {
+            it.arena == arena && (!it.knobs.run_programs() || it.id == run.setup().entry.id)
+        };
+        let mut left: Vec<_> = catalog::all().filter(offered).collect();
+        left.reverse();
+        list.iter().any(|it| !it.is_routine()).then(|| MyFaults {
+            run,
+            list,
+            left,
+            rows: Vec::new(),
+        })
+    }
+
+    /// Fills a row. Returns whether there was one.
+    pub(super) fn work(&mut self) -> bool {
+        let Some(entry) = self.left.pop() else { return false };
+        let setup = self.run.setup().under(entry);
+        let own = self.ending(setup.clone());
+        let mistaken = own.as_ref().filter(|it| !it.is_damaged()).and_then(|own| {
+            let mistakes = cures::avoided_mistakes(&setup).into_iter();
+            let harms = mistakes.filter_map(|it| cures::harm_under(&self.run, &setup, it));
+            let harm =
+                harms.filter(|it| Some(it.law) != own.broken).min_by_key(|it| it.rank(&setup))?;
+            Some((
+                harm.mistakes.clone(),
+                self.ending(cures::with_settings(&setup, &harm.mistakes))?,
+            ))
+        });
+        self.rows.push(Row { entry, own, mistaken });
+        true
+    }
+
+    fn ending(&self, setup: Setup) -> Option<Ending> {
+        let (mut run, lapses) = interference::play(&self.run, &self.list, setup, Timing::ByCue);
+        let broken = cures::play_out(&mut run);
+        let has_come = |line| run.branch().log().iter().any(|it| it.by == By::Rule(line));
+        let is_whole = run.rules().iter().all(|rule| has_come(rule.line))
+            && run.index().misfires().iter().all(|it| it.instruction.is_harmless());
+        (lapses.is_empty() && is_whole).then_some(Ending { run, broken })
+    }
+
+    /// Adds its table to a sheet. `asked` is the number of runs in the ask.
+    pub(super) fn add_to(&self, mut sheet: Sheet, lang: Lang, asked: u32) -> Sheet {
+        let quiet =
+            |text: Text| Item { text: text.say(lang).into(), tone: Tone::Quiet, ..Item::default() };
+        let mut cell = |Ending { run, broken }: &Ending, settings: &[Setting]| {
+            let step =
+                broken.and_then(|law| run.index().broken_at(law)).unwrap_or(run.len() as u32);
+            let place = Some(Place { run: asked + sheet.runs.len() as u32, step });
+            sheet.runs.push(Script::of(run, "").to_string());
+            let (text, _) = narrate::news(
+                lang,
+                run.setup().entry.arena,
+                &run.world().books(),
+                broken.iter().copied(),
+            );
+            let mut notes: Vec<_> = settings.iter().map(|it| narrate::setting(lang, it)).collect();
+            let waits =
+                run.world().books().payments.iter().any(|it| it.settlement == Settlement::Open);
+            let (tone, remark) = match broken {
+                Some(law) if !law.is_of_the_end => (Tone::Bad, None),
+                Some(law) => (Tone::Open, Some(law.breach)),
+                None if waits => (Tone::Open, Some(UNANSWERED)),
+                None => (Tone::Good, None),
+            };
+            notes.extend(remark.map(|it| it.say(lang).to_owned()).filter(|it| !text.contains(it)));
+            Item { text, note: notes.join(" · "), tone, place, ..Item::default() }
+        };
+        let line = |Row { entry, own, mistaken }: &Row| Line {
+            head: Item {
+                text: narrate::protocol_title(lang, entry.arena, entry.id).into(),
+                ..Item::default()
+            },
+            cells: match (own, mistaken) {
+                (None, _) => vec![quiet(DOES_NOT_FIT), quiet(NONE)],
+                (Some(own), None) if own.is_damaged() => vec![cell(own, &[]), quiet(NONE)],
+                (Some(own), None) => vec![cell(own, &[]), quiet(NO_WORSE)],
+                (Some(own), Some((settings, other))) => vec![cell(own, &[]), cell(other, settings)],
+            },
+        };
+        let lines = self.rows.iter().map(line).collect();
+        let faults = self.list.iter().filter(|it| !it.is_routine()).take(8);
+        let faults: Vec<_> = faults.map(|it| narrate::interference(lang, &self.run, it)).collect();
+        sheet
+            .with(Block::Heading(TITLE.say(lang).into()))
+            .saying(Tone::Plain, faults.join(Text::new("; ", "；").say(lang)))
+            .saying(Tone::Quiet, GLOSS.say(lang))
+            .with(Block::Table(HEADS.map(|it| it.say(lang).to_owned()).into(), lines))
+    }
+}

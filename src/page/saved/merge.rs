@@ -1,0 +1,77 @@
+//! Joins the sessions of several tabs, so that none deletes what another has saved.
+
+use super::format::{Record, Session};
+use crate::json;
+use crate::page::notice::Part;
+
+/// Returns what all tabs share after one has saved: its session `mine`, and whatever others have added to the `shared` one.
+/// `base` is the session that this tab had before, so what it has closed or changed since does not come back.
+pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
+    let read = |text| Session::read(text).unwrap_or_default();
+    if base == shared {
+        return mine.to_owned();
+    }
+    let (base, shared, mut mine) = (read(base), read(shared), read(mine));
+    let known: Vec<_> =
+        [&base, &mine].into_iter().flat_map(runs).map(|run| content(&run)).collect();
+    let mut free =
+        mine.records.iter().filter_map(|it| it.part().run()).max().map_or(0, |last| last + 1);
+    for run in runs(&shared).into_iter().filter(|run| !known.contains(&content(run))) {
+        mine.records.extend(run.into_iter().map(|record| record.clone().of_run(free)));
+        free += 1;
+    }
+    for record in shared.records.iter().filter(|it| !base.records.contains(it)) {
+        let own = mine.records.iter().position(|it| it.part() == record.part());
+        let is_unchanged = own.is_some_and(|at| base.records.contains(&mine.records[at]));
+        match (record, own) {
+            _ if mine.records.contains(record) => {}
+            (Record::Draft(_) | Record::Code(_), _) => {
+                // The editor opens with the first.
+                let at = own.map_or(mine.records.len(), |at| at + usize::from(!is_unchanged));
+                mine.records.insert(at, record.clone());
+            }
+            (Record::Progress { done: theirs, plan: other }, Some(at)) => {
+                let had = |plan: &String| {
+                    base.records
+                        .iter()
+                        .any(|it| matches!(it, Record::Progress { plan: old, .. } if old == plan))
+                };
+                if let Record::Progress { done, plan } = &mut mine.records[at] {
+                    let new: Vec<_> =
+                        theirs.iter().filter(|id| !done.contains(id)).cloned().collect();
+                    done.extend(new);
+                    if plan.is_empty() || had(plan) {
+                        plan.clone_from(other);
+                    }
+                }
+            }
+            (Record::Preferences(_), Some(at)) if is_unchanged => mine.records[at] = record.clone(),
+            _ => {}
+        }
+    }
+    mine.write()
+}
+
+/// Returns a session with the runs of an older one: these could not be played, and must not be cut short.
+pub(crate) fn with_runs_of(older: &str, mine: &str) -> String {
+    let is_of_runs = |it: &Record| it.part().run().is_some() || it.part() == Part::Workspace;
+    let mut mine = Session::read(mine).unwrap_or_default();
+    mine.records.retain(|it| !is_of_runs(it));
+    mine.records
+        .extend(Session::read(older).unwrap_or_default().records.into_iter().filter(is_of_runs));
+    mine.write()
+}
+
+/// Lists the records of each run.
+fn runs(session: &Session) -> Vec<Vec<&Record>> {
+    let mut places: Vec<usize> = session.records.iter().filter_map(|it| it.part().run()).collect();
+    places.sort_unstable();
+    places.dedup();
+    let of = |at| session.records.iter().filter(|it| it.part().run() == Some(at)).collect();
+    places.into_iter().map(of).collect()
+}
+
+/// Writes a run without its place.
+fn content(run: &[&Record]) -> String {
+    run.iter().map(|it| json::write(&(*it).clone().of_run(0))).collect()
+}

@@ -1,0 +1,99 @@
+//! The list of a run's faults: each can be changed or removed.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::icons::{Icon, icon};
+use super::lesson::on_press;
+use super::named::coloured;
+use super::on_click;
+use crate::engine::interference::{self, Interference, Source};
+use crate::engine::{Timeline, Trigger};
+use crate::kernel::Span;
+use crate::page::state::{Act, PlayAct, State};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui, narrate};
+
+const TITLE: Text = Text::new("My faults", "我制造的故障");
+const UNDO: Text = Text::new("Undo", "撤销");
+const REMOVE: Text = Text::new("Remove", "删除");
+const LENGTH: Text = Text::new("How long", "持续时间");
+const FOR_GOOD: Text = Text::new("for good", "一直");
+const EARLIER: Text = Text::new("{} earlier ones are in the script.", "更早的 {} 项见脚本。");
+const LENGTHS: [Span; 6] =
+    [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
+const MOST_LISTED: usize = 20;
+
+pub(super) fn faults(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, run) = (state.lang, state.run().look());
+    let all = interference::list(&run, run.len());
+    let own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
+    html! {
+        <section class="faults" aria-labelledby="faults-title">
+            <div class="panel-head">
+                <h3 id="faults-title">{ TITLE.say(lang) }</h3>
+                <button type="button" class="quiet small" disabled={!state.run().can_undo()}
+                    onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(lang) }</button>
+                <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
+            </div>
+            if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
+            if !earlier.is_empty() { <p class="gloss">{ fill(EARLIER.say(lang), &[earlier.len().to_string()]) }</p> }
+            <ul>{ for listed.iter().map(|(nth, it)| line(lang, &run, *nth, it, act)) }</ul>
+        </section>
+    }
+}
+
+fn line(lang: Lang, run: &Timeline, nth: usize, it: &Interference, act: &Callback<Act>) -> Html {
+    let (when, step) = match &it.source {
+        Source::Hand(steps, _) => {
+            (narrate::span(lang, run.index().time(steps.start)), Some(steps.end - 1))
+        }
+        Source::Rule(Trigger::At(time), _) => (narrate::span(lang, *time), None),
+        Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),
+    };
+    let what = narrate::interference(lang, run, it);
+    let said = html! { <><span class="what">{ coloured(run.world(), &what) }</span><span class="when">{ when }</span></> };
+    html! {
+        <li>
+            if let Some(step) = step {
+                <button type="button" class="line" onclick={on_click(act, Act::Seek(step))}>{ said }</button>
+            } else {
+                <span class="line">{ said }</span>
+            }
+            if let Some(length) = it.length() {
+                { lengths(lang, &what, length, it.instructions[0].message().is_none(), &act.reform(move |it| Act::Play(PlayAct::FaultLasts(nth, it)))) }
+            }
+            <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
+                onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
+        </li>
+    }
+}
+
+fn lengths(
+    lang: Lang,
+    what: &str,
+    now: Option<Span>,
+    may_stay: bool,
+    chosen: &Callback<Option<Span>>,
+) -> Html {
+    let mut all = LENGTHS.to_vec();
+    if let Some((now, at)) = now.and_then(|now| Some((now, all.binary_search(&now).err()?))) {
+        all.insert(at, now);
+    }
+    let option = |length: Option<Span>| {
+        let text = length.map_or(FOR_GOOD.say(lang).to_owned(), |it| narrate::span(lang, it));
+        html! { <option value={length.map(|it| it.to_string()).unwrap_or_default()} selected={length == now}>{ text }</option> }
+    };
+    let onchange = chosen.reform(|event: Event| {
+        event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()
+    });
+    // A choice by hand outlives the `selected` attribute, so another length is another element.
+    html! {
+        for key in [format!("{now:?}")] {
+            <select {key} aria-label={labelled(lang, LENGTH.say(lang), what)} onchange={&onchange}>
+                { for all.iter().copied().map(Some).chain(may_stay.then_some(None)).map(option) }
+            </select>
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Free play beside the stage: the protocol, things to try, and the customers' buttons.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::course::course;
+use super::faults::faults;
+use super::icons::{Icon, icon};
+use super::laws::ask;
+use super::lesson::task;
+use super::named::coloured;
+use super::on_click;
+use super::saviour::Saviour;
+use crate::lab::Command;
+use crate::lessons;
+use crate::page::play::{self, Button};
+use crate::page::run::Run;
+use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::protocols::PLAYGROUNDS;
+use crate::protocols::playground::Playground;
+use crate::words::narrate::phrase;
+use crate::words::{Lang, Text, Ui};
+
+pub(super) const FREE_PLAY: Text = Text::new("Free play", "自由演练");
+pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
+const MORE: Text = Text::new("More", "更多");
+const SYSTEMS: Text = Text::new("Systems to play with", "可演练的系统");
+const TRY: Text = Text::new("Try this", "试一试");
+const GO_THERE: Text = Text::new("Go to a moment for it", "跳到合适的时机");
+const CUSTOMERS: Text = Text::new("Customers", "顾客");
+
+/// Returns the action that opens the current protocol for free play.
+pub(super) fn free_play(state: &State) -> Act {
+    Act::OpenProtocol(play::id(state.run().look().setup().entry))
+}
+
+/// Draws the story outside the lessons.
+pub(super) fn playground(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
+    let (has_lesson, is_free) = (state.lesson_at().is_some(), state.is_free());
+    let is_bare = is_free && run.script().is_none();
+    html! {
+        <>
+            <div class={classes!("story", is_bare.then_some("playground"))}>
+                if is_bare { { systems(state, act) } }
+                { task(state, run.look().setup().entry.gloss.say(lang)) }
+                if is_free {
+                    <Saviour run={run.clone()} {lang} {act} />
+                    if is_bare { <Tries run={run.clone()} {lang} {act} /> }
+                    { faults(state, act) }
+                }
+                // Whoever is to cure it begins with the settings, above the diagram.
+                if run.script_to_cure().is_none() {
+                    <div class="buttons-row">
+                        <button type="button" onclick={on_click(act, ask(Command::BreakAny))}>{ ui.find_break }</button>
+                        if has_lesson { <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button> }
+                    </div>
+                }
+                if !has_lesson {
+                    <div>{ course(lang, &state.done, lessons::next(&state.done, None), false, act) }</div>
+                }
+            </div>
+            if is_free { <Customers run={run.clone()} {lang} {act} /> }
+        </>
+    }
+}
+
+/// Offers a protocol of each arena.
+fn systems(state: &State, act: &Callback<Act>) -> Html {
+    let entry = state.run().look().setup().entry;
+    let system = |Playground { arena, first: (id, label), .. }: &Playground| {
+        let is_open = *arena == entry.arena && *id == entry.id;
+        html! {
+            <button type="button" aria-pressed={is_open.to_string()}
+                onclick={on_click(act, Act::OpenProtocol(format!("{}/{id}", arena.id)))}>{ label.say(state.lang) }</button>
+        }
+    };
+    html! {
+        <div class="systems" role="group" aria-label={SYSTEMS.say(state.lang)}>
+            { for PLAYGROUNDS.iter().copied().map(system) }
+            <button type="button" aria-haspopup="dialog" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ MORE.say(state.lang) }</button>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PlayProps {
+    pub(super) run: Run,
+    pub(super) lang: Lang,
+    pub(super) act: Callback<Act>,
+}
+
+#[component]
+fn Tries(PlayProps { run, lang, act }: &PlayProps) -> Html {
+    let tries = use_memo(play::id(run.look().setup().entry), |_| play::tries(run.look().setup()));
+    let done = use_memo(play::course(&run.look()), |_| {
+        tries.iter().map(|it| play::is_done(&run.look(), it)).collect::<Vec<_>>()
+    });
+    let now = run.look();
+    html! {
+        <section class="tries" aria-labelledby="tries-title">
+            <h3 id="tries-title">{ TRY.say(*lang) }</h3>
+            <ul>
+                for (nth, (it, is_done)) in tries.iter().zip(done.iter()).enumerate() {
+                    <li class={is_done.then_some("done")}>
+                        <button type="button" class="line" title={GO_THERE.say(*lang)} onclick={on_click(act, Act::Play(PlayAct::Approach(nth)))}>
+                            <span class="box" role={is_done.then_some("img")} aria-label={is_done.then_some(Ui::of(*lang).done)}>
+                                if *is_done { { icon(Icon::Good) } }
+                            </span>
+                            <span class="what">{ coloured(now.world(), it.text.say(*lang)) }</span>
+                        </button>
+                    </li>
+                }
+            </ul>
+        </section>
+    }
+}
+
+#[component]
+fn Customers(PlayProps { run, lang, act }: &PlayProps) -> Html {
+    let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
+    let now = run.look();
+    html! {
+        <div class="customers" role="group" aria-label={CUSTOMERS.say(*lang)}>
+            for (nth, button) in buttons.iter().enumerate() {
+                <button type="button" disabled={button.press(&now).is_none()} onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>
+                    { phrase(*lang, &button.label) }
+                </button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,95 @@
+//! Says which cure has kept a run's faults from doing harm, and offers its switch.
+
+use gloo::timers::callback::Timeout;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::on_click;
+use super::playground::PlayProps;
+use crate::engine::Timeline;
+use crate::engine::cures::{self, Harm};
+use crate::engine::interference::{Interference, Source};
+use crate::ledger::Settlement;
+use crate::page::play;
+use crate::page::state::{Act, PlayAct};
+use crate::protocols::settings::Setting;
+use crate::words::text::fill;
+use crate::words::{Text, narrate};
+
+const SAVED: Text =
+    Text::new("No harm done, thanks to {}. Without: {}.", "没有造成损失，靠的是{}。否则：{}。");
+const RISK: Text = Text::new("Run it with {}", "改成{}再运行");
+/// A longer run is not played again for this.
+const MOST_STEPS: usize = 2_000;
+
+/// Tells whether somebody has interfered, and has seen that all went well.
+fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
+    let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position());
+    let is_answered =
+        || run.world().books().payments.iter().all(|it| it.settlement != Settlement::Open);
+    run.len() <= MOST_STEPS
+        && run.index().breaks().is_empty()
+        && list.iter().any(|it| !it.is_routine())
+        && list.iter().all(is_past)
+        && is_answered()
+        && (list.iter().all(|it| it.lasts.is_none()) || run.is_undisturbed_from_here())
+}
+
+#[component]
+pub(super) fn Saviour(PlayProps { run, lang, act }: &PlayProps) -> Html {
+    let course = play::course(&run.look());
+    let asked = is_unharmed(&run.look(), &course.1).then_some(course);
+    // The course that is looked into, the mistakes that are still to be tried, and the most telling harm so far.
+    let search = use_mut_ref(|| (None, Vec::new(), None::<Harm>));
+    let redraw = use_force_update();
+    if asked.is_some() && search.borrow().0 != asked {
+        let is_harmless = cures::play_out(&mut run.look().clone()).is_none();
+        let mistakes =
+            if is_harmless { cures::avoided_mistakes(run.look().setup()) } else { Vec::new() };
+        *search.borrow_mut() = (asked.clone(), mistakes, None);
+    }
+    let left = asked.as_ref().map_or(0, |_| search.borrow().1.len());
+    {
+        // One mistake a task, so that the page keeps answering.
+        let (search, run) = (search.clone(), run.clone());
+        use_effect_with((asked.clone(), left), move |(_, left)| {
+            let next = move || {
+                let (run, (_, mistakes, best)) = (run.look(), &mut *search.borrow_mut());
+                let harm = mistakes.pop().and_then(|it| cures::harm_under(&run, run.setup(), it));
+                *best = harm.into_iter().chain(best.take()).min_by_key(|it| it.rank(run.setup()));
+            };
+            let timer =
+                (*left > 0).then(|| Timeout::new(0, move || (next(), redraw.force_update()).1));
+            move || drop(timer)
+        });
+    }
+    let harm = search.borrow().2.clone().filter(|_| asked.is_some() && left == 0);
+    let place = use_node_ref();
+    use_effect_with((harm.is_some(), place.clone()), |(is_shown, place)| {
+        let shown = place.cast::<Element>().filter(|_| *is_shown);
+        if let Some((story, it)) = shown.and_then(|it| Some((it.parent_element()?, it))) {
+            // Only the story scrolls, and only if it has to.
+            let (room, it) = (story.get_bounding_client_rect(), it.get_bounding_client_rect());
+            let hidden = (it.bottom() - room.bottom()).max(0.0) - (room.top() - it.top()).max(0.0);
+            story.set_scroll_top(story.scroll_top() + hidden as i32);
+        }
+    });
+    let named = |settings: &[Setting]| {
+        let each: Vec<_> =
+            settings.iter().map(|it| format!("“{}”", narrate::setting(*lang, it))).collect();
+        narrate::list(*lang, &each)
+    };
+    let told = harm.map(|Harm { mistakes, law }| {
+        let settings = run.look().setup().settings.clone();
+        let cures: Vec<_> = settings.iter().filter(|it| mistakes.iter().any(|other| other.name == it.name)).collect();
+        html! {
+            <>
+                <p>{ fill(SAVED.say(*lang), &[named(&cures).as_str(), law.breach.say(*lang)]) }</p>
+                <button type="button" onclick={on_click(act, Act::Play(PlayAct::Risk(mistakes.clone())))}>
+                    { fill(RISK.say(*lang), &[named(&mistakes)]) }
+                </button>
+            </>
+        }
+    });
+    html! { <div class="saviour" role="status" ref={place}>{ told }</div> }
+}

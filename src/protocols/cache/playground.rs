@@ -1,0 +1,53 @@
+//! Free play with a cached balance.
+
+use super::words;
+use crate::protocols::Role;
+use crate::protocols::playground::{
+    Deed, Playground, Request, Try, busy_workers, waiting_customers,
+};
+use crate::text::Text;
+
+pub(crate) static PLAYGROUND: Playground = Playground {
+    arena: &super::ARENA,
+    first: ("cached-decision", Text::new("Double spend", "双花")),
+    requests: &[
+        Request {
+            label: Text::new("Pay 80.00", "支付 80.00"),
+            command: "submit",
+            count: Some(&words::PAYMENTS),
+        },
+        Request {
+            label: Text::new("Read the balance", "读取余额"),
+            command: "show",
+            count: Some(&words::READERS),
+        },
+    ],
+    tries: &[
+        Try {
+            text: Text::new(
+                "Pay a second time while the first payment runs.",
+                "第一笔付款还没结束，就再付一笔。",
+            ),
+            deed: Deed::Ask,
+            targets: waiting_customers,
+        },
+        Try {
+            text: Text::new(
+                "Pause an application server in the middle of a request.",
+                "让正在处理请求的应用服务器暂停。",
+            ),
+            deed: Deed::Pause,
+            targets: busy_workers,
+        },
+        Try {
+            text: Text::new("Lose a reply from the database.", "丢弃数据库的一条答复。"),
+            deed: Deed::LoseFrom,
+            targets: |world| world.nodes_as(Role::Bank),
+        },
+        Try {
+            text: Text::new("Crash the cache.", "让缓存崩溃。"),
+            deed: Deed::Crash,
+            targets: |world| world.nodes_as(Role::Server),
+        },
+    ],
+};

@@ -1,0 +1,46 @@
+//! Free play with a lock.
+
+use crate::ledger::Claimed;
+use crate::protocols::Role;
+use crate::protocols::playground::{
+    Deed, Playground, Request, Try, busy_workers, claiming, waiting_customers,
+};
+use crate::text::Text;
+
+pub(crate) static PLAYGROUND: Playground = Playground {
+    arena: &super::ARENA,
+    first: ("redis", Text::new("Lock", "锁")),
+    requests: &[Request {
+        label: Text::new("Pay again", "再付一次"),
+        command: "submit",
+        count: None,
+    }],
+    tries: &[
+        Try {
+            text: Text::new(
+                "Pause the worker that holds the lock, for 40 s.",
+                "让持有锁的 worker 暂停 40 秒。",
+            ),
+            deed: Deed::Pause,
+            targets: |world| claiming(world, |it| it == Claimed::Believed),
+        },
+        Try {
+            text: Text::new("Lose a reply from the bank.", "丢弃银行的一条答复。"),
+            deed: Deed::LoseFrom,
+            targets: |world| world.nodes_as(Role::Bank),
+        },
+        Try {
+            text: Text::new("Pay again before the answer has come.", "在得到答复之前再付一次。"),
+            deed: Deed::Ask,
+            targets: waiting_customers,
+        },
+        Try {
+            text: Text::new(
+                "Pause the worker that has the order, for 40 s.",
+                "让正在处理订单的 worker 暂停 40 秒。",
+            ),
+            deed: Deed::Pause,
+            targets: busy_workers,
+        },
+    ],
+};

@@ -1,0 +1,74 @@
+//! Free play in an arena: what its customers can ask for, and things to try.
+
+use super::Arena;
+use super::card::Machine;
+use super::settings::Quantity;
+use super::simulation::{Health, Simulation};
+use crate::kernel::NodeId;
+use crate::ledger::{Claimed, Settlement};
+use crate::text::Text;
+
+pub(crate) struct Playground {
+    pub(crate) arena: &'static Arena,
+    /// The protocol that stands for the arena, and a word for it.
+    pub(crate) first: (&'static str, Text),
+    /// The customer's own request comes first.
+    pub(crate) requests: &'static [Request],
+    /// A protocol offers the first three that are possible in its run.
+    pub(crate) tries: &'static [Try],
+}
+
+/// A kind of command.
+pub(crate) struct Request {
+    /// With `{}`, there is a button for each node that is asked.
+    pub(crate) label: Text,
+    /// The first words of its commands in scripts.
+    pub(crate) command: &'static str,
+    /// The setting that says how many there are. Without one, a second press repeats the first request.
+    pub(crate) count: Option<&'static Quantity>,
+}
+
+pub(crate) struct Try {
+    pub(crate) text: Text,
+    pub(crate) deed: Deed,
+    /// Lists the nodes that it can be done to now.
+    pub(crate) targets: fn(&Simulation) -> Vec<NodeId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Deed {
+    Crash,
+    Pause,
+    CutOff,
+    /// Lose a message that the target has sent.
+    LoseFrom,
+    /// Make a further request.
+    Ask,
+    /// Make a request while the network is split.
+    AskDivided,
+}
+
+/// Lists the running machines of a kind.
+fn all(world: &Simulation, kind: Machine) -> Vec<NodeId> {
+    let nodes = (0..).map(NodeId).zip(world.machines());
+    let nodes = nodes.filter(|(node, it)| *it == kind && world.health(*node) == Some(Health::Up));
+    nodes.map(|(node, _)| node).collect()
+}
+
+pub(super) fn busy_workers(world: &Simulation) -> Vec<NodeId> {
+    let mut workers = all(world, Machine::Worker);
+    workers.retain(|node| world.node(*node).is_some_and(|it| it.busy));
+    workers
+}
+
+/// Lists the nodes that claim something of themselves.
+pub(super) fn claiming(world: &Simulation, is_it: fn(Claimed) -> bool) -> Vec<NodeId> {
+    let claims = world.score().claims.into_iter();
+    claims.filter(|it| it.lane == it.whose && is_it(it.kind)).map(|it| it.lane).collect()
+}
+
+/// Lists the customers, while one of them waits for an answer.
+pub(super) fn waiting_customers(world: &Simulation) -> Vec<NodeId> {
+    let waits = world.books().payments.iter().any(|it| it.settlement == Settlement::Open);
+    if waits { all(world, Machine::Shop) } else { Vec::new() }
+}

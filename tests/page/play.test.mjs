@@ -1,0 +1,229 @@
+// Free play from a first visit, and a page that loses nothing.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, start, started } from "./harness.mjs";
+import { headline, headlineIs, leave, place, runScript, sheet, stepIs, told } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const PHONE = { width: 390, height: 844, touch: true };
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
+const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
+const faults = (page) => page.locator(".faults li .what");
+
+/** A first visit. `press` counts, and fails at the seventh; stepping is free. */
+async function visit(how = {}) {
+  const opened = await site.open({ reducedMotion: "reduce", first: true, ...how });
+  const { page } = opened;
+  const use = (target) => (how.touch ? target.tap() : target.click());
+  let presses = 0;
+  const press = async (target) => {
+    assert(++presses <= 6, "more than six presses");
+    await use(target);
+  };
+  const stepUntil = async (target) => {
+    for (let steps = 0; steps < 200 && !(await target.count()); steps++) {
+      const { step } = await place(page);
+      await use(button(page, "One step"));
+      await page.locator(".clock .count", { hasNotText: new RegExp(`^step ${step} of`) }).waitFor();
+    }
+    await target.first().waitFor();
+  };
+  await press(button(page, "Break it yourself"));
+  await onStage(page, /^Envelope from gateway to worker-a/).waitFor();
+  return { ...opened, press, stepUntil, toEnd: () => use(button(page, "To the end")) };
+}
+
+for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
+  test(`on ${device}, two-phase commit is blocked by crashing its coordinator`, async () => {
+    const { page, press, stepUntil, toEnd, close } = await visit(how);
+    await press(button(page, "2PC"));
+    await stepUntil(onStage(page, /^bank-south.*Commit or abort/));
+    await press(onStage(page, /^transfers, coordinator/));
+    await press(inMenu(page, "Crash"));
+    await toEnd();
+    await headlineIs(page, "Transfer 7 blocked: banks in doubt");
+    assert.match(await page.locator(".tries .done").innerText(), /^Crash transfers/);
+    await close();
+  });
+
+  test(`on ${device}, a pause has an order charged twice`, async () => {
+    const { page, press, stepUntil, toEnd, close } = await visit(how);
+    await stepUntil(onStage(page, /^worker-a.*I hold the lock/));
+    await press(onStage(page, /^worker-a/));
+    await press(inMenu(page, "Pause 40 s"));
+    await toEnd();
+    await page.getByText("No harm done, thanks to “Fencing tokens: on”. Without: order charged twice.").waitFor();
+    await assertAccessible(page, "free play");
+    await press(button(page, "Run it with “Fencing tokens: off”"));
+    await headlineIs(page, "Order 42 charged twice");
+    await close();
+  });
+
+  test(`on ${device}, one balance is spent twice`, async () => {
+    const { page, press, toEnd, close } = await visit(how);
+    await press(button(page, "Double spend"));
+    await press(button(page, "Pay 80.00"));
+    await toEnd();
+    await press(button(page, /^Run it with/));
+    await onStage(page, /^database.*alice, -60\.00/).waitFor();
+    assert.match(await headline(page).innerText(), /account overdrawn/);
+    await close();
+  });
+
+  test(`on ${device}, Raft's leader is cut off, and both sides get a deposit`, async () => {
+    const { page, press, stepUntil, close } = await visit(how);
+    await press(button(page, "Raft"));
+    await stepUntil(onStage(page, /^replica-a, leader/));
+    await press(onStage(page, /^replica-a/));
+    await press(inMenu(page, "Cut off"));
+    await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor();
+    await press(button(page, "Deposit at replica-a"));
+    await press(button(page, "Deposit at replica-b"));
+    await stepUntil(onStage(page, /^replica-[bc].*deposit 2, committed/));
+    const alone = await onStage(page, /^replica-a/).locator("title").textContent();
+    assert.match(alone, /leader.*deposit 4(?!, committed)/);
+    assert.equal(await page.locator(".tries .done").count(), 2);
+    await close();
+  });
+}
+
+test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
+  const { page, close } = await visit();
+  await button(page, "Raft").click();
+  const [upper, lower] = await Promise.all(["b", "c"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
+  const y = (upper.y + upper.height + lower.y) / 2;
+  await page.mouse.move(upper.x + 10, y);
+  await page.mouse.down();
+  await page.mouse.move(upper.x + upper.width - 10, y, { steps: 4 });
+  await page.mouse.up();
+  await page.locator(".caption").getByText("The network is split").waitFor();
+  assert.deepEqual(await faults(page).allInnerTexts(), ["partition replica-c | replica-a, replica-b"]);
+  await page.mouse.click(upper.x + 40, y);
+  await inMenu(page, "Reconnect").click();
+  await onStage(page, /^Wall/).waitFor({ state: "detached" });
+  await close();
+});
+
+test("a message that has arrived is lost after all, on the stage and on the timeline", async () => {
+  const { page, stepUntil, close } = await visit();
+  await stepUntil(onStage(page, /redis to worker-a: OK arrived/));
+  await onStage(page, /redis to worker-a: OK arrived/).click();
+  await inMenu(page, "Lose").click();
+  await faults(page).getByText("lose “OK”").waitFor();
+  await page.locator(".diagram-drawing").getByText("lock?", { exact: true }).click({ force: true });
+  await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "10 s later" }).click();
+  await stepIs(page, 3, 3);
+  assert.deepEqual(await faults(page).allInnerTexts(), ["delay “lock?” worker-a → redis"]);
+  await close();
+});
+
+test("a fault is changed, removed and brought back, and other protocols are put to it", async () => {
+  const { page, toEnd, close } = await visit();
+  await button(page, /^Pause the worker that holds the lock/).click();
+  await onStage(page, /^worker-a.*I hold the lock/).click();
+  await inMenu(page, "Pause 40 s").click();
+  await toEnd();
+  await button(page, /^Run it with/).click();
+  await headlineIs(page, "Order 42 charged twice");
+  await page.getByLabel("How long: pause worker-a").selectOption("5 s");
+  await headlineIs(page, "Order 42 charged once");
+  await button(page, "Remove: pause worker-a").click();
+  await faults(page).waitFor({ state: "detached" });
+  await button(page, "Undo").click();
+  await button(page, "Undo").click();
+  await headlineIs(page, "Order 42 charged twice");
+  assert.equal(await page.getByLabel("How long: pause worker-a").inputValue(), "40s");
+  await button(page, "Compare all protocols").click();
+  const row = (name) => page.locator(".lab-table").first().getByRole("row", { name });
+  await row(/^etcd lease Order 42 charged twice/).waitFor({ timeout: 60_000 });
+  assert.equal(await row(/^Redlock/).count(), 1);
+  await close();
+});
+
+test("address and title follow, and Back goes back", async () => {
+  const { page, close } = await visit();
+  const isAt = async (fragment, title) => {
+    await page.waitForFunction((it) => document.title === it, title);
+    assert.equal(new URL(page.url()).hash, fragment);
+  };
+  await isAt("#play-lock/redis", "Redis lock · Faultline");
+  await button(page, "Pay again").click();
+  const list = await sheet(page, "Lessons");
+  await list.getByRole("searchbox").fill("double spend");
+  await list.getByRole("button", { name: /^Two payments, one balance/ }).click();
+  await button(page, "How could that happen?").click();
+  await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
+  await page.goBack();
+  await isAt("#play-lock/redis", "Redis lock · Faultline");
+  await page.reload();
+  await started(page);
+  assert.deepEqual(await faults(page).allInnerTexts(), ["gateway asks again"]);
+  await page.goForward();
+  await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
+  await page.goBack();
+  await page.goBack();
+  await isAt("", "Faultline");
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
+
+test("typed Python survives a reload, and a second tab deletes nothing of the first", async () => {
+  const { page, context, close } = await site.open({ reducedMotion: "reduce", first: true });
+  const tab = async () => {
+    const other = await context.newPage();
+    await other.goto(site.url);
+    await started(other);
+    return other;
+  };
+  const editor = async (it) => {
+    await (await sheet(it, "Script")).getByRole("button", { name: "Test your own Python" }).click();
+    return it.getByRole("textbox", { name: "Your worker in Python" });
+  };
+  const second = await tab();
+  await (await runScript(page, "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n")).waitFor({ state: "detached" });
+  await (await editor(page)).fill("def pay(order): pass");
+  await page.reload();
+  await started(page);
+  assert.equal(await (await editor(page)).inputValue(), "def pay(order): pass");
+  await button(second, "One step").click();
+  await leave(second);
+
+  const third = await tab();
+  await button(third, "Runs and branches").click();
+  await third.locator(".run-list").getByText("No lock").click();
+  await third.getByRole("heading", { name: "Mine" }).waitFor();
+  assert.equal(await (await editor(third)).inputValue(), "def pay(order): pass");
+  await close();
+});
+
+for (const file of ["faultline-python_bg.wasm", "faultline-python.js"]) {
+  test(`if ${file} does not arrive the page says so, and it can be tried again`, async () => {
+    const { page, context, troubles, close } = await site.open({ reducedMotion: "reduce", first: true });
+    const isIt = (url) => url.pathname.endsWith(file);
+    const fail = () => context.route(isIt, (route) => route.abort());
+    await fail();
+    await button(page, "Test your own Python").click();
+    await page.getByText("The Python interpreter could not be loaded").waitFor();
+    await context.unroute(isIt);
+    await button(page, "Try again").click();
+    await button(page, "Watch it run").click();
+    await page.locator(".listing").waitFor();
+    await button(page, "To the end").click();
+    await headlineIs(page, "Order 42 charged once");
+    const end = await place(page);
+
+    await fail();
+    await page.reload();
+    assert.match(await told(page), /could not be loaded, so programs do not run/);
+    await context.unroute(isIt);
+    await button(page, "Try again").click();
+    await stepIs(page, end.step, end.of);
+    await headlineIs(page, "Order 42 charged once");
+    assert.deepEqual(troubles.splice(0).filter((it) => !/ERR_FAILED/.test(it)), []);
+    await close();
+  });
+}
