@@ -64,6 +64,21 @@ impl Interference {
         }
     }
 
+    /// Takes the cuts of a gesture apart.
+    pub(super) fn split(self) -> impl Iterator<Item = Interference> {
+        let Interference { source, instructions, lasts } = self;
+        instructions.into_iter().enumerate().map(move |(nth, instruction)| {
+            let source = match &source {
+                Source::Hand(steps, wait) => Source::Hand(
+                    steps.start + nth..steps.start + nth + 1,
+                    if nth == 0 { *wait } else { Span::ZERO },
+                ),
+                rule => rule.clone(),
+            };
+            Interference { source, instructions: vec![instruction], lasts }
+        })
+    }
+
     pub(crate) fn set_length(&mut self, length: Option<Span>) {
         match &mut self.instructions[0] {
             Instruction::Do(Action::Delay(_, by)) => *by = length.unwrap_or(*by),

@@ -1,7 +1,7 @@
 //! Plays the same faults under another setup.
 
 use super::cue::play_up_to;
-use super::interference::{self, Timing};
+use super::interference::{self, Interference, Timing};
 use super::timeline::Timeline;
 use crate::catalog::Setup;
 use crate::kernel::{Refusal, Span};
@@ -28,7 +28,8 @@ pub(super) fn replay_lasting(
     setup: Setup,
     lasting: impl Fn(usize, Span) -> Span,
 ) -> (Timeline, Vec<Lapse>) {
-    let mut list = interference::list(old, old.len());
+    let mut list: Vec<_> =
+        interference::list(old, old.len()).into_iter().flat_map(Interference::split).collect();
     let mut place = 0;
     for one in list.iter_mut().filter(|it| it.lasts.is_some()) {
         one.lasts = one.lasts.map(|lasts| lasting(place, lasts));

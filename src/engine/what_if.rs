@@ -6,7 +6,7 @@
 use litemap::LiteMap;
 
 use super::instruction::{Instruction, Until};
-use super::interference;
+use super::interference::{self, Interference};
 use super::replay::replay_lasting;
 use super::script::{Vocabulary, judge};
 use super::timeline::Timeline;
@@ -29,10 +29,9 @@ pub enum Dial {
     Fault(usize, Instruction),
 }
 
-/// The faults that end by themselves, with how long they last: those of rules, then those by hand. The cuts of one
-/// gesture last together, and the first stands for them.
+/// The faults that end by themselves, with how long they last: those of rules, then those by hand.
 pub fn faults(run: &Timeline) -> Vec<(Instruction, Span)> {
-    let all = interference::list(run, run.len()).into_iter();
+    let all = interference::list(run, run.len()).into_iter().flat_map(Interference::split);
     all.filter_map(|it| Some((it.instructions.into_iter().next()?, it.lasts?))).collect()
 }
 

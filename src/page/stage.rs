@@ -79,7 +79,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     <line class="s-stroke" x1={tenths(from.0)} y1={tenths(from.1)} x2={tenths(to.0)} y2={tenths(to.1)} />
                 }
             </svg>
-            { menu::menu(&touch, &motion) }
+            // Always a node: Yew would else build the drawing anew, and lose its focus.
+            { menu::menu(&touch, &motion).unwrap_or_default() }
         </>
     }
 }

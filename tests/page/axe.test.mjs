@@ -71,7 +71,7 @@ const views = {
     await press(page, "ArrowLeft", 2);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
-    await page.locator(".diagram-tool").nth(2).click();
+    await page.locator(".diagram-tool").nth(3).click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),

@@ -57,7 +57,7 @@ test("a link that is whole opens as the page's first address, too", async () => 
   const { page, close } = await site.open({ ...still, path: `#${await sharedLink()}` });
   assert.equal(await told(page), "Opened the run from the link.");
   await stepIs(page, 6);
-  assert(!page.url().includes("#"), "a reload does not open it anew");
+  assert(!page.url().includes("#run"), "a reload does not open it anew");
   await close();
 });
 

@@ -28,19 +28,21 @@ const smallestText = (page) =>
     const sizes = [...document.querySelectorAll("body *")]
       .filter((it) => [...it.childNodes].some((node) => node.nodeType === 3 && node.data.trim()))
       .filter((it) => it.getClientRects().length > 0 && it.getBoundingClientRect().width > 2)
-      .filter((it) => !it.closest("title, .diagram-summary, dialog, .bar"))
+      .filter((it) => !it.closest("title, .diagram-summary, dialog, .bar, .stage-drawing, .views"))
       .map((it) => parseFloat(getComputedStyle(it).fontSize) * (it.currentCSSZoom ?? 1));
     return Math.min(...sizes);
   });
 
-test("one key leaves diagram, sentence and ledger, with no text below 24 pixels at 1920 × 1080", async () => {
+test("one key leaves pictures, sentence and ledger, with no text around them below 24 pixels at 1920 × 1080", async () => {
   const { page, close } = await site.open({ ...still, width: 1920, height: 1080, first: true });
   await page.keyboard.press("f");
   await page.locator(".tools").waitFor({ state: "hidden" });
-  for (const part of [".headline", ".diagram-drawing", ".caption"]) assert(await page.locator(part).isVisible(), part);
-  for (const part of [".lesson-text", ".transport", ".tabs"]) assert(!(await page.locator(part).isVisible()), part);
+  for (const part of [".headline", ".stage-drawing", ".diagram-drawing", ".lesson-key"]) assert(await page.locator(part).isVisible(), part);
+  for (const part of [".lesson-text", ".lesson-nav", ".tabs"]) assert(!(await page.locator(part).isVisible()), part);
   const smallest = await smallestText(page);
   assert(smallest >= 23.9, `${smallest} pixels`);
+  const name = await page.locator(".s-name").first().evaluate((it) => it.getAttribute("font-size") * it.getScreenCTM().a);
+  assert(name >= 23.9, `a machine's name has ${name} pixels`);
   const [wide, high] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   assert(wide <= 1920 && high <= 1080, `${wide} × ${high}`);
   await page.keyboard.press("f");
@@ -99,7 +101,7 @@ test("a link to a part of a lesson opens it there, with its title and text", asy
   await beatIs(page, 4);
   await page.getByRole("heading", { name: "The lock that expired" }).waitFor();
   await page.locator(".lesson-text").getByText(/^The 30 s are over/).waitFor();
-  assert(!page.url().includes("#"));
+  assert.equal(new URL(page.url()).hash, "#lesson-the-lock-that-expired-4");
   await close();
 });
 

@@ -66,7 +66,7 @@ for (const { width, height, touch } of screens) {
   }
 
   for (const language of languages) {
-    test(`at ${width} × ${height}, ${language}, Next and Previous never move, and story and diagram stay in sight`, async () => {
+    test(`at ${width} × ${height}, ${language}, Next and Previous never move, and story and stage stay in sight`, async () => {
       const { page, close } = await site.open({ ...still, width, height, touch, language, first: true });
       await next(page).click();
       const buttons = [next(page), page.locator(".lesson-nav button").first()];
@@ -75,7 +75,7 @@ for (const { width, height, touch } of screens) {
       for (let beat = 1; beat < 10; beat++) {
         assert.deepEqual(await places(), first, `beat ${beat}`);
         assert((await seen(next(page))).inside, `Next is in sight at beat ${beat}`);
-        for (const part of [".lesson-text", ".diagram-place"]) {
+        for (const part of [".lesson-text", ".stage-place"]) {
           const visible = await page.locator(part).first().evaluate((it) => {
             const { top, bottom } = it.getBoundingClientRect();
             return Math.min(bottom, innerHeight) - Math.max(top, 0);
@@ -119,14 +119,14 @@ test("the first screen has the story, the diagram and the money; panels open whe
   await close();
 });
 
-test("Next, Play and the diagram are among the first twelve that Tab comes to", async () => {
+test("Tab comes to Next, Play and the stage before anything of the bar", async () => {
   const { page, close } = await site.open({ ...still, first: true });
   const stops = [];
-  for (let stop = 1; stop <= 12; stop++) {
+  for (let stop = 1; stop <= 16; stop++) {
     await page.keyboard.press("Tab");
     stops.push(await page.evaluate(() => `${document.activeElement.className?.baseVal ?? ""} ${document.activeElement.ariaLabel ?? ""} ${document.activeElement.textContent}`));
   }
-  for (const wanted of [/How could that happen/, / Play /, /^diagram-/]) {
+  for (const wanted of [/How could that happen/, / Play /, /^s-/]) {
     assert(stops.some((stop) => wanted.test(stop)), `${wanted} in ${stops.join(" | ")}`);
   }
   await close();
@@ -150,7 +150,9 @@ test("a name in a text has the colour of its lane, and points it out", async () 
   const name = page.locator(".lesson-text .who", { hasText: "worker-a" }).first();
   const lane = page.locator(".diagram-head", { hasText: "worker-a" });
   const colour = (it, property) => it.evaluate((it, property) => getComputedStyle(it)[property], property);
-  assert.equal(await colour(name, "borderBottomColor"), await colour(lane.locator(".diagram-own"), "fill"));
+  const own = (it) => it.evaluate((it) => getComputedStyle(it).getPropertyValue("--own"));
+  assert.deepEqual([await own(lane), await own(page.locator(".s-card", { hasText: /^worker-a/ }))], Array(2).fill(await own(name)));
+  assert.notEqual(await colour(name, "color"), await colour(page.locator(".lesson-text").first(), "color"));
   const ground = lane.locator(".diagram-head-ground");
   const before = await colour(ground, "stroke");
   await name.hover();

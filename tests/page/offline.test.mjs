@@ -19,10 +19,10 @@ beforeEach(async () => {
 });
 afterEach(() => server?.stop());
 
-/** Lays a new version over the site: another title, other styles. */
+/** Lays a new version over the site: another page, other styles. */
 function deploy(title, { whole = true } = {}) {
   const index = join(folder, "index.html");
-  writeFileSync(index, readFileSync(index, "utf8").replace(/<title>.*<\/title>/, `<title>${title}</title>`));
+  writeFileSync(index, readFileSync(index, "utf8").replace(/<html[^>]*>/, `<html lang="en" data-version="${title}">`));
   const styles = join(folder, "static", "page.css");
   appendFileSync(styles, `\n:root { --version: "${title}"; }\n`);
   copyFileSync(join(root, "static", "offline.js"), join(folder, "static", "offline.js"));
@@ -43,7 +43,7 @@ async function visit(context) {
 /** The version of each of two files: they are to be the same. */
 const versions = (page) =>
   page.evaluate(() => [
-    document.title,
+    document.documentElement.dataset.version ?? "Faultline",
     getComputedStyle(document.documentElement).getPropertyValue("--version").replaceAll('"', "") || "Faultline",
   ]);
 

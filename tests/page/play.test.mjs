@@ -80,7 +80,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await stepUntil(onStage(page, /^replica-a, leader/));
     await press(onStage(page, /^replica-a/));
     await press(inMenu(page, "Cut off"));
-    await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor();
+    await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor({ state: "attached" }); // a line has no area
     await press(button(page, "Deposit at replica-a"));
     await press(button(page, "Deposit at replica-b"));
     await stepUntil(onStage(page, /^replica-[bc].*deposit 2, committed/));
@@ -193,7 +193,7 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
   await leave(second);
 
   const third = await tab();
-  await button(third, "Runs and branches").click();
+  await button(third, /^Runs and branches/).click();
   await third.locator(".run-list").getByText("No lock").click();
   await third.getByRole("heading", { name: "Mine" }).waitFor();
   assert.equal(await (await editor(third)).inputValue(), "def pay(order): pass");
@@ -212,7 +212,6 @@ for (const file of ["faultline-python_bg.wasm", "faultline-python.js"]) {
     await button(page, "Try again").click();
     await button(page, "Watch it run").click();
     await page.locator(".listing").waitFor();
-    await button(page, "To the end").click();
     await headlineIs(page, "Order 42 charged once");
     const end = await place(page);
 

@@ -65,7 +65,7 @@ for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
 
     await tap(onStage(page, "Wire between gateway and transfers"));
     await tap(inMenu(page, "Cut → gateway"));
-    await onStage(page, /gateway and transfers, cut from transfers to gateway$/).waitFor();
+    await onStage(page, /gateway and transfers, cut from transfers to gateway$/).waitFor({ state: "attached" }); // a straight line has no area
     assert.match(await written(page), /crash transfers\ndelay transfers -> bank-south \d+s\ncut transfers -> gateway\n/);
     await close();
   });

@@ -89,7 +89,8 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
   test(`${arena}: mistakes are found, and a cure is proved`, async (t) => {
     const { page, close } = await site.open({ ...still, prepare });
     const afresh = async () => {
-      await page.reload();
+      await page.goto("about:blank");
+      await page.goto(site.url);
       await started(page);
       await settle(page);
     };

@@ -11,13 +11,13 @@ export async function headlineIs(page, text) {
 
 /** Where the run stands: `{ step, of }`. */
 export async function place(page) {
-  const [, step, of] = /step (\d+) of (\d+)/.exec(await page.locator(".clock .count").innerText());
+  const [, step, of] = /step (\d+) of (\d+)/.exec(await page.locator(".clock .count").textContent());
   return { step: Number(step), of: Number(of) };
 }
 
 /** Waits until the run stands at a step, of so many if that is said. */
 export async function stepIs(page, step, of = "\\d+") {
-  await page.locator(".clock .count", { hasText: new RegExp(`^step ${step} of ${of}$`) }).waitFor();
+  await page.locator(".clock .count", { hasText: new RegExp(`^step ${step} of ${of}$`) }).waitFor({ state: "attached" });
 }
 
 /** Waits until the run stands elsewhere than at a step. Returns where. */

@@ -185,17 +185,14 @@ impl Touch {
         let crossed = motion.layout.wires.iter().filter(|it| it.is_crossed(from, to));
         let crossed: Vec<_> = crossed.flat_map(|it| it.directions()).collect();
         let wall = motion.layout.divided([from, to], &motion.survey.cast.machines);
-        // A stroke over a few of many wires means these wires.
+        // A stroke means a wall if it is long and parts machines of a kind, or if it crosses all of several wires.
         let is_meant = |wall: &Partition| {
-            let walled =
-                motion.layout.wires.iter().filter(|it| wall.separates(it.ends[0], it.ends[1]));
-            let is_between_kin = wall.0[0].iter().any(|one| {
-                wall.0[1]
-                    .iter()
-                    .any(|other| motion.survey.cast.kind(*one) == motion.survey.cast.kind(*other))
-            });
-            is_between_kin && (to.0 - from.0).hypot(to.1 - from.1) > WALL
-                || walled.count() <= crossed.len() / 2 && !crossed.is_empty()
+            let kind = |node| motion.survey.cast.kind(node);
+            let parts_kin = wall.cuts().any(|(one, other)| kind(one) == kind(other));
+            let wires = motion.layout.wires.iter().flat_map(|it| it.directions());
+            let mut walled = wires.filter(|(one, other)| wall.separates(*one, *other));
+            parts_kin && (to.0 - from.0).hypot(to.1 - from.1) > WALL
+                || crossed.len() > 2 && walled.all(|it| crossed.contains(&it))
         };
         let links = wall.filter(is_meant).map_or_else(|| crossed.clone(), |it| it.cuts().collect());
         menu::cut(&motion, links.into_iter())
