@@ -58,6 +58,7 @@ pub(crate) fn play_out(run: &mut Timeline) -> Option<Law> {
     run.limit(run.len() + MOST_STEPS);
     // It may never be quiet.
     let _ = run.play(Until::Quiet);
+    run.limit(usize::MAX);
     let mut laws = run.setup().entry.arena.laws.iter().copied();
     laws.find(|law| run.index().broken_at(*law).is_some())
 }

@@ -30,10 +30,8 @@ pub(super) fn replay_lasting(
 ) -> (Timeline, Vec<Lapse>) {
     let mut list: Vec<_> =
         interference::list(old, old.len()).into_iter().flat_map(Interference::split).collect();
-    let mut place = 0;
-    for one in list.iter_mut().filter(|it| it.lasts.is_some()) {
+    for (place, one) in list.iter_mut().filter(|it| it.lasts.is_some()).enumerate() {
         one.lasts = one.lasts.map(|lasts| lasting(place, lasts));
-        place += 1;
     }
     let (mut new, lapses) = interference::play(old, &list, setup, Timing::ByClock);
     catch_up(&mut new, old);

@@ -42,9 +42,9 @@ struct Ending {
 }
 
 impl Ending {
-    /// Tells whether something has happened that must never happen.
+    /// Tells whether something has happened that must never happen. Two leases by themselves cost nobody money.
     fn is_damaged(&self) -> bool {
-        self.broken.is_some_and(|law| !law.is_of_the_end)
+        self.broken.is_some_and(|law| !law.is_of_the_end && law != Law::AT_MOST_ONE_HOLDER)
     }
 }
 
@@ -97,7 +97,7 @@ impl MyFaults {
     pub(super) fn add_to(&self, mut sheet: Sheet, lang: Lang, asked: u32) -> Sheet {
         let quiet =
             |text: Text| Item { text: text.say(lang).into(), tone: Tone::Quiet, ..Item::default() };
-        let mut cell = |Ending { run, broken }: &Ending, settings: &[Setting]| {
+        let mut cell = |ending @ Ending { run, broken }: &Ending, settings: &[Setting]| {
             let step =
                 broken.and_then(|law| run.index().broken_at(law)).unwrap_or(run.len() as u32);
             let place = Some(Place { run: asked + sheet.runs.len() as u32, step });
@@ -112,7 +112,7 @@ impl MyFaults {
             let waits =
                 run.world().books().payments.iter().any(|it| it.settlement == Settlement::Open);
             let (tone, remark) = match broken {
-                Some(law) if !law.is_of_the_end => (Tone::Bad, None),
+                Some(_) if ending.is_damaged() => (Tone::Bad, None),
                 Some(law) => (Tone::Open, Some(law.breach)),
                 None if waits => (Tone::Open, Some(UNANSWERED)),
                 None => (Tone::Good, None),

@@ -29,13 +29,14 @@ impl Address {
                 Address { place: id.into(), fragment: String::new(), title: "Faultline".into() }
             }
             Some((id, _, fragment)) => Address { place: id.into(), fragment, title },
-            None => Address {
-                place: play::id(entry),
-                fragment: PLAY.to_owned() + &play::id(entry),
-                title,
-            },
+            None => Address { place: play::id(entry), fragment: fragment(&play::id(entry)), title },
         }
     }
+}
+
+/// Returns the fragment of free play with a protocol, such as `lock/redis`.
+pub(crate) fn fragment(protocol: &str) -> String {
+    PLAY.to_owned() + protocol
 }
 
 /// Finds the protocol that a fragment names.

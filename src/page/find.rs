@@ -3,6 +3,7 @@
 mod known;
 mod topics;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::catalog::{self, Entry, Name};
@@ -57,8 +58,8 @@ pub fn find(words: &str, lang: Lang) -> Found {
     lessons.extend(LESSONS.iter().filter(|it| {
         it.script.task.parts.iter().any(|part| has(&Lang::ALL.map(|lang| part.text.say(lang))))
     }));
-    let mut seen = Vec::new();
-    lessons.retain(|it| !seen.contains(&it.id) && (seen.push(it.id), true).1);
+    let mut seen = BTreeSet::new();
+    lessons.retain(|it| seen.insert(it.id));
     let found = Found {
         known: known::ALL
             .iter()

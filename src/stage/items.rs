@@ -186,7 +186,7 @@ impl<'a> Column<'a> {
         y - self.y + LINE / 2.0 - NEXT_LINE
     }
 
-    /// Draws a node as a small disc with the letter that tells it from its like: `bank-north` is N.
+    /// Draws a node as a small disc with the letter that tells it from its like: `replica-b` is B.
     pub(super) fn initial(&mut self, node: NodeId, centre: Point, is_filled: bool) {
         let name = self.survey.name(node);
         let letter = name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?");
@@ -195,6 +195,19 @@ impl<'a> Column<'a> {
         self.pen.disc(ground, centre, 8.0);
         self.pen.text(ink, bold(11.0).centred(), centre, 14.0, &letter.to_ascii_uppercase());
         self.pen.spoken.pop();
+        self.pen.say(name);
+        self.pen.colour = before;
+    }
+
+    /// Draws a voter's yes. A mere initial could be taken for the vote: the N of `bank-north`.
+    fn yes(&mut self, voter: NodeId, centre: Point) {
+        let name = self.survey.name(voter);
+        if name.rsplit('-').next().is_some_and(|last| last.len() == 1) {
+            return self.initial(voter, centre, true);
+        }
+        let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(voter));
+        self.pen.disc("s-own", centre, 8.0);
+        self.pen.icon("s-on", Icon::TICK, centre, 12.0);
         self.pen.say(name);
         self.pen.colour = before;
     }
@@ -399,7 +412,7 @@ impl<'a> Column<'a> {
         for ((voter, vote), place) in tally.votes.iter().zip(places) {
             let centre = (place.x + 8.0, place.y + LINE / 2.0);
             match vote {
-                Some(true) => self.initial(*voter, centre, true),
+                Some(true) => self.yes(*voter, centre),
                 Some(false) => self.pen.icon("s-ink", Icon::CROSS, centre, 16.0),
                 None => self.pen.disc("s-vacant", centre, 7.5),
             }

@@ -40,7 +40,7 @@ fn cached_or_built(source: Source, cache: &Path) -> io::Result<PathBuf> {
     let _lock = lock(&home).map_err(unwritable)?;
     if !is_built() {
         eprintln!(
-            "Building the page in {}.\nThis happens once, needs the network, and takes a few minutes.",
+            "Building the page in {}.\nThis happens once, needs the network, and takes about five minutes on two cores.",
             home.display()
         );
         unpack(source, &work).map_err(unwritable)?;

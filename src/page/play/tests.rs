@@ -8,6 +8,7 @@ use crate::ledger::{Law, Settlement};
 use crate::page::address::Address;
 use crate::page::state::{Act, PlayAct, State};
 use crate::protocols::playground::Deed;
+use crate::protocols::program::recipes;
 use crate::words::{Lang, narrate};
 
 struct Page(State);
@@ -249,4 +250,43 @@ fn the_address_names_the_lesson_or_protocol_and_leads_back_to_it() {
         assert_eq!(Address::of(&page.0), *address);
     }
     assert_eq!(page.faults().len(), 1, "the run is as it was left");
+}
+
+#[test]
+fn money_is_lost_only_once_its_credit_is() {
+    let crashed = || {
+        let mut page = Page::of("commit/debit-credit");
+        (0..3).for_each(|_| page.0.act(Act::Step));
+        page.give(Action::Crash { node: page.node("transfers"), keep: 0 }, None);
+        page
+    };
+    let is_lost = |page: &Page| page.run().index().broken_at(Law::MONEY_IS_CONSERVED).is_some();
+    let mut page = crashed();
+    page.0.act(Act::ToEnd);
+    assert_eq!((page.charges(), is_lost(&page)), (1, false));
+    let mut page = crashed();
+    let credit = page.run().world().flights()[0].at;
+    page.give(Action::Drop(credit), None);
+    assert!(is_lost(&page));
+}
+
+#[test]
+fn a_service_that_is_cut_off_may_ask_for_ever() {
+    let mut page = Page::of("commit/two-phase");
+    (0..3).for_each(|_| page.0.act(Act::Step));
+    page.cut_off(page.node("transfers"));
+    let setup = page.run().setup().under(find("commit/card").unwrap());
+    for mistakes in cures::avoided_mistakes(&setup) {
+        let harm = cures::harm_under(&page.run(), &setup, mistakes);
+        assert_eq!(harm.filter(|it| !it.law.is_of_the_end), None);
+    }
+}
+
+#[test]
+fn an_example_keeps_the_program_that_was_typed() {
+    let mut page = Page::of("lock/redis");
+    page.0.act(Act::Code("mine".into()));
+    recipes::ALL.iter().for_each(|it| page.0.act(Act::Example(it.text)));
+    page.0.act(Act::TakeSpare(0));
+    assert_eq!((page.0.code.as_deref(), page.0.spare.len()), (Some("mine"), 0));
 }

@@ -26,7 +26,7 @@ pub(super) enum Record {
         plan: String,
     },
     Preferences(Preferences),
-    /// The text of an editor. Further ones are those of other tabs.
+    /// The text of an editor. Further ones are spare.
     Draft(String),
     Code(String),
     Script(usize, String),

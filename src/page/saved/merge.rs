@@ -14,11 +14,11 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
     let (base, shared, mut mine) = (read(base), read(shared), read(mine));
     let known: Vec<_> =
         [&base, &mine].into_iter().flat_map(runs).map(|run| content(&run)).collect();
-    let mut free =
+    let free =
         mine.records.iter().filter_map(|it| it.part().run()).max().map_or(0, |last| last + 1);
-    for run in runs(&shared).into_iter().filter(|run| !known.contains(&content(run))) {
-        mine.records.extend(run.into_iter().map(|record| record.clone().of_run(free)));
-        free += 1;
+    let theirs = runs(&shared).into_iter().filter(|run| !known.contains(&content(run)));
+    for (at, run) in (free..).zip(theirs) {
+        mine.records.extend(run.into_iter().map(|record| record.clone().of_run(at)));
     }
     for record in shared.records.iter().filter(|it| !base.records.contains(it)) {
         let own = mine.records.iter().position(|it| it.part() == record.part());

@@ -6,7 +6,6 @@ use crate::engine::interference::{self, Interference, Timing};
 use crate::engine::{Instruction, Lapse, Timeline, cures, replay};
 use crate::kernel::{Action, Span};
 use crate::page::play::{self, Button, Press};
-use crate::page::run::to_break_or_end;
 use crate::protocols::settings::Setting;
 
 /// An action of free play. Numbers are places in the lists that the page shows.
@@ -179,11 +178,9 @@ fn is_untouched(run: &Timeline) -> bool {
     run.branches().len() == 1 && run.setup() == opening.setup() && list(run) == list(&opening)
 }
 
-/// Goes to the step that breaks the first law, or to the end.
+/// Goes to the step that breaks the most serious law, or to the end.
 fn to_harm(run: &mut Timeline) {
-    let tip = run.len();
-    run.seek(run.index().breaks().first().map_or(tip, |(_, step)| *step as usize));
-    if run.index().breaks().is_empty() {
-        to_break_or_end(run);
+    if let Some(step) = cures::play_out(run).and_then(|law| run.index().broken_at(law)) {
+        run.seek(step as usize);
     }
 }

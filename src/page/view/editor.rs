@@ -89,7 +89,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     };
     let recipe = |recipe: &'static recipes::Recipe| {
         html! {
-            <button type="button" onclick={act.reform(|_| Act::Code(recipe.text.to_owned()))}>{ recipe.title.say(lang) }</button>
+            <button type="button" onclick={act.reform(|_| Act::Example(recipe.text))}>{ recipe.title.say(lang) }</button>
         }
     };
     let own = props.run.look().setup().settings.program().map(|program| program.text().to_owned());

@@ -18,7 +18,7 @@ const TITLE: Text = Text::new("My faults", "我制造的故障");
 const UNDO: Text = Text::new("Undo", "撤销");
 const REMOVE: Text = Text::new("Remove", "删除");
 const LENGTH: Text = Text::new("How long", "持续时间");
-const FOR_GOOD: Text = Text::new("for good", "一直");
+const FOR_GOOD: Text = Text::new("for good", "永久");
 const EARLIER: Text = Text::new("{} earlier ones are in the script.", "更早的 {} 项见脚本。");
 const LENGTHS: [Span; 6] =
     [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];

@@ -14,6 +14,7 @@ use super::on_click;
 use super::saviour::Saviour;
 use crate::lab::Command;
 use crate::lessons;
+use crate::page::address;
 use crate::page::play::{self, Button};
 use crate::page::run::Run;
 use crate::page::state::{Act, Dialog, PlayAct, State};
@@ -66,14 +67,14 @@ pub(super) fn playground(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Offers a protocol of each arena.
+/// Offers a protocol of each arena. One that has been played with comes back as it was left.
 fn systems(state: &State, act: &Callback<Act>) -> Html {
     let entry = state.run().look().setup().entry;
     let system = |Playground { arena, first: (id, label), .. }: &Playground| {
         let is_open = *arena == entry.arena && *id == entry.id;
         html! {
             <button type="button" aria-pressed={is_open.to_string()}
-                onclick={on_click(act, Act::OpenProtocol(format!("{}/{id}", arena.id)))}>{ label.say(state.lang) }</button>
+                onclick={on_click(act, Act::Follow(address::fragment(&format!("{}/{id}", arena.id))))}>{ label.say(state.lang) }</button>
         }
     };
     html! {

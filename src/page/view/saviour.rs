@@ -19,16 +19,15 @@ use crate::words::{Text, narrate};
 const SAVED: Text =
     Text::new("No harm done, thanks to {}. Without: {}.", "没有造成损失，靠的是{}。否则：{}。");
 const RISK: Text = Text::new("Run it with {}", "改成{}再运行");
-/// A longer run is not played again for this.
+/// A run with a later fault is not played again for this.
 const MOST_STEPS: usize = 2_000;
 
 /// Tells whether somebody has interfered, and has seen that all went well.
 fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
-    let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position());
+    let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position().min(MOST_STEPS));
     let is_answered =
         || run.world().books().payments.iter().all(|it| it.settlement != Settlement::Open);
-    run.len() <= MOST_STEPS
-        && run.index().breaks().is_empty()
+    run.index().breaks().is_empty()
         && list.iter().any(|it| !it.is_routine())
         && list.iter().all(is_past)
         && is_answered()
@@ -58,8 +57,11 @@ pub(super) fn Saviour(PlayProps { run, lang, act }: &PlayProps) -> Html {
                 let harm = mistakes.pop().and_then(|it| cures::harm_under(&run, run.setup(), it));
                 *best = harm.into_iter().chain(best.take()).min_by_key(|it| it.rank(run.setup()));
             };
-            let timer =
-                (*left > 0).then(|| Timeout::new(0, move || (next(), redraw.force_update()).1));
+            let then = move || {
+                next();
+                redraw.force_update();
+            };
+            let timer = (*left > 0).then(|| Timeout::new(0, then));
             move || drop(timer)
         });
     }

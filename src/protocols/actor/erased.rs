@@ -1,6 +1,6 @@
 //! An actor without its types.
 
-use super::opaque::{Memory, Stored, Timer};
+use super::opaque::{Memory, Message, Stored, Timer};
 use super::{Actor, Cx, Seen, System};
 use crate::kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
 use crate::ledger::Score;
@@ -21,6 +21,8 @@ pub trait AnyActor: Send + Sync {
     fn clock(&self, timer: &Timer) -> Clock;
     fn glance(&self, id: NodeId, node: &NodeOf<System>) -> Glance;
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score);
+
+    fn report_arriving(&self, _: NodeId, _: &NodeOf<System>, _: &Message, _: &mut Score) {}
 
     fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
         self.glance(id, node).into()
@@ -73,6 +75,10 @@ impl<A: Actor> AnyActor for A {
 
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score) {
         with_seen(id, node, |seen| Actor::report(self, seen, score));
+    }
+
+    fn report_arriving(&self, id: NodeId, node: &NodeOf<System>, it: &Message, score: &mut Score) {
+        with_seen(id, node, |seen| Actor::report_arriving(self, seen, it, score));
     }
 
     fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {

@@ -96,6 +96,9 @@ pub trait Actor: Send + Sync + Sized + 'static {
     /// Adds the node's bookings and claims to the score that the laws judge.
     fn report(&self, _node: &Seen<'_, Self>, _score: &mut Score) {}
 
+    /// Adds the booking that a message on its way to the node will bring about. Asked only while the books do not balance.
+    fn report_arriving(&self, _node: &Seen<'_, Self>, _message: &Message, _score: &mut Score) {}
+
     /// Lists what the stage shows of the node. By default, the first rows of its glance.
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         self.glance(node).into()

@@ -7,7 +7,7 @@ use super::World;
 use super::erased::AnyActor;
 use super::opaque::{Memory, Message, Stored, Timer};
 use crate::kernel::{Clock, Context, Input, Link, NodeId, NodeOf, Protocol, Rule};
-use crate::ledger::{Law, Score};
+use crate::ledger::{Cents, Law, Score};
 use crate::protocols::event::Happening;
 use crate::protocols::settings::Settings;
 use crate::protocols::{Glance, Role};
@@ -117,6 +117,14 @@ pub fn score(world: &World) -> Score {
     let mut score = Score { under_way, ..Score::default() };
     for (id, node) in world.nodes() {
         world.protocol().members[id.index()].actor.report(id, node, &mut score);
+    }
+    if under_way && score.books.drift() != Cents(0) {
+        for (id, node) in world.nodes() {
+            let actor = &world.protocol().members[id.index()].actor;
+            for (_, flight) in world.network().flights().filter(|(at, _)| at.to == id) {
+                actor.report_arriving(id, node, &flight.message, &mut score);
+            }
+        }
     }
     score
 }

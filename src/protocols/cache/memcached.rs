@@ -241,7 +241,7 @@ impl Actor for Server {
                     .into(),
             );
         }
-        Card::of(memory, []).vacant(Text::new("no copy", "没有副本"))
+        Card::of(memory, []).vacant(Text::new("no copy", "无缓存"))
     }
 
     fn machine(&self) -> Option<Machine> {

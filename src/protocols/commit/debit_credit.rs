@@ -96,8 +96,8 @@ impl Actor for Service {
 impl Service {
     /// A customer wants the transfer.
     fn debit(&self, under_way: &mut u8, cx: &mut Context) {
-        *under_way += 1;
-        cx.write(|begun| *begun += 1);
+        *under_way = under_way.saturating_add(1);
+        cx.write(|begun| *begun = begun.wrapping_add(1));
         cx.sync();
         let key = Key { transfer: self.transfer, attempt: *cx.disk(), undo: false };
         self.book(self.workload.banks().next(), key, cx);

@@ -143,6 +143,16 @@ impl Actor for LocalBank {
         node.disk.report(node.id, &self.customer, score);
     }
 
+    /// Money is not lost while the request to book it travels, whatever has become of its sender.
+    fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
+        if let Some(Request::Book(key, _)) = message.get()
+            && !node.disk.knows(*key)
+        {
+            let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
+            score.books.payment(key.transfer, AMOUNT).bookings.push(rest);
+        }
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         Card::of([], node.disk.items(&self.customer))
     }

@@ -96,7 +96,7 @@ impl Actor for Service {
 impl Service {
     /// A customer wants the transfer.
     fn verify(&self, cx: &mut Context) {
-        cx.write(|begun| *begun += 1);
+        cx.write(|begun| *begun = begun.wrapping_add(1));
         cx.sync();
         let key = Key { transfer: self.transfer, attempt: *cx.disk(), undo: false };
         self.ask(self.workload.banks().next(), key, Request::Verify, cx);
@@ -108,7 +108,7 @@ impl Service {
         if next.is_some() {
             self.ask(next, key, Request::Verify, cx);
         } else {
-            *updating += 1;
+            *updating = updating.saturating_add(1);
             self.ask(self.workload.banks().next(), key, Request::Book, cx);
         }
     }

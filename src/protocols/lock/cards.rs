@@ -9,7 +9,7 @@ use crate::protocols::wording::{Phrase, phrase};
 use crate::text::Text;
 
 pub(super) const NO_LOCK: Text = Text::new("no lock", "没有锁");
-pub(super) const LAST_GIVEN: Text = Text::new("last given", "最新发出");
+pub(super) const LAST_GIVEN: Text = Text::new("last given", "已发的最新令牌");
 pub(super) const NEVER_EXPIRES: Text = Text::new("never expires", "永不过期");
 pub(super) const QUEUE: Text = Text::new("queue", "队列");
 pub(super) const WATCHES: Text = Text::new("watches", "监听");
@@ -44,7 +44,7 @@ pub(super) fn bank(ledger: &Ledger, by: &dyn Fn(&Charge) -> Option<NodeId>) -> C
         disk.push(Slip::new(order, Cents(-charge.amount.0), stamp).by(by(charge)).into());
     }
     disk.extend((charges.len()..2).map(|_| Item::Space));
-    let newest = Text::new("newest seen", "见过的最新");
+    let newest = Text::new("newest seen", "见过的最新令牌");
     disk.extend(ledger.newest_fence(ORDER).map(|fence| Item::token(newest, fence.0)));
     Card::of([], disk)
 }

@@ -140,7 +140,7 @@ impl Actor for Server {
         let unwritten = node.memory.into_iter().flat_map(|memory| memory.copy.unwritten());
         let unlogged = unwritten.filter(|payment| !node.disk.taken.contains_key(payment));
         Card::of(unlogged.map(slip), node.disk.unwritten().map(slip))
-            .vacant(Text::new("no copy", "没有副本"))
+            .vacant(Text::new("no copy", "无缓存"))
     }
 
     fn machine(&self) -> Option<Machine> {

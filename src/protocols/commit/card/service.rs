@@ -200,7 +200,7 @@ impl Service {
     /// Charges the card, or asks again what became of that: the key decides which.
     fn charge(&self, memory: &mut Memory, cx: &mut Context) {
         if !self.keeps_key {
-            cx.write(|database| database.attempt += 1);
+            cx.write(|database| database.attempt = database.attempt.wrapping_add(1));
             cx.sync();
         }
         let card = NodeId(FIRST_BANK);

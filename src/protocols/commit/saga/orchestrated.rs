@@ -80,7 +80,7 @@ impl Actor for Saga {
 
     /// Goes on with the saga that the log names.
     fn boot(&self, cx: &mut Context) -> Service {
-        cx.write(|log| log.starts += 1);
+        cx.write(|log| log.starts = log.starts.wrapping_add(1));
         cx.sync();
         let mut service = Service { saga: cx.disk().saga, tries: 0 };
         self.run_step(&mut service, cx);

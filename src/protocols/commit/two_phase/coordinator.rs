@@ -75,7 +75,7 @@ impl Actor for Coordinator {
     }
 
     fn boot(&self, cx: &mut Context) -> Option<Running> {
-        cx.write(|log| log.epoch += 1);
+        cx.write(|log| log.epoch = log.epoch.wrapping_add(1));
         cx.sync();
         self.recover(cx)
     }

@@ -258,7 +258,7 @@ impl Queue {
             let mut stalled = Vec::new();
             for job in &mut jobs.all {
                 if job.stalled && job.state == State::Active(None) {
-                    job.stalls += 1;
+                    job.stalls = job.stalls.saturating_add(1);
                     job.state = State::Waiting;
                     stalled.push(job.id);
                 }
