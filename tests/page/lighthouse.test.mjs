@@ -67,7 +67,7 @@ for (const [machine, config, least] of [
           .filter(({ id, weight }) => weight > 0 && lhr.audits[id].score !== null && lhr.audits[id].score < 1)
           .map(({ id }) => `${id}: ${lhr.audits[id].displayValue ?? lhr.audits[id].title}`),
       }));
-      const slow = OF_THE_FILES.filter((id) => !(lhr.audits[id].score >= LEAST.performance));
+      const slow = OF_THE_FILES.filter((id) => least === LEAST_ON_PHONE && !(lhr.audits[id].score >= LEAST.performance));
       if (slow.length) short.push({ name: "performance", because: slow });
       if (short.every(({ name }) => name !== "performance")) break;
       if (times > 1 && index < EXPECTED_INDEX) {

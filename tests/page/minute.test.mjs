@@ -76,11 +76,12 @@ for (const { width, height, touch } of screens) {
         assert.deepEqual(await places(), first, `beat ${beat}`);
         assert((await seen(next(page))).inside, `Next is in sight at beat ${beat}`);
         for (const part of [".lesson-text", ".stage-place"]) {
-          const visible = await page.locator(part).first().evaluate((it) => {
+          const [visible, whole] = await page.locator(part).first().evaluate((it) => {
             const { top, bottom } = it.getBoundingClientRect();
-            return Math.min(bottom, innerHeight) - Math.max(top, 0);
+            return [Math.min(bottom, innerHeight) - Math.max(top, 0), bottom - top];
           });
-          assert(visible > 60, `${part} at beat ${beat}: ${visible} pixels`);
+          const isShortText = part === ".lesson-text" && visible > 0 && visible === whole;
+          assert(visible > 60 || isShortText, `${part} at beat ${beat}: ${visible} pixels`);
         }
         await page.keyboard.press("n");
         await page.locator(`.dots i:nth-child(${beat + 1}).now`).waitFor();

@@ -82,6 +82,7 @@ const PROVED = {
 /** Every load is a first visit. */
 const prepare = (context) =>
   context.addInitScript(() => {
+    if (location.protocol === "about:") return; // the blank page between two visits has no storage
     for (const storage of [localStorage, sessionStorage]) storage.clear();
   });
 
