@@ -147,7 +147,7 @@ pub fn open<A: Actor>(
     open_with(settings, between_replicas, replica, None, Vec::new())
 }
 
-/// Builds a simulation like [`open`], with a `helper` server after the replicas, and commands for
+/// Builds a simulation like [`open()`], with a `helper` server after the replicas, and commands for
 /// their `administration`.
 pub fn open_with<A: Actor>(
     settings: &Settings,

@@ -6,7 +6,7 @@
 //! guarantees", 2022. PostgreSQL's manual, "Sequence Manipulation Functions" and "Transaction ID and Snapshot
 //! Information Functions".
 //!
-//! - [`Service`], below: a server of the payer's bank. With two transfers there are two, on the same database.
+//! - `Service`, below: a server of the payer's bank. With two transfers there are two, on the same database.
 //! - [`database`]: her account, the outbox, and the relay. The other banks consume events, each of them once.
 //!
 //! # The protocol
