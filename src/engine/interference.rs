@@ -12,7 +12,7 @@ use super::timeline::Timeline;
 use crate::catalog::Setup;
 use crate::kernel::{Action, NodeId, Refusal, Span};
 
-/// With more steps by hand a run is no experiment of a person's, and looking for their cues would take long.
+/// The number of faults and requests up to which cues are looked for. More would take long.
 const MOST_CUED: usize = 200;
 
 /// A fault, a repair or a request. The cuts of one gesture are one.

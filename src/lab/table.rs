@@ -14,7 +14,7 @@ const USUAL: Text = Text::new("The usual faults", "常见故障");
 /// Filled one row at a time.
 pub struct Table {
     arena: &'static Arena,
-    /// It comes first, if the run has faults.
+    /// The table of the run's own faults, which comes first.
     mine: Option<MyFaults>,
     left: std::vec::IntoIter<Candidate>,
     rows: Vec<Row>,

@@ -20,7 +20,7 @@ pub(crate) struct Playground {
 
 /// A kind of command.
 pub(crate) struct Request {
-    /// With `{}`, there is a button for each node that is asked.
+    /// The button's text. With `{}`, there is a button for each node that is asked.
     pub(crate) label: Text,
     /// The first words of its commands in scripts.
     pub(crate) command: &'static str,

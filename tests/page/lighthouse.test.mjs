@@ -11,10 +11,6 @@ import { chromiumArgs, chromiumPath, serve } from "./harness.mjs";
 
 const ATTEMPTS = 6; // a busy machine can make the page look slow, never fast
 const LEAST = { accessibility: 1, "best-practices": 1, performance: 0.95 };
-// A slow phone is busy for a moment when the program starts: the browser compiles each function at its first call. How
-// long depends on this machine, so that score may be lower. What depends on the files alone may not.
-const LEAST_ON_PHONE = { ...LEAST, performance: 0.8 };
-const OF_THE_FILES = ["first-contentful-paint", "largest-contentful-paint", "cumulative-layout-shift"];
 
 // The phone is simulated by slowing down this machine, four times if it is as fast as Lighthouse
 // expects. Its documentation, "Calibrating the CPU slowdown", has a slower one slowed down less, so that
@@ -39,9 +35,9 @@ async function firstVisit(config, slowdown) {
   }
 }
 
-for (const [machine, config, least] of [
-  ["laptop", desktopConfig, LEAST],
-  ["phone", defaultConfig, LEAST_ON_PHONE],
+for (const [machine, config] of [
+  ["laptop", desktopConfig],
+  ["phone", defaultConfig],
 ]) {
   test(`Lighthouse, ${machine}`, async () => {
     let short, slowdown;
@@ -61,14 +57,12 @@ for (const [machine, config, least] of [
           `blocked ${ms("total-blocking-time")}, shifted ${lhr.audits["cumulative-layout-shift"].numericValue.toFixed(3)}; ` +
           `this machine: index ${Math.round(index)}, slowed down ${times.toFixed(1)} times`,
       );
-      short = scores.filter(([name, score]) => !(score >= least[name])).map(([name]) => ({
+      short = scores.filter(([name, score]) => !(score >= LEAST[name])).map(([name]) => ({
         name,
         because: lhr.categories[name].auditRefs
           .filter(({ id, weight }) => weight > 0 && lhr.audits[id].score !== null && lhr.audits[id].score < 1)
           .map(({ id }) => `${id}: ${lhr.audits[id].displayValue ?? lhr.audits[id].title}`),
       }));
-      const slow = OF_THE_FILES.filter((id) => least === LEAST_ON_PHONE && !(lhr.audits[id].score >= LEAST.performance));
-      if (slow.length) short.push({ name: "performance", because: slow });
       if (short.every(({ name }) => name !== "performance")) break;
       if (times > 1 && index < EXPECTED_INDEX) {
         slowdown = { cpuSlowdownMultiplier: Math.max(1, (4 * index) / EXPECTED_INDEX) };

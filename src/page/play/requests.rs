@@ -12,7 +12,7 @@ use crate::protocols::wording::Phrase;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Button {
     pub(crate) label: Phrase,
-    /// Its commands as scripts write them, each with the setting that a run needs to have it.
+    /// The button's commands as scripts write them, each with the setting that a run needs to have it.
     commands: Vec<(String, Option<(&'static str, u64)>)>,
     /// Whether a press after the last command repeats the request that is open.
     repeats: bool,
