@@ -1,17 +1,9 @@
 //! What the lock in etcd promises beyond its golden runs.
 
-use crate::common::{anything, setup, wander};
+use crate::common::{anything, as_expected, setup, wander};
 use faultline::engine::Timeline;
-use faultline::engine::script::Script;
 use faultline::ledger::Law;
 use proptest::prelude::*;
-
-fn as_expected(script: &str) {
-    let script = Script::parse(script).unwrap_or_else(|errors| panic!("{errors}"));
-    let performance = script.play();
-    assert_eq!(performance.error, None);
-    assert_eq!(performance.unmet, []);
-}
 
 /// The watch is lost with the server's memory; a newer term tells the client, who asks for it again.
 #[test]

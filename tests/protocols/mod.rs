@@ -6,6 +6,7 @@ mod etcd_locks;
 mod golden;
 mod maekawa;
 mod published;
+mod raft_membership;
 mod redis_locks;
 mod two_phase;
 mod zookeeper_locks;

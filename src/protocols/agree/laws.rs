@@ -62,7 +62,8 @@ impl Law {
                 let told = deposit.settlement == Settlement::Acknowledged;
                 let has = |it: &&NodeId| deposit.bookings.iter().any(|booking| booking.at == **it);
                 let lost = match &score.keepers[..] {
-                    [] => members.iter().filter(has).count() <= members.len() / 2,
+                    // Lost if a majority can go on without it. Half of the members are no majority.
+                    [] => members.iter().filter(|it| !has(it)).count() > members.len() / 2,
                     keepers => !keepers.iter().any(|keeper| has(&keeper)),
                 };
                 Fact::new(deposit.id, i64::from(told) + 2 * i64::from(lost), told && lost)
