@@ -4,6 +4,7 @@ mod as_in_reality;
 mod deadlock_locks;
 mod etcd_locks;
 mod golden;
+mod late_replies;
 mod maekawa;
 mod published;
 mod raft_membership;

@@ -22,7 +22,8 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
     /// What a worker remembers of the queue.
     type Client: Data;
     type Timer: Data + Ord + Timed;
-    /// How far the time of day is off on a worker's machine, if the queue is told the time; otherwise `()`.
+    /// The feed's state on a worker's machine, which survives a crash: how far the time of day is off, if the queue is
+    /// told the time, or a count of its own. Otherwise `()`.
     type Clock: Data + Dated + Default;
 
     /// A run begins with an idle pool. Nothing may be sent yet.

@@ -3,6 +3,7 @@
 use super::{Cx, EtcdLock, LEASE, Message, Timer, prefix};
 use crate::kernel::{Rule, Span};
 use crate::protocols::Row;
+use crate::protocols::connection::{Connection, Numbering, Taken, Ticket};
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 use crate::ran;
@@ -18,8 +19,10 @@ pub struct Client {
     lease: Option<LeaseId>,
     /// The create revision of its own key, once that exists.
     place: Revision,
-    /// The number of its last request.
-    number: u32,
+    /// The requests of all sessions of an attempt. A watch has the ticket of its request.
+    requests: Connection,
+    /// The stream of this lease's renewals.
+    renewals: Connection,
     /// The server's term when the client last heard from it.
     raft_term: u64,
     /// Whether a renewal was not answered in time, so that messages from etcd may be lost.
@@ -75,8 +78,11 @@ impl Client {
 impl EtcdLock {
     /// Asks for a lease, before anything else.
     pub(super) fn open_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        // Each attempt has its own numbers, and none sends 256 requests.
-        *client = Client { number: job.id.number << 8, ..Client::default() };
+        *client = Client {
+            requests: client.requests.in_epoch(job.id.number),
+            renewals: Connection::new(Numbering::InOrder, job.id.number),
+            ..Client::default()
+        };
         cx.set_timer(Timer::SinceSent, self.time_to_live());
         self.ask(client, job, Step::Granting, cx);
     }
@@ -87,16 +93,16 @@ impl EtcdLock {
 
     fn ask(&self, client: &mut Client, job: Job, step: Step, cx: &mut Cx) {
         client.step = step;
-        client.number = client.number.wrapping_add(1);
-        self.ask_again(client, job, cx);
+        if let Some(request) = self.request(client, job) {
+            send(client.requests.ask(Timer::ReplyTimeout, REPLY_TIMEOUT, cx), request, cx);
+        }
     }
 
-    /// Sends the request of this step. It may be executed twice: a second lease expires, a key is put
+    /// Repeats the request of this step. It may be executed twice: a second lease expires, a key is put
     /// once, and the rest changes nothing.
     pub(super) fn ask_again(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         if let Some(request) = self.request(client, job) {
-            cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
-            send(client, request, cx);
+            send(client.requests.ask_again(Timer::ReplyTimeout, REPLY_TIMEOUT, cx), request, cx);
         }
     }
 
@@ -121,13 +127,10 @@ impl EtcdLock {
     /// A third of the lease is over: renews it.
     pub(super) fn keep_alive(&self, client: &mut Client, cx: &mut Cx) {
         let Some(lease) = client.lease else { return };
-        if cx.remaining(Timer::SinceSent).is_some() {
-            client.unheard = true;
-        } else {
-            cx.set_timer(Timer::SinceSent, self.time_to_live());
-        }
+        client.unheard |= client.renewals.is_open();
+        let ticket = client.renewals.renew(Timer::SinceSent, self.time_to_live(), cx);
         cx.set_timer(Timer::KeepAlive, third_of(self.time_to_live()));
-        send(client, Request::LeaseKeepAlive(lease), cx);
+        send(ticket, Request::LeaseKeepAlive(lease), cx);
     }
 
     pub(super) fn on_answer(
@@ -138,21 +141,28 @@ impl EtcdLock {
         cx: &mut Cx,
     ) -> (Rule, Progress) {
         match answer {
-            ToClient::Reply(_, header, Ok(Response::KeptAlive(lease, left)))
-                if client.lease == Some(*lease) =>
-            {
+            ToClient::Reply(number, header, Ok(Response::KeptAlive(lease, left))) => {
+                if client.lease != Some(*lease) {
+                    return IGNORED;
+                }
+                let taken = client.renewals.take(Ticket::unpack(*number), Timer::SinceSent, cx);
                 match left {
-                    Some(_) => ran!(self.on_kept_alive(client, job, *header, cx)),
+                    Some(_) => ran!(self.on_kept_alive(client, job, *header, taken, cx)),
                     None if client.is_in_queue() => {
                         ran!(self.hear_again(client, job, *header, cx))
                     }
                     None => ran!(self.on_expired(client, job, cx)),
                 }
             }
-            ToClient::Reply(number, header, reply) if *number == client.number => {
-                self.on_reply(client, job, *header, reply, cx)
+            ToClient::Reply(number, header, reply) => {
+                match client.requests.take(Ticket::unpack(*number), Timer::ReplyTimeout, cx) {
+                    Some(_) => self.on_reply(client, job, *header, reply, cx),
+                    None => IGNORED,
+                }
             }
-            ToClient::Events(number, _, events) if *number == client.number => {
+            ToClient::Events(number, _, events)
+                if client.requests.is_current(Ticket::unpack(*number)) =>
+            {
                 let awaited = |key| events.iter().any(|event| is_deletion(event, key));
                 match &client.step {
                     Step::Asking(key, _) | Step::Waiting(key, ..) if awaited(key) => {
@@ -161,7 +171,7 @@ impl EtcdLock {
                     _ => IGNORED,
                 }
             }
-            _ => IGNORED,
+            ToClient::Events(..) => IGNORED,
         }
     }
 
@@ -173,7 +183,6 @@ impl EtcdLock {
         reply: &Result<Response, Error>,
         cx: &mut Cx,
     ) -> (Rule, Progress) {
-        cx.cancel_timer(Timer::ReplyTimeout);
         client.raft_term = header.raft_term;
         match (&client.step, reply) {
             (Step::Granting, Ok(Response::Granted(lease, _))) => {
@@ -205,16 +214,11 @@ impl EtcdLock {
     /// The lease gives the key its name.
     fn on_granted(&self, client: &mut Client, job: Job, lease: LeaseId, cx: &mut Cx) {
         client.lease = Some(lease);
-        self.lives_on(cx);
+        if let Some(left) = cx.take_timer(Timer::SinceSent) {
+            cx.set_timer(Timer::Deadline, left);
+        }
         cx.set_timer(Timer::KeepAlive, third_of(self.time_to_live()));
         self.ask(client, job, Step::Enqueueing, cx);
-    }
-
-    /// What is left of the lease for sure, now that etcd has answered a renewal.
-    fn lives_on(&self, cx: &mut Cx) -> Option<Span> {
-        let left = cx.take_timer(Timer::SinceSent)?;
-        cx.set_timer(Timer::Deadline, left);
-        Some(left)
     }
 
     /// The key exists, and with it the client's place in the queue. Is it first?
@@ -257,7 +261,7 @@ impl EtcdLock {
 
     /// The key before its own is deleted.
     fn on_deletion(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        send(client, Request::CancelWatch(client.number), cx);
+        cancel_watch(client, cx);
         self.ask(client, job, Step::Looking, cx);
     }
 
@@ -269,15 +273,19 @@ impl EtcdLock {
         Progress::Granted { fence, lease: Some(left) }
     }
 
-    /// The lease's time starts again.
+    /// Extends the deadline, if the answer is to the open renewal.
     fn on_kept_alive(
         &self,
         client: &mut Client,
         job: Job,
         header: Header,
+        taken: Option<Taken>,
         cx: &mut Cx,
     ) -> Progress {
-        let left = self.lives_on(cx);
+        let left = taken.and_then(|taken| taken.left);
+        if let Some(left) = left {
+            cx.set_timer(Timer::Deadline, left);
+        }
         self.hear_again(client, job, header, cx);
         match (&client.step, left) {
             (Step::Holding, Some(left)) => Progress::Renewed(left),
@@ -287,7 +295,6 @@ impl EtcdLock {
 
     /// etcd answers. If the connection was lost in between, so was the watch.
     fn hear_again(&self, client: &mut Client, job: Job, header: Header, cx: &mut Cx) {
-        cx.cancel_timer(Timer::SinceSent);
         let mut lost = client.unheard || header.raft_term > client.raft_term;
         client.unheard = false;
         client.raft_term = header.raft_term;
@@ -311,6 +318,7 @@ impl EtcdLock {
     pub(super) fn end_session(&self, client: &mut Client, job: Job, cx: &mut Cx) -> Progress {
         if matches!(client.step, Step::Holding | Step::Fallen) {
             client.step = Step::Fallen;
+            client.renewals.abandon();
             stop_timers(cx);
             return Progress::Lost;
         }
@@ -322,19 +330,25 @@ impl EtcdLock {
     pub(super) fn close_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         stop_timers(cx);
         if let Step::Asking(..) | Step::Waiting(..) = client.step {
-            send(client, Request::CancelWatch(client.number), cx);
+            cancel_watch(client, cx);
         }
-        client.number = client.number.wrapping_add(1);
+        client.requests.abandon();
+        let ticket = client.requests.ticket();
         if let Some((key, lease)) = client.key(job).zip(client.lease) {
-            send(client, Request::Op(Op::Delete(Keys::One(key))), cx);
-            send(client, Request::LeaseRevoke(lease), cx);
+            send(ticket, Request::Op(Op::Delete(Keys::One(key))), cx);
+            send(ticket, Request::LeaseRevoke(lease), cx);
         }
-        *client = Client::default();
+        *client = Client { requests: client.requests, ..Client::default() };
     }
 }
 
-fn send(client: &Client, request: Request, cx: &mut Cx) {
-    cx.send(cx.server(0), Message::ToServer(client.number, request));
+fn send(ticket: Ticket, request: Request, cx: &mut Cx) {
+    cx.send(cx.server(0), Message::ToServer(ticket.pack(), request));
+}
+
+fn cancel_watch(client: &Client, cx: &mut Cx) {
+    let watch = client.requests.ticket();
+    send(watch, Request::CancelWatch(watch.pack()), cx);
 }
 
 fn stop_timers(cx: &mut Cx) {

@@ -40,6 +40,7 @@ use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released, short}
 use crate::kernel::{Dated, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
+use crate::protocols::connection::Ticket;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
 use crate::protocols::{Entry, Role, Row};
@@ -226,6 +227,7 @@ impl Lock for EtcdLock {
 
     fn release(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         self.close_session(client, job, cx);
+        *client = Client::default();
     }
 
     fn on_message(
@@ -238,7 +240,7 @@ impl Lock for EtcdLock {
         let Some(Message::ToClient(answer)) = message.get() else { return IGNORED };
         match (answer, job) {
             (ToClient::Reply(number, _, Ok(Response::Done(Done::Deleted(keys)))), _) => {
-                released(number >> 8, *keys > 0, cx)
+                released(Ticket::unpack(*number).epoch, *keys > 0, cx)
             }
             (_, Some(job)) => self.on_answer(client, job, answer, cx),
             _ => IGNORED,

@@ -105,7 +105,7 @@ impl Actor for Redis {
 
 impl Redis {
     fn execute(&self, memory: &mut Memory, from: NodeId, command: &Command, cx: &mut Context) {
-        let Command { connection, ref request } = *command;
+        let Command { ticket, ref request } = *command;
         // Locks that end at this very moment have ended.
         let left = |key: &Key| cx.remaining(Timer::Expiry(key.clone()));
         let locks = memory.holders.iter().map(|(key, _)| key);
@@ -131,7 +131,7 @@ impl Redis {
             cx.happens(event::GRANTS.of([ORDER.into(), from.into()]));
             lock = Some(Change::Taken);
         }
-        cx.send(from, Replied { connection, reply, lock });
+        cx.send(from, Replied { ticket, reply, lock });
     }
 
     fn expire(&self, memory: &mut Memory, key: &Key, cx: &mut Context) {

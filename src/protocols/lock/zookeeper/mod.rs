@@ -26,9 +26,6 @@
 //! session and closes it at the end. A client that lost its connection waits a second before it
 //! reconnects; a real one waits up to a second. A node's data names its owner, but no recipe reads it.
 //!
-//! Connections have one of sixteen numbers, as real ones have a port from a range. A packet that you
-//! hold back for sixteen connections would be taken for one of the latest.
-//!
 //! TCP loses no packet in the middle of a connection. If you drop one, the client notices a missing
 //! reply at its next ping, but never a missing event.
 
@@ -42,6 +39,7 @@ use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, released, short};
 use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
+use crate::protocols::connection::{self, Ticket};
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
@@ -264,6 +262,7 @@ impl Lock for ZooKeeperLock {
             self.write(client, Op::Delete { path, version: -1 }, cx);
         }
         self.close_session(client, cx);
+        *client = Client::default();
     }
 
     fn on_message(
@@ -273,12 +272,17 @@ impl Lock for ZooKeeperLock {
         message: &actor::Message,
         cx: &mut Cx,
     ) -> (Rule, Progress) {
-        let Some(Message::ToClient(connection, packet)) = message.get() else { return IGNORED };
+        let Some((ticket, Message::ToClient(number, packet))) = connection::read(message) else {
+            return IGNORED;
+        };
+        let connection = Ticket::unpack(*number);
         if let ToClient::Reply { answer: Ok(Reply::Closed), .. } = packet {
-            released(connection >> 8, true, cx);
+            released(connection.epoch, true, cx);
         }
         match job {
-            Some(job) if client.listens_to(*connection) => self.on_packet(client, job, packet, cx),
+            Some(job) if client.hears(connection, cx) => {
+                self.on_packet(client, job, ticket, packet, cx)
+            }
             _ => IGNORED,
         }
     }

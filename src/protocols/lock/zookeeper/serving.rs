@@ -7,6 +7,7 @@ use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
 use crate::protocols::card::Card;
+use crate::protocols::connection::{self, Ticket};
 use crate::protocols::lock::{ORDER, cards, record, worker_of};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
@@ -85,9 +86,9 @@ impl Actor for ZooKeeper {
         message: &actor::Message,
         cx: &mut Cx,
     ) -> Rule {
-        match message.get() {
-            Some(Message::ToServer(connection, packet)) => {
-                rule!(receive(server, from, *connection, packet, cx))
+        match connection::read(message) {
+            Some((ticket, Message::ToServer(connection, packet))) => {
+                rule!(receive(server, number(from, *connection), ticket, packet, cx))
             }
             _ => Rule("ignore"),
         }
@@ -147,21 +148,27 @@ impl Actor for ZooKeeper {
 }
 
 /// Handles a client's packet.
-fn receive(server: &mut Server, from: NodeId, connection: u32, packet: &ToServer, cx: &mut Cx) {
+fn receive(
+    server: &mut Server,
+    from: ConnectionId,
+    ticket: Option<Ticket>,
+    packet: &ToServer,
+    cx: &mut Cx,
+) {
     let before = Watched::of(server);
-    let mut out = server.receive(number(from, connection), packet, &mut Clocks(cx));
+    let mut out = server.receive(from, packet, &mut Clocks(cx));
     if matches!(packet, ToServer::Request { request: Request::Close, .. }) {
         // The client has closed the connection itself.
         out.retain(|(_, packet)| *packet != ToClient::HangUp);
     }
-    publish(server, before, record::deletes, out, cx);
+    publish(server, before, record::deletes, out, ticket, cx);
 }
 
 /// A session's time-out is over.
 fn expire(server: &mut Server, session: SessionId, cx: &mut Cx) {
     let before = Watched::of(server);
     let out = server.expire(session, &mut Clocks(cx));
-    publish(server, before, record::expires, out, cx);
+    publish(server, before, record::expires, out, None, cx);
 }
 
 /// What may have changed in a step.
@@ -176,12 +183,13 @@ impl Watched {
     }
 }
 
-/// Reports a new holder, saves the state, and only then sends.
+/// Reports a new holder, saves the state, and only then sends. An answer gets the `ticket` of its request.
 fn publish(
     server: &Server,
     before: Watched,
     goes: fn(NodeId, &mut Cx),
     out: Vec<(ConnectionId, ToClient)>,
+    ticket: Option<Ticket>,
     cx: &mut Cx,
 ) {
     let after = Watched::of(server);
@@ -190,7 +198,8 @@ fn publish(
         cx.save(server.state().clone());
     }
     for (to, packet) in out {
-        cx.send(node(to), Message::ToClient(to.0 as u32, packet));
+        let ticket = ticket.filter(|_| !matches!(packet, ToClient::Event(_) | ToClient::HangUp));
+        connection::send(node(to), ticket, Message::ToClient(to.0 as u32, packet), cx);
     }
 }
 

@@ -3,6 +3,7 @@
 use super::{Cx, Message, Recipe, Timer, ZooKeeperLock};
 use crate::kernel::{Rule, Span};
 use crate::protocols::Row;
+use crate::protocols::connection::{self, Connection, Numbering, Ticket};
 use crate::protocols::lock::{IGNORED, Job, Progress};
 use crate::ran;
 use crate::services::zookeeper::{
@@ -12,17 +13,13 @@ use crate::text::Text;
 
 const RECONNECT: Span = Span::s(1);
 
-/// How many connection numbers an attempt has before they repeat, like TCP's ports. An unanswered
-/// connection is given up after two thirds of the time-out, so with the usual 30 s a number repeats
-/// after more than five minutes. TCP keeps a port for four (RFC 9293, 3.6.1: twice the longest life of a
-/// segment). With endless numbers, every reconnection while ZooKeeper is away would make another world,
-/// and no search would end.
-const CONNECTIONS: u32 = 16;
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Client {
     line: Line,
-    connection: u32,
+    /// The connects of all sessions of an attempt. A connection has the ticket of its connect.
+    connects: Connection,
+    /// The packets on the current connection. Each renews the session.
+    packets: Connection,
     session: Option<SessionId>,
     owed: Owed,
     /// The last transaction that it knows of.
@@ -71,9 +68,10 @@ pub(super) enum Step {
 }
 
 impl Client {
-    /// Whether the client still uses this connection.
-    pub(super) fn listens_to(&self, connection: u32) -> bool {
-        self.line != Line::Closed && self.connection == connection
+    /// Notes that a packet has come on `connection`. Returns whether the client still uses that one.
+    pub(super) fn hears(&mut self, connection: Ticket, cx: &mut Cx) -> bool {
+        self.connects.take(connection, Timer::ReadTimeout, cx);
+        self.connects.is_current(connection)
     }
 
     pub(super) fn glance(&self) -> Vec<Row> {
@@ -99,33 +97,29 @@ impl Client {
 impl ZooKeeperLock {
     /// Opens a session, before anything else.
     pub(super) fn open_session(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        // Each attempt has its own numbers.
-        *client = Client { connection: job.id.number << 8, ..Client::default() };
+        *client = Client { connects: client.connects.in_epoch(job.id.number), ..Client::default() };
         self.connect(client, cx);
     }
 
     /// Opens a connection, for the old session if there is one.
     pub(super) fn connect(&self, client: &mut Client, cx: &mut Cx) {
-        let nth = client.connection.wrapping_add(1) % CONNECTIONS;
-        client.connection = client.connection & !0xff | nth;
+        client.connects.ask(Timer::ReadTimeout, self.part_of_timeout(2), cx);
+        client.packets = Connection::new(Numbering::InOrder, 0);
         client.line = Line::Connecting;
         client.owed = Owed::Nothing;
         cx.cancel_timer(Timer::Ping);
         let Client { session, last_seen, .. } = *client;
         let timeout_ms = u32::try_from(self.timeout.as_ms()).unwrap_or(u32::MAX);
-        cx.cancel_timer(Timer::SinceSent);
-        cx.set_timer(Timer::ReadTimeout, self.part_of_timeout(2));
         self.send(client, ToServer::Connect { session, timeout_ms, last_seen }, cx);
     }
 
-    fn send(&self, client: &Client, packet: ToServer, cx: &mut Cx) {
-        if cx.remaining(Timer::SinceSent).is_none() {
-            cx.set_timer(Timer::SinceSent, self.timeout);
-        }
+    fn send(&self, client: &mut Client, packet: ToServer, cx: &mut Cx) {
+        let ticket = client.packets.renew(Timer::SinceSent, self.timeout, cx);
         if client.line == Line::Open {
             cx.set_timer(Timer::Ping, self.part_of_timeout(1));
         }
-        cx.send(cx.server(0), Message::ToServer(client.connection, packet));
+        let message = Message::ToServer(client.connects.ticket().pack(), packet);
+        connection::send(cx.server(0), Some(ticket), message, cx);
     }
 
     fn part_of_timeout(&self, thirds: u64) -> Span {
@@ -151,7 +145,8 @@ impl ZooKeeperLock {
         for timer in [Timer::Ping, Timer::ReadTimeout, Timer::Reconnect, Timer::SinceSent] {
             cx.cancel_timer(timer);
         }
-        *client = Client::default();
+        client.connects.abandon();
+        *client = Client { connects: client.connects, ..Client::default() };
     }
 
     /// The client has sent nothing for a third of the time-out.
@@ -166,6 +161,8 @@ impl ZooKeeperLock {
     /// is missing. The session may still live.
     pub(super) fn disconnect(&self, client: &mut Client, cx: &mut Cx) {
         client.line = Line::Closed;
+        client.connects.abandon();
+        client.packets = Connection::default();
         cx.cancel_timer(Timer::Ping);
         cx.cancel_timer(Timer::ReadTimeout);
         cx.set_timer(Timer::Reconnect, RECONNECT);
@@ -175,21 +172,23 @@ impl ZooKeeperLock {
         &self,
         client: &mut Client,
         job: Job,
+        ticket: Option<Ticket>,
         packet: &ToClient,
         cx: &mut Cx,
     ) -> (Rule, Progress) {
         cx.set_timer(Timer::ReadTimeout, self.part_of_timeout(2));
-        // What is left of the session for sure, now that the oldest packet is answered.
-        let left = match packet {
-            ToClient::Event(_) => None,
-            _ => cx.take_timer(Timer::SinceSent),
-        };
+        // What is left of the session for sure, if this answers the packet that started the timer, or a later one.
+        let left =
+            ticket.and_then(|ticket| client.packets.take(ticket, Timer::SinceSent, cx)?.left);
         match packet {
             ToClient::Connected { session, .. } => {
                 ran!(self.on_connected(client, job, *session, cx))
             }
             ToClient::Expired => ran!(self.on_expired(client, cx)),
-            ToClient::HangUp => ran!(self.disconnect(client, cx)),
+            ToClient::HangUp => {
+                cx.cancel_timer(Timer::SinceSent);
+                ran!(self.disconnect(client, cx))
+            }
             ToClient::Pong { .. } if client.owed == Owed::ReplyBeforePong => {
                 ran!(self.disconnect(client, cx))
             }

@@ -16,7 +16,7 @@
 //! # What is not modelled
 //! Each message has several statements, as PostgreSQL's simple query protocol allows. A crash is always that of a machine:
 //! if only a process dies, its system closes the connection, and PostgreSQL rolls back at once. A worker that connects
-//! again ends its old session.
+//! again ends its old session. While it gets no connection, it repeats the same request for one.
 
 mod server;
 mod words;
@@ -27,6 +27,7 @@ use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::connection::{self, Connection, Numbering, Starts};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
@@ -178,9 +179,15 @@ struct Rows {
     in_transaction: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Client {
+    step: Step,
+    connection: Connection,
+}
+
 /// What a worker waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Client {
+enum Step {
     /// Time to look again.
     Pause(Misses),
     Connection,
@@ -195,28 +202,39 @@ enum Client {
 
 type Cx<'a, 'w> = Context<'a, 'w, Rows>;
 
-fn ask(request: Say, cx: &mut Cx) {
-    cx.send(QUEUE, request);
-    cx.set_timer(Wait::Answer, PATIENCE);
+impl Client {
+    /// Counts a start of the worker, and returns its client.
+    fn boot(cx: &mut Cx) -> Client {
+        cx.write(|machine| machine.clock.0 += 1);
+        cx.sync();
+        let connection = Connection::new(Numbering::InOrder, cx.disk().clock.0);
+        Client { step: Step::Pause(Misses::default()), connection }
+    }
+
+    /// Sends a request, and waits for its answer in `step`.
+    fn ask(&mut self, step: Step, request: Say, cx: &mut Cx) {
+        let ticket = if (self.step, step) == (Step::Connection, Step::Connection) {
+            self.connection.ask_again(Wait::Answer, PATIENCE, cx)
+        } else {
+            self.connection.ask(Wait::Answer, PATIENCE, cx)
+        };
+        self.step = step;
+        connection::send(QUEUE, Some(ticket), request, cx);
+    }
 }
 
 impl Rows {
     fn connect(self, client: &mut Client, cx: &mut Cx) {
-        *client = Client::Connection;
-        ask(Say::Connect, cx);
+        client.ask(Step::Connection, Say::Connect, cx);
     }
 
     /// Locks the first free row.
     fn look(self, client: &mut Client, cx: &mut Cx) {
-        *client = Client::Row(if let Client::Pause(misses) = *client {
-            misses
-        } else {
-            Misses::default()
-        });
+        let misses = if let Step::Pause(misses) = client.step { misses } else { Misses::default() };
         let waiting = vec![Condition::Is("state", "waiting".into())];
         let first = Statement::Select("jobs", waiting, Locking::First);
         let begin = Statement::Begin(Isolation::ReadCommitted);
-        ask(Say::Query(Line::Jobs, vec![begin, first]), cx);
+        client.ask(Step::Row(misses), Say::Query(Line::Jobs, vec![begin, first]), cx);
     }
 
     fn on_rows(
@@ -227,23 +245,21 @@ impl Rows {
         cx: &mut Cx,
     ) -> Heard {
         if let Some(Value::Integer(job)) = rows.first().and_then(|row| row.first()) {
-            *client = Client::Work;
+            client.step = Step::Work;
             return Heard::Task(PaymentId(*job as u32));
         }
         let (misses, pause) = misses.miss();
-        *client = Client::Pause(misses);
+        client.step = Step::Pause(misses);
         cx.send(QUEUE, Say::Query(Line::Jobs, vec![Statement::Rollback]));
         cx.set_timer(Wait::Poll, pause);
         Heard::Nothing
     }
 
-    fn on_answer(self, client: &mut Client, line: Line, reply: &Reply, cx: &mut Cx) -> Heard {
-        match (*client, line, reply) {
-            (Client::Row(misses), Line::Jobs, Reply::Rows(rows)) => {
-                self.on_rows(client, misses, rows, cx)
-            }
-            (Client::Credit, _, Reply::Done(..)) => Heard::Credited,
-            (Client::Mark, Line::Jobs, Reply::Done(..)) => {
+    fn on_answer(self, client: &mut Client, reply: &Reply, cx: &mut Cx) -> Heard {
+        match (client.step, reply) {
+            (Step::Row(misses), Reply::Rows(rows)) => self.on_rows(client, misses, rows, cx),
+            (Step::Credit, Reply::Done(..)) => Heard::Credited,
+            (Step::Mark, Reply::Done(..)) => {
                 self.look(client, cx);
                 Heard::Nothing
             }
@@ -266,15 +282,15 @@ fn mark_as_done(job: PaymentId) -> Statement {
 impl Feed for Rows {
     type Client = Client;
     type Timer = Wait;
-    type Clock = ();
+    type Clock = Starts;
 
     fn start(&self, cx: &mut Cx) -> Client {
         cx.set_timer(Wait::Poll, POLL);
-        Client::Pause(Misses::default())
+        Client::boot(cx)
     }
 
     fn restart(&self, cx: &mut Cx) -> Client {
-        let mut client = Client::Connection;
+        let mut client = Client::boot(cx);
         self.connect(&mut client, cx);
         client
     }
@@ -286,27 +302,19 @@ impl Feed for Rows {
         message: &Message,
         cx: &mut Cx,
     ) -> (Rule, Heard) {
-        match message.get() {
-            Some(Say::Connected) if *client == Client::Connection => {
-                ran!(self.look(client, cx))
-            }
-            Some(Say::Closed)
-                if matches!(*client, Client::Work | Client::Credit | Client::Mark) =>
-            {
-                ran!(self.start_over(client, cx))
-            }
-            Some(Say::Answer(line, reply))
-                if !matches!(*client, Client::Connection | Client::Pause(_)) =>
-            {
-                cx.cancel_timer(Wait::Answer);
-                ran!(self.on_answer(client, *line, reply, cx))
-            }
+        let Some((Some(ticket), answer)) = connection::read(message) else { return IGNORED };
+        if client.connection.take(ticket, Wait::Answer, cx).is_none() {
+            return IGNORED;
+        }
+        match answer {
+            Say::Connected => ran!(self.look(client, cx)),
+            Say::Closed => ran!(self.start_over(client, cx)),
+            Say::Answer(_, reply) => ran!(self.on_answer(client, reply, cx)),
             _ => IGNORED,
         }
     }
 
     fn credit(&self, client: &mut Client, task: PaymentId, cx: &mut Cx) -> bool {
-        *client = Client::Credit;
         let account = vec![Condition::Is("owner", bank::owner(task).into())];
         let credit =
             Statement::Update("accounts", vec![Change::Plus("balance", AMOUNT.0)], account);
@@ -315,7 +323,7 @@ impl Feed for Rows {
         } else {
             Say::Query(Line::Accounts, vec![credit])
         };
-        ask(query, cx);
+        client.ask(Step::Credit, query, cx);
         true
     }
 
@@ -323,8 +331,8 @@ impl Feed for Rows {
         if self.in_transaction {
             self.look(client, cx);
         } else {
-            *client = Client::Mark;
-            ask(Say::Query(Line::Jobs, vec![mark_as_done(task), Statement::Commit]), cx);
+            let mark = vec![mark_as_done(task), Statement::Commit];
+            client.ask(Step::Mark, Say::Query(Line::Jobs, mark), cx);
         }
         None
     }

@@ -7,6 +7,7 @@ use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::connection::{self, Ticket};
 use crate::protocols::wording::{self, Phrase, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -65,10 +66,10 @@ impl Actor for Server {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        match message.get() {
-            Some(Say::Connect) => rule!(connect(database, from, cx)),
-            Some(Say::Query(line, statements)) => {
-                rule!(self.execute(database, (from, *line), statements, cx))
+        match connection::read(message) {
+            Some((ticket, Say::Connect)) => rule!(connect(database, from, ticket, cx)),
+            Some((ticket, Say::Query(line, statements))) => {
+                rule!(self.execute(database, (from, *line), ticket, statements, cx))
             }
             _ => Rule("ignore"),
         }
@@ -159,9 +160,9 @@ impl Waits for NobodyWaits {
 }
 
 /// What the client left open over its last connections is rolled back.
-fn connect(database: &mut Database, from: NodeId, cx: &mut Context) {
+fn connect(database: &mut Database, from: NodeId, ticket: Option<Ticket>, cx: &mut Context) {
     hang_up(database, from, cx);
-    cx.send(from, Say::Connected);
+    connection::send(from, ticket, Say::Connected, cx);
 }
 
 impl Server {
@@ -170,6 +171,7 @@ impl Server {
         &self,
         database: &mut Database,
         (from, line): (NodeId, Line),
+        ticket: Option<Ticket>,
         statements: &[Statement],
         cx: &mut Context,
     ) {
@@ -178,7 +180,7 @@ impl Server {
         if begins {
             hang_up(database, from, cx);
         } else if line == Line::Jobs && !database.is_idle_in_transaction(jobs) {
-            cx.send(from, Say::Closed);
+            connection::send(from, ticket, Say::Closed, cx);
             return;
         }
         let mut answer = None;
@@ -196,7 +198,9 @@ impl Server {
         } else {
             cx.cancel_timer(Idle(from));
         }
-        answer.into_iter().for_each(|reply| cx.send(from, Say::Answer(line, reply)));
+        if let Some(reply) = answer {
+            connection::send(from, ticket, Say::Answer(line, reply), cx);
+        }
     }
 }
 

@@ -1,0 +1,309 @@
+//! A client's connection: which request is open, its time-out, and which reply belongs to it.
+//!
+//! A request carries a [`Ticket`], and the server copies it into the reply. A client takes only a reply with the ticket of
+//! its open request, and only once. That ticket is on no reply to an older request.
+//!
+//! # Finite worlds
+//! If numbers only grew, a client in a loop would never be where it was, and no search would end. So:
+//! - A request that is sent again keeps its ticket, as a TCP segment keeps its sequence number.
+//! - Numbers start again when no older reply can come: see [`Numbering`].
+//! - A client that hears nothing runs out of tickets: see [`MOST_UNANSWERED`].
+
+use crate::kernel::{Dated, NodeId, Span};
+use crate::protocols::actor::{Actor, Cx, Data, Message};
+use crate::protocols::wording::{MessageWords, Phrase, Worded};
+
+/// The number of requests in a row that get new tickets although no reply comes. Later ones share the last ticket, so
+/// their replies cannot be told apart, and they time out. Such a reply still shows that the server is back, and the next
+/// request has a ticket of its own.
+const MOST_UNANSWERED: u8 = 32;
+
+/// The length of a cycle of [`Numbering::Unordered`].
+const CYCLE: u32 = 16;
+
+/// A request's identity, which its reply repeats.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Ticket {
+    /// A number that the client never uses twice, not even after a crash: that of its start or of its attempt.
+    pub(crate) epoch: u32,
+    number: u32,
+}
+
+impl Ticket {
+    /// Packs the ticket for a protocol that has one number on the wire. A ticket too large for that matches no reply.
+    pub(crate) fn pack(self) -> u32 {
+        self.epoch.min(0xffff) << 16 | self.number.min(0xffff)
+    }
+
+    pub(crate) fn unpack(packed: u32) -> Ticket {
+        Ticket { epoch: packed >> 16, number: packed & 0xffff }
+    }
+}
+
+/// The rule for when a ticket's number may be used again.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) enum Numbering {
+    /// Never: a ticket also names something that outlives the reply, such as a watch.
+    #[default]
+    Unique,
+    /// After the reply to a request that was sent once. The server answers in order over a FIFO link, so no older reply
+    /// can follow.
+    InOrder,
+    /// After [`CYCLE`] answered requests, and never if the request went unanswered. So a late reply is never taken, but
+    /// a *duplicate* that is held back for a whole cycle is. On a link that both reorders and duplicates, only endless
+    /// numbers could prevent that.
+    Unordered,
+}
+
+/// The state of the latest request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+enum Latest {
+    #[default]
+    Answered,
+    Open,
+    /// Open, and sent more than once, so several replies may come.
+    Repeated,
+    /// No reply to it will be taken.
+    Abandoned,
+}
+
+/// A client's side of a connection, with one open request at most.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Connection {
+    numbering: Numbering,
+    ticket: Ticket,
+    latest: Latest,
+    /// The tickets given out since a reply last came with the latest one.
+    unanswered: u8,
+}
+
+/// The reply to the open request.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Taken {
+    /// The rest of the request's timer, unless that has fired.
+    pub(crate) left: Option<Span>,
+}
+
+impl Connection {
+    pub(crate) fn new(numbering: Numbering, epoch: u32) -> Connection {
+        Connection { numbering, ticket: Ticket { epoch, number: 0 }, ..Connection::default() }
+    }
+
+    /// Returns this connection if it is of `epoch`, and otherwise a new one.
+    pub(crate) fn in_epoch(self, epoch: u32) -> Connection {
+        if self.ticket.epoch == epoch { self } else { Connection::new(self.numbering, epoch) }
+    }
+
+    /// Returns the ticket of the latest request.
+    pub(crate) fn ticket(&self) -> Ticket {
+        self.ticket
+    }
+
+    /// Tells whether the client waits for a reply.
+    pub(crate) fn is_open(&self) -> bool {
+        matches!(self.latest, Latest::Open | Latest::Repeated)
+    }
+
+    /// Tells whether `ticket` is that of the latest request, open or answered.
+    pub(crate) fn is_current(&self, ticket: Ticket) -> bool {
+        ticket == self.ticket && self.latest != Latest::Abandoned
+    }
+
+    /// Opens a new request in place of any other, and starts its time-out.
+    pub(crate) fn ask<A: Actor>(
+        &mut self,
+        timer: impl Into<A::Timer>,
+        timeout: Span,
+        cx: &mut Cx<A>,
+    ) -> Ticket {
+        cx.set_timer(timer, timeout);
+        self.open()
+    }
+
+    /// Opens the latest request again, and restarts its time-out. The reply to any copy counts.
+    pub(crate) fn ask_again<A: Actor>(
+        &mut self,
+        timer: impl Into<A::Timer>,
+        timeout: Span,
+        cx: &mut Cx<A>,
+    ) -> Ticket {
+        cx.set_timer(timer, timeout);
+        if self.latest == Latest::Abandoned { self.open() } else { self.repeat() }
+    }
+
+    /// Joins the open request, or opens one. So `timer` runs from the oldest unanswered request, and what is left of
+    /// it is a lower bound for a lease that the server has renewed by any of them.
+    pub(crate) fn renew<A: Actor>(
+        &mut self,
+        timer: impl Into<A::Timer>,
+        lease: Span,
+        cx: &mut Cx<A>,
+    ) -> Ticket {
+        if self.is_open() { self.repeat() } else { self.ask(timer, lease, cx) }
+    }
+
+    /// Takes a reply if it is the first to the open request, and stops the time-out.
+    pub(crate) fn take<A: Actor>(
+        &mut self,
+        ticket: Ticket,
+        timer: impl Into<A::Timer>,
+        cx: &mut Cx<A>,
+    ) -> Option<Taken> {
+        self.accept(ticket).then(|| Taken { left: cx.take_timer(timer) })
+    }
+
+    /// Gives up the latest request: nothing with its ticket counts any more.
+    pub(crate) fn abandon(&mut self) {
+        self.latest = Latest::Abandoned;
+    }
+
+    fn open(&mut self) -> Ticket {
+        if self.unanswered == MOST_UNANSWERED {
+            self.abandon();
+            return self.ticket;
+        }
+        let number = self.ticket.number;
+        let cycle = number - number % CYCLE;
+        self.ticket.number = match (self.numbering, self.latest) {
+            (Numbering::Unordered, Latest::Answered) => cycle + (number + 1) % CYCLE,
+            (Numbering::Unordered, _) => cycle + CYCLE,
+            _ => number + 1,
+        };
+        self.latest = Latest::Open;
+        self.unanswered += 1;
+        self.ticket
+    }
+
+    fn repeat(&mut self) -> Ticket {
+        self.latest = Latest::Repeated;
+        self.ticket
+    }
+
+    fn accept(&mut self, ticket: Ticket) -> bool {
+        if ticket != self.ticket {
+            return false;
+        }
+        self.unanswered = 0;
+        if !self.is_open() {
+            return false;
+        }
+        if (self.numbering, self.latest) == (Numbering::InOrder, Latest::Open) {
+            self.ticket.number = 0;
+        }
+        self.latest = Latest::Answered;
+        true
+    }
+}
+
+/// The count of a client's starts, on its disk: the epoch of its connections.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Starts(pub(crate) u32);
+
+impl Dated for Starts {}
+
+/// A message whose own type has no room for its ticket. People see only the message.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Ticketed<M>(Ticket, M);
+
+impl<M> Dated for Ticketed<M> {}
+
+impl<M: Worded> Worded for Ticketed<M> {
+    fn words(&self) -> MessageWords {
+        self.1.words()
+    }
+
+    fn short(&self) -> Phrase {
+        self.1.short()
+    }
+}
+
+/// Sends a request or a reply that holds no dates. It has no ticket if nobody waits for the reply.
+pub(crate) fn send<M: Data + Dated + Worded>(
+    to: NodeId,
+    ticket: Option<Ticket>,
+    message: M,
+    cx: &mut Cx<impl Actor>,
+) {
+    match ticket {
+        Some(ticket) => cx.send(to, Ticketed(ticket, message)),
+        None => cx.send(to, message),
+    }
+}
+
+/// Reads a message of type `M`, and the ticket that [`send`] gave it.
+pub(crate) fn read<M: 'static>(message: &Message) -> Option<(Option<Ticket>, &M)> {
+    match message.get() {
+        Some(Ticketed(ticket, message)) => Some((Some(*ticket), message)),
+        None => Some((None, message.get()?)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::VecDeque;
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    const ALL: [Numbering; 3] = [Numbering::Unique, Numbering::InOrder, Numbering::Unordered];
+
+    #[test]
+    fn a_client_that_hears_nothing_comes_to_rest_and_recovers() {
+        for numbering in ALL {
+            let mut connection = Connection::new(numbering, 1);
+            let tickets: Vec<Ticket> = (0..1_000).map(|_| connection.open()).collect();
+            let resting = connection;
+            connection.open();
+            assert_eq!(connection, resting);
+            assert!(tickets.into_iter().all(|ticket| !connection.accept(ticket)));
+            let ticket = connection.open();
+            assert!(connection.accept(ticket));
+        }
+    }
+
+    #[test]
+    fn a_client_that_polls_comes_back_to_where_it_was() {
+        for (numbering, polls) in [(Numbering::InOrder, 1), (Numbering::Unordered, CYCLE)] {
+            let mut connection = Connection::new(numbering, 1);
+            for _ in 0..polls {
+                let ticket = connection.open();
+                assert!(connection.accept(ticket) && !connection.accept(ticket));
+            }
+            assert_eq!(connection, Connection::new(numbering, 1));
+        }
+    }
+
+    proptest! {
+        /// Replies are held up, lost, and on an unordered link overtaken, while the client retries and restarts.
+        #[test]
+        fn only_a_reply_to_the_latest_request_is_taken(
+            numbering in prop::sample::select(&ALL[..]),
+            moves in prop::collection::vec((0..10u8, 0..50usize), 0..300),
+        ) {
+            let mut connection = Connection::new(numbering, 1);
+            let (mut latest, mut replies) = (0, VecDeque::new());
+            let in_order = numbering == Numbering::InOrder;
+            for (kind, n) in moves {
+                match kind {
+                    0..=2 => for _ in 0..if kind == 0 { n } else { 1 } {
+                        latest += 1;
+                        replies.push_back((connection.open(), latest));
+                    },
+                    3 if connection.is_open() && numbering != Numbering::Unordered => {
+                        replies.push_back((connection.repeat(), latest));
+                    }
+                    4 => drop(replies.remove(n)),
+                    5 if n < 5 => connection = connection.in_epoch(connection.ticket.epoch + 1),
+                    _ => for _ in 0..n {
+                        let next = if in_order { replies.pop_front() } else { replies.remove(n % 3) };
+                        if let Some((ticket, request)) = next {
+                            let is_awaited = connection.is_open() && request == latest;
+                            prop_assert_eq!(connection.accept(ticket), is_awaited);
+                        }
+                    },
+                }
+            }
+        }
+    }
+}

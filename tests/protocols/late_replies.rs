@@ -1,0 +1,89 @@
+//! A client never takes a reply to an older request for the one that it waits for.
+
+use crate::common::as_expected;
+
+/// Its first command always gets `OK`. Whoever takes that for the reply to `SET … NX` charges without the lock.
+const RETRIES_REDIS: &str = include_str!("../mutants/retries-redis.py");
+
+/// Both workers are told of job 1 on connections that they have given up, and that the database has rolled back.
+#[test]
+fn a_row_from_an_old_connection_is_no_job() {
+    as_expected(
+        "run queue/jobs-table
+         seed least
+         at 0s submit top-ups
+         at 1s pause bank 30s
+         at 31001ms pause bank 15s
+         play until quiet
+         expect bank credits 3 times
+         expect a_top_up_is_credited_once holds
+         expect every_top_up_is_settled holds",
+    );
+}
+
+/// While etcd sleeps, a worker gives up its session and opens the next. Then the answers to the first arrive.
+#[test]
+fn answers_to_an_old_etcd_session_do_not_count_for_the_new_one() {
+    as_expected(
+        "run lock/etcd
+         seed least
+         at 0s submit order 42
+         at 5ms pause etcd 20s
+         play 34 steps
+         pause etcd 15s
+         play until quiet
+         expect at_most_one_holder holds
+         expect order 42 charged 1 times",
+    );
+}
+
+/// The reply that puts worker-a first is held up until its session has expired. A ping in between must not make it fresh.
+#[test]
+fn a_later_ping_does_not_date_an_old_reply_of_zookeeper() {
+    as_expected(
+        "run lock/zookeeper-sequential
+         seed least
+         at 0s submit order 42
+         when zookeeper grants cut zookeeper -> worker-a 10001500us
+         at 10009ms pause worker-a
+         at 10009ms pause worker-b 40s
+         when gateway asks #2 pause gateway 30s
+         when gateway asks #4 resume worker-a
+         when gateway asks #4 cut zookeeper -> worker-a
+         play 33 steps
+         heal zookeeper -> worker-a
+         play until quiet
+         expect at_most_one_holder holds
+         expect order 42 charged 1 times",
+    );
+}
+
+/// Redis sleeps while both workers time out again and again, and then replies to every try.
+#[test]
+fn a_python_worker_tells_all_its_tries_apart() {
+    for pause in ["19s", "27s", "75s"] {
+        as_expected(&format!(
+            "run lock/python
+             at 0s submit order 42
+             at 0s pause redis {pause}
+             play until quiet
+             expect order 42 charged 1 times
+             program\n{RETRIES_REDIS}"
+        ));
+    }
+}
+
+/// An `OK` for worker-a waits at a cut until the worker has restarted, and asks the same again.
+#[test]
+fn a_python_worker_takes_no_reply_from_before_its_crash() {
+    as_expected(&format!(
+        "run lock/python
+         at 0s submit order 42
+         at 0s cut redis -> worker-a 21s
+         at 0s cut worker-b -> gateway
+         at 1s crash worker-a 1s
+         play until quiet
+         expect order 42 charged 1 times
+         program\n{RETRIES_REDIS}"
+    ));
+}
