@@ -58,6 +58,52 @@ fn a_later_ping_does_not_date_an_old_reply_of_zookeeper() {
     );
 }
 
+/// The reply to the first renewal comes after the second was sent, which never arrives. The lease runs from the first.
+#[test]
+fn a_later_renewal_does_not_date_an_old_reply() {
+    for (protocol, server, lease) in [
+        ("redis", "redis", "lease"),
+        ("redisson", "redis", "lease"),
+        ("row", "database", "lease"),
+        ("file", "files", "stale-after"),
+    ] {
+        as_expected(&format!(
+            "run lock/{protocol}
+             set watchdog on
+             set {lease} 3s
+             set work 20s
+             set ask-again 1100ms
+             set retry 700ms
+             seed least
+             at 0s submit order 42
+             at 500ms cut {server} -> worker-a 2s
+             at 1500ms cut worker-a -> {server}
+             play until 10s
+             expect worker-b acquires 1 times
+             expect at_most_one_holder holds"
+        ));
+    }
+}
+
+/// etcd answers two renewals, and the second answer comes after a third renewal was sent, which never arrives.
+#[test]
+fn a_later_renewal_does_not_date_an_old_answer_of_etcd() {
+    as_expected(
+        "run lock/etcd
+         set lease 3s
+         set work 20s
+         set ask-again 2s
+         seed least
+         at 0s submit order 42
+         at 500ms cut etcd -> worker-a 2s
+         at 2100ms delay etcd -> worker-a #2 1200ms
+         at 2500ms cut worker-a -> etcd
+         play until 10s
+         expect worker-b acquires 1 times
+         expect at_most_one_holder holds",
+    );
+}
+
 /// Redis sleeps while both workers time out again and again, and then replies to every try.
 #[test]
 fn a_python_worker_tells_all_its_tries_apart() {

@@ -208,9 +208,12 @@ impl FileLock {
         Progress::Granted { fence, lease: Some(left) }
     }
 
-    /// A third of `stale-after` is over: renews the file.
+    /// A third of `stale-after` is over: renews the file, unless the last renewal still waits for its reply.
     pub(super) fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx) {
         cx.set_timer(Timer::Watchdog, third_of(self.stale_after));
+        if client.waits_for.is_some() {
+            return;
+        }
         if self.chained() {
             self.create(client, job, Ask::Renewal, cx);
         } else if let Some(path) = self.path(job.order, 0) {

@@ -41,6 +41,10 @@ impl Client {
         request: Request,
         cx: &mut Cx<impl InRedis>,
     ) {
+        if self.waits_for == Some(ask) {
+            // A short lease is renewed again before the time-out. The old reply must not pass for the new one.
+            self.connection = self.connection.wrapping_add(1);
+        }
         self.waits_for = Some(ask);
         cx.set_timer(Timer::ReplyTimeout, REPLY_TIMEOUT);
         let call = Call { job: job.id, connection: self.connection, ask };

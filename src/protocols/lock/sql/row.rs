@@ -172,8 +172,12 @@ impl RowLock {
 
     /// A third of the lease is over: shows that the owner is alive.
     pub(super) fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx) {
-        cx.set_timer(Timer::SinceAsked, self.lease);
         cx.set_timer(Timer::Watchdog, third_of(self.lease));
+        // A connection runs one statement at a time, and the last renewal may still wait for its reply.
+        if client.waits_for.is_some() {
+            return;
+        }
+        cx.set_timer(Timer::SinceAsked, self.lease);
         let renew = Statement::Update(
             "locks",
             vec![Change::Plus("version", 1)],
