@@ -20,6 +20,14 @@ const RUNS: &[&str] = &[
     // Raft: voters heed the election that the leader itself asks for, whatever lease it has (thesis, 4.2.3).
     "run agree/raft\nset reads lease\nset transfers 1\nseed least\n\
      at 50ms transfer leadership to replica-b\nplay 100ms\nexpect replica-b leads\n",
+    // Seata checks the global lock before every commit of another program: bob cannot spend while transfer 8 has it.
+    "run commit/seata-at\nset transfers 2\nset other-writes global-lock\nat 0s submit transfer 7\n\
+     when transfers commits drop transfers -> bank-south\nat 1s crash bank-north 100s\nat 1s submit transfer 8\n\
+     play until quiet\nexpect money_is_conserved holds\n",
+    // A reader takes its lease back to the memcached that gave it, although the key has moved to a new node meanwhile.
+    "run cache/several-nodes\nset readers 2\nseed least\nat 0s submit payment 2\nat 0s show balance 1\n\
+     at 0s show balance 2\nat 0s join the cache\nwhen database reads pause app-a 500ms\n\
+     at 52ms cut app-b -> memcached-c 448ms\nplay until quiet\nexpect the_cache_catches_up holds\n",
 ];
 
 #[test]

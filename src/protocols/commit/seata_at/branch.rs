@@ -39,6 +39,8 @@ pub(super) struct Database {
     spent: Cents,
     bookings: LiteMap<PaymentId, Cents>,
     undo_log: LiteMap<PaymentId, Images>,
+    /// Finished transfers whose money the customer cannot spend yet, as another one has the row's global lock.
+    unspent: Vec<PaymentId>,
 }
 
 /// The local transaction that waits for the global lock. Until then it has locked the row.
@@ -84,6 +86,7 @@ impl Actor for Branch {
             spent: Cents(0),
             bookings: LiteMap::new(),
             undo_log: LiteMap::new(),
+            unspent: Vec::new(),
         }
     }
 
@@ -137,7 +140,7 @@ impl Actor for Branch {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        let Database { balance, spent, bookings, undo_log } = node.disk;
+        let Database { balance, spent, bookings, undo_log, .. } = node.disk;
         score.books.accounts.push(Account { balance: *balance, ..self.customer });
         score.books.opening.0 += self.customer.balance.0 - spent.0;
         for (xid, amount) in bookings {
@@ -150,7 +153,7 @@ impl Actor for Branch {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let Database { balance, spent, bookings, undo_log } = node.disk;
+        let Database { balance, spent, bookings, undo_log, .. } = node.disk;
         let mut disk = vec![Item::amount(self.customer.owner, *balance)];
         for (xid, amount) in bookings {
             disk.push(items::transfer(*xid, amount, Stamp::Done));
@@ -230,14 +233,12 @@ impl Branch {
         }
     }
 
-    /// The transfer is done. Its global lock is free, so other payments go on.
+    /// The transfer is done. Its global lock is free.
     fn delete_undo_log(&self, xid: PaymentId, cx: &mut Context) {
         let mut database = cx.disk().clone();
         if database.undo_log.remove(&xid).is_some() {
-            if !self.spends_at_once {
-                spend(&mut database, xid, cx);
-            }
-            cx.save(database);
+            database.unspent.extend((!self.spends_at_once).then_some(xid));
+            save_and_spend(database, cx);
         }
         cx.send(SERVICE, About(xid, Packet::Ended));
     }
@@ -251,10 +252,20 @@ impl Branch {
                 cx.happens(event::UNDOES.of([xid.into()]));
             }
             database.bookings.remove(&xid);
-            cx.save(database);
+            save_and_spend(database, cx);
         }
         cx.send(SERVICE, About(xid, Packet::Ended));
     }
+}
+
+/// Saves the end of a branch. Payments that ask for the global lock go on, unless another transfer has it.
+fn save_and_spend(mut database: Database, cx: &mut Context) {
+    if database.undo_log.is_empty() {
+        for xid in std::mem::take(&mut database.unspent) {
+            spend(&mut database, xid, cx);
+        }
+    }
+    cx.save(database);
 }
 
 /// Another program pays with what has come in.
