@@ -25,3 +25,8 @@ pub(super) fn pass_on() {
         let _ = low_level::emulate_default_handler(SIGINT);
     }
 }
+
+/// Marks a Ctrl+C as dealt with, so that the program ends with its own exit code.
+pub(super) fn forget() {
+    PRESSED.store(false, Ordering::Relaxed);
+}

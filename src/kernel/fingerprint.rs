@@ -19,12 +19,18 @@ pub struct Fingerprint(pub u128);
 
 impl Fingerprint {
     pub fn of<T: Hash + ?Sized>(value: &T) -> Fingerprint {
+        Fingerprint::with_length(value).0
+    }
+
+    /// Returns the fingerprint, and how many bytes went into it.
+    pub(crate) fn with_length<T: Hash + ?Sized>(value: &T) -> (Fingerprint, usize) {
         let mut encoding = Encoding { bytes: SPARE.take() };
         encoding.bytes.clear();
         value.hash(&mut encoding);
         let fingerprint = Fingerprint(xxhash_rust::xxh3::xxh3_128(&encoding.bytes));
+        let length = encoding.bytes.len();
         SPARE.set(encoding.bytes);
-        fingerprint
+        (fingerprint, length)
     }
 }
 

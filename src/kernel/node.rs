@@ -135,6 +135,14 @@ impl<D: Clone> Disk<D> {
         std::iter::once(&mut self.durable).chain(&mut self.unsynced)
     }
 
+    /// Tells whether time changes what is on the disk.
+    pub(crate) fn is_dated(&self) -> bool
+    where
+        D: Dated,
+    {
+        self.durable.is_dated() || self.unsynced.iter().any(D::is_dated)
+    }
+
     fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown))
     where
         D: Dated,
@@ -169,7 +177,7 @@ pub struct Node<M, D, T: Ord> {
 
 impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     /// `by` is true time. Timers of a paused process run on, and dates on the disk come nearer.
-    pub(super) fn elapse(&mut self, by: Span) {
+    pub(crate) fn elapse(&mut self, by: Span) {
         let rate = self.rate;
         self.disk.each_date(&mut |left| *left = left.elapse(by, rate));
         for countdown in self.timers_mut() {
@@ -186,7 +194,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     }
 
     /// Estimated heap memory.
-    pub(super) fn bytes(&self) -> usize
+    pub(crate) fn bytes(&self) -> usize
     where
         M: Shared,
         D: Shared,
@@ -199,7 +207,7 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
         self.life.process().map_or(0, process) + self.disk.bytes()
     }
 
-    fn timers_mut(&mut self) -> impl Iterator<Item = &mut Countdown> {
+    pub(crate) fn timers_mut(&mut self) -> impl Iterator<Item = &mut Countdown> {
         self.life
             .process_mut()
             .into_iter()

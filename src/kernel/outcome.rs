@@ -40,6 +40,8 @@ pub struct Outcome<P: Protocol> {
     pub unsent: Vec<(NodeId, P::Message)>,
     pub timers: Vec<(P::Timer, TimerChange)>,
     pub events: Vec<P::Event>,
+    /// The timers from before the step whose time left the node has read, in that order.
+    pub(crate) read: Vec<P::Timer>,
 }
 
 impl<P: Protocol> Outcome<P> {
@@ -54,6 +56,7 @@ impl<P: Protocol> Outcome<P> {
             unsent: Vec::new(),
             timers: Vec::new(),
             events: Vec::new(),
+            read: Vec::new(),
         }
     }
 }

@@ -164,6 +164,10 @@ impl Countdown {
         Countdown(span.0 * 1_000)
     }
 
+    pub(crate) const fn as_ns(self) -> u64 {
+        self.0
+    }
+
     /// By the node's own clock, rounded up to microseconds.
     pub const fn local(self) -> Span {
         Span(self.0.div_ceil(1_000))

@@ -40,6 +40,8 @@ pub enum Command {
     Search(Goal),
     /// Search for one fault that breaks any law.
     BreakAny,
+    /// Try random runs with many faults, drawn from this seed.
+    Random(u32),
     /// Find the fewest faults that break the law of this name.
     Par(String),
     /// A command that this version does not have.

@@ -145,6 +145,7 @@ fn begin(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::Compare => or(Trouble::Unreadable, Compare::of(ask, filled)),
         Command::Form(goal) => Box::new(explore::Form::of(&run, *goal == Goal::Prove)),
         Command::BreakAny => or(Trouble::Unreadable, Search::any(run)),
+        Command::Random(seed) => Box::new(explore::Random::of(&run, *seed)),
         Command::Search(Goal::Prove) if explore::asks_for_nothing(filled, &run) => {
             Box::new(Trouble::Clocks)
         }

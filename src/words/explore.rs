@@ -24,8 +24,8 @@ pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
 
 /// `2 crashes and 1 pause`; `no faults`
 pub fn faults(lang: Lang, faults: Faults) -> String {
-    let used = Fault::ALL.into_iter().filter(|fault| faults.of(*fault) > 0);
-    let said: Vec<String> = used.map(|fault| counted(lang, faults.of(fault), fault)).collect();
+    let said: Vec<String> =
+        faults.kinds().map(|fault| counted(lang, faults.of(fault), fault)).collect();
     if said.is_empty() {
         Text::new("no faults", "没有故障").say(lang).to_owned()
     } else {
@@ -33,18 +33,26 @@ pub fn faults(lang: Lang, faults: Faults) -> String {
     }
 }
 
-fn counted(lang: Lang, count: u8, fault: Fault) -> String {
-    let (one, several) = fault.words();
+/// Names a kind of fault as it is counted: `drop`, `丢失`.
+pub(super) fn kind(lang: Lang, fault: Fault) -> &'static str {
     match (lang, fault) {
-        (Lang::En, _) => format!("{count} {}", if count == 1 { one } else { several }),
-        (Lang::Zh, Fault::Crash) => format!("{count} 次崩溃"),
-        (Lang::Zh, Fault::Pause) => format!("{count} 次暂停"),
-        (Lang::Zh, Fault::Cut) => format!("{count} 次断链"),
-        (Lang::Zh, Fault::Drop) => format!("{count} 次丢失"),
-        (Lang::Zh, Fault::Duplicate) => format!("{count} 次重复"),
-        (Lang::Zh, Fault::Delay) => format!("{count} 次延迟"),
-        (Lang::Zh, Fault::Jump) => format!("{count} 次拨快时钟"),
-        (Lang::Zh, Fault::Skew) => format!("{count} 次时钟速度失准"),
+        (Lang::En, _) => fault.words().0,
+        (Lang::Zh, Fault::Crash) => "崩溃",
+        (Lang::Zh, Fault::Pause) => "暂停",
+        (Lang::Zh, Fault::Cut) => "断链",
+        (Lang::Zh, Fault::Drop) => "丢失",
+        (Lang::Zh, Fault::Duplicate) => "重复",
+        (Lang::Zh, Fault::Delay) => "延迟",
+        (Lang::Zh, Fault::Jump) => "拨快时钟",
+        (Lang::Zh, Fault::Skew) => "时钟速度失准",
+    }
+}
+
+pub(super) fn counted(lang: Lang, count: u8, fault: Fault) -> String {
+    match lang {
+        Lang::En if count == 1 => format!("1 {}", fault.words().0),
+        Lang::En => format!("{count} {}", fault.words().1),
+        Lang::Zh => format!("{count} 次{}", kind(lang, fault)),
     }
 }
 
@@ -143,7 +151,7 @@ pub fn happened(lang: Lang, happened: &Happened) -> String {
     fill(words.say(lang), &[&all.join(sep(lang))])
 }
 
-fn sep(lang: Lang) -> &'static str {
+pub(super) fn sep(lang: Lang) -> &'static str {
     match lang {
         Lang::En => ", ",
         Lang::Zh => "、",
@@ -193,8 +201,8 @@ pub fn broken(lang: Lang, found: &Found, states: u64) -> String {
         (Lang::En, all) => faults(lang, all),
     };
     let words = Text::new(
-        "{} breaks with {}. This is the shortest way to break it. {} states were seen.",
-        "{}被违反，{}。这是违反它的最短运行。查看了 {} 个状态。",
+        "{} breaks with {}. No run with fewer faults breaks it. {} states were seen.",
+        "{}被违反，{}。故障更少时不会违反。查看了 {} 个状态。",
     );
     fill(words.say(lang), &[&list(lang, &laws), &needed, &with_commas(states)])
 }
@@ -211,21 +219,25 @@ pub fn broken_without_time(lang: Lang, found: &Found, states: u64) -> String {
     fill(words.say(lang), &[&list(lang, &laws), &faults(lang, found.faults), &states])
 }
 
-pub fn unfinished(lang: Lang, why: Why, states: u64, within: &Bounds) -> String {
-    let why = match why {
+/// Says why a search gave up.
+pub(super) const fn reason(why: Why) -> Text {
+    match why {
         Why::Memory => Text::new("out of memory", "内存不足"),
         Why::Stopped => Text::new("you stopped it", "被你停止"),
         Why::OutsideBounds => Text::new("some runs went beyond the bounds", "有些运行超出了界限"),
         Why::Depth | Why::States | Why::AnotherIsBroken => {
             Text::new("a bound was reached", "到达了界限")
         }
-    };
+    }
+}
+
+pub fn unfinished(lang: Lang, why: Why, states: u64, within: &Bounds) -> String {
     let words = Text::new(
         "Stopped at {} states: {}. Nothing was found so far, but that is no proof. Searched: {}.",
         "在 {} 个状态处停止：{}。到目前为止没有发现问题，但这不是证明。搜索范围：{}。",
     );
     let states = with_commas(states);
-    fill(words.say(lang), &[&states, why.say(lang), &bounds(lang, within)])
+    fill(words.say(lang), &[&states, reason(why).say(lang), &bounds(lang, within)])
 }
 
 /// What is certain although the search did not end.
@@ -247,7 +259,7 @@ pub fn proved(lang: Lang, faults: u8) -> String {
     fill(words.say(lang), &[&faults.to_string()])
 }
 
-fn quoted(lang: Lang, text: &str) -> String {
+pub(super) fn quoted(lang: Lang, text: &str) -> String {
     fill(Text::new("“{}”", "“{}”").say(lang), &[text])
 }
 

@@ -7,6 +7,7 @@ pub mod explore;
 pub mod narrate;
 pub mod report;
 pub(crate) mod stage;
+pub(crate) mod survey;
 pub mod trials;
 pub mod ui;
 pub mod what_if;

@@ -124,18 +124,24 @@ fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
     session.ask("prove go", Some(0));
     assert_eq!(session.sheet().title, "It holds");
     let said = session.text();
-    assert!(said.contains(" states; at most 1 fault: crash a process"), "{said}");
+    assert!(said.contains("“An order is charged once” holds under 1 fault."), "{said}");
+    assert!(
+        said.contains("of the first 60 s: crash, pause, cut, drop, duplicate, delay."),
+        "{said}"
+    );
     assert!(said.contains("Not tried: set a clock forward, "), "{said}");
     assert_eq!(session.page.runs.len(), 2, "nothing was opened but the run with fencing");
     session.act(Act::NextLang);
     assert_eq!(session.sheet().title, "成立");
 }
 
+const BLOCKS: &str = "It holds, but it can block";
+
 /// No lock can settle an order while the bank is down. So a search for that law crashes only workers that
 /// others can replace, whether it starts from a button or from the form.
 #[test]
 fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
-    for (acquire, title) in [("set-nx-px", "It holds"), ("setnx-then-expire", "It breaks")] {
+    for (acquire, title) in [("set-nx-px", BLOCKS), ("setnx-then-expire", "It breaks")] {
         let mut session = Session::new();
         session.act(Act::Set("fencing", "on".into()));
         session.act(Act::Set("acquire", acquire.into()));
@@ -145,10 +151,9 @@ fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
         session.ask("break any", Some(0));
         assert_eq!(session.sheet().title, title, "{}", session.text());
         assert!(session.text().contains("Every order is settled"), "{}", session.text());
-        let left_out =
-            ["Not tried: pause a process, cut a link, ", "gateway, redis and bank never crashed"];
+        let left_out = ["only worker-a, worker-b may fail", "1 crash of redis blocks the order"];
         let says_so = left_out.iter().all(|one| session.text().contains(one));
-        assert_eq!(says_so, title == "It holds", "{}", session.text());
+        assert_eq!(says_so, title == BLOCKS, "{}", session.text());
     }
     let mut session = Session::new();
     session.ask("break", None);
@@ -159,7 +164,7 @@ fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
     assert!(session.text().contains(workers), "{}", session.text());
     session.ask("break go", Some(0));
     let said = session.text();
-    let bounds = "crash a process, lose a message, duplicate a message, delay a message; only 2 of the processes";
+    let bounds = "(crash, drop, duplicate, delay; only worker-a, worker-b may fail)";
     assert!(said.contains(bounds), "{said}");
 }
 
@@ -221,7 +226,7 @@ fn no_fault_breaks_nothing_and_the_bounds_are_said() {
     session.ask("break", None);
     session.fill("faults", "0");
     session.ask("break go", Some(0));
-    assert!(session.text().contains("no faults"), "{}", session.text());
+    assert!(session.text().contains("holds without faults"), "{}", session.text());
     session.ask("break", Some(0));
     assert!(session.text().contains("<option value=\"0\" selected>"), "it is still filled in");
 }
@@ -274,7 +279,7 @@ fn what_was_filled_in_is_told_until_it_has_arrived() {
     session.page.act(Act::Lab(LabAct::Fill("faults".into(), "0".into())));
     session.fill("drop", "");
     session.ask("prove go", Some(0));
-    assert!(session.text().contains("no fault"), "{}", session.text());
+    assert!(session.text().contains("holds without faults"), "{}", session.text());
 }
 
 #[test]

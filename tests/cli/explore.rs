@@ -42,10 +42,7 @@ fn a_search_says_what_it_came_to_and_exits_so() {
     }
     let output = run(&["explore", "lock/redis", "--law", ONCE]);
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    assert!(
-        text.starts_with("every judged law holds in all 8,246 states; at most 1 fault ("),
-        "{text}"
-    );
+    assert!(text.starts_with("“An order is charged once” holds under 1 fault.\n"), "{text}");
     assert_eq!(stderr(&output), "", "progress is for terminals");
 }
 
@@ -56,7 +53,10 @@ fn a_search_that_gives_up_says_what_is_certain() {
     let output = run(&question);
     assert_eq!(output.status.code(), Some(3), "{}", stderr(&output));
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    assert!(text.contains("\ndecided for up to 1 fault: every judged law holds\n"), "{text}");
+    assert!(
+        text.lines().next().unwrap().ends_with("Certain so far: no law breaks under 1 fault."),
+        "{text}"
+    );
     assert_eq!(json(&run(&[&question[..], &["--json"]].concat()))["proved"], 1);
 }
 
@@ -201,8 +201,7 @@ fn searched(question: &[&str]) -> (Value, u64) {
     (json(&child.wait_with_output().expect("it has ended")), most)
 }
 
-/// The memory limit is close to what a search uses besides the program itself. The last search never ends: workers
-/// overtake each other with ever larger tokens, so no state repeats.
+/// The memory limit is close to what a search uses besides the program itself.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_search_that_gives_up_at_so_much_memory_has_taken_about_that() {
@@ -211,7 +210,7 @@ fn a_search_that_gives_up_at_so_much_memory_has_taken_about_that() {
         (&["lock/redis", "--faults", "2", "--law", "money_is_conserved"][..], 30),
         (&["lock/zookeeper-sequential", "--asynchronous"], 35),
         (&["lock/redis-failover", "--faults", "2", "--law", "money_is_conserved"], 40),
-        (&["lock/redis", "--set", "release=delete", "--law", "an_order_is_charged_once"], 30),
+        (&["agree/raft", "--faults", "2", "--law", "one_leader_a_term"], 30),
     ] {
         let limit = ["--memory-mb", &bound.to_string()];
         let (report, most) = searched(&[question, &limit].concat());
@@ -241,6 +240,8 @@ fn a_bad_question_exits_with_2_and_says_what_is_wrong() {
         (&["lock/redis", "--victim", "worker-z"], "Available: gateway, worker-a"),
         (&["lock/redis", "--set", "fencing"], "--set NAME=VALUE"),
         (&["lock/redis", "--threads", "0"], "--threads"),
+        (&["lock/redis", "--seed", "1"], "--random"),
+        (&["lock/redis", "--random", "0"], "--random"),
         (&["--from", "no-such-file"], "cannot read 'no-such-file'"),
     ] {
         let output = run(&[&["explore"], arguments].concat());
@@ -254,7 +255,7 @@ fn a_victim_that_is_named_twice_is_one() {
     let victims = ["--victim", "worker-b", "--victim", "worker-a", "--victim", "worker-b"];
     let output = run(&[&["explore", "lock/redis", "--max-crashes", "1"], &victims[..]].concat());
     let text = String::from_utf8_lossy(&output.stdout);
-    assert!(text.contains("of nodes only worker-b, worker-a"), "{text}{}", stderr(&output));
+    assert!(text.contains("only worker-b, worker-a may fail"), "{text}{}", stderr(&output));
     assert_eq!(text.matches("worker-b, worker-a, worker-b").count(), 0, "{text}");
 }
 
@@ -270,8 +271,69 @@ fn an_answer_says_what_it_leaves_out() {
     for fault in ["crashes", "pauses", "cuts"] {
         assert!(faults.contains(&fault.into()), "{fault} in {faults:?}");
     }
-    let text = run(&["explore", "lock/redis"]).stdout;
-    let text = String::from_utf8_lossy(&text);
-    assert!(text.contains("\nnot tried for every_order_is_settled: pauses, "), "{text}");
-    assert!(text.contains("any fault of gateway, redis, bank\n"), "{text}");
+    let nodes = json(&run(&["explore", "lock/redis", "--json"]))["left_out"][1]["nodes"].clone();
+    assert_eq!(nodes, serde_json::json!(["gateway", "redis", "bank"]));
+}
+
+/// Returns the exit code and the text of a search.
+fn said(arguments: &str) -> (Option<i32>, String) {
+    let output = run(&["explore"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>());
+    (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+#[test]
+fn two_phase_commit_is_safe_and_blocks_and_its_answer_plays_that_run() {
+    let (code, text) = said("commit/two-phase");
+    let headline = "# The money is safe under 1 fault, but 1 crash of the coordinator (transfers) blocks the transfer.\n";
+    assert!(code == Some(0) && text.starts_with(headline), "{text}");
+    assert!(text.contains("\nwhen bank-south promises crash transfers\n"), "{text}");
+    let played = json(&run_script(&["--json"], text.as_bytes()));
+    assert_eq!(played["expectations"][0]["met"], true);
+
+    let (code, text) = said("commit/paxos-commit");
+    assert!(code == Some(0) && text.starts_with("The money is safe under 1 fault."), "{text}");
+}
+
+#[test]
+fn a_broken_law_comes_with_those_that_still_hold() {
+    let report = json(&run(&["explore", "lock/redis", "--set", "fencing=off", "--json"]));
+    assert_eq!(report["summary"], "Not safe: “An order is charged once” breaks with 1 pause.");
+    let rows = report["laws"].as_array().expect("an array").iter();
+    let verdicts: Vec<&Value> = rows.map(|row| &row["verdict"]).collect();
+    assert_eq!(verdicts, ["broken", "holds", "holds", "holds", "holds", "holds"]);
+}
+
+#[test]
+fn runs_that_a_limit_cut_off_are_counted_and_an_unset_limit_rises() {
+    let (code, text) = said("agree/raft --max-pauses 1 --law one_leader_a_term --max-under-way 12");
+    assert!(
+        code == Some(0) && text.lines().next().unwrap().contains(". Limits cut off "),
+        "{text}"
+    );
+    assert!(text.contains(" runs with more than 12 messages under way."), "{text}");
+    let (_, text) = said("agree/raft --max-pauses 1 --law one_leader_a_term");
+    assert!(!text.contains("more than 12 messages"), "{text}");
+}
+
+#[test]
+fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
+    for mistake in ["cache/leases --set order=cache-first", "commit/saga --set order=credit-first"]
+    {
+        let (code, text) = said(mistake);
+        assert!(code == Some(1) && text.contains("so the search took one that does: "), "{text}");
+    }
+    let (code, text) = said("commit/saga --set order=credit-first --set bob=saves");
+    let headline = "No law breaks under 1 fault, but “order credit-first” is a known mistake";
+    assert!(code == Some(0) && text.lines().next().unwrap().contains(headline), "{text}");
+}
+
+#[test]
+fn random_runs_find_a_script_or_nothing_but_never_a_proof() {
+    let (code, text) = said("commit/two-phase --random 500");
+    assert!(code == Some(3) && text.starts_with("Nothing found in 500 runs."), "{text}");
+    assert!(!text.contains("holds"), "{text}");
+
+    let (code, text) = said("lock/redis --set fencing=off --random 5000 --seed 7");
+    assert!(code == Some(1) && text.starts_with("# Not safe: random run "), "{text}");
+    assert_eq!(json(&run_script(&["--json"], text.as_bytes()))["expectations"][0]["met"], true);
 }

@@ -28,17 +28,20 @@ fn interrupted(arguments: &[&str]) -> Output {
     // Between its two handlers, the job would miss the signal.
     std::thread::sleep(Duration::from_millis(100));
     Command::new("sh").args(["-c", &format!("kill -INT {id}")]).status().unwrap();
-    let output = child.wait_with_output().unwrap();
-    assert_eq!(output.status.signal(), Some(SIGINT), "a shell's loop must stop too");
-    output
+    child.wait_with_output().unwrap()
 }
 
 #[test]
 fn an_interrupted_search_says_what_it_knows() {
     let search = ["explore", "agree/raft", "--faults", "9", "--threads", "1"];
-    let said = stdout(&interrupted(&search));
-    assert!(said.starts_with("undecided, it was stopped: no law broken in "), "{said}");
-    assert!(said.contains("\nnot judged yet: every_"), "{said}");
+    let output = interrupted(&search);
+    let said = stdout(&output);
+    assert_eq!(output.status.code(), Some(3));
+    assert!(said.starts_with("Not decided: you stopped it."), "{said}");
+    assert!(
+        said.contains("every_deposit_is_settled          undecided  not searched yet"),
+        "{said}"
+    );
     let report = json(&interrupted(&[&search[..], &["--json"]].concat()));
     assert_eq!(report["verdict"], "unfinished");
 }
@@ -46,6 +49,7 @@ fn an_interrupted_search_says_what_it_knows() {
 #[test]
 fn an_interrupted_experiment_reports_its_first_seeds_and_names_the_rest() {
     let output = interrupted(&["experiment", "lock-tries", "--seeds", "1..100000000", "--csv"]);
+    assert_eq!(output.status.signal(), Some(SIGINT), "a shell's loop must stop too");
     let said = stderr(&output);
     let done: u64 =
         said.split(' ').nth(3).and_then(|it| it.replace(',', "").parse().ok()).expect(&said);

@@ -9,7 +9,7 @@ use faultline::engine::explore::{
 };
 use faultline::engine::script::Script;
 use faultline::engine::{Move, Until};
-use faultline::kernel::{NodeId, Seed};
+use faultline::kernel::{NodeId, Seed, Span};
 use faultline::ledger::Law;
 use faultline::protocols::{agree, lock};
 
@@ -397,4 +397,37 @@ fn the_end_of_a_long_story_is_found_and_its_cure_prevents_it() {
     assert!(matches!(search(two_majorities, Fault::Cut), Outcome::Broken(_)));
     let cured = figure_8.replace("older-terms-by-count", "own-term");
     assert!(matches!(search(&cured, Fault::Crash), Outcome::Holds));
+}
+
+/// Under two cuts, two leaders of Multi-Paxos raise their ballots for ever, so no state repeats.
+#[test]
+fn a_run_without_end_is_cut_off_and_counted() {
+    let text = "run agree/multi-paxos\nseed least\nsubmit deposit 1\nsubmit deposit 2\nplay 1 step\n\
+                cut replica-a -> replica-b\nplay 20 steps\ncut replica-b -> replica-a\n";
+    let from = after_script(&Script::parse(text).expect("a script"), Way::Timed { faults: 0 });
+    let bounds = Bounds { within: Span::ZERO, ..Bounds::timed(0) };
+    let question = Question::new(bounds, &[Law::REPLICAS_NEVER_DISAGREE]);
+    let mut search = explore(&from.expect("it can be played"), &question);
+    while search.go_on() {}
+    assert_eq!((search.answer().outcome, search.cut_off().endless), (Outcome::Holds, 1));
+}
+
+/// Threads take other ways, and a search that frees its tables takes longer. Neither may lose a part of the search.
+#[test]
+fn threads_and_little_memory_search_about_the_same_states() {
+    let from = at_the_start(&setup("row", &[], 1), Way::Timed { faults: 2 });
+    let search = |threads, bytes| {
+        let bounds = Bounds::timed(2).with(Fault::Pause, 0).with(Fault::Cut, 0);
+        let limits = checker::Bounds { bytes, ..checker::Bounds::NONE };
+        let laws = [Law::AN_ORDER_IS_CHARGED_ONCE];
+        let answer =
+            explore(&from, &Question { threads, limits, ..Question::new(bounds, &laws) }).finish();
+        assert_eq!(answer.outcome, Outcome::Holds);
+        answer.progress.statistics
+    };
+    let alone = search(1, u64::MAX);
+    for other in [search(3, u64::MAX), search(1, alone.bytes * 3 / 4)] {
+        let ratio = other.distinct as f64 / alone.distinct as f64;
+        assert!((0.9..1.5).contains(&ratio), "{other:?}, {alone:?}");
+    }
 }

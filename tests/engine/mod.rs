@@ -8,6 +8,7 @@ mod kernel;
 mod linearizability;
 mod link;
 mod minimise;
+mod random_runs;
 mod script;
 mod script_properties;
 mod trials;

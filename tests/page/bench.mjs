@@ -186,10 +186,10 @@ async function proveWithoutTime(page, timers) {
   await lab.getByLabel(/^Maximum timers/).selectOption(String(timers));
   const began = performance.now();
   await lab.getByRole("button", { name: "Check every state", exact: true }).click();
-  const said = lab.getByText(/holds in all [\d,]+ states/);
+  const said = lab.getByText(/[\d,]+ states were searched/);
   await said.waitFor({ timeout: 300_000 });
   const seconds = (performance.now() - began) / 1000;
-  return { states: Number(/all ([\d,]+) states/.exec(await said.innerText())[1].replaceAll(",", "")), seconds };
+  return { states: Number(/([\d,]+) states/.exec(await said.innerText())[1].replaceAll(",", "")), seconds };
 }
 
 /** Others use the machine, too, so the best of several counts. */

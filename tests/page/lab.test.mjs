@@ -87,7 +87,7 @@ test("the double charge is found, opened where it happens, and explained", async
   const { page, close } = await site.open(still);
   await button(page, "Find a way to break it").click();
   await title(page, "It breaks").waitFor({ timeout: 60_000 });
-  await lab(page).getByText(/“An order is charged once” breaks with 1 \w+\. This is the shortest way to break it/).waitFor();
+  await lab(page).getByText(/^Not safe: “An order is charged once” breaks with 1 \w+\.$/).waitFor();
   assert.equal(await openRuns(page).count(), 2);
   await headlineIs(page, "Order 42 charged twice");
   const { step } = await place(page);
@@ -117,10 +117,11 @@ test("with fencing the same search proves, and says within which bounds", async 
   await settings.getByRole("group", { name: /^Fencing tokens/ }).getByRole("radio", { name: /^on/ }).check();
   await page.keyboard.press("Escape");
   await search(page, "Try to prove it", "Check every state", "It holds");
-  await lab(page).getByText(/“An order is charged once” holds in all [\d,]+ states; at most 1 fault: crash/).waitFor();
+  await lab(page).getByText("“An order is charged once” holds under 1 fault.").waitFor();
+  await lab(page).getByText(/first 60.s: crash, pause, cut, drop, duplicate, delay/).waitFor();
   await assertAccessible(page, "the proof");
   await button(page, "简体中文").click();
-  await lab(page).getByText(/“一个订单只扣一次款”在全部 [\d,]+ 个状态中都成立/).waitFor();
+  await lab(page).getByText("“一个订单只扣一次款”在 1 个故障下成立。").waitFor();
   await close();
 });
 
@@ -157,7 +158,7 @@ test("with another law other bounds are proposed; what was filled in stays, and 
   await isTicked("drop", false);
   // What is ticked is what is searched.
   await inLab(page, "Check every state").click();
-  await lab(page).getByText(/“Every order is settled” .*faults?: crash a process, cut a link, duplicate a message, delay a message;/).waitFor({ timeout: 60_000 });
+  await lab(page).getByText(/: crash, cut, duplicate, delay\.$/).waitFor({ timeout: 60_000 });
   await close();
 });
 
@@ -180,7 +181,7 @@ test("a search can be paused, resumed and stopped", async () => {
   await title(page, "Searching …").waitFor();
   await inLab(page, "Stop here").click();
   await title(page, "Not decided").waitFor();
-  await lab(page).getByText(/Stopped at [\d,]+ states: you stopped it\. Nothing was found so far/).waitFor();
+  await lab(page).getByText(/^Not decided: you stopped it\. Certain so far: no law breaks /).waitFor();
   await close();
 });
 

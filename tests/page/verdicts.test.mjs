@@ -111,8 +111,35 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
       await afresh();
       await choose(page, proved, [["fencing", "on"]]); // the page opens without
       const said = await search(page, "Try to prove it", "Check every state", { law }, "It holds");
-      assert.match(said, /holds in all [\d,]+ states; at most 1 fault/);
+      assert.match(said, /” holds under 1 fault/);
     });
     await close();
   });
 }
+
+test("two-phase commit is safe, its headline names the blocking, and a row opens that run", async () => {
+  const { page, close } = await site.open({ ...still, prepare });
+  await choose(page, "commit/two-phase", []);
+  await page.getByRole("button", { name: "Find a way to break it" }).first().click();
+  await lab(page).getByRole("heading", { name: "It holds, but it can block" }).waitFor({ timeout: 60_000 });
+  await lab(page).getByText("The money is safe under 1 fault, but 1 crash of the coordinator (transfers) blocks the transfer.").waitFor();
+  await lab(page).getByRole("button", { name: /^blocked/ }).click();
+  await page.locator(".laws li.broken", { hasText: "Every transfer is settled" }).waitFor();
+  await close();
+});
+
+test("random runs find what takes two crashes of Redis, and prove nothing of two-phase commit", async () => {
+  const { page, close } = await site.open({ ...still, prepare });
+  for (const [id, outcome, said] of [
+    ["lock/redis", "It breaks", /^Not safe: random run \d+ breaks/],
+    ["commit/two-phase", "Nothing found", /^Nothing found in 20,000 runs\. That is no proof/],
+  ]) {
+    await choose(page, id, [["fencing", "on"]]);
+    await openForm(page, "Try to prove it");
+    await lab(page).getByRole("button", { name: "Try random runs" }).click();
+    await lab(page).getByRole("heading", { name: outcome, level: 2 }).waitFor({ timeout: 60_000 });
+    await lab(page).getByText(said).waitFor();
+    await lab(page).getByRole("button", { name: "Close" }).click();
+  }
+  await close();
+});

@@ -15,7 +15,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("ledger", &["text", "kernel"]),
     ("protocols", &["text", "kernel", "ledger", "services", "python"]),
     ("catalog", &["kernel", "ledger", "services", "protocols"]),
-    ("engine", &["text", "kernel", "checker", "ledger", "protocols", "catalog"]),
+    ("engine", &["text", "kernel", "parallel", "checker", "ledger", "protocols", "catalog"]),
     ("fields", &[]),
     ("json", &[]),
     ("python", &["json"]),

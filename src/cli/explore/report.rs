@@ -5,19 +5,29 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use crate::checker::Why;
-use crate::cli::{Outcome, counted, write_json};
-use crate::engine::explore::{Faults, Happened, Question};
+use crate::cli::{Outcome, write_json};
+use crate::engine::Timeline;
+use crate::engine::explore::{self, Finding, Found, Happened, Purpose, Question, Survey, Way};
 use crate::kernel::NodeId;
-use crate::words::explore::with_commas;
+use crate::ledger::Law;
+use crate::words::{Lang, survey as say};
 
 /// `explore --json` prints this.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
     /// `broken`, `holds` or `unfinished`.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
-    /// Distinct states with the highest number of faults searched, which include those with fewer. Two
-    /// searches (see `--law`) are added up.
+    /// The answer in one line.
+    pub(super) summary: String,
+    pub(super) laws: Vec<LawReport>,
+    pub(super) notes: Vec<String>,
+    /// Runs that a limit ended early: `holds` says nothing about them.
+    pub(super) cut_off: u64,
+    /// Random runs that were made.
+    pub(super) runs: Option<u64>,
+    /// States with the highest number of faults searched, which include those with fewer. Two searches (see `--law`)
+    /// are added up. A timed search stores few states, and may count the others more than once.
     pub(super) distinct: u64,
     /// The same with every repetition.
     pub(super) generated: u64,
@@ -42,10 +52,19 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) seconds: f64,
     /// The run that breaks the law.
     pub(super) script: Option<String>,
+    /// The run in which one crash of a server leaves a payment open, although every law holds as far as it was asked.
+    pub(super) blocking: Option<String>,
     #[serde(skip)]
     pub(super) json: bool,
-    #[serde(skip)]
-    pub(super) found: Option<Faults>,
+}
+
+/// A row of the table.
+#[derive(Serialize)]
+pub(in crate::cli) struct LawReport {
+    law: &'static str,
+    /// `holds`, `broken`, `blocked` or `undecided`.
+    verdict: &'static str,
+    faults: String,
 }
 
 #[derive(Serialize)]
@@ -81,19 +100,9 @@ impl LeftOutReport {
             nodes: left_out.nodes.iter().map(|id| nodes[id.index()].clone()).collect(),
         }
     }
-
-    fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        let of_nodes = format!("any fault of {}", self.nodes.join(", "));
-        let of_nodes = Some(&*of_nodes).filter(|_| !self.nodes.is_empty());
-        let all: Vec<&str> = self.faults.iter().copied().chain(of_nodes).collect();
-        if all.is_empty() {
-            return Ok(());
-        }
-        writeln!(out, "not tried for {}: {}", self.laws.join(", "), all.join(", "))
-    }
 }
 
-pub(super) const fn why_in_words(why: Why) -> &'static str {
+const fn why_in_words(why: Why) -> &'static str {
     match why {
         Why::Depth => "the depth limit was reached",
         Why::States => "the state limit was reached",
@@ -103,7 +112,95 @@ pub(super) const fn why_in_words(why: Why) -> &'static str {
     }
 }
 
+/// Writes the bounds of each question, from the second on with its laws.
+pub(super) fn bounds_in_words(asked: &[&Question], nodes: &[String]) -> String {
+    let mut words = String::new();
+    for question in asked {
+        if !words.is_empty() {
+            words += &format!("; {}: ", names(&question.laws).join(", "));
+        }
+        words += &question.bounds.to_string();
+        if let Some(victims) = &question.bounds.victims {
+            let names: Vec<&str> = victims.iter().map(|id| nodes[id.index()].as_str()).collect();
+            words += &format!(", of nodes only {}", names.join(", "));
+        }
+    }
+    match asked.first().map(|question| question.limits.depth) {
+        None | Some(u32::MAX) => words,
+        Some(depth) => format!("{words}, at most {depth} steps"),
+    }
+}
+
+fn names(laws: &[Law]) -> Vec<&'static str> {
+    laws.iter().map(|law| law.name).collect()
+}
+
+/// Writes a run that was found as a small script.
+pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<String, String> {
+    let script = found.small_script(from, found.laws[0], title);
+    let script =
+        script.map_err(|why| format!("the run that was found cannot be replayed: {why:?}"));
+    Ok(script?.to_string())
+}
+
+fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
+    let laws = names(&found.laws).join(", ");
+    script(found, &part.from, &format!("Found by search: {laws} broken by {}", found.faults))
+}
+
 impl ExploreReport {
+    pub(super) fn of(survey: &Survey) -> Result<ExploreReport, String> {
+        let answer = survey.answer().ok_or("there is no law to judge")?;
+        let statistics = answer.progress.statistics;
+        let nodes = survey.from.world().names();
+        let asked = survey.findings.iter().filter(|it| it.part.purpose == Purpose::Asked);
+        let questions: Vec<&Question> = asked.clone().map(|it| &it.part.question).collect();
+        let unasked = survey.planned.iter().filter(|it| it.purpose == Purpose::Asked);
+        let is_timed = matches!(survey.question.bounds.way, Way::Timed { .. });
+        let timeless =
+            survey.from.world().laws().iter().filter(|law| !is_timed && law.rests_on_clocks);
+        let row = |row: say::Row<'_>| LawReport {
+            law: row.law.name,
+            verdict: row.standing.word().say(Lang::En),
+            faults: row.faults,
+        };
+        let blocking = survey.blocking().and_then(|(_, it)| Some(script_of(it, it.found()?)));
+        let report = ExploreReport {
+            verdict: "holds",
+            summary: say::headline(Lang::En, survey),
+            laws: say::rows(Lang::En, survey).into_iter().map(row).collect(),
+            notes: say::notes(Lang::En, survey),
+            cut_off: asked.map(|it| it.cut_off.runs()).sum(),
+            distinct: statistics.distinct,
+            generated: statistics.generated,
+            depth: statistics.depth,
+            faults: answer.progress.faults,
+            bounds: bounds_in_words(&questions, &nodes),
+            left_out: questions.iter().map(|it| LeftOutReport::of(it, &nodes)).collect(),
+            happened: HappenedReport::all(&answer.happened),
+            not_judged: timeless.map(|law| law.name).collect(),
+            not_reached: unasked.flat_map(|it| names(&it.question.laws)).collect(),
+            blocking: blocking.transpose()?,
+            ..ExploreReport::default()
+        };
+        Ok(match (survey.breaches().next(), answer.outcome) {
+            (Some((finding, found)), _) => ExploreReport {
+                verdict: "broken",
+                law: Some(found.laws[0].name),
+                faults: found.faults.total(),
+                script: Some(script_of(finding, found)?),
+                ..report
+            },
+            (None, explore::Outcome::Unfinished(why)) => ExploreReport {
+                verdict: "unfinished",
+                stopped: Some(why_in_words(why)),
+                proved: answer.proved,
+                ..report
+            },
+            (None, _) => report,
+        })
+    }
+
     pub(in crate::cli) fn outcome(&self) -> Outcome {
         match self.verdict {
             "holds" => Outcome::Good,
@@ -112,48 +209,28 @@ impl ExploreReport {
         }
     }
 
-    /// A run that was found is printed as a script for `faultline run -`.
+    /// Prints the answer. Before a run it is a comment, so that `faultline run -` can play all of it.
     pub(in crate::cli) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         if self.json {
             return write_json(out, self);
         }
-        let searched = format!("{}; {}", counted(self.distinct, "state"), self.bounds);
-        match (&self.script, self.stopped) {
-            (Some(script), _) => {
-                let faults = self.found.unwrap_or_default();
-                writeln!(
-                    out,
-                    "# {} is broken by {faults}; {searched}",
-                    self.law.unwrap_or("a law")
-                )?;
-                write!(out, "{script}")
-            }
-            (None, Some(why)) => {
-                writeln!(out, "undecided, {why}: no law broken in {searched}")?;
-                if let Some(faults) = self.proved {
-                    let faults = counted(faults.into(), "fault");
-                    writeln!(out, "decided for up to {faults}: every judged law holds")?;
-                }
-                self.write_left_out(out)
-            }
-            (None, None) => {
-                writeln!(out, "every judged law holds in all {searched}")?;
-                let one = |it: &HappenedReport| format!("{} {}", it.what, with_commas(it.steps));
-                let all: Vec<String> = self.happened.iter().map(one).collect();
-                writeln!(out, "what happened, and in how many steps: {}", all.join(", "))?;
-                self.write_left_out(out)
-            }
+        let widest = |cell: fn(&LawReport) -> &str| self.laws.iter().map(|it| cell(it).len()).max();
+        let [laws, verdicts] =
+            [widest(|it| it.law), widest(|it| it.verdict)].map(Option::unwrap_or_default);
+        let mut lines = vec![self.summary.clone(), String::new()];
+        for LawReport { law, verdict, faults } in &self.laws {
+            lines.push(format!("  {law:laws$}  {verdict:verdicts$}  {faults}"));
         }
-    }
-
-    fn write_left_out(&self, out: &mut impl Write) -> io::Result<()> {
-        self.left_out.iter().try_for_each(|one| one.write(out))?;
-        if !self.not_reached.is_empty() {
-            writeln!(out, "not judged yet: {}", self.not_reached.join(", "))?;
+        lines.extend(self.laws.first().map(|_| String::new()));
+        lines.extend(self.notes.iter().cloned());
+        if !self.not_judged.is_empty() {
+            lines.push(format!("Not judged without clocks: {}.", self.not_judged.join(", ")));
         }
-        if self.not_judged.is_empty() {
-            return Ok(());
-        }
-        writeln!(out, "not judged without clocks: {}", self.not_judged.join(", "))
+        let script = self.script.as_ref().or(self.blocking.as_ref());
+        let sign = if script.is_some() { "# " } else { "" };
+        lines
+            .iter()
+            .try_for_each(|line| writeln!(out, "{}", format!("{sign}{line}").trim_end()))?;
+        script.map_or(Ok(()), |script| write!(out, "\n{script}"))
     }
 }

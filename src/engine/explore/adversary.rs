@@ -1,13 +1,12 @@
-//! The model that the checker searches: a world, and an adversary who decides what happens next.
+//! The model that the checker searches without time: a world, and an adversary who decides what happens next.
 
 use std::sync::Arc;
 
-use super::bounds::{Bounds, Way};
+use super::asynchronous;
+use super::bounds::Bounds;
 use super::happened::Tally;
 use super::moment::{Moment, Turn};
-use super::{asynchronous, timed};
 use crate::checker::{Expectation, Model, Property};
-use crate::kernel::Fingerprint;
 use crate::ledger::Law;
 use crate::protocols::actor::World;
 use crate::protocols::event::Verb;
@@ -41,10 +40,7 @@ impl Model for Adversary {
     }
 
     fn actions(&self, moment: &Moment, turns: &mut Vec<Turn>) {
-        match self.bounds.way {
-            Way::Asynchronous { .. } => asynchronous::turns(moment, &self.bounds, turns),
-            Way::Timed { .. } => timed::turns(moment, &self.bounds, turns),
-        }
+        asynchronous::turns(moment, &self.bounds, turns);
     }
 
     fn next_state(&self, moment: &Moment, turn: &Turn) -> Option<Moment> {
@@ -61,13 +57,6 @@ impl Model for Adversary {
         }]
     }
 
-    fn fingerprint(&self, moment: &Moment) -> Fingerprint {
-        match self.bounds.way {
-            Way::Asynchronous { .. } => Fingerprint::of(moment),
-            Way::Timed { .. } => timed::fingerprint(moment),
-        }
-    }
-
     fn bytes(&self, moment: &Moment) -> usize {
         moment.bytes()
     }
@@ -77,7 +66,6 @@ impl Model for Adversary {
     }
 
     fn independent(&self, moment: &Moment, one: &Turn, other: &Turn) -> bool {
-        matches!(self.bounds.way, Way::Asynchronous { .. })
-            && asynchronous::independent(moment, one, other)
+        asynchronous::independent(moment, one, other)
     }
 }

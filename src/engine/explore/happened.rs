@@ -49,6 +49,18 @@ impl Tally {
 }
 
 impl Happened {
+    /// Adds up the counts of several threads: restarts first, then one for each verb.
+    pub(super) fn of<'c>(
+        verbs: &[&'static Verb],
+        counts: impl Iterator<Item = &'c [u64]>,
+    ) -> Happened {
+        let one = |counts: &[u64]| {
+            let events = verbs.iter().copied().zip(counts[1..].iter().copied());
+            Happened { restarts: counts[0], events: events.filter(|it| it.1 > 0).collect() }
+        };
+        counts.map(one).fold(Happened::default(), Happened::and)
+    }
+
     /// In both searches together.
     #[must_use]
     pub fn and(mut self, other: Happened) -> Happened {

@@ -21,11 +21,11 @@ impl Bounds {
                 && !matches!(fault, Fault::Crash | Fault::Drop | Fault::Duplicate)
         };
         let is_tried = |fault: &Fault| allowed.allows(Cost::Fault(*fault), 1);
-        let of_nodes = [Fault::Crash, Fault::Pause, Fault::Jump, Fault::Skew];
+        let any_suffers = Fault::ALL.iter().any(|it| it.is_of_a_node() && is_tried(it));
         let spared = nodes.filter(|node| !self.may_suffer(*node));
         LeftOut {
             faults: Fault::ALL.into_iter().filter(|it| !is_tried(it) && !is_covered(*it)).collect(),
-            nodes: if of_nodes.iter().any(is_tried) { spared.collect() } else { Vec::new() },
+            nodes: if any_suffers { spared.collect() } else { Vec::new() },
         }
     }
 }

@@ -1,10 +1,31 @@
 //! A state of a search: a world, and what the adversary may still do.
 
 use super::bounds::{Bounds, Budget, Cost};
-use crate::kernel::{Action, Delivery, InFlight, NodeId, Protocol, Refusal, Rng, Step};
+use crate::kernel::{
+    Action, Delivery, InFlight, NodeId, NodeOf, Protocol, Rate, Refusal, Rng, Span, Step,
+};
 use crate::ledger::Law;
-use crate::protocols::actor::{World, score};
+use crate::protocols::actor::{System, World, score};
 use crate::protocols::event::Happening;
+
+/// The time that a delay adds to a message: longer than anything else.
+pub(super) const HELD: Span = Span::s(360_000);
+
+/// Tells whether a message with so much time to go was delayed.
+#[inline]
+pub(super) fn is_held(remaining: Span) -> bool {
+    remaining > Span::us(HELD.as_us() / 2)
+}
+
+/// Tells whether a fault could be undone, or will be when it has come.
+fn has_open_fault(world: &World) -> bool {
+    let is_faulty = |node: &NodeOf<System>| {
+        !node.life.is_up() || node.rate != Rate::TRUE || node.life.is_about_to_crash()
+    };
+    world.nodes().any(|(_, node)| is_faulty(node))
+        || world.network().cuts().next().is_some()
+        || world.network().flights().any(|(_, flight)| is_held(flight.remaining))
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Moment {
@@ -30,7 +51,7 @@ impl Moment {
         let budget = self.budget.spend(turn.cost)?;
         let mut world = self.world.clone();
         let outcome = world.apply(&turn.step, &mut Rng::Least).ok()?;
-        let budget = budget.elapse(turn.step.wait, || super::timed::has_open_fault(&world));
+        let budget = budget.elapse(turn.step.wait, || has_open_fault(&world));
         Some((Moment { world, budget }, outcome.events))
     }
 

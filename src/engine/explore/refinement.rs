@@ -1,14 +1,17 @@
 //! Commit protocols refine Gray and Lamport's `TCommit`: every step between banks is one that the
 //! specification allows, or changes nothing there.
 
+use std::sync::{Arc, Mutex};
+
 use super::adversary::Adversary;
-use super::at_the_start;
-use super::bounds::{Bounds, Fault, Faults};
+use super::bounds::{Bounds, Fault, Faults, Way};
 use super::moment::{Moment, Turn};
+use super::packed::{Memo, Packed};
+use super::{Question, Task, at_the_start, timed};
 use crate::catalog::{self, Setup};
 use crate::checker::specs::{ResourceManager, TCommit};
 use crate::checker::{Checker, Expectation, Model, Property};
-use crate::kernel::{Action, NodeId, Rng, Step};
+use crate::kernel::{Action, Fingerprint, NodeId, Rng, Step};
 use crate::protocols::Role;
 use crate::protocols::actor::World;
 use crate::protocols::commit::TRANSFER;
@@ -61,6 +64,8 @@ struct State {
 #[derive(Clone)]
 struct Refinement {
     search: Adversary,
+    bounds: Bounds,
+    memo: Arc<Mutex<Memo>>,
     specification: TCommit,
 }
 
@@ -78,7 +83,11 @@ impl Model for Refinement {
     }
 
     fn actions(&self, state: &State, turns: &mut Vec<Turn>) {
-        self.search.actions(&state.moment, turns);
+        if matches!(self.bounds.way, Way::Asynchronous { .. }) {
+            return self.search.actions(&state.moment, turns);
+        }
+        let memo = &mut self.memo.lock().expect("no thread has panicked");
+        timed::turns(&Packed::of(&state.moment, memo), &self.bounds, memo, turns);
     }
 
     fn next_state(&self, state: &State, turn: &Turn) -> Option<State> {
@@ -101,6 +110,12 @@ impl Model for Refinement {
             expectation: Expectation::Always,
             holds: |_, state| state.is_allowed,
         }]
+    }
+
+    /// Tells states apart by the adversary's time only roughly, or nodes that ask for ever would never repeat themselves.
+    fn fingerprint(&self, State { moment, attempts, is_allowed }: &State) -> Fingerprint {
+        let time = moment.budget.time().as_ms().div_ceil(10_000);
+        Fingerprint::of(&(&moment.world, moment.budget.faults(), time, attempts, is_allowed))
     }
 
     fn within_bounds(&self, state: &State) -> bool {
@@ -154,10 +169,11 @@ fn a_commit_protocol_takes_only_steps_that_tcommit_allows() {
         }
         let bounds = bounds();
         let start = at_the_start(&setup, bounds.way);
-        let start = start.world().world();
+        let memo = Memo::new(&Task::new(&start, &Question::new(bounds.clone(), &[])));
+        let (start, memo) = (start.world().world(), Arc::new(Mutex::new(memo)));
         let specification = TCommit { managers: banks(start).count() };
-        let search = Adversary::new(start, bounds, Vec::new());
-        let report = Checker::new(Refinement { search, specification }).run();
+        let search = Adversary::new(start, bounds.clone(), Vec::new());
+        let report = Checker::new(Refinement { search, bounds, memo, specification }).run();
         assert_eq!(report.holds(), *refines, "{protocol} {settings:?}");
     }
 }

@@ -4,10 +4,11 @@ use super::{Found, Way};
 use crate::catalog::Setup;
 use crate::engine::director::{Choice, Director};
 use crate::engine::instruction::Instruction;
+use crate::engine::minimise::minimise;
 use crate::engine::script::{Expectation, Halt, Lined, Script};
 use crate::engine::timeline::{MoveError, Timeline};
 use crate::kernel::{Action, Seed, Span, Step};
-use crate::ledger::Verdict;
+use crate::ledger::{Law, Verdict};
 
 /// Starts a run to search from. In a timed search, the first request has been submitted.
 pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {
@@ -67,5 +68,16 @@ impl Found {
         let expectations = expectations.map(|what| Lined { line: 0, what }).collect();
         let script = Script { expectations, ..Script::of(&timeline, title) };
         Ok(script.with_line_numbers())
+    }
+
+    /// Writes the run as a script without what the breach of `law` does not need.
+    pub(crate) fn small_script(
+        &self,
+        from: &Timeline,
+        law: Law,
+        title: &str,
+    ) -> Result<Script, MoveError> {
+        let script = self.script(from, title)?;
+        Ok(minimise(&script, law).map_or(script, |small| small.script))
     }
 }

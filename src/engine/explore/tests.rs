@@ -8,10 +8,9 @@ use super::bounds::{Bounds, Fault};
 use super::moment::{Moment, Turn};
 use crate::catalog::{self, Setup};
 use crate::checker::{Checker, Model, Strategy};
-use crate::kernel::{Action, Protocol, Rng, Step};
+use crate::kernel::Protocol;
 use crate::ledger::Law;
 use crate::protocols::actor::World;
-use crate::protocols::lock;
 
 fn walk<M: Model>(model: &M, seed: u64, mut look: impl FnMut(&M::State, &[M::Action])) {
     let mut dice = Pcg32::new(seed, 11);
@@ -90,22 +89,6 @@ fn no_time_goes_by_without_time() {
                     let latency = moment.world.protocol().link(at.from, at.to).latency.0;
                     assert_eq!(flight.remaining, latency);
                 }
-            });
-        }
-    }
-}
-
-/// Every turn that the timed adversary is offered is possible.
-#[test]
-fn what_is_offered_can_be_done() {
-    for mut world in worlds() {
-        let bounds = Bounds::timed(6).with(Fault::Jump, 2).with(Fault::Skew, 2);
-        let submit = Step::now(Action::Command(0));
-        world.apply(&submit, &mut Rng::Least).expect("the order can be submitted");
-        let model = Adversary::new(&world, bounds, lock::LAWS.to_vec());
-        for seed in 1..=40 {
-            walk(&model, seed, |moment, turns| {
-                assert!(turns.iter().all(|turn| moment.step(turn).is_some()));
             });
         }
     }

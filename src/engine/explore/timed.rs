@@ -36,133 +36,138 @@
 //! arrives in the end.
 
 use super::bounds::{Bounds, Cost, Fault};
-use super::moment::{Moment, Turn};
-use crate::kernel::{
-    Action, Clock, Dated, Fingerprint, InFlight, Jump, Life, NodeId, NodeOf, Protocol, Rate, Rng,
-    Span, Step,
-};
-use crate::protocols::actor::{System, World};
-
-/// What a delay adds.
-const HELD: Span = Span::s(360_000);
+use super::moment::{HELD, Moment, Turn, is_held};
+use super::packed::{ABOUT_TO_CRASH, DOWN, Memo, PAUSED, Packed, SKEWED};
+use crate::kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
 
 /// Twice as fast, half as fast.
 const WRONG_RATES: [Option<Rate>; 2] = [Rate::permille(2_000), Rate::permille(500)];
 
-pub(super) fn turns(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
-    moment.requests(turns);
+/// Replaces `turns` by those that the adversary may take. Returns the step that would come by itself.
+#[inline]
+pub(super) fn turns(
+    world: &Packed,
+    bounds: &Bounds,
+    memo: &mut Memo,
+    turns: &mut Vec<Turn>,
+) -> Option<Step> {
+    turns.clear();
+    let next = world.ordinary_step();
+    for &nth in &world.open {
+        if !world.is(memo.system().commands[usize::from(nth)].0, PAUSED | DOWN) {
+            turns.push(Turn::free(Action::Command(nth)));
+        }
+    }
     // All come at the start, or all but the last.
     if turns.len() > usize::from(bounds.any_time) {
-        return turns.truncate(1);
+        turns.truncate(1);
+        return next;
     }
-    let next = ordinary(moment);
     turns.extend(next.map(|step| Turn { step, cost: Cost::Nothing }));
-    if moment.about_to_crash().is_some() {
-        return turns.retain(|turn| Some(turn.step) == next);
-    }
-    if next.is_some() && moment.budget.is_over() {
-        return;
-    }
-    ends(moment, next, turns);
-    if let Some(step) = next {
-        faults_of_next(moment, step.action, bounds, turns);
-        moment.crashes_during(step, bounds, |_| true, turns);
-    }
-    moment.crashes(bounds, turns);
-    faults_of_clocks(moment, bounds, turns);
-}
-
-/// What the director would choose if nothing is planned.
-fn ordinary(moment: &Moment) -> Option<Step> {
-    let wait = moment.world.horizon()?;
-    let action = moment.world.due_within(wait).first().copied()?;
-    Some(Step { wait, action })
-}
-
-fn ends(moment: &Moment, next: Option<Step>, turns: &mut Vec<Turn>) {
-    let world = &moment.world;
-    for (id, node) in world.nodes() {
-        if matches!(node.life, Life::Paused(_)) {
-            turns.push(Turn::free(Action::Resume(id)));
-        }
-        if node.rate != Rate::TRUE {
-            turns.push(Turn::free(Action::Skew(id, Rate::TRUE)));
+    if world.flags & ABOUT_TO_CRASH != 0 {
+        turns.retain(|turn| Some(turn.step) == next);
+    } else if next.is_none() || !world.budget.is_over() {
+        ends(world, next, memo, turns);
+        if world.budget.has_faults() {
+            faults(world, next, bounds, memo, turns);
         }
     }
-    for (from, to) in world.network().cuts() {
-        let is_of_link = |at: InFlight| (at.from, at.to) == (from, to);
+    next
+}
+
+/// Counts a restart at place 0, and the events of a turn at the places after it.
+#[inline]
+pub(super) fn count(counts: &mut [u64], turn: &Turn, effect: Option<u32>, memo: &Memo) {
+    let Some(effect) = effect else { return };
+    counts[0] += u64::from(matches!(turn.step.action, Action::Restart(_)));
+    memo.effect(effect).verbs.iter().for_each(|verb| counts[usize::from(*verb) + 1] += 1);
+}
+
+/// Adds the ways to undo a fault.
+fn ends(world: &Packed, next: Option<Step>, memo: &Memo, turns: &mut Vec<Turn>) {
+    if world.flags & (PAUSED | SKEWED | DOWN) != 0 {
+        for id in world.node_ids() {
+            let ends = [
+                (PAUSED, Action::Resume(id)),
+                (SKEWED, Action::Skew(id, Rate::TRUE)),
+                (DOWN, Action::Restart(id)),
+            ];
+            let open = ends.into_iter().filter(|(flag, _)| world.is(id, *flag));
+            open.for_each(|(_, end)| turns.push(Turn::free(end)));
+        }
+    }
+    for &(from, to) in &world.cuts {
         let matters = match next {
             None => true,
-            Some(_) if moment.is_fifo(from, to) => {
-                world.network().flights().any(|(at, _)| is_of_link(at))
+            Some(_) if memo.is_fifo(from, to) => {
+                world.posts.iter().any(|it| (it.from, it.to) == (from, to))
             }
-            Some(step) => matches!(step.action, Action::Deliver(at) if is_of_link(at)),
+            Some(step) => {
+                matches!(step.action, Action::Deliver(at) if (at.from, at.to) == (from, to))
+            }
         };
         if matters {
             turns.push(Turn::free(Action::Heal(from, to)));
         }
     }
-    let held = world.network().flights().filter(|(_, flight)| is_held(flight.remaining));
-    let let_go = held.map(|(at, _)| Action::Deliver(at));
-    turns.extend(let_go.filter(|deliver| moment.may(deliver).is_ok()).map(Turn::free));
-}
-
-/// For how long a message is still held makes no difference. If it did, nodes that ask for ever would do
-/// so in ever new states.
-pub(super) fn fingerprint(moment: &Moment) -> Fingerprint {
-    let flights = moment.world.network().flights();
-    let held: Vec<_> = flights.filter(|(_, flight)| is_held(flight.remaining)).collect();
-    if held.is_empty() {
-        return Fingerprint::of(moment);
+    if world.posts.iter().any(|post| is_held(post.remaining)) {
+        let held = world.deliverable().filter(|(_, post)| is_held(post.remaining));
+        turns.extend(held.map(|(at, _)| Turn::free(Action::Deliver(at))));
     }
-    let mut rest = moment.clone();
-    for (at, _) in held.iter().rev() {
-        let dropped = rest.world.apply(&Step::now(Action::Drop(*at)), &mut Rng::Least);
-        debug_assert!(dropped.is_ok(), "a message under way can be lost");
-    }
-    let held: Vec<_> = held.iter().map(|(at, it)| (at.from, at.to, &it.message)).collect();
-    Fingerprint::of(&(rest, held))
 }
 
-/// Whether a fault could be undone, or will be when it has come.
-pub(super) fn has_open_fault(world: &World) -> bool {
-    let is_faulty = |node: &NodeOf<System>| {
-        !node.life.is_up() || node.rate != Rate::TRUE || node.life.is_about_to_crash()
-    };
-    world.nodes().any(|(_, node)| is_faulty(node))
-        || world.network().cuts().next().is_some()
-        || world.network().flights().any(|(_, flight)| is_held(flight.remaining))
-}
-
-fn is_held(remaining: Span) -> bool {
-    remaining > Span::us(HELD.as_us() / 2)
-}
-
-/// The faults that matter for the next step.
-fn faults_of_next(moment: &Moment, next: Action, bounds: &Bounds, turns: &mut Vec<Turn>) {
+fn faults(
+    world: &Packed,
+    next: Option<Step>,
+    bounds: &Bounds,
+    memo: &mut Memo,
+    turns: &mut Vec<Turn>,
+) {
+    let allows = |fault| world.budget.allows(Cost::Fault(fault), 1);
     let mut offer = |fault, action| {
-        let cost = Cost::Fault(fault);
-        if moment.budget.allows(cost, 1) && moment.may(&action).is_ok() {
-            turns.push(Turn { step: Step::now(action), cost });
+        if allows(fault) {
+            turns.push(Turn { step: Step::now(action), cost: Cost::Fault(fault) });
         }
     };
-    let node = match next {
-        Action::Deliver(at) => {
-            if !is_lost(moment, at) {
-                offer(Fault::Cut, Action::Cut(at.from, at.to));
+    let may_suffer = |node: &NodeId| bounds.may_suffer(*node) && !world.is(*node, DOWN);
+    let stepping = match next.map(|step| step.action) {
+        Some(Action::Deliver(at)) => {
+            let is_fifo = memo.is_fifo(at.from, at.to);
+            if !world.is_lost(at) {
+                if at.from != at.to {
+                    offer(Fault::Cut, Action::Cut(at.from, at.to));
+                }
                 offer(Fault::Drop, Action::Drop(at));
-                offer(Fault::Duplicate, Action::Duplicate(at));
+                if !is_fifo {
+                    offer(Fault::Duplicate, Action::Duplicate(at));
+                }
             }
-            if !moment.is_fifo(at.from, at.to) {
+            if !is_fifo {
                 offer(Fault::Delay, Action::Delay(at, HELD));
             }
-            at.to
+            Some(at.to)
         }
-        Action::Fire { node, .. } => node,
-        _ => return,
+        Some(Action::Fire { node, .. }) => Some(node),
+        _ => None,
     };
-    if bounds.may_suffer(node) {
+    if let (Some(step), Some(node)) = (next, stepping.filter(may_suffer)) {
         offer(Fault::Pause, Action::Pause(node));
+        if allows(Fault::Crash)
+            && let Some(effect) = world.clone().take(&Turn { step, cost: Cost::Nothing }, memo)
+        {
+            let effect = memo.effect(effect);
+            // A node that has written nothing might as well have crashed before the step.
+            for sends in u16::from(!effect.has_written)..effect.sends.len() as u16 {
+                offer(Fault::Crash, Action::CrashSending { node, sends });
+            }
+        }
+    }
+    for node in world.node_ids().filter(|node| allows(Fault::Crash) && may_suffer(node)) {
+        let unsynced = world.timeless(node, memo).disk.unsynced() as u16;
+        (0..=unsynced).for_each(|keep| offer(Fault::Crash, Action::Crash { node, keep }));
+    }
+    if allows(Fault::Jump) || allows(Fault::Skew) {
+        faults_of_clocks(&world.unpack(memo), bounds, turns);
     }
 }
 
@@ -187,12 +192,6 @@ fn faults_of_clocks(moment: &Moment, bounds: &Bounds, turns: &mut Vec<Turn>) {
             turns.extend(rates.map(|rate| Turn { step: step(rate), cost: skew }));
         }
     }
-}
-
-/// Whether it would be lost on arrival.
-fn is_lost(moment: &Moment, at: InFlight) -> bool {
-    let down = moment.world.node(at.to).is_none_or(|node| node.life.process().is_none());
-    down || moment.world.network().is_cut(at.from, at.to)
 }
 
 /// What is left of the timers that wait for a time of day, by the node's own clock.

@@ -162,7 +162,7 @@ impl Job for Form {
             .asking(self.bounds(lang, &state.filled))
             .saying(Tone::Quiet, reason(law).say(lang))
             .asking(proposed(lang, &state.filled, law))
-            .with(Block::Buttons(vec![start]))
+            .with(Block::Buttons(vec![start, super::random::button(lang)]))
     }
 }
 
@@ -170,8 +170,6 @@ impl Job for Form {
 pub(super) enum Suffers {
     All,
     Workers,
-    /// Workers, but never all of them, and lost, duplicated or late messages.
-    WhileOthersGoOn,
 }
 
 impl Suffers {
@@ -187,15 +185,21 @@ impl Suffers {
     const fn name(self) -> &'static str {
         match self {
             Suffers::All => "all",
-            Suffers::Workers | Suffers::WhileOthersGoOn => "workers",
+            Suffers::Workers => "workers",
         }
     }
 
     pub(super) fn bound(self, bounds: Bounds, run: &Timeline) -> Bounds {
         match self {
             Suffers::All => bounds,
-            Suffers::Workers => Bounds { victims: Some(Team::of(run).members), ..bounds },
-            Suffers::WhileOthersGoOn => bounds.leaving_others(&Team::of(run)),
+            Suffers::Workers => {
+                let members = Team::of(run).members;
+                // Where there are none, the answer must not name faults that nobody suffered.
+                let idle =
+                    Fault::ALL.into_iter().filter(|it| it.is_of_a_node() && members.is_empty());
+                let bounds = idle.fold(bounds, |bounds, fault| bounds.with(fault, 0));
+                Bounds { victims: Some(members), ..bounds }
+            }
         }
     }
 }

@@ -65,7 +65,14 @@ impl<'a, 'w, A: Actor> Cx<'a, 'w, A> {
         left
     }
 
+    /// Tells whether a timer runs.
+    pub fn is_set(&self, timer: impl Into<A::Timer>) -> bool {
+        self.context.is_set(&Timer::new(timer.into()))
+    }
+
     /// Returns the time left on a running timer, by the node's own clock.
+    ///
+    /// A search then computes this step anew for every such time, so prefer [`Cx::is_set`] where that is enough.
     pub fn remaining(&self, timer: impl Into<A::Timer>) -> Option<Span> {
         self.context.remaining(&Timer::new(timer.into()))
     }

@@ -22,6 +22,12 @@ pub trait AnyActor: Send + Sync {
     fn glance(&self, id: NodeId, node: &NodeOf<System>) -> Glance;
     fn report(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score);
 
+    /// Reports, and returns whether that may have depended on how much time a timer has left.
+    fn report_by_time(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score) -> bool {
+        self.report(id, node, score);
+        true
+    }
+
     fn report_arriving(&self, _: NodeId, _: &NodeOf<System>, _: &Message, _: &mut Score) {}
 
     fn card(&self, id: NodeId, node: &NodeOf<System>) -> Card {
@@ -77,6 +83,13 @@ impl<A: Actor> AnyActor for A {
         with_seen(id, node, |seen| Actor::report(self, seen, score));
     }
 
+    fn report_by_time(&self, id: NodeId, node: &NodeOf<System>, score: &mut Score) -> bool {
+        with_seen(id, node, |seen| {
+            Actor::report(self, seen, score);
+            seen.has_read_time.get()
+        })
+    }
+
     fn report_arriving(&self, id: NodeId, node: &NodeOf<System>, it: &Message, score: &mut Score) {
         with_seen(id, node, |seen| Actor::report_arriving(self, seen, it, score));
     }
@@ -105,5 +118,6 @@ fn with_seen<A: Actor, T>(
         memory: process.map(|process| process.memory.get().expect(OWN)),
         disk: node.disk.read().get().expect(OWN),
         remaining: &remaining,
+        has_read_time: false.into(),
     })
 }

@@ -116,11 +116,19 @@ pub struct Seen<'a, A: Actor> {
     pub memory: Option<&'a A::Memory>,
     pub disk: &'a A::Disk,
     remaining: &'a dyn Fn(&A::Timer) -> Option<Span>,
+    has_read_time: Cell<bool>,
 }
 
 impl<A: Actor> Seen<'_, A> {
     /// What is left of a timer by the node's own clock, if it runs.
     pub fn remaining(&self, timer: &A::Timer) -> Option<Span> {
+        self.has_read_time.set(true);
         (self.remaining)(timer)
+    }
+
+    /// Tells whether a timer runs and is not due yet. In [`Actor::report`], this keeps a search much faster than
+    /// [`Seen::remaining`] does.
+    pub fn has_time_left(&self, timer: &A::Timer) -> bool {
+        (self.remaining)(timer).is_some_and(|left| !left.is_zero())
     }
 }

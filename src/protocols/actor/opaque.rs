@@ -1,6 +1,6 @@
 //! Values whose type only their own actor knows.
 
-use std::any::Any;
+use std::any::{Any, TypeId};
 use std::cmp::Ordering;
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
@@ -128,6 +128,11 @@ impl<T: ?Sized + Value> Opaque<T> {
     /// The value, if it is of this type.
     pub fn get<U: 'static>(&self) -> Option<&U> {
         self.0.any().downcast_ref()
+    }
+
+    /// Returns the value's type, which its hash leaves out.
+    pub(crate) fn kind(&self) -> TypeId {
+        self.0.any().type_id()
     }
 }
 

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: AGREE,
         finds: Finds::ARunWith(0),
-        counts: (4, 4),
+        counts: (3, 4),
     },
     Case {
         title: "Paxos chooses one value under any one fault",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_555, 5_799),
+        counts: (4_576, 5_825),
     },
     Case {
         title: "and chooses one although any one replica crashes",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_313, 1_765),
+        counts: (1_318, 1_771),
     },
     Case {
         title: "an acceptor that forgets its promise lets two values be chosen",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (10_229, 15_574),
+        counts: (138_810, 174_059),
     },
     Case {
         title: "and one that does not forget does not",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (159_554, 211_111),
+        counts: (173_092, 224_697),
     },
     Case {
         title: "two proposers that never wait overtake each other without any fault",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { under_way: 40, ..Bounds::timed(0) },
         laws: SETTLED,
         finds: Finds::ARunWith(0),
-        counts: (303, 303),
+        counts: (302, 303),
     },
     Case {
         title: "Multi-Paxos is safe from any one fault",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_197, 12_418),
+        counts: (10_219, 12_477),
     },
     Case {
         title: "and settles the deposit whichever replica crashes",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (4_071, 4_931),
+        counts: (16_325, 17_659),
     },
     Case {
         title: "a new leader that skips a hole loses what the others have credited there",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (19_174, 24_081),
+        counts: (5_221, 6_199),
     },
     Case {
         title: "and one that fills it does not",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (51_585, 65_882),
+        counts: (53_239, 67_781),
     },
     Case {
         title: "Raft is safe from any one fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_591, 22_683),
+        counts: (19_755, 22_905),
     },
     Case {
         title: "and settles the deposit whichever replica crashes",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(2),
-        counts: (50_059, 74_302),
+        counts: (26_210, 32_206),
     },
     Case {
         title: "and one that asks the others first does not",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::Nothing,
-        counts: (51_768, 89_038),
+        counts: (63_742, 105_587),
     },
     Case {
         title: "of four replicas, one that is silent can be left out safely",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_835, 9_213),
+        counts: (8_858, 9_236),
     },
     Case {
         title: "a leader that answers alone shows an old balance after a pause",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (11_618, 13_584),
+        counts: (7_812, 8_870),
     },
     Case {
         title: "without sessions, a request that arrives twice is credited twice",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(1),
-        counts: (5_316, 6_319),
+        counts: (168, 188),
     },
     Case {
         title: "Raft with snapshots is safe from any one fault",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_742, 22_863),
+        counts: (19_856, 23_029),
     },
     Case {
         title: "a leader that starts from a snapshot without sessions credits a deposit again",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(2),
-        counts: (25_032, 29_158),
+        counts: (33_795, 40_168),
     },
     Case {
         title: "and one with sessions does not",
@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::Nothing,
-        counts: (56_673, 67_962),
+        counts: (58_186, 69_584),
     },
     Case {
         title: "a vote that a crash forgets makes two leaders in a term",
@@ -224,7 +224,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Crash]),
         laws: &[Law::ONE_LEADER_A_TERM],
         finds: Finds::ARunWith(2),
-        counts: (141_844, 178_205),
+        counts: (818_843, 939_273),
     },
     Case {
         title: "who votes without comparing logs elects a leader that lacks a deposit",
@@ -233,7 +233,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Pause]),
         laws: SURVIVES,
         finds: Finds::ARunWith(2),
-        counts: (86_593, 104_408),
+        counts: (126_499, 141_787),
     },
     Case {
         title: "and a replica that remembers its vote does no harm, whenever it pauses and crashes",
@@ -242,7 +242,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { victims: Some(vec![NodeId(3)]), ..only(&[Fault::Pause, Fault::Crash]) },
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (20_655, 28_679),
+        counts: (21_904, 29_966),
     },
     Case {
         title: "Zab is safe from any one fault",
@@ -251,7 +251,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (54_664, 61_695),
+        counts: (56_473, 63_559),
     },
     Case {
         title: "and settles the deposit whichever replica crashes",
@@ -269,7 +269,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (12_910, 14_144),
+        counts: (21_750, 23_594),
     },
     Case {
         title: "a sync asks only the leader, which may be an old one",
@@ -278,7 +278,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_987, 21_199),
+        counts: (18_372, 20_369),
     },
     Case {
         title: "a replica that answers with what it knows shows an old balance",
@@ -287,7 +287,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_987, 21_199),
+        counts: (18_342, 20_339),
     },
     Case {
         title: "primary, backup and witness are safe from any one fault",
@@ -296,7 +296,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_034, 20_348),
+        counts: (18_199, 20_524),
     },
     Case {
         title: "and settle every deposit whichever of the two crashes",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_268, 9_100),
+        counts: (8_286, 9_124),
     },
     Case {
         title: "a primary that answers before it has copied loses the deposit",
@@ -314,7 +314,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (737, 828),
+        counts: (2_661, 2_961),
     },
     Case {
         title: "a backup that trusts its time-out makes two primaries",
@@ -323,7 +323,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut]),
         laws: &[Law::ONE_LEADER_A_TERM],
         finds: Finds::ARunWith(1),
-        counts: (126, 141),
+        counts: (62, 67),
     },
     Case {
         title: "chain replication is safe from any one fault",
@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_485, 21_336),
+        counts: (18_687, 21_567),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",
@@ -341,7 +341,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_809, 8_588),
+        counts: (7_850, 8_647),
     },
     Case {
         title: "a replica that has not heard of a deposit shows an old balance",
@@ -350,7 +350,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (1_534, 1_819),
+        counts: (2_384, 2_560),
     },
     Case {
         title: "and so does a tail without a lease, after one cut",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (15_842, 18_368),
+        counts: (12_228, 13_763),
     },
     Case {
         title: "a primary that was cut off answers without a lease",
@@ -368,7 +368,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (6_643, 7_730),
+        counts: (2_572, 2_883),
     },
     Case {
         title: "one server with a log is safe from any two faults",
@@ -377,7 +377,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (25_361, 44_718),
+        counts: (27_324, 47_568),
     },
     Case {
         title: "and from two crashes at any moment, whatever the clocks",
@@ -395,7 +395,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Drop, Fault::Duplicate]),
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (418, 510),
+        counts: (420, 510),
     },
     Case {
         title: "but nobody has an answer while it is down",
@@ -404,7 +404,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { victims: Some(vec![NodeId(1)]), ..only(&[Fault::Crash]) },
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (293, 385),
+        counts: (79, 102),
     },
     Case {
         title: "a balance that is on disk before its log record is credited again",
@@ -413,7 +413,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash]),
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(1),
-        counts: (75, 95),
+        counts: (301, 405),
     },
     Case {
         title: "without a checksum, half a record stands for a deposit",
@@ -422,7 +422,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash]),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (132, 168),
+        counts: (214, 274),
     },
     Case {
         title: "and a blind redo credits what the pages have already",
@@ -431,7 +431,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash]),
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(1),
-        counts: (152, 209),
+        counts: (382, 528),
     },
     Case {
         title: "a checkpoint of pages that are still in a cache forgets a deposit",
@@ -440,6 +440,6 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash]),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (163, 213),
+        counts: (397, 543),
     },
 ];

@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::ARunWith(0),
-        counts: (17, 17),
+        counts: (16, 17),
     },
     Case {
         title: "a debit that checks the balance never does",
@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (6_000, 7_084),
+        counts: (6_026, 7_113),
     },
     Case {
         title: "who asks again after a payment is declined, because the cache has the new balance",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: DECLINED,
         finds: Finds::ARunWith(1),
-        counts: (1_867, 2_325),
+        counts: (623, 763),
     },
     Case {
         title: "a slow reader puts the old balance back into the cache",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (773, 1_030),
+        counts: (2_191, 2_537),
     },
     Case {
         title: "but without its lease the cache refuses it",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_226, 7_310),
+        counts: (6_249, 7_336),
     },
     Case {
         title: "of two payments that store their balance, the slower one has the older",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: a_payer_pauses,
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (152, 158),
+        counts: (156, 170),
     },
     Case {
         title: "two that delete it may come in any order",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: a_payer_pauses,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (265, 299),
+        counts: (266, 300),
     },
     Case {
         title: "whoever repeats a payment and does not look after the cache leaves the old balance there",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: an_app_crashes,
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (112, 178),
+        counts: (85, 132),
     },
     Case {
         title: "and whoever does finishes the work of the dead",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: an_app_crashes,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (111, 183),
+        counts: (112, 184),
     },
     Case {
         title: "a balance that is deleted before the payment comes back, lease or not",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..Bounds::timed(1) },
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (5_101, 7_186),
+        counts: (12_276, 14_998),
     },
     Case {
         title: "one that is deleted after it does not",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (14_969, 17_037),
+        counts: (15_085, 17_153),
     },
     Case {
         title: "who does not know the new cache node reads an old balance on the old one",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (815, 1_148),
+        counts: (409, 556),
     },
     Case {
         title: "unless a payment deletes it on both",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_382, 8_501),
+        counts: (7_951, 9_054),
     },
     Case {
         title: "which also helps when the new cache node leaves again",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_097, 9_301),
+        counts: (8_117, 9_321),
     },
     Case {
         title: "a cache that writes later dies with an acknowledged payment",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (315, 414),
+        counts: (3_046, 3_500),
     },
     Case {
         title: "unless it has a log",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_239, 6_410),
+        counts: (5_265, 6_463),
     },
     Case {
         title: "or writes before it answers",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_372, 8_810),
+        counts: (7_405, 8_854),
     },
 ];

@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (462, 627),
+        counts: (1_543, 1_894),
     },
     Case {
         title: "a yes that binds nobody lets alice pay twice with the same money",
@@ -49,7 +49,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Duplicate),
         laws: &[Law::NO_ACCOUNT_IS_OVERDRAWN],
         finds: Finds::ARunWith(1),
-        counts: (36, 36),
+        counts: (22, 23),
     },
     Case {
         title: "and a crash between the updates leaves half",
@@ -58,7 +58,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (71, 97),
+        counts: (149, 181),
     },
     Case {
         title: "a bank that votes before its promise is on disk forgets it in a crash",
@@ -67,7 +67,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_716, 2_271),
+        counts: (1_717, 2_201),
     },
     Case {
         title: "a bank that decides alone contradicts the others after one cut",
@@ -76,7 +76,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_480, 1_932),
+        counts: (1_570, 2_042),
     },
     Case {
         title: "two-phase commit is safe from any one fault",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_620, 3_355),
+        counts: (2_617, 3_359),
     },
     Case {
         title: "and from any order of events in which one timer ends",
@@ -103,7 +103,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (237, 304),
+        counts: (343, 393),
     },
     Case {
         title: "one that is on disk first survives the same",
@@ -112,7 +112,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes_and_a_message_is_lost,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_016, 6_380),
+        counts: (5_014, 6_366),
     },
     Case {
         title: "a coordinator that never comes back leaves the transfer open",
@@ -121,7 +121,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (495, 585),
+        counts: (75, 87),
     },
     Case {
         title: "whichever message is lost, every bank hears the decision",
@@ -139,7 +139,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (408, 519),
+        counts: (409, 520),
     },
     Case {
         title: "it stays atomic when any two nodes crash",
@@ -148,7 +148,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Crash),
         laws: ATOMIC,
         finds: Finds::Nothing,
-        counts: (39_520, 62_883),
+        counts: (41_081, 64_573),
     },
     Case {
         title: "but not when two links are cut",
@@ -157,7 +157,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Cut),
         laws: ATOMIC,
         finds: Finds::ARunWith(2),
-        counts: (7_110, 10_928),
+        counts: (9_012, 14_342),
     },
     Case {
         title: "nor when answers are later than it assumes",
@@ -175,7 +175,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (463, 557),
+        counts: (69, 81),
     },
     Case {
         title: "a customer who was told “declined” pays when the coordinator forgets that",
@@ -187,7 +187,7 @@ pub const CASES: &[Case] = &[
         },
         laws: &[Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED],
         finds: Finds::ARunWith(3),
-        counts: (13_145, 19_704),
+        counts: (4_152, 5_444),
     },
     Case {
         title: "whichever of three is gone, the other two finish",
@@ -214,7 +214,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_756, 6_095),
+        counts: (4_772, 6_111),
     },
     Case {
         title: "a Try that comes after its Cancel reserves for ever",
@@ -223,7 +223,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Delay),
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (190, 236),
+        counts: (101, 117),
     },
     Case {
         title: "unless the bank remembers the Cancel",
@@ -241,7 +241,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Drop),
         laws: &[Law::A_TRANSFER_HAPPENS_ONCE],
         finds: Finds::ARunWith(1),
-        counts: (134, 142),
+        counts: (126, 136),
     },
     Case {
         title: "with its fence log, TCC is safe from any one fault",
@@ -250,7 +250,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_608, 3_373),
+        counts: (2_609, 3_383),
     },
     Case {
         title: "a saga in memory begins again after a crash",
@@ -259,7 +259,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: &[Law::A_TRANSFER_HAPPENS_ONCE],
         finds: Finds::ARunWith(1),
-        counts: (81, 108),
+        counts: (80, 100),
     },
     Case {
         title: "a saga on disk goes on where it was, after any one fault",
@@ -268,7 +268,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_410, 2_935),
+        counts: (2_402, 2_936),
     },
     Case {
         title: "what bob has spent cannot be taken back",
@@ -277,7 +277,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::NO_ACCOUNT_IS_OVERDRAWN],
         finds: Finds::ARunWith(0),
-        counts: (16, 16),
+        counts: (15, 16),
     },
     Case {
         title: "if alice pays first, bob never has what she lacks",
@@ -286,7 +286,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_406, 1_797),
+        counts: (1_404, 1_800),
     },
     Case {
         title: "a new idempotency key for each attempt charges twice, if the answer is lost",
@@ -295,7 +295,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_TRANSFER_HAPPENS_ONCE],
         finds: Finds::ARunWith(1),
-        counts: (958, 1_260),
+        counts: (962, 1_041),
     },
     Case {
         title: "a key that is stored after the charge does not stop a second one",
@@ -304,7 +304,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_TRANSFER_HAPPENS_ONCE],
         finds: Finds::ARunWith(1),
-        counts: (1_529, 2_011),
+        counts: (434, 517),
     },
     Case {
         title: "an event that is published without an outbox is lost in a crash",
@@ -313,7 +313,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (53, 73),
+        counts: (168, 200),
     },
     Case {
         title: "a card payment with one key and an outbox is safe from any one fault",
@@ -322,7 +322,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_245, 2_819),
+        counts: (2_241, 2_826),
     },
     Case {
         title: "and whichever message is lost, it is settled",
@@ -340,7 +340,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (2_387, 3_198),
+        counts: (3_232, 4_064),
     },
     Case {
         title: "unless the relay marks what it has sent",
@@ -349,7 +349,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_994, 6_225),
+        counts: (5_000, 6_243),
     },
     Case {
         title: "or reads no further than the oldest open transaction",
@@ -358,7 +358,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_972, 6_204),
+        counts: (4_977, 6_222),
     },
     Case {
         title: "and whichever message is lost, both transfers are settled",
@@ -376,7 +376,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (3_823, 4_787),
+        counts: (4_836, 5_597),
     },
     Case {
         title: "who asks the primary first is safe from any one fault",
@@ -385,7 +385,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_454, 7_481),
+        counts: (6_479, 7_505),
     },
     Case {
         title: "whichever message is lost, the next try cleans up",
@@ -403,7 +403,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(2, Faults::NONE.with(Fault::Crash, 1)),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (64, 87),
+        counts: (204, 243),
     },
     Case {
         title: "one that is stored reaches the next bank, after any one fault",
@@ -412,7 +412,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_848, 3_455),
+        counts: (2_845, 3_461),
     },
     Case {
         title: "and a refusal reaches those who have to undo their part",
@@ -421,7 +421,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_877, 4_645),
+        counts: (3_870, 4_652),
     },
     Case {
         title: "without any fault, if she pays twice at once",
@@ -430,7 +430,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: &[Law::NO_ACCOUNT_IS_OVERDRAWN],
         finds: Finds::ARunWith(0),
-        counts: (23, 23),
+        counts: (22, 23),
     },
     Case {
         title: "two transfers at once do no harm in two-phase commit",
@@ -439,7 +439,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (5_219, 6_669),
+        counts: (5_221, 6_682),
     },
     Case {
         title: "nor in three-phase commit",
@@ -448,7 +448,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (3_264, 4_087),
+        counts: (3_274, 4_096),
     },
     Case {
         title: "nor in Paxos Commit, whose coordinators run both",
@@ -457,7 +457,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (14_696, 17_846),
+        counts: (14_760, 17_923),
     },
     Case {
         title: "nor in TCC, which freezes the money of the first",
@@ -466,7 +466,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_043, 8_855),
+        counts: (7_087, 8_918),
     },
     Case {
         title: "nor in Percolator, which sees the conflict",
@@ -475,7 +475,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (24_482, 27_913),
+        counts: (24_710, 28_146),
     },
     Case {
         title: "nor if they pay each other, as all lock in one order",
@@ -493,7 +493,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: SETTLED,
         finds: Finds::ARunWith(0),
-        counts: (604, 604),
+        counts: (603, 604),
     },
     Case {
         title: "those who share a limit overdraw it: write skew",
@@ -507,7 +507,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: &[Law::A_SHARED_LIMIT_HOLDS],
         finds: Finds::ARunWith(0),
-        counts: (45, 45),
+        counts: (44, 45),
     },
     Case {
         title: "unless what was read is locked, too",
@@ -516,7 +516,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_WITH_A_SHARED_LIMIT,
         finds: Finds::Nothing,
-        counts: (9_506, 11_721),
+        counts: (9_567, 11_778),
     },
     Case {
         title: "whenever the second begins",
@@ -525,7 +525,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..so_often(1, Fault::Crash) },
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (21_952, 29_549),
+        counts: (22_299, 29_889),
     },
     Case {
         title: "who spends without the global lock makes money when Seata undoes the transfer",
@@ -534,7 +534,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (437, 606),
+        counts: (220, 260),
     },
     Case {
         title: "but not with it, whatever fails, and whatever else is transferred",
@@ -543,6 +543,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_773, 18_565),
+        counts: (15_862, 18_694),
     },
 ];

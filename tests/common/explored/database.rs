@@ -39,7 +39,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_494, 1_898),
+        counts: (269, 315),
     },
     Case {
         title: "a row without fencing charges twice after one pause",
@@ -48,7 +48,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (8_324, 9_442),
+        counts: (4_074, 4_527),
     },
     Case {
         title: "a row that is deleted and inserted again restarts at version 1, so its token is no newer",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (8_981, 10_240),
+        counts: (2_943, 3_267),
     },
     Case {
         title: "a row with conditional updates is safe from any one fault",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_448, 13_920),
+        counts: (12_491, 13_966),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -84,7 +84,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_660, 1_948),
+        counts: (372, 427),
     },
     Case {
         title: "a row released by its timestamp stays too, if the bank could not be reached",
@@ -93,7 +93,7 @@ pub const CASES: &[Case] = &[
         bounds: a_message_is_lost,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_121, 1_124),
+        counts: (304, 306),
     },
     Case {
         title: "a take-over repairs that, but late",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (929, 1_210),
+        counts: (930, 1_211),
     },
     Case {
         title: "a watchdog that raises a version stops in the end, so the search is finite",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (14_175, 15_744),
+        counts: (14_213, 15_786),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (8_030, 9_369),
+        counts: (6_659, 7_623),
     },
     Case {
         title: "a version that is rolled back is issued twice",
@@ -156,7 +156,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (10_943, 12_639),
+        counts: (9_384, 10_642),
     },
     Case {
         title: "a row lock with a number from a sequence is safe from any one fault",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_102, 17_144),
+        counts: (15_128, 17_183),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -183,7 +183,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(2),
-        counts: (5_046, 5_959),
+        counts: (40_949, 44_278),
     },
     Case {
         title: "it does not forget the sequence, so the money is safe",
@@ -192,7 +192,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (48_141, 52_436),
+        counts: (48_889, 53_143),
     },
     Case {
         title: "a session that stays open keeps its row locks when its client is gone",
@@ -201,7 +201,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_445, 1_898),
+        counts: (539, 737),
     },
     Case {
         title: "a session that is closed when idle lets the order be settled",
@@ -210,7 +210,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (855, 1_244),
+        counts: (857, 1_246),
     },
     Case {
         title: "two rows in opposite order: one pause, and each waits for the other",
@@ -219,7 +219,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (2_421, 2_590),
+        counts: (103, 104),
     },
     Case {
         title: "deadlock detection ends that",
@@ -228,7 +228,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_746, 2_967),
+        counts: (2_748, 2_969),
     },
     Case {
         title: "locking in one order prevents it",
@@ -237,7 +237,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_637, 2_852),
+        counts: (2_639, 2_853),
     },
     Case {
         title: "a write that ignores the version is a lost update",
@@ -246,7 +246,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_369, 2_925),
+        counts: (967, 1_081),
     },
     Case {
         title: "a version that is checked keeps the money safe from any one fault",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_074, 5_871),
+        counts: (5_086, 5_891),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",
@@ -273,6 +273,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (1_616, 2_046),
+        counts: (69, 89),
     },
 ];

@@ -36,7 +36,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: SETTLED,
         finds: Finds::ARunWith(0),
-        counts: (41, 41),
+        counts: (40, 41),
     },
     Case {
         title: "wait-die: whichever message is late, the order is settled",
@@ -45,7 +45,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_830, 11_154),
+        counts: (8_886, 11_226),
     },
     Case {
         title: "and among three, by wait-die",
@@ -54,7 +54,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (29_634, 33_991),
+        counts: (29_902, 34_258),
     },
     Case {
         title: "wait-die is safe from any one fault",
@@ -63,7 +63,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_354, 18_305),
+        counts: (16_409, 18_389),
     },
     Case {
         title: "and from any order of events in which four timers end, as wait-die",
@@ -81,7 +81,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash_and_a_late_message,
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (15_655, 19_113),
+        counts: (15_536, 18_626),
     },
     Case {
         title: "wound-wait: whichever message is late, the order is settled",
@@ -90,7 +90,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (6_916, 9_259),
+        counts: (7_023, 9_414),
     },
     Case {
         title: "and among three, by wound-wait",
@@ -99,7 +99,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_730, 11_353),
+        counts: (8_874, 11_543),
     },
     Case {
         title: "wound-wait is safe from any one fault",
@@ -108,7 +108,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_216, 18_520),
+        counts: (16_278, 18_618),
     },
     Case {
         title: "and from any order of events in which three timers end, as wound-wait",
@@ -135,7 +135,7 @@ pub const CASES: &[Case] = &[
         bounds: one_late_message,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (997, 1_062),
+        counts: (197, 199),
     },
     Case {
         title: "a time-out is safe from any one fault",
@@ -144,7 +144,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_745, 19_514),
+        counts: (17_805, 19_605),
     },
     Case {
         title: "detection: the youngest in the cycle gives up, and the order is settled whichever message is late",
@@ -153,7 +153,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (41_701, 48_969),
+        counts: (42_872, 50_166),
     },
     Case {
         title: "if whoever detects the deadlock gives up, both may do so again and again",
@@ -162,7 +162,7 @@ pub const CASES: &[Case] = &[
         bounds: one_late_message,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_684, 1_820),
+        counts: (286, 288),
     },
     Case {
         title: "detection is safe from any one fault",
@@ -171,7 +171,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (26_426, 29_517),
+        counts: (26_577, 29_740),
     },
     Case {
         title: "and from any order of events in which four timers end, as detection",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: SETTLED,
         finds: Finds::ARunWith(0),
-        counts: (225, 225),
+        counts: (224, 225),
     },
     Case {
         title: "if it keeps its timestamp it is paid, whichever message is late",
@@ -203,6 +203,6 @@ pub const CASES: &[Case] = &[
         bounds: one_late_message,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (10_480, 11_342),
+        counts: (10_518, 11_380),
     },
 ];

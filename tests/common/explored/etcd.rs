@@ -29,7 +29,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_080, 10_014),
+        counts: (18_363, 19_281),
     },
     Case {
         title: "a key deleted between the read and the watch is waited for for ever",
@@ -38,7 +38,7 @@ pub const CASES: &[Case] = &[
         bounds: a_drop,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (358, 365),
+        counts: (173, 176),
     },
     Case {
         title: "a watch from the revision that was read reports it",
@@ -56,7 +56,7 @@ pub const CASES: &[Case] = &[
         bounds: one_fault,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_183, 4_614),
+        counts: (4_186, 4_617),
     },
     Case {
         title: "and from any order of events in which two timers end, as keys in etcd",
@@ -65,7 +65,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::asynchronous(2),
         laws: &lock::LAWS,
         finds: Finds::Nothing,
-        counts: (11_566, 28_261),
+        counts: (11_586, 28_286),
     },
     Case {
         title: "a lease ends with its owner: the order is settled whichever worker crashes, and whenever",

@@ -13,7 +13,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (742, 964),
+        counts: (28, 34),
     },
     Case {
         title: "without a token, that charges twice",
@@ -22,7 +22,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_185, 1_515),
+        counts: (329, 416),
     },
     Case {
         title: "a lock file without fencing charges twice after one pause",
@@ -31,7 +31,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_071, 6_869),
+        counts: (10_629, 11_238),
     },
     Case {
         title: "removing a stale file by its name can remove another's fresh one",
@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (16_218, 17_530),
+        counts: (16_253, 16_936),
     },
     Case {
         title: "a chain of files that nobody removes is safe from any one fault",
@@ -49,7 +49,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (35_705, 38_046),
+        counts: (35_834, 38_158),
     },
     Case {
         title: "and from any order of events in which three timers end",
@@ -67,7 +67,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_748, 2_166),
+        counts: (250, 294),
     },
     Case {
         title: "with the next file of the chain the order is settled whichever worker crashes, and whenever",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_701, 40_495),
+        counts: (37_887, 40_672),
     },
     Case {
         title: "a watchdog that creates files stops when its worker crashes",
@@ -111,7 +111,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (72, 72),
+        counts: (71, 72),
     },
     Case {
         title: "opening the file first asks the server",

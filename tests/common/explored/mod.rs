@@ -51,7 +51,7 @@ pub struct Case {
     pub bounds: fn() -> Bounds,
     pub laws: &'static [Law],
     pub finds: Finds,
-    /// Distinct states, and computed ones.
+    /// States that were searched, and computed ones.
     pub counts: (u64, u64),
 }
 

@@ -32,7 +32,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (355, 447),
+        counts: (357, 385),
     },
     Case {
         title: "a worker that forgets its clock asks too early: one crash, and two enter",
@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (1_659, 2_150),
+        counts: (1_793, 2_204),
     },
     Case {
         title: "asking everybody is safe from any one fault",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_651, 1_908),
+        counts: (1_653, 1_911),
     },
     Case {
         title: "and so are three workers at once",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_976, 9_796),
+        counts: (7_999, 9_820),
     },
     Case {
         title: "without the timestamp as a token a charge outlives the worker that sent it",
@@ -86,7 +86,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (361, 408),
+        counts: (38, 40),
     },
     Case {
         title: "an acknowledgement that overtakes a request: one delay, and two enter",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (202, 257),
+        counts: (133, 145),
     },
     Case {
         title: "without time, that needs no fault at all",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (941, 1_087),
+        counts: (939, 1_087),
     },
     Case {
         title: "and three workers at once",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_999, 8_141),
+        counts: (7_024, 8_166),
     },
     Case {
         title: "a lost request: two enter",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { faults: Faults::NONE.with(Fault::Drop, 1), ..Bounds::timed(1) },
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (26, 26),
+        counts: (18, 19),
     },
     Case {
         title: "a queue forgotten in a crash: two enter",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (161, 216),
+        counts: (106, 140),
     },
     Case {
         title: "one crash blocks everybody here, too",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (432, 480),
+        counts: (82, 86),
     },
     Case {
         title: "quorums that share a member are safe from any one fault but a crash",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_043, 1_200),
+        counts: (1_041, 1_200),
     },
     Case {
         title: "and so are three workers at once, with quorums",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_946, 4_763),
+        counts: (3_955, 4_773),
     },
     Case {
         title: "and any order of events in which three timers end, among three",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (250, 358),
+        counts: (736, 890),
     },
     Case {
         title: "a worker whose member crashes waits for ever",
@@ -203,6 +203,6 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (384, 432),
+        counts: (40, 42),
     },
 ];

@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (27, 33),
+        counts: (8, 9),
     },
     Case {
         title: "but with a key none is credited twice, whatever the fault",
@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (1_798, 2_322),
+        counts: (1_738, 2_251),
     },
     Case {
         title: "a slow worker is taken for dead, and its top-up credited twice",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_070, 1_212),
+        counts: (849, 937),
     },
     Case {
         title: "a reliable queue with a keyed effect loses and doubles nothing",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_953, 5_823),
+        counts: (4_873, 5_745),
     },
     Case {
         title: "and credits everything in the end if a worker dies",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (1_083, 1_285),
+        counts: (1_079, 1_281),
     },
     Case {
         title: "an account that is credited outside the job’s transaction is credited again",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_290, 1_385),
+        counts: (6_818, 7_053),
     },
     Case {
         title: "in one transaction nothing is lost or doubled",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (52_122, 60_929),
+        counts: (49_648, 54_691),
     },
     Case {
         title: "a worker whose claim is over credits all the same",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_558, 2_800),
+        counts: (1_461, 1_549),
     },
     Case {
         title: "one whose clock is ahead takes over what another is working on",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Jump),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (166, 183),
+        counts: (23, 24),
     },
     Case {
         title: "but not if the database reads its own clock",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Jump),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (386, 413),
+        counts: (368, 395),
     },
     Case {
         title: "a job that takes longer than its claim is credited twice without any fault",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(0),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (53, 53),
+        counts: (52, 53),
     },
     Case {
         title: "a worker that checks its claim loses and doubles nothing, whatever the clocks",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Jump, 1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (14_294, 16_564),
+        counts: (13_653, 15_399),
     },
     Case {
         title: "an early acknowledgement loses the task of a dead worker",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (145, 173),
+        counts: (321, 368),
     },
     Case {
         title: "a late one with a keyed effect loses and doubles nothing",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_281, 46_227),
+        counts: (33_882, 39_257),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (512, 575),
+        counts: (124, 136),
     },
     Case {
         title: "which the bank notices by its key",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_265, 2_819),
+        counts: (2_085, 2_605),
     },
     Case {
         title: "a job that stalls twice is given up",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(2),
-        counts: (523, 806),
+        counts: (75, 91),
     },
     Case {
         title: "unless two stalls are forgiven",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (666, 1_042),
+        counts: (661, 1_037),
     },
     Case {
         title: "a stolen task is neither lost nor done twice",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (818, 979),
+        counts: (819, 980),
     },
 ];

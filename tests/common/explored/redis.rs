@@ -23,7 +23,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (520, 692),
+        counts: (172, 211),
     },
     Case {
         title: "if the gateway retries early enough, no fault is needed",
@@ -32,7 +32,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (16, 16),
+        counts: (15, 16),
     },
     Case {
         title: "without fencing one pause charges twice",
@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (4_467, 5_156),
+        counts: (3_880, 4_201),
     },
     Case {
         title: "with one idempotency key an order, no fault charges twice, even without fencing",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_846, 8_784),
+        counts: (7_867, 8_803),
     },
     Case {
         title: "without fencing and time, the order of events alone charges twice",
@@ -68,7 +68,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_246, 9_253),
+        counts: (8_258, 9_260),
     },
     Case {
         title: "the correct lock is safe from any order of events in which four timers end",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2).with(Fault::Pause, 0).with(Fault::Cut, 0),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (25_269, 40_729),
+        counts: (33_803, 43_641),
     },
     Case {
         title: "a file synced every second loses the lock and its token in a crash",
@@ -104,7 +104,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (290, 382),
+        counts: (829, 914),
     },
     Case {
         title: "a file synced before each reply survives two crashes",
@@ -113,7 +113,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 2)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (30_207, 36_411),
+        counts: (30_842, 36_973),
     },
     Case {
         title: "a replica that has not heard of the lock grants it again, with the same token",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (22_962, 26_031),
+        counts: (4_355, 4_658),
     },
     Case {
         title: "one fault alone does not: the message to the replica is already in flight",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_872, 21_172),
+        counts: (18_939, 21_234),
     },
     Case {
         title: "waiting for the replica is safe from any one fault, even a pause of the master",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (52_232, 57_257),
+        counts: (53_121, 58_190),
     },
     Case {
         title: "waiting for the replica is safe from a crash of the master",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (20_135, 22_128),
+        counts: (20_171, 22_163),
     },
     Case {
         title: "but not if the master restarts empty, and the replica copies it",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_442, 2_656),
+        counts: (12_414, 13_489),
     },
     Case {
         title: "a Redlock master that forgets allows a second majority",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (2_140, 3_189),
+        counts: (3_024, 3_903),
     },
     Case {
         title: "one that stays away for a lease does not",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (34_816, 38_448),
+        counts: (35_827, 39_875),
     },
     Case {
         title: "a master whose clock jumps allows a second majority",
@@ -185,7 +185,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Jump, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (831, 1_071),
+        counts: (181, 214),
     },
     Case {
         title: "one with a monotonic clock does not",
@@ -203,7 +203,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (4_680, 5_427),
+        counts: (3_890, 4_206),
     },
     Case {
         title: "a release that compares does not",
@@ -212,7 +212,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::Nothing,
-        counts: (8_246, 9_253),
+        counts: (8_258, 9_260),
     },
     Case {
         title: "a worker that crashes between SETNX and EXPIRE leaves a lock that never expires",
@@ -221,7 +221,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (1_157, 1_443),
+        counts: (262, 312),
     },
     Case {
         title: "with SET NX PX the order is settled whichever worker crashes, and whenever",
@@ -230,7 +230,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (428, 598),
+        counts: (430, 600),
     },
     Case {
         title: "a reply that nobody reads charges twice",
@@ -239,7 +239,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_527, 3_003),
+        counts: (9_377, 9_564),
     },
     Case {
         title: "a reply that is read does not",
@@ -248,7 +248,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (8_246, 9_253),
+        counts: (8_258, 9_260),
     },
     Case {
         title: "work that outlasts its lease charges twice without any fault",
@@ -257,7 +257,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (48, 48),
+        counts: (47, 48),
     },
     Case {
         title: "a watchdog prevents that",
@@ -275,7 +275,7 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_841, 3_005),
+        counts: (2_511, 2_570),
     },
     Case {
         title: "a fencing token does, with a watchdog too",
@@ -284,6 +284,6 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_560, 5_858),
+        counts: (5_564, 5_862),
     },
 ];

@@ -17,7 +17,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (23, 23),
+        counts: (22, 23),
     },
     Case {
         title: "a watchdog prevents that",
@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::ARunWith(2),
-        counts: (1_413, 1_521),
+        counts: (415, 431),
     },
     Case {
         title: "if nobody renews what is left of it, the order is paid after all",
@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_247, 1_340),
+        counts: (1_251, 1_341),
     },
     Case {
         title: "a paused process renews nothing, and an RLock has no token",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_654, 4_246),
+        counts: (3_223, 3_603),
     },
     Case {
         title: "an RFencedLock is safe from any one fault",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_642, 9_733),
+        counts: (8_677, 9_771),
     },
     Case {
         title: "whichever worker crashes, and whenever, the order is settled",
@@ -71,6 +71,6 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (359, 502),
+        counts: (360, 503),
     },
 ];

@@ -17,7 +17,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (11_431, 12_596),
+        counts: (6_776, 7_349),
     },
     Case {
         title: "deleting a node by its name can delete another's",
@@ -26,7 +26,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (14_552, 16_077),
+        counts: (7_503, 8_097),
     },
     Case {
         title: "an ephemeral node is safe from any one fault",
@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_201, 19_926),
+        counts: (18_561, 20_288),
     },
     Case {
         title: "and from any order of events in which two timers end, as a node",
@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::asynchronous(2),
         laws: &lock::LAWS,
         finds: Finds::Nothing,
-        counts: (5_482, 12_243),
+        counts: (5_643, 12_525),
     },
     Case {
         title: "an ephemeral node goes with its owner: the order is settled whichever worker crashes, and whenever",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_149, 10_169),
+        counts: (9_870, 10_649),
     },
     Case {
         title: "without a mark, a lost reply loses the node, and its owner waits for itself",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: a_drop,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (420, 426),
+        counts: (240, 241),
     },
     Case {
         title: "with a mark it is found again",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_499, 18_146),
+        counts: (16_851, 18_505),
     },
     Case {
         title: "and from any order of events in which two timers end, as a queue",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::asynchronous(2),
         laws: &lock::LAWS,
         finds: Finds::Nothing,
-        counts: (24_308, 58_527),
+        counts: (25_224, 60_038),
     },
     Case {
         title: "the herd is slower, and no less safe",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_184, 17_864),
+        counts: (16_569, 18_252),
     },
     Case {
         title: "a queue moves up when its head crashes: the order is settled whichever worker crashes, and whenever",

@@ -265,7 +265,7 @@ impl Server {
         let Stored { view, history, .. } = cx.disk().clone();
         if let Some(successor) = view.successor(cx.me()) {
             cx.send(successor, Packet::Update { view, history });
-            if cx.remaining(Timer::SuccessorSilent).is_none() {
+            if !cx.is_set(Timer::SuccessorSilent) {
                 cx.set_timer(Timer::SuccessorSilent, SILENCE);
             }
         } else if view.tail() == Some(cx.me()) {

@@ -179,7 +179,7 @@ impl Replica {
         me.waiting.insert(client, request);
         if cx.disk().chosen.0.is_some() {
             answer(me, cx);
-        } else if cx.remaining(TryAgain).is_none() {
+        } else if !cx.is_set(TryAgain) {
             self.prepare(me, cx);
         }
     }

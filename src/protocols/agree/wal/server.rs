@@ -216,7 +216,7 @@ impl Server {
         }
         append(record, cx);
         memory.waiting.push((client, record));
-        if cx.remaining(Timer::ForceLog).is_none() {
+        if !cx.is_set(Timer::ForceLog) {
             cx.set_timer(Timer::ForceLog, GROUP);
         }
     }
@@ -231,7 +231,7 @@ impl Server {
             cx.happens(event::CREDITS.of([record.deposit.into()]));
             tell(client, record.deposit, memory, cx);
         }
-        if memory.pages != cx.disk().pages && cx.remaining(Timer::WritePages).is_none() {
+        if memory.pages != cx.disk().pages && !cx.is_set(Timer::WritePages) {
             cx.set_timer(Timer::WritePages, WRITE_BACK);
         }
     }

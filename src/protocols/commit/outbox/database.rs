@@ -298,7 +298,7 @@ impl Database {
 
     /// The relay has something to do from the next time on that it looks.
     fn poll(&self, memory: &Memory, cx: &mut Context) {
-        if self.next(memory, cx.disk()).is_some() && cx.remaining(Timer::Relay).is_none() {
+        if self.next(memory, cx.disk()).is_some() && !cx.is_set(Timer::Relay) {
             cx.set_timer(Timer::Relay, POLL);
         }
     }

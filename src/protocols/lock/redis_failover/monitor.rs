@@ -77,7 +77,7 @@ impl Monitor {
     /// Names the master, and checks that it is alive.
     fn tell_master(&self, memory: &mut Memory, client: NodeId, call: Call, cx: &mut Cx<Self>) {
         cx.send(client, Message::MasterIs { call, master: memory.master });
-        if cx.remaining(Timer::Down).is_none() {
+        if !cx.is_set(Timer::Down) {
             cx.set_timer(Timer::Down, self.down_after);
             cx.send(cx.server(memory.master), Message::Ping);
         }

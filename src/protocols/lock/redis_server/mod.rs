@@ -63,7 +63,7 @@ impl Actor for Server {
         cx: &mut Cx<Self>,
     ) -> Rule {
         match message.get() {
-            _ if cx.remaining(Timer::Rejoin).is_some() => rule!(keep_away()),
+            _ if cx.is_set(Timer::Rejoin) => rule!(keep_away()),
             Some(Message::Request { call, request }) => {
                 rule!(self.execute(redis, from, *call, request, cx))
             }
@@ -145,7 +145,7 @@ pub fn append<A: RedisNode>(
     cx.write(|disk| *disk = stored);
     match durability {
         Durability::AtOnce => cx.sync(),
-        Durability::Within(delay) if cx.remaining(Timer::Fsync).is_none() => {
+        Durability::Within(delay) if !cx.is_set(Timer::Fsync) => {
             cx.set_timer(Timer::Fsync, delay);
         }
         Durability::Within(_) => {}

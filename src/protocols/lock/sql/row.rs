@@ -127,7 +127,7 @@ impl RowLock {
         if !unchanged {
             cx.set_timer(Timer::Watch, self.lease);
         }
-        if self.take_over == TakeOver::Off || cx.remaining(Timer::Watch).is_some() {
+        if self.take_over == TakeOver::Off || cx.is_set(Timer::Watch) {
             return Progress::Busy;
         }
         cx.happens(event::SUSPECTS.of([job.order.into()]));

@@ -1,0 +1,212 @@
+//! What a search has learnt from the kernel: the states of nodes, the messages, and every step of a node, once.
+
+use std::any::TypeId;
+
+use super::numbered::{Map, Name, Numbered, bytes_of};
+use super::verdicts::Verdicts;
+use super::{ABOUT_TO_CRASH, DATED, DOWN, Local, PAUSED, Packed, Post, SKEWED, Timer};
+use crate::engine::explore::Task;
+use crate::kernel::{
+    Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
+    Step, TimerChange,
+};
+use crate::protocols::actor::{Message, System, World};
+use crate::protocols::event::{Happening, Verb};
+
+/// A step that the kernel computes costs about as much as so many that are looked up.
+const LEARNING: u64 = 30;
+
+/// All that a node does in one step.
+pub(in super::super) struct Effect {
+    pub(super) after: Local,
+    /// Each with its place before the step, if it just runs on.
+    pub(super) timers: Box<[(Timer, Option<u16>)]>,
+    pub(in super::super) sends: Box<[Post]>,
+    /// The places of its events among the arena's verbs.
+    pub(in super::super) verbs: Box<[u16]>,
+    pub(super) has_same_timers: bool,
+    pub(in super::super) has_written: bool,
+    pub(in super::super) has_events: bool,
+}
+
+/// A node of a decision tree: a step depends on a timer only if the actor reads what is left of it.
+#[derive(Clone, Copy)]
+enum Known {
+    Reads { timer: u16, branch: u32 },
+    Does(u32),
+}
+
+/// One thread's tables.
+pub(in super::super) struct Memo {
+    pub(super) start: World,
+    verbs: &'static [&'static Verb],
+    /// With all timers at zero.
+    pub(super) nodes: Numbered<(NodeId, NodeOf<System>)>,
+    pub(super) messages: Numbered<(TypeId, Message)>,
+    pub(super) effects: Vec<Effect>,
+    effects_heap: usize,
+    /// By node and input.
+    steps: Map<(u32, u64), Known>,
+    /// By branch and what is left of the timer.
+    branches: Map<(u32, u64), Known>,
+    older_nodes: Map<(u32, Span), Local>,
+    older_messages: Map<(u32, Span), Name>,
+    pub(super) verdicts: Verdicts,
+    pub(super) spare_words: Vec<[u8; 8]>,
+    /// The work done so far, in steps that were looked up.
+    pub(in super::super) effort: u64,
+}
+
+impl Memo {
+    pub(in super::super) fn new(task: &Task) -> Memo {
+        Memo {
+            start: task.start.world.clone(),
+            verbs: task.verbs,
+            nodes: Numbered::new(),
+            messages: Numbered::new(),
+            effects: Vec::new(),
+            effects_heap: 0,
+            steps: Map::default(),
+            branches: Map::default(),
+            older_nodes: Map::default(),
+            older_messages: Map::default(),
+            verdicts: Verdicts::new(&task.laws, task.start.world.nodes().count()),
+            spare_words: Vec::new(),
+            effort: 0,
+        }
+    }
+
+    /// Frees the tables. Every [`Packed`] that was made with them becomes meaningless, but not its fingerprint.
+    pub(in super::super) fn forget(&mut self, task: &Task) {
+        *self = Memo { effort: self.effort, ..Memo::new(task) };
+    }
+
+    pub(in super::super) fn bytes(&self) -> usize {
+        let values = self.nodes.bytes() + self.messages.bytes() + self.verdicts.bytes();
+        let steps = bytes_of(&self.steps) + bytes_of(&self.branches);
+        let older = bytes_of(&self.older_nodes) + bytes_of(&self.older_messages);
+        values + steps + older + size_of_val(&*self.effects) + self.effects_heap
+    }
+
+    #[inline]
+    pub(in super::super) fn effect(&self, number: u32) -> &Effect {
+        &self.effects[number as usize]
+    }
+
+    pub(in super::super) fn system(&self) -> &System {
+        self.start.protocol()
+    }
+
+    pub(in super::super) fn is_fifo(&self, from: NodeId, to: NodeId) -> bool {
+        self.system().link(from, to).delivery == Delivery::Fifo
+    }
+
+    pub(super) fn local(&mut self, id: NodeId, mut node: NodeOf<System>) -> Local {
+        let timers = node.timers_mut().map(|left| *left = Countdown::of(Span::ZERO)).count() as u16;
+        let flag = |flag, is| if is { flag } else { 0 };
+        let flags = flag(PAUSED, matches!(node.life, Life::Paused(_)))
+            | flag(DOWN, matches!(node.life, Life::Down))
+            | flag(ABOUT_TO_CRASH, node.life.is_about_to_crash())
+            | flag(SKEWED, node.rate != Rate::TRUE)
+            | flag(DATED, node.disk.is_dated());
+        let Name { number, hash } = self.nodes.name((id, node), |(_, node)| node.bytes());
+        Local { hash, number, timers, flags }
+    }
+
+    pub(super) fn post(&mut self, link: (NodeId, NodeId), remaining: Span, it: &Message) -> Post {
+        let (from, to) = link;
+        let (is_fifo, is_dated) = (self.is_fifo(from, to), it.is_dated());
+        let Name { number, hash } = self.messages.name((it.kind(), it.clone()), |it| it.1.share());
+        Post { remaining, hash, number, from, to, is_fifo, is_dated }
+    }
+
+    /// Finds the number of what `action` does to a node. `input` tells it from all else that could happen to that node.
+    #[inline]
+    pub(super) fn step(&mut self, world: &Packed, id: NodeId, input: u64, action: Action) -> u32 {
+        let mut known = self.steps.get(&(world.nodes[id.index()].number, input));
+        loop {
+            match known {
+                Some(&Known::Does(effect)) => return effect,
+                Some(&Known::Reads { timer, branch }) => {
+                    let left = world.timers_of(id)[usize::from(timer)].left;
+                    known = self.branches.get(&(branch, left.as_ns()));
+                }
+                None => return self.learn(world, id, input, action),
+            }
+        }
+    }
+
+    /// Lets the kernel take the step.
+    #[cold]
+    fn learn(&mut self, packed: &Packed, id: NodeId, input: u64, action: Action) -> u32 {
+        self.effort += LEARNING;
+        let mut world = packed.unpack_for(id, self);
+        let outcome = world.apply(&Step::now(action), &mut Rng::Least).expect("it was offered");
+        let (_, before) = outcome.before.as_ref().expect("the step is a node's");
+        let after = world.node(id).expect("the node exists");
+        let [had, has] = [before, after]
+            .map(|node| move || node.life.process().into_iter().flat_map(|it| it.timers.keys()));
+        let place = |timer| had().position(|it| it == timer).expect("it ran before") as u16;
+        let is_new = |timer| {
+            outcome.timers.iter().any(|(it, how)| it == timer && *how != TimerChange::Cancelled)
+        };
+        let verb = |happening: &Happening| match happening {
+            Happening::Event(it) => self.verbs.iter().position(|verb| std::ptr::eq(*verb, it.verb)),
+            Happening::Call(_) => None,
+        };
+        let effect = Effect {
+            verbs: outcome.events.iter().filter_map(verb).map(|place| place as u16).collect(),
+            after: self.local(id, after.clone()),
+            timers: Timer::all(id, after)
+                .zip(has().map(|it| (!is_new(it)).then(|| place(it))))
+                .collect(),
+            sends: (outcome.sent.iter())
+                .map(|it| self.post((id, it.at.to), it.latency, &it.message))
+                .collect(),
+            has_same_timers: had().eq(has()),
+            has_written: after.disk != before.disk,
+            has_events: !outcome.events.is_empty(),
+        };
+        self.effects_heap += size_of_val(&*effect.timers) + size_of_val(&*effect.sends) + 32;
+        let number = self.effects.len() as u32;
+        self.effects.push(effect);
+
+        let mut fresh = (self.steps.len() + self.branches.len()) as u32;
+        let mut entry = self.steps.entry((packed.nodes[id.index()].number, input));
+        for timer in outcome.read.iter().map(place) {
+            let new = || {
+                fresh += 1;
+                Known::Reads { timer, branch: fresh }
+            };
+            let Known::Reads { branch, .. } = *entry.or_insert_with(new) else {
+                unreachable!("an actor does the same with the same input")
+            };
+            let left = packed.timers_of(id)[usize::from(timer)].left;
+            entry = self.branches.entry((branch, left.as_ns()));
+        }
+        entry.or_insert(Known::Does(number));
+        number
+    }
+
+    /// Brings the dates on a node's disk nearer.
+    pub(super) fn older_node(&mut self, number: u32, by: Span) -> Local {
+        if let Some(older) = self.older_nodes.get(&(number, by)) {
+            return *older;
+        }
+        self.effort += LEARNING / 3;
+        let (id, mut node) = self.nodes.get(number).clone();
+        node.elapse(by);
+        let older = self.local(id, node);
+        self.older_nodes.insert((number, by), older);
+        older
+    }
+
+    /// Brings the dates in a message nearer.
+    pub(super) fn older_message(&mut self, number: u32, by: Span) -> Name {
+        *self.older_messages.entry((number, by)).or_insert_with(|| {
+            let (kind, mut message) = self.messages.get(number).clone();
+            message.each_date(&mut |left| *left = left.elapse(by, Rate::TRUE));
+            self.messages.name((kind, message), |it| it.1.share())
+        })
+    }
+}

@@ -1,0 +1,250 @@
+//! A world as a few rows of numbers, for the timed search and for random runs.
+//!
+//! Millions of worlds are made of a few thousand states of nodes: they differ in how those are combined, and in what is
+//! left of the timers. So states of nodes and messages are numbered (as in SPIN's collapse mode), times are kept beside
+//! them, and the kernel is asked only once what a node does with an input (as in LTSmin's transition cache).
+//!
+//! Only time and the queues of the network are computed here a second time. `tests.rs` holds them against the kernel, and
+//! the kernel replays every run that is found.
+
+mod memo;
+mod numbered;
+mod rest;
+mod step;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+mod verdicts;
+
+pub(super) use memo::Memo;
+
+use super::bounds::Budget;
+use super::moment::{HELD, Moment, is_held};
+use crate::kernel::{
+    Action, Countdown, Disk, Flight, InFlight, Life, Node, NodeId, NodeOf, Rate, Span, Step,
+};
+use crate::protocols::actor::{System, World};
+
+// The flags of a node.
+pub(super) const PAUSED: u8 = 1;
+pub(super) const DOWN: u8 = 2;
+pub(super) const ABOUT_TO_CRASH: u8 = 4;
+pub(super) const SKEWED: u8 = 8;
+const DATED: u8 = 16;
+
+/// A node's state without what is left of its timers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Local {
+    hash: u64,
+    number: u32,
+    timers: u16,
+    flags: u8,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Timer {
+    left: Countdown,
+    nth: u16,
+    rate: Rate,
+    node: NodeId,
+    is_up: bool,
+}
+
+impl Timer {
+    fn all(id: NodeId, node: &NodeOf<System>) -> impl Iterator<Item = Timer> {
+        let (rate, is_up) = (node.rate, node.life.is_up());
+        let all = node.life.process().into_iter().flat_map(|it| it.timers.values());
+        (0..).zip(all).map(move |(nth, &left)| Timer { left, nth, rate, node: id, is_up })
+    }
+}
+
+/// A message under way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Post {
+    pub(super) remaining: Span,
+    hash: u64,
+    number: u32,
+    pub(super) from: NodeId,
+    pub(super) to: NodeId,
+    is_fifo: bool,
+    is_dated: bool,
+}
+
+impl Post {
+    #[inline]
+    fn link(&self) -> u16 {
+        u16::from(self.from.0) << 8 | u16::from(self.to.0)
+    }
+}
+
+/// A [`Moment`] in numbers, which mean something only in the [`Memo`] that gave them.
+#[derive(Clone, Debug)]
+pub(super) struct Packed {
+    nodes: Vec<Local>,
+    /// Node by node.
+    timers: Vec<Timer>,
+    /// Link by link.
+    pub(super) posts: Vec<Post>,
+    pub(super) cuts: Vec<(NodeId, NodeId)>,
+    /// The commands that were not given yet.
+    pub(super) open: Vec<u16>,
+    /// The flags of all nodes together.
+    pub(super) flags: u8,
+    pub(super) budget: Budget,
+}
+
+impl Packed {
+    pub(super) fn of(Moment { world, budget }: &Moment, memo: &mut Memo) -> Packed {
+        let nodes: Vec<_> = world.nodes().map(|(id, node)| memo.local(id, node.clone())).collect();
+        let commands = (0..).take(world.protocol().commands.len());
+        Packed {
+            flags: nodes.iter().fold(0, |all, it| all | it.flags),
+            nodes,
+            timers: world.nodes().flat_map(|(id, node)| Timer::all(id, node)).collect(),
+            posts: (world.network().flights())
+                .map(|(at, it)| memo.post((at.from, at.to), it.remaining, &it.message))
+                .collect(),
+            cuts: world.network().cuts().collect(),
+            open: commands.filter(|nth| !world.was_given(*nth)).collect(),
+            budget: *budget,
+        }
+    }
+
+    pub(super) fn unpack(&self, memo: &Memo) -> Moment {
+        let nodes = self.node_ids().map(|id| self.node(id, memo)).collect();
+        Moment { world: self.assemble(nodes, self.posts.iter(), memo), budget: self.budget }
+    }
+
+    /// Unpacks what a step of one node depends on. The others are left down, which is cheaper.
+    fn unpack_for(&self, stepping: NodeId, memo: &Memo) -> World {
+        let node = |id| match self.timeless(id, memo) {
+            _ if id == stepping => self.node(id, memo),
+            Node { disk, rate, .. } => {
+                Node { life: Life::Down, disk: Disk::new(disk.read().clone()), rate: *rate }
+            }
+        };
+        let posts = self.posts.iter().filter(|post| post.to == stepping);
+        self.assemble(self.node_ids().map(node).collect(), posts, memo)
+    }
+
+    fn assemble<'p>(
+        &self,
+        nodes: Vec<NodeOf<System>>,
+        posts: impl Iterator<Item = &'p Post>,
+        memo: &Memo,
+    ) -> World {
+        let flights = posts.map(|it| {
+            let (_, message) = memo.messages.get(it.number).clone();
+            (it.from, it.to, Flight { remaining: it.remaining, message })
+        });
+        memo.start.with_parts(nodes, flights, &self.cuts, &self.open)
+    }
+
+    pub(super) fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.nodes.len() as u8).map(NodeId)
+    }
+
+    /// Returns a node with all its timers at zero.
+    pub(super) fn timeless<'m>(&self, id: NodeId, memo: &'m Memo) -> &'m NodeOf<System> {
+        &memo.nodes.get(self.nodes[id.index()].number).1
+    }
+
+    fn node(&self, id: NodeId, memo: &Memo) -> NodeOf<System> {
+        let mut node = self.timeless(id, memo).clone();
+        node.timers_mut().zip(self.timers_of(id)).for_each(|(left, timer)| *left = timer.left);
+        node
+    }
+
+    /// Becomes equal to another world without allocating.
+    pub(super) fn copy_from(&mut self, other: &Packed) {
+        self.nodes.clone_from(&other.nodes);
+        self.timers.clone_from(&other.timers);
+        self.posts.clone_from(&other.posts);
+        self.cuts.clone_from(&other.cuts);
+        self.open.clone_from(&other.open);
+        (self.flags, self.budget) = (other.flags, other.budget);
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        let rows =
+            size_of_val(&*self.nodes) + size_of_val(&*self.timers) + size_of_val(&*self.posts);
+        size_of::<Packed>() + rows + 3 * 16
+    }
+
+    #[inline]
+    fn first_timer(&self, id: NodeId) -> usize {
+        self.nodes[..id.index()].iter().map(|it| usize::from(it.timers)).sum()
+    }
+
+    #[inline]
+    fn timers_of(&self, id: NodeId) -> &[Timer] {
+        &self.timers[self.first_timer(id)..][..self.nodes[id.index()].timers.into()]
+    }
+
+    /// Tells whether a node has any of these flags.
+    #[inline]
+    pub(super) fn is(&self, id: NodeId, flags: u8) -> bool {
+        self.nodes[id.index()].flags & flags != 0
+    }
+
+    /// Tells whether a message would be lost on arrival.
+    #[inline]
+    pub(super) fn is_lost(&self, at: InFlight) -> bool {
+        self.is(at.to, DOWN) || self.cuts.contains(&(at.from, at.to))
+    }
+
+    /// Lists the messages that could arrive.
+    #[inline]
+    pub(super) fn deliverable(&self) -> impl Iterator<Item = (InFlight, &Post)> {
+        let (mut link, mut nth) = (None, 0);
+        self.posts.iter().filter_map(move |post| {
+            nth = if link.replace(post.link()) == Some(post.link()) { nth + 1 } else { 0 };
+            let Post { from, to, .. } = *post;
+            let waits = post.is_fifo && (nth > 0 || self.cuts.contains(&(from, to)));
+            (!waits && !self.is(to, PAUSED)).then_some((InFlight { from, to, nth }, post))
+        })
+    }
+
+    /// Returns the step that comes by itself, as [`World::ordinary_step`] does.
+    #[inline]
+    pub(super) fn ordinary_step(&self) -> Option<Step> {
+        const NEVER: Span = Span::us(u64::MAX);
+        let mut next = Step { wait: NEVER, action: Action::Elapse };
+        for (at, post) in self.deliverable() {
+            if post.remaining < next.wait {
+                next = Step { wait: post.remaining, action: Action::Deliver(at) };
+            }
+        }
+        // Dividing by a constant is much faster.
+        let is_skewed = self.flags & SKEWED != 0;
+        for it in &self.timers {
+            let wait = if is_skewed { it.left.due_in(it.rate) } else { it.left.local() };
+            if wait < next.wait && it.is_up {
+                next = Step { wait, action: Action::Fire { node: it.node, timer: it.nth } };
+            }
+        }
+        (next.wait < NEVER).then_some(next)
+    }
+
+    /// Hashes all but the adversary's time, to the same value on every thread.
+    ///
+    /// For how long a message is still held does not count. If it did, nodes that ask for ever would do so in ever new
+    /// states.
+    #[inline]
+    pub(super) fn fingerprint(&self, memo: &mut Memo) -> u128 {
+        let (faults, kinds) = self.budget.faults();
+        let lengths = (self.cuts.len() as u64) << 32 | (self.open.len() as u64) << 8;
+        let words = &mut memo.spare_words;
+        words.clear();
+        words.extend([lengths | u64::from(faults), kinds].map(u64::to_le_bytes));
+        words.extend(self.nodes.iter().map(|it| it.hash.to_le_bytes()));
+        words.extend(self.timers.iter().map(|it| it.left.as_ns().to_le_bytes()));
+        words.extend(self.cuts.iter().map(|(from, to)| [from.0, to.0, 0, 0, 0, 0, 0, 0]));
+        words.extend(self.open.iter().map(|nth| u64::from(*nth).to_le_bytes()));
+        for post in &self.posts {
+            let remaining = if is_held(post.remaining) { HELD } else { post.remaining };
+            let place = remaining.as_us() << 16 | u64::from(post.link());
+            words.extend([place, post.hash].map(u64::to_le_bytes));
+        }
+        xxhash_rust::xxh3::xxh3_128(words.as_flattened())
+    }
+}

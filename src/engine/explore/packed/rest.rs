@@ -1,0 +1,64 @@
+//! Whether a packed world still gets anywhere, by the kernel's rules.
+
+use super::verdicts::Judged;
+use super::{DOWN, Memo, PAUSED, Packed};
+use crate::kernel::NodeId;
+use crate::kernel::world::LONGEST_ROUND;
+
+impl Packed {
+    /// Answers as [`World::is_over`](crate::kernel::World::is_over) does.
+    pub(super) fn is_over(&self, memo: &mut Memo) -> bool {
+        if self.deliverable().next().is_some() {
+            return false;
+        }
+        match self.ordinary_step() {
+            Some(_) => self.goes_round(memo, |_, _| true),
+            None => self.cuts.is_empty() && self.flags & (PAUSED | DOWN) == 0,
+        }
+    }
+
+    /// Tells whether the world, left alone, does the same again and again, and no law breaks on the way.
+    pub(in super::super) fn goes_round_safely(&self, memo: &mut Memo) -> bool {
+        self.deliverable().next().is_none()
+            && self.goes_round(memo, |world, memo| world.judge(memo) == Judged::Holds)
+    }
+
+    /// Looks for a round as [`World::goes_round`](crate::kernel::World::goes_round) does, through worlds that pass.
+    fn goes_round(&self, memo: &mut Memo, passes: impl Fn(&Packed, &mut Memo) -> bool) -> bool {
+        let Some(mut next) = self.ordinary_step() else { return false };
+        let mut world = self.clone();
+        world.elapse(next.wait, memo);
+        let (mut start, mut rounds) = (world.clone(), 0u32);
+        for _ in 0..LONGEST_ROUND {
+            world.perform(next.action, memo);
+            let Some(step) = world.ordinary_step().filter(|_| passes(&world, memo)) else {
+                return false;
+            };
+            next = step;
+            world.elapse(next.wait, memo);
+            if world.deliverable().next().is_some() {
+                continue;
+            }
+            if world.nodes == start.nodes && world.timers == start.timers {
+                return true;
+            }
+            if !self.node_ids().all(|id| world.knows_the_same(&start, id, memo)) {
+                return false;
+            }
+            rounds += 1;
+            if rounds.is_power_of_two() {
+                start.copy_from(&world);
+            }
+        }
+        false
+    }
+
+    /// Tells whether a node has the same in memory and on disk in both worlds.
+    fn knows_the_same(&self, other: &Packed, id: NodeId, memo: &Memo) -> bool {
+        let known = |world: &Packed| {
+            let node = world.timeless(id, memo);
+            (&node.disk, node.life.process().map(|it| &it.memory))
+        };
+        self.nodes[id.index()] == other.nodes[id.index()] || known(self) == known(other)
+    }
+}

@@ -1,0 +1,143 @@
+//! Steps of a packed world: time and queues are computed, nodes are looked up.
+
+use super::{DATED, Memo, Packed, Post, Timer};
+use crate::engine::explore::moment::{Turn, is_held};
+use crate::kernel::{Action, InFlight, Rng, Span, Step};
+
+impl Packed {
+    /// Takes a turn that was offered. Returns the number of its effect, if a node took part.
+    #[inline]
+    pub(in super::super) fn take(&mut self, turn: &Turn, memo: &mut Memo) -> Option<u32> {
+        let budget = self.budget.spend(turn.cost).expect("it was offered");
+        self.elapse(turn.step.wait, memo);
+        let effect = self.perform(turn.step.action, memo);
+        self.budget = budget.elapse(turn.step.wait, || self.has_open_fault());
+        effect
+    }
+
+    #[inline]
+    pub(in super::super) fn has_open_fault(&self) -> bool {
+        self.flags & !DATED != 0
+            || !self.cuts.is_empty()
+            || self.posts.iter().any(|it| is_held(it.remaining))
+    }
+
+    #[inline]
+    pub(super) fn elapse(&mut self, by: Span, memo: &mut Memo) {
+        if by.is_zero() {
+            return;
+        }
+        for timer in &mut self.timers {
+            timer.left = timer.left.elapse(by, timer.rate);
+        }
+        for post in &mut self.posts {
+            post.remaining = post.remaining.minus(by);
+            if post.is_dated {
+                let older = memo.older_message(post.number, by);
+                (post.number, post.hash) = (older.number, older.hash);
+            }
+        }
+        if self.flags & DATED != 0 {
+            for local in self.nodes.iter_mut().filter(|it| it.flags & DATED != 0) {
+                *local = memo.older_node(local.number, by);
+            }
+        }
+    }
+
+    pub(super) fn perform(&mut self, action: Action, memo: &mut Memo) -> Option<u32> {
+        memo.effort += 1 + self.posts.len() as u64 / 16;
+        let mut arrives = None;
+        let (id, kind, detail) = match action {
+            Action::Deliver(at) if !self.is_lost(at) => {
+                let message = self.posts[*arrives.insert(self.place(at))].number;
+                (at.to, 0, u64::from(message) << 8 | u64::from(at.from.0))
+            }
+            Action::Fire { node, timer } => (node, 1, timer.into()),
+            Action::Crash { node, keep } => (node, 2, keep.into()),
+            Action::CrashSending { node, sends } => (node, 3, sends.into()),
+            Action::Restart(node) => (node, 4, 0),
+            Action::Pause(node) => (node, 5, 0),
+            Action::Resume(node) => (node, 6, 0),
+            Action::Skew(node, rate) => (node, 7, rate.as_permille().into()),
+            Action::Command(nth) => (memo.system().commands[usize::from(nth)].0, 8, nth.into()),
+            _ => {
+                self.perform_without_input(action, memo);
+                return None;
+            }
+        };
+        let number = memo.step(self, id, detail << 8 | kind, action);
+        if let Some(place) = arrives {
+            self.posts.remove(place);
+        } else if let Action::Command(nth) = action {
+            self.open.retain(|it| *it != nth);
+        }
+        let effect = memo.effect(number);
+        let before = std::mem::replace(&mut self.nodes[id.index()], effect.after);
+        if before.flags != effect.after.flags {
+            self.flags = self.nodes.iter().fold(0, |all, it| all | it.flags);
+        }
+        let first = self.first_timer(id);
+        if effect.has_same_timers {
+            for (own, &(timer, was)) in self.timers[first..].iter_mut().zip(&effect.timers) {
+                *own = if was.is_some() { Timer { left: own.left, ..timer } } else { timer };
+            }
+        } else {
+            // The new timers are built behind all others, and then take the place of the old ones.
+            let end = self.timers.len();
+            for &(timer, was) in &effect.timers {
+                let left = was.map_or(timer.left, |was| self.timers[first + usize::from(was)].left);
+                self.timers.push(Timer { left, ..timer });
+            }
+            self.timers.extend_from_within(first + usize::from(before.timers)..end);
+            self.timers.copy_within(end.., first);
+            self.timers.truncate(first + self.timers.len() - end);
+        }
+        effect.sends.iter().for_each(|post| self.send(*post));
+        Some(number)
+    }
+
+    fn perform_without_input(&mut self, action: Action, memo: &mut Memo) {
+        match action {
+            Action::Deliver(at) | Action::Drop(at) => _ = self.posts.remove(self.place(at)),
+            Action::Duplicate(at) => self.send(self.posts[self.place(at)]),
+            Action::Delay(at, by) if !memo.is_fifo(at.from, at.to) => {
+                let post = self.posts.remove(self.place(at));
+                self.send(Post { remaining: post.remaining + by, ..post });
+            }
+            Action::Cut(from, to) => {
+                self.cuts.insert(self.cuts.partition_point(|it| *it < (from, to)), (from, to));
+            }
+            Action::Heal(from, to) => self.cuts.retain(|it| *it != (from, to)),
+            // What is rare is left to the kernel.
+            _ => {
+                let mut moment = self.unpack(memo);
+                moment.world.apply(&Step::now(action), &mut Rng::Least).expect("it was offered");
+                *self = Packed::of(&moment, memo);
+            }
+        }
+    }
+
+    #[inline]
+    fn place(&self, at: InFlight) -> usize {
+        let first = self.posts.iter().position(|it| (it.from, it.to) == (at.from, at.to));
+        first.expect("it is under way") + usize::from(at.nth)
+    }
+
+    #[inline]
+    fn send(&mut self, mut post: Post) {
+        let mut place = self.posts.len();
+        self.posts.push(post);
+        while place > 0 {
+            let other = self.posts[place - 1];
+            if post.is_fifo && other.link() == post.link() {
+                post.remaining = post.remaining.max(other.remaining);
+            }
+            if (other.link(), other.remaining) <= (post.link(), post.remaining) {
+                break;
+            }
+            self.posts[place] = other;
+            place -= 1;
+        }
+        self.posts[place] = post;
+    }
+}

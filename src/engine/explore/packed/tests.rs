@@ -1,0 +1,64 @@
+//! Walks at random through real and packed worlds side by side.
+
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+use super::{Memo, Packed};
+use crate::catalog::{self, Setup};
+use crate::engine::Script;
+use crate::engine::explore::{Bounds, Fault, Question, Task, at_the_start, timed};
+use crate::engine::program::script_of;
+use crate::protocols::program::recipes;
+
+/// Takes seeded walks, and returns how many steps were compared.
+fn compare(setup: &Setup, walks: u64) -> u64 {
+    let bounds = Bounds::timed(5).with(Fault::Jump, 1).with(Fault::Skew, 1);
+    let bounds = Bounds { any_time: true, within: Bounds::outlasting(setup), ..bounds };
+    let from = at_the_start(setup, bounds.way);
+    let task = Task::new(&from, &Question::new(bounds, from.world().laws()));
+    let (mut memo, mut turns, mut steps) = (Memo::new(&task), Vec::new(), 0);
+    let name = format!("{} {:?}", setup.entry.id, setup.settings.changed());
+    for seed in 0..walks {
+        let mut dice = Pcg32::new(seed, 3);
+        let (mut real, mut packed) = (task.start.clone(), Packed::of(&task.start, &mut memo));
+        for _ in 0..150 {
+            assert!(packed.unpack(&memo) == real, "{name}, seed {seed}");
+            assert_eq!(packed.is_broken(&mut memo), !real.broken(&task.laws).is_empty(), "{name}");
+            assert_eq!(packed.ordinary_step(), real.world.ordinary_step(), "{name}");
+            timed::turns(&packed, &task.bounds, &mut memo, &mut turns);
+            assert!(turns.iter().all(|turn| real.may(&turn.step.action).is_ok()), "{name}");
+            let choices = if dice.random_ratio(1, 8) { turns.len().max(1) } else { 1 };
+            let Some(turn) = turns.get(dice.random_range(0..choices as u32) as usize) else {
+                break;
+            };
+            real = real.step(turn).expect("what is offered can happen").0;
+            packed.take(turn, &mut memo);
+            steps += 1;
+        }
+    }
+    steps
+}
+
+#[test]
+fn packed_worlds_step_as_the_kernel_does_in_every_protocol_and_with_every_switch() {
+    let mut steps = 0;
+    for entry in catalog::all() {
+        steps += compare(&Setup::of(entry), 20);
+        for switch in entry.knobs.switches {
+            for value in &switch.values[1..] {
+                let mut setup = Setup::of(entry);
+                setup.settings.set(switch.name, value.name).expect("the switch has this value");
+                steps += compare(&setup, 5);
+            }
+        }
+    }
+    assert!(steps > 100_000, "only {steps} steps were compared");
+}
+
+#[test]
+fn packed_worlds_step_as_the_kernel_does_with_a_python_program() {
+    for recipe in recipes::ALL {
+        let script = Script::parse(&script_of(recipe.text)).expect("a recipe is a program");
+        assert!(compare(&script.setup, 5) > 50);
+    }
+}

@@ -1,0 +1,134 @@
+//! The laws on a packed world: the score is built node by node, as ever, but from numbers.
+
+use super::numbered::{Map, Numbered, bytes_of, mix};
+use super::{Memo, Packed};
+use crate::kernel::NodeId;
+use crate::ledger::{Cents, Law, Score, Verdict};
+
+/// Few enough for the processor's cache.
+const LATELY: usize = 1 << 12;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Judged {
+    Holds,
+    BrokenIfOver,
+    Broken,
+    /// The score depends on more than the nodes' states and which timers are due.
+    ByTheKernel,
+}
+
+/// The scores that a search has met, and what the laws say of each.
+pub(super) struct Verdicts {
+    laws: Vec<Law>,
+    /// The first two are empty, without and with messages under way.
+    scores: Numbered<Score>,
+    /// The score after a node's report, by the score before it, the node, and its timers that are due. `None`: the
+    /// report reads times.
+    reports: Map<(u64, u64), Option<u32>>,
+    /// The latest entry of `reports` for each node, without and with messages under way.
+    latest: Vec<((u64, u64), Option<u32>)>,
+    judged: Map<u32, Judged>,
+    /// Verdicts by a hash of all that they depend on.
+    lately: Vec<(u64, Judged)>,
+}
+
+impl Verdicts {
+    pub(super) fn new(laws: &[Law], nodes: usize) -> Verdicts {
+        let mut scores = Numbered::new();
+        for under_way in [false, true] {
+            scores.name(Score { under_way, ..Score::default() }, |_| 0);
+        }
+        Verdicts {
+            laws: laws.to_vec(),
+            scores,
+            reports: Map::default(),
+            latest: vec![((u64::MAX, 0), None); 2 * nodes],
+            judged: Map::default(),
+            lately: vec![(0, Judged::ByTheKernel); LATELY],
+        }
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        let tables = bytes_of(&self.reports) + bytes_of(&self.judged);
+        self.scores.bytes() + tables + size_of_val(&*self.lately)
+    }
+
+    fn of_score(&mut self, number: u32) -> Judged {
+        *self.judged.entry(number).or_insert_with(|| {
+            let score = self.scores.get(number);
+            // Money may be in the messages.
+            if score.under_way && score.books.drift() != Cents(0) {
+                Judged::ByTheKernel
+            } else if self.laws.iter().any(|law| law.is_broken(score, || false)) {
+                Judged::Broken
+            } else if self.laws.iter().any(|law| law.judge(score, true) == Verdict::Broken) {
+                Judged::BrokenIfOver
+            } else {
+                Judged::Holds
+            }
+        })
+    }
+}
+
+impl Packed {
+    /// Tells whether any law of the search is broken.
+    #[inline]
+    pub(in super::super) fn is_broken(&self, memo: &mut Memo) -> bool {
+        match self.judge(memo) {
+            Judged::Holds => false,
+            Judged::BrokenIfOver => self.is_over(memo),
+            Judged::Broken => true,
+            Judged::ByTheKernel => {
+                memo.effort += 20;
+                !self.unpack(memo).broken(&memo.verdicts.laws).is_empty()
+            }
+        }
+    }
+
+    #[inline]
+    pub(super) fn judge(&self, memo: &mut Memo) -> Judged {
+        let mut key = u64::from(self.posts.is_empty());
+        self.nodes.iter().for_each(|it| key = key.wrapping_add(it.hash));
+        for (nth, _) in (0..).zip(&self.timers).filter(|(_, it)| it.left.as_ns() == 0) {
+            key = mix(key ^ nth);
+        }
+        let place = key as usize % LATELY;
+        if memo.verdicts.lately[place].0 != key {
+            let score = self.score(memo);
+            let judged = score.map_or(Judged::ByTheKernel, |it| memo.verdicts.of_score(it));
+            memo.verdicts.lately[place] = (key, judged);
+        }
+        memo.verdicts.lately[place].1
+    }
+
+    fn score(&self, memo: &mut Memo) -> Option<u32> {
+        let mut score = u32::from(!self.posts.is_empty());
+        let mut timers = self.timers.iter();
+        for (id, local) in self.node_ids().zip(&self.nodes) {
+            let mut due = 0;
+            for timer in timers.by_ref().take(local.timers.into()) {
+                due |= u64::from(timer.left.as_ns() == 0).checked_shl(timer.nth.into())?;
+            }
+            let key = (u64::from(score) << 32 | u64::from(local.number), due);
+            let place = 2 * id.index() + usize::from(self.posts.is_empty());
+            if memo.verdicts.latest[place].0 != key {
+                let known = memo.verdicts.reports.get(&key).copied();
+                let after = known.unwrap_or_else(|| self.report(id, score, key, memo));
+                memo.verdicts.latest[place] = (key, after);
+            }
+            score = memo.verdicts.latest[place].1?;
+        }
+        Some(score)
+    }
+
+    /// Lets a node's actor add to a score, and files the result under `key`.
+    #[cold]
+    fn report(&self, id: NodeId, score: u32, key: (u64, u64), memo: &mut Memo) -> Option<u32> {
+        let mut after = memo.verdicts.scores.get(score).clone();
+        let actor = &memo.system().members[id.index()].actor;
+        let reads_times = actor.report_by_time(id, &self.node(id, memo), &mut after);
+        let after = (!reads_times).then(|| memo.verdicts.scores.name(after, |_| 160).number);
+        memo.verdicts.reports.insert(key, after);
+        after
+    }
+}

@@ -1,0 +1,67 @@
+//! A timed run, written as the turns in which it leaves the ordinary schedule.
+
+use super::bounds::{Cost, Faults};
+use super::moment::Turn;
+use super::packed::{Memo, Packed};
+use super::{Found, Task};
+use crate::kernel::Step;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Route {
+    /// In steps.
+    pub(super) length: u32,
+    /// Each with the number of steps before it.
+    pub(super) detours: Vec<(u32, Turn)>,
+}
+
+impl Route {
+    /// Appends a turn. `ordinary` is the step that would have come by itself.
+    #[inline]
+    pub(super) fn push(&mut self, turn: Turn, ordinary: Option<Step>) {
+        if Some(turn.step) != ordinary {
+            self.detours.push((self.length, turn));
+        }
+        self.length += 1;
+    }
+
+    /// Keeps only the first steps.
+    #[inline]
+    pub(super) fn truncate(&mut self, length: u32) {
+        while self.detours.pop_if(|(before, _)| *before >= length).is_some() {}
+        self.length = length;
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        size_of::<Route>() + size_of_val(&*self.detours) + 16
+    }
+
+    fn turn(&self, nth: u32, ordinary: impl FnOnce() -> Option<Step>) -> Turn {
+        match self.detours.iter().find(|(before, _)| *before == nth) {
+            Some((_, turn)) => *turn,
+            None => Turn { step: ordinary().expect("the run went on"), cost: Cost::Nothing },
+        }
+    }
+
+    /// Returns the world at its end.
+    pub(super) fn follow(&self, task: &Task, memo: &mut Memo) -> Packed {
+        let mut world = Packed::of(&task.start, memo);
+        for nth in 0..self.length {
+            world.take(&self.turn(nth, || world.ordinary_step()), memo);
+        }
+        world
+    }
+
+    /// Plays a run that breaks a law on a real world, which has the last word.
+    pub(super) fn replay(&self, task: &Task) -> Found {
+        let (mut moment, mut faults, mut steps) = (task.start.clone(), Faults::NONE, Vec::new());
+        for nth in 0..self.length {
+            let turn = self.turn(nth, || moment.world.ordinary_step());
+            moment = moment.step(&turn).expect("the kernel allows what the search did").0;
+            faults = faults.and(turn.cost);
+            steps.push(turn.step);
+        }
+        let laws = moment.broken(&task.laws);
+        assert!(!laws.is_empty(), "the kernel sees what the search saw");
+        Found { laws, faults, steps }
+    }
+}

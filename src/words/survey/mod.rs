@@ -1,0 +1,238 @@
+//! The answer of a survey, for the page and the command line: one line, a table of laws, and notes on the bounds.
+
+mod notes;
+mod rows;
+
+pub(crate) use notes::notes;
+pub(crate) use rows::{Row, Standing, rows};
+
+use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
+use super::text::fill;
+use super::{Lang, Text};
+use crate::engine::explore::{
+    Bounds, Fault, Faults, Finding, Mistake, Outcome, Purpose, Survey, Way,
+};
+use crate::kernel::NodeId;
+use crate::ledger::Law;
+
+/// Says what is safe, what is not, and under how many faults.
+pub(crate) fn headline(lang: Lang, survey: &Survey) -> String {
+    let say = |words: Text, with: &[&str]| fill(words.say(lang), with);
+    let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
+        return String::new();
+    };
+    let safe = safe(lang, survey, first);
+    let verdict = match (survey.worst_breach(), &answer.outcome) {
+        (Some((finding, law)), _) => {
+            let breach = breach(lang, finding, law);
+            let is_safe =
+                first.answer.outcome == Outcome::Holds && first.part.question.laws[0] != law;
+            match (law.is_of_the_end, is_safe) {
+                (true, true) => say(BUT, &[&safe, &breach]),
+                (true, false) => say(ALONE, &[&breach]),
+                (false, _) => say(Text::new("Not safe: {}.", "不安全：{}。"), &[&breach]),
+            }
+        }
+        (None, Outcome::Unfinished(why)) => {
+            let certain = match (&first.answer.outcome, first.answer.proved) {
+                (Outcome::Holds, _) => Some(first.part.question.bounds.clone()),
+                (_, proved) => {
+                    proved.map(|faults| with_faults(&first.part.question.bounds, faults))
+                }
+            };
+            let stopped =
+                say(Text::new("Not decided: {}.", "未有定论：{}。"), &[reason(*why).say(lang)]);
+            let Some(certain) = certain else { return stopped };
+            let words = Text::new("{} Certain so far: {}.", "{}目前可以确定：{}。");
+            say(words, &[&stopped, &none_breaks(lang, survey, &certain, "no")])
+        }
+        (None, _) => match (unshown_mistake(survey), survey.blocking()) {
+            (Some(Mistake { setting, .. }), _) => {
+                let words = Text::new(
+                    "“{}” is a known mistake, which this search does not show",
+                    "“{}”是已知的错误做法，只是这次搜索没有暴露它",
+                );
+                let held = none_breaks(lang, survey, &first.part.question.bounds, "No");
+                say(BUT, &[&held, &say(words, &[&setting.to_string()])])
+            }
+            (None, Some((node, finding))) => {
+                say(BUT, &[&safe, &blocks(lang, survey, node, finding)])
+            }
+            (None, None) => say(ALONE, &[&safe]),
+        },
+    };
+    let held =
+        survey.findings.iter().filter(|it| it.decides() && it.answer.outcome == Outcome::Holds);
+    match held.map(|it| it.cut_off.runs()).sum() {
+        0 => verdict,
+        runs => say(
+            Text::new("{} Limits cut off {}.", "{}有 {}因达到上限而没有搜完。"),
+            &[&verdict, &counted_runs(lang, runs)],
+        ),
+    }
+}
+
+const ALONE: Text = Text::new("{}.", "{}。");
+const BUT: Text = Text::new("{}, but {}.", "{}，但{}。");
+
+/// Returns a listed mistake that is set and breaks a law, although the survey has not found how.
+pub(crate) fn unshown_mistake(survey: &Survey) -> Option<Mistake> {
+    let judges_all = survey.question.laws.len() > 1 && survey.breaches().next().is_none();
+    Mistake::all_in(survey.from.setup()).find(|it| judges_all && it.breaks_a_law)
+}
+
+/// `The money is safe under 1 fault`, or the same of the laws that were named.
+fn safe(lang: Lang, survey: &Survey, first: &Finding) -> String {
+    let (asked, under) = (&survey.question.laws, under(lang, survey, &first.part.question.bounds));
+    let all = survey.from.world().laws();
+    match asked[..] {
+        [law] => {
+            let law = quoted(lang, law.title.say(lang));
+            fill(Text::new("{} holds {}", "{}{}成立").say(lang), &[law, under])
+        }
+        _ if all.iter().all(|law| asked.contains(law)) => {
+            fill(Text::new("The money is safe {}", "{}资金安全").say(lang), &[under])
+        }
+        _ => fill(
+            Text::new("Every judged law holds {}", "{}所判断的不变量都成立").say(lang),
+            &[under],
+        ),
+    }
+}
+
+/// `no law breaks under 1 fault`, where `no` is the English sentence's first word.
+fn none_breaks(lang: Lang, survey: &Survey, bounds: &Bounds, no: &str) -> String {
+    match lang {
+        Lang::En => format!("{no} law breaks {}", under(lang, survey, bounds)),
+        Lang::Zh => format!("{}没有不变量被违反", under(lang, survey, bounds)),
+    }
+}
+
+/// `“An order is charged once” breaks with 1 pause`
+fn breach(lang: Lang, finding: &Finding, law: Law) -> String {
+    let words = Text::new("{} breaks {}", "{}{}被违反");
+    fill(words.say(lang), &[quoted(lang, law.title.say(lang)), with(lang, finding)])
+}
+
+/// Says what a breach takes: `with 1 pause`.
+fn with(lang: Lang, finding: &Finding) -> String {
+    let used = finding.found().map_or(Faults::NONE, |found| found.faults);
+    let words = match (finding.part.purpose, &finding.part.question.bounds.way, used) {
+        (Purpose::Mistake(Mistake { workload: Some(it), .. }), ..) if !it.opening.is_empty() => {
+            Text::new("with several faults", "在多个故障下")
+        }
+        (_, Way::Asynchronous { .. }, Faults::NONE) => {
+            Text::new("by the order of events", "仅因事件的顺序就")
+        }
+        (.., Faults::NONE) => Text::new("with no faults", "在没有故障时就"),
+        _ => Text::new("with {}", "在 {}后"),
+    };
+    words.say(lang).replace("{}", &faults(lang, used))
+}
+
+/// `1 crash of the coordinator blocks the transfer`
+fn blocks(lang: Lang, survey: &Survey, node: NodeId, finding: &Finding) -> String {
+    let payment =
+        survey.from.setup().entry.arena.payment.say(lang).replace(" {id}", "").to_lowercase();
+    let name = &survey.from.world().names()[node.index()];
+    if finding.part.purpose == (Purpose::Outage { node, in_doubt: true }) {
+        let words = Text::new(
+            "1 crash of the coordinator ({}) blocks the {}",
+            "协调者（{}）崩溃一次就会阻塞{}",
+        );
+        return fill(words.say(lang), &[name, &payment]);
+    }
+    fill(
+        Text::new("1 crash of {} blocks the {}", " {} 崩溃一次就会阻塞{}").say(lang),
+        &[name, &payment],
+    )
+}
+
+fn with_faults(bounds: &Bounds, faults: u8) -> Bounds {
+    Bounds { way: Way::Timed { faults }, faults: bounds.faults.at_most(faults), ..bounds.clone() }
+}
+
+/// Names the faults of a search in a few words: `under 2 faults`, `under 1 fault (drop, delay)`, `under 2 pauses`.
+fn under(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+    let most = match bounds.way {
+        Way::Timed { faults } => faults.min(bounds.faults.total()),
+        Way::Asynchronous { timers } => {
+            let words = Text::new(
+                "in any order of events, with at most {} timers and {}",
+                "在事件顺序任意（最多 {} 个定时器，{}）时",
+            );
+            return fill(words.say(lang), &[timers.to_string(), faults(lang, bounds.faults)]);
+        }
+    };
+    let allowed = bounds.faults.at_most(most);
+    let kinds: Vec<Fault> = allowed.kinds().collect();
+    let total = match lang {
+        Lang::En => format!("{most} {}", if most == 1 { "fault" } else { "faults" }),
+        Lang::Zh => format!("{most} 个故障"),
+    };
+    let mut details = Vec::new();
+    let what = match kinds[..] {
+        [] => return Text::new("without faults", "在没有故障时").say(lang).to_owned(),
+        [only] => counted(lang, most, only),
+        _ if allowed == Bounds::timed(most).faults => total,
+        _ => {
+            let one = |fault: &Fault| match allowed.of(*fault) {
+                fewer if fewer < most => counted(lang, fewer, *fault),
+                _ => kind(lang, *fault).to_owned(),
+            };
+            details.push(kinds.iter().map(one).collect::<Vec<_>>().join(sep(lang)));
+            total
+        }
+    };
+    if let Some(victims) =
+        bounds.victims.as_ref().filter(|_| kinds.iter().any(|it| it.is_of_a_node()))
+    {
+        let words = Text::new("only {} may fail", "出故障的节点仅限 {}");
+        details.push(fill(words.say(lang), &[names(lang, survey, victims)]));
+    }
+    let words = match details[..] {
+        [] => Text::new("under {}", "在 {}下"),
+        [_] => Text::new("under {} ({})", "在 {}（{}）下"),
+        _ => Text::new("under {} ({}; {})", "在 {}（{}；{}）下"),
+    };
+    details.insert(0, what);
+    fill(words.say(lang), &details)
+}
+
+/// `1 run`, `1,200 runs`
+pub(crate) fn counted_runs(lang: Lang, runs: u64) -> String {
+    let words = if runs == 1 {
+        Text::new("{} run", "{} 次运行")
+    } else {
+        Text::new("{} runs", "{} 次运行")
+    };
+    fill(words.say(lang), &[with_commas(runs)])
+}
+
+/// Says what came of random runs: the last of them has broken `law`, or none has broken any.
+pub(crate) fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
+    let Some(law) = law else {
+        let words =
+            Text::new("Nothing found in {}. That is no proof.", "{}都没有发现问题。但这不是证明。");
+        return fill(words.say(lang), &[counted_runs(lang, runs)]);
+    };
+    let words =
+        Text::new("Not safe: random run {} breaks {}.", "不安全：第 {} 次随机运行违反了{}。");
+    fill(words.say(lang), &[with_commas(runs), quoted(lang, law.title.say(lang))])
+}
+
+/// Describes the random runs within these bounds.
+pub(crate) fn random_bounds(lang: Lang, bounds: &Bounds, seed: u64) -> String {
+    let most = if let Way::Timed { faults } = bounds.way { faults } else { 0 };
+    let kinds: Vec<&str> = bounds.faults.kinds().map(|fault| kind(lang, fault)).collect();
+    let words = Text::new(
+        "Each run had up to {} faults ({}). The seed was {}.",
+        "每次运行最多 {} 个故障（{}）。种子是 {}。",
+    );
+    fill(words.say(lang), &[most.to_string(), kinds.join(sep(lang)), seed.to_string()])
+}
+
+fn names(lang: Lang, survey: &Survey, nodes: &[NodeId]) -> String {
+    let all = survey.from.world().names();
+    nodes.iter().map(|id| all[id.index()].as_str()).collect::<Vec<_>>().join(sep(lang))
+}

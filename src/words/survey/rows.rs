@@ -1,0 +1,98 @@
+//! The table of a survey: a row for each law, and for the crashes that were tried alone.
+
+use super::{names, under, with, with_faults};
+use crate::engine::explore::{Answer, Finding, Outcome, Purpose, Survey};
+use crate::kernel::NodeId;
+use crate::ledger::Law;
+use crate::protocols::Role;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Standing {
+    Holds,
+    Broken,
+    /// A crash that the protocol does not claim to survive leaves a payment open.
+    Blocked,
+    Undecided,
+}
+
+impl Standing {
+    pub(crate) const fn word(self) -> Text {
+        match self {
+            Standing::Holds => Text::new("holds", "成立"),
+            Standing::Broken => Text::new("broken", "被违反"),
+            Standing::Blocked => Text::new("blocked", "被阻塞"),
+            Standing::Undecided => Text::new("undecided", "未有定论"),
+        }
+    }
+}
+
+pub(crate) struct Row<'s> {
+    pub(crate) law: Law,
+    pub(crate) standing: Standing,
+    /// The faults that it is about.
+    pub(crate) faults: String,
+    /// The search whose run shows it.
+    pub(crate) shown_by: Option<&'s Finding>,
+}
+
+pub(crate) fn rows(lang: Lang, survey: &Survey) -> Vec<Row<'_>> {
+    let of_laws = survey.question.laws.iter().map(|law| row(lang, survey, *law));
+    let of_outages = [Standing::Holds, Standing::Blocked].map(|it| outage_row(lang, survey, it));
+    of_laws.chain(of_outages.into_iter().flatten()).collect()
+}
+
+fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
+    if let Some((finding, _)) = survey.breaches().find(|(_, found)| found.laws.contains(&law)) {
+        let faults = with(lang, finding).trim_end_matches('就').to_owned();
+        return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
+    }
+    let judged = survey.findings.iter().rfind(|it| {
+        matches!(it.part.purpose, Purpose::Asked | Purpose::Rest)
+            && it.part.question.laws.contains(&law)
+    });
+    let (standing, faults) = match judged.map(|it| (&it.answer, &it.part.question.bounds)) {
+        Some((answer, bounds)) if answer.outcome == Outcome::Holds => {
+            (Standing::Holds, under(lang, survey, bounds))
+        }
+        Some((Answer { proved: Some(proved), .. }, bounds)) => {
+            let certain = under(lang, survey, &with_faults(bounds, *proved));
+            (
+                Standing::Undecided,
+                fill(Text::new("but it holds {}", "但{}成立").say(lang), &[certain]),
+            )
+        }
+        Some(_) => (Standing::Undecided, String::new()),
+        None => {
+            (Standing::Undecided, Text::new("not searched yet", "尚未搜索").say(lang).to_owned())
+        }
+    };
+    Row { law, standing, faults, shown_by: None }
+}
+
+fn outage_row(lang: Lang, survey: &Survey, standing: Standing) -> Option<Row<'_>> {
+    let servers = survey.from.world().nodes_as(Role::Server);
+    let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
+        .filter(|(node, it)| match it.answer.outcome {
+            // While a gateway is down, nothing happens that a law could judge.
+            Outcome::Holds => standing == Standing::Holds && servers.contains(node),
+            Outcome::Broken(_) => standing == Standing::Blocked,
+            Outcome::Unfinished(_) => false,
+        })
+        .unzip();
+    let first = *findings.first()?;
+    let (words, shown_by) = if standing == Standing::Blocked {
+        let shown = survey.blocking().map_or(first, |(_, finding)| finding);
+        (Text::new("by 1 crash of any of: {}", "以下任一节点崩溃一次：{}"), Some(shown))
+    } else {
+        (Text::new("under 1 crash of any of: {}", "以下任一节点崩溃一次：{}"), None)
+    };
+    let faults = fill(words.say(lang), &[names(lang, survey, &nodes)]);
+    let faults = if nodes.len() == 1 {
+        faults.replace("any of: ", "").replace("任一", "")
+    } else {
+        faults
+    };
+    Some(Row { law: first.part.question.laws[0], standing, faults, shown_by })
+}
