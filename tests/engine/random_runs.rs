@@ -31,6 +31,8 @@ const LIMITS: &[(&str, &[Limit])] = &[
         "three-phase",
         &[Limit::Fault(Pause), Limit::Fault(Cut), Limit::Fault(Drop), Limit::Fault(Delay)],
     ),
+    // With Redis, a task is nowhere between BRPOP and the worker's note.
+    ("celery", &[Limit::Law("no_top_up_is_lost")]),
     // A slow reader fills the cache with an old balance.
     ("cached-decision", &[Limit::Law("the_cache_catches_up")]),
     ("cache-aside", &[Limit::Law("the_cache_catches_up")]),

@@ -20,10 +20,6 @@ const RUNS: &[&str] = &[
     // Raft: voters heed the election that the leader itself asks for, whatever lease it has (thesis, 4.2.3).
     "run agree/raft\nset reads lease\nset transfers 1\nseed least\n\
      at 50ms transfer leadership to replica-b\nplay 100ms\nexpect replica-b leads\n",
-    // Seata checks the global lock before every commit of another program: bob cannot spend while transfer 8 has it.
-    "run commit/seata-at\nset transfers 2\nset other-writes global-lock\nat 0s submit transfer 7\n\
-     when transfers commits drop transfers -> bank-south\nat 1s crash bank-north 100s\nat 1s submit transfer 8\n\
-     play until quiet\nexpect money_is_conserved holds\n",
     // A reader takes its lease back to the memcached that gave it, although the key has moved to a new node meanwhile.
     "run cache/several-nodes\nset readers 2\nseed least\nat 0s submit payment 2\nat 0s show balance 1\n\
      at 0s show balance 2\nat 0s join the cache\nwhen database reads pause app-a 500ms\n\
@@ -32,7 +28,10 @@ const RUNS: &[&str] = &[
 
 #[test]
 fn every_run_ends_as_in_reality() {
-    for script in RUNS {
+    let files = std::fs::read_dir("tests/data/as_in_reality").expect("the folder exists");
+    let read = |file: std::io::Result<std::fs::DirEntry>| std::fs::read_to_string(file?.path());
+    let files: Vec<String> = files.map(|file| read(file).expect("it can be read")).collect();
+    for script in RUNS.iter().copied().chain(files.iter().map(String::as_str)) {
         let performance =
             Script::parse(script).unwrap_or_else(|error| panic!("{error}\n{script}")).play();
         assert_eq!(performance.error, None, "{script}");

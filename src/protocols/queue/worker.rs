@@ -62,6 +62,11 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
         IGNORED
     }
 
+    /// Lists the tasks that the worker has taken and not begun, where the queue may not know of them.
+    fn reserved(&self, _: &Self::Client) -> Vec<PaymentId> {
+        Vec::new()
+    }
+
     /// Lists what the worker's card shows besides the task that it works on.
     fn items(&self, _: &Self::Client) -> Vec<Item> {
         Vec::new()
@@ -245,6 +250,9 @@ impl<F: Feed> Actor for Worker<F> {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        for top_up in node.memory.iter().flat_map(|memory| self.feed.reserved(&memory.client)) {
+            score.books.payment(top_up, AMOUNT).bookings.push(in_hand(node.id));
+        }
         if let Some(Task::Checking(top_up) | Task::Crediting(top_up)) =
             node.memory.and_then(|memory| memory.task)
         {

@@ -40,9 +40,10 @@ pub(super) const RELAY: Switch = Switch {
             "up-to-open",
             Text::new("the same, but behind open transactions", "同上，但不越过未结束的事务"),
             Text::new(
-                "It reads no further than the oldest open transaction, so no lower number can appear later. One that stays \
-                 open holds up all events after it.",
-                "只读到最早的未结束事务为止，之后就不会再出现更小的编号。但只要它不结束，后面的事件都得等着。",
+                "It reads no further than the oldest open transaction, and one that stays open holds up all events after it. \
+                 In PostgreSQL the position must be the pair of transaction and number: the number alone still loses events.",
+                "只读到最早的未结束事务为止；只要它不结束，后面的事件都得等着。在 PostgreSQL 里，位置必须是（事务号，编号）；\
+                 只用编号仍然会丢事件。",
             ),
         ),
     ],

@@ -9,12 +9,14 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::commit::local::{BOOKING, on_audit};
 use crate::protocols::commit::{AMOUNT, SERVICE, call, event, items};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
+use crate::protocols::wording::{Timed, TimerWords, phrase, reply_timeout};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// How long a bank waits before it asks for the global lock again, and how often it asks.
+/// How long a bank waits for the coordinator's answer.
+const RPC_TIMEOUT: Span = Span::s(15);
+/// How long it waits after a conflict before it asks for the global lock again, and how often it asks.
 const LOCK_RETRY: Span = Span::ms(100);
 const MOST_TRIES: u8 = 3;
 
@@ -59,14 +61,20 @@ pub(super) struct Connection {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Retry;
+pub(super) enum Wait {
+    Answer,
+    Retry,
+}
 
 type Context<'a, 'w> = Cx<'a, 'w, Branch>;
 
 impl Dated for Database {}
 
-impl Timed for Retry {
+impl Timed for Wait {
     fn words(&self) -> TimerWords {
+        if *self == Wait::Answer {
+            return reply_timeout();
+        }
         TimerWords::new(
             "lock-retry",
             Text::new("global lock", "全局锁重试"),
@@ -78,7 +86,7 @@ impl Timed for Retry {
 impl Actor for Branch {
     type Memory = Connection;
     type Disk = Database;
-    type Timer = Retry;
+    type Timer = Wait;
 
     fn new_disk(&self) -> Database {
         Database {
@@ -105,7 +113,10 @@ impl Actor for Branch {
             let balance = cx.disk().balance;
             return rule!(on_audit(from, message, balance, cx));
         };
+        let is_awaited = connection.open.as_ref().is_some_and(|open| open.xid == *xid);
         match packet {
+            Packet::Registered(false) if is_awaited => rule!(self.on_conflict(connection, cx)),
+            Packet::TooLate if is_awaited => rule!(self.refuse(connection, cx)),
             Packet::Registered(true) => rule!(self.commit_locally(connection, *xid, cx)),
             Packet::Update(_) | Packet::Rollback if connection.open.is_some() => {
                 rule!(self.wait_for_row(connection, from, message))
@@ -113,13 +124,15 @@ impl Actor for Branch {
             Packet::Update(amount) => rule!(self.update(connection, *xid, *amount, cx)),
             Packet::Commit => rule!(self.delete_undo_log(*xid, cx)),
             Packet::Rollback => rule!(self.undo(*xid, cx)),
-            // A conflict changes nothing: the timer tries again.
             _ => Rule("ignore"),
         }
     }
 
-    fn on_timer(&self, connection: &mut Connection, _: Retry, cx: &mut Context) -> Rule {
-        rule!(self.register(connection, cx))
+    fn on_timer(&self, connection: &mut Connection, wait: Wait, cx: &mut Context) -> Rule {
+        match wait {
+            Wait::Answer => rule!(self.refuse(connection, cx)),
+            Wait::Retry => rule!(self.register(connection, cx)),
+        }
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
@@ -187,18 +200,33 @@ impl Branch {
     }
 
     fn wait_for_row(&self, connection: &mut Connection, from: NodeId, message: &Message) {
-        connection.waiting.push((from, message.clone()));
+        let waiter = (from, message.clone());
+        if !connection.waiting.contains(&waiter) {
+            connection.waiting.push(waiter);
+        }
     }
 
-    /// Without the global lock, the local transaction is rolled back after some tries.
     fn register(&self, connection: &mut Connection, cx: &mut Context) {
         let Some(Open { xid, tries, .. }) = &mut connection.open else { return };
-        let xid = *xid;
-        if *tries < MOST_TRIES {
-            *tries += 1;
-            cx.send(SERVICE, About(xid, Packet::Register));
-            return cx.set_timer(Retry, LOCK_RETRY);
+        *tries += 1;
+        cx.send(SERVICE, About(*xid, Packet::Register));
+        cx.set_timer(Wait::Answer, RPC_TIMEOUT);
+    }
+
+    /// Asks again after a while, as long as it has tries left. Nothing but a conflict is tried again.
+    fn on_conflict(&self, connection: &mut Connection, cx: &mut Context) {
+        if connection.open.as_ref().is_some_and(|open| open.tries < MOST_TRIES) {
+            cx.cancel_timer(Wait::Answer);
+            cx.set_timer(Wait::Retry, LOCK_RETRY);
+        } else {
+            self.refuse(connection, cx);
         }
+    }
+
+    /// Rolls the local transaction back, as it has no global lock.
+    fn refuse(&self, connection: &mut Connection, cx: &mut Context) {
+        let Some(Open { xid, .. }) = connection.open else { return };
+        cx.cancel_timer(Wait::Answer);
         cx.happens(event::REFUSES.of([xid.into()]));
         cx.send(SERVICE, About(xid, Packet::Updated(false)));
         self.close(connection, cx);
@@ -209,7 +237,7 @@ impl Branch {
         let Some(Open { amount, .. }) = connection.open.clone().filter(|it| it.xid == xid) else {
             return;
         };
-        cx.cancel_timer(Retry);
+        cx.cancel_timer(Wait::Answer);
         let mut database = cx.disk().clone();
         let before = database.balance;
         let after = Cents(before.0 + amount.0);

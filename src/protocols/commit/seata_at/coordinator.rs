@@ -15,12 +15,14 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// How long it waits for the banks' parts, and at first for them to end.
-const TIMEOUT: Span = Span::s(3);
+/// How long it waits at first for the banks to end their parts.
+const REMINDER: Span = Span::s(3);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {
     pub(super) workload: Workload,
+    /// How long it waits for the banks' parts.
+    pub(super) timeout: Span,
 }
 
 /// How far a transfer is.
@@ -188,13 +190,15 @@ impl Coordinator {
             cx.send(bank, About(xid, Packet::Update(self.workload.part(xid, bank))));
         }
         missing.insert(xid, (banks.collect(), 0));
-        cx.set_timer(Late(xid), TIMEOUT);
+        cx.set_timer(Late(xid), self.timeout);
     }
 
     /// A bank wants to commit. It gets the global lock on its row, unless another transfer has it.
     fn on_register(&self, from: NodeId, xid: PaymentId, cx: &mut Context) {
-        let is_free = cx.disk().status(xid) == Some(Status::Begin)
-            && !cx.disk().0.iter().any(|(other, it)| *other != xid && it.locks(from));
+        if cx.disk().status(xid) != Some(Status::Begin) {
+            return cx.send(from, About(xid, Packet::TooLate));
+        }
+        let is_free = !cx.disk().0.iter().any(|(other, it)| *other != xid && it.locks(from));
         let is_new = !cx.disk().0.get(&xid).is_some_and(|it| it.branches.contains(&from));
         if is_free && is_new {
             write(|sessions| sessions.0.get_mut(&xid).map(|it| it.branches.push(from)), cx);
@@ -234,7 +238,7 @@ impl Coordinator {
         for bank in banks {
             cx.send(*bank, About(xid, packet));
         }
-        cx.set_timer(Late(xid), back_off(TIMEOUT, tries));
+        cx.set_timer(Late(xid), back_off(REMINDER, tries));
     }
 
     fn on_ended(&self, missing: &mut Missing, from: NodeId, xid: PaymentId, cx: &mut Context) {

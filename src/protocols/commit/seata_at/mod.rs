@@ -1,6 +1,7 @@
 //! Seata's AT mode: every bank commits at once, and keeps what it needs to undo that.
 //!
-//! Source: the manual of Apache Seata, AT mode, and `AbstractUndoExecutor` in its source.
+//! Source: the manual of Apache Seata, AT mode, and in the source of 2.2.0 `AbstractUndoExecutor`, `ConnectionProxy` and
+//! `DefaultValues`.
 //!
 //! - [`coordinator`]: the transfer service. It begins the transfer, decides, and keeps the global locks.
 //! - [`branch`]: a bank. Its driver writes the undo log.
@@ -30,7 +31,7 @@ pub mod branch;
 pub mod coordinator;
 mod words;
 
-use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
+use super::{ARENA, LAWS, Nodes, Workload, items};
 use crate::kernel::Dated;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
@@ -44,14 +45,15 @@ pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "seata-at",
     gloss: words::GLOSS,
-    knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
+    knobs: Knobs { switches: &words::SWITCHES, quantities: &words::QUANTITIES },
     sources: &["seata_at/coordinator.rs", "seata_at/branch.rs"],
     open: |settings| {
         // The global locks are in one place.
         let workload = Workload { services: 1, ..Workload::of(settings) };
         let spends_at_once = settings.is_at(&words::OTHER_WRITES, "plain");
         let bank = |customer| Branch { customer, spends_at_once };
-        Nodes::new(workload, |_| Coordinator { workload }, bank).open(settings, &LAWS)
+        let timeout = settings.time_of(&words::GLOBAL_TIMEOUT);
+        Nodes::new(workload, |_| Coordinator { workload, timeout }, bank).open(settings, &LAWS)
     },
 }];
 
@@ -69,7 +71,10 @@ enum Packet {
     Updated(bool),
     /// A bank asks for the global lock on its row.
     Register,
+    /// `false`: another transfer has the lock.
     Registered(bool),
+    /// The transfer has ended, so it is no use to ask again.
+    TooLate,
     /// Delete the undo log.
     Commit,
     Rollback,
@@ -104,6 +109,11 @@ impl Worded for About {
             Packet::Registered(false) => {
                 says!("LockKeyConflict xid={xid}", "refuses {} the global lock", "拒绝给 {} 全局锁")
             }
+            Packet::TooLate => says!(
+                "GlobalTransactionNotExist xid={xid}",
+                "tells {} that the transfer has ended",
+                "告诉 {} 这笔转账已经结束"
+            ),
             Packet::Commit => says!(
                 "BranchCommit xid={xid}",
                 "tells {} to forget how to undo it",
@@ -126,6 +136,7 @@ impl Worded for About {
             Packet::Register => phrase!("global lock?", "申请全局锁"),
             Packet::Registered(true) => phrase!("granted", "已加锁"),
             Packet::Registered(false) => phrase!("conflict", "锁冲突"),
+            Packet::TooLate => phrase!("too late", "已结束"),
             Packet::Commit => "COMMIT".into(),
             Packet::Rollback => "ROLLBACK".into(),
             Packet::Ended => phrase!("done", "已完成"),

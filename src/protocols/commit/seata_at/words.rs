@@ -1,5 +1,7 @@
+use crate::kernel::Span;
 use crate::protocols::Notes;
-use crate::protocols::settings::{Switch, choice, mistake};
+use crate::protocols::commit::WORKLOAD;
+use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
 pub(super) const GLOSS: Text = Text::new(
@@ -7,6 +9,21 @@ pub(super) const GLOSS: Text = Text::new(
      changing the row until the transfer is settled.",
     "每家银行立即在本地提交，并保留修改前的数据。转账有结果之前，全局锁不让别人修改这一行。",
 );
+
+pub(super) const QUANTITIES: [Quantity; 5] = {
+    let [banks, transfers, funds, ask_again] = WORKLOAD;
+    [GLOBAL_TIMEOUT, banks, transfers, funds, ask_again]
+};
+
+pub(super) const GLOBAL_TIMEOUT: Quantity = Quantity {
+    name: "global-timeout",
+    title: Text::new("Global time-out", "全局事务超时"),
+    gloss: Text::new(
+        "How long the coordinator waits for the banks before it undoes the transfer.",
+        "协调者等待各家银行多久，超时就回滚这笔转账。",
+    ),
+    range: Range::Time { default: Span::s(60), least: Span::ms(100), most: Span::s(600) },
+};
 
 pub(super) const SWITCHES: [Switch; 1] = [OTHER_WRITES];
 
@@ -36,9 +53,10 @@ pub(super) const OTHER_WRITES: Switch = Switch {
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(
-        "In Seata’s AT mode, the coordinator is a server of its own, and a bank asks for the global lock 30 times, \
-         here 3 times. If a row is like neither of its images, Seata leaves it to a person; here nobody writes so.",
-        "Seata AT 模式的协调者（TC）是独立的服务器；银行会申请 30 次全局锁，这里只申请 3 次。如果数据与前后镜像都不\
+        "This follows the AT mode of Seata 2.2. There the coordinator is a server of its own, and a bank asks for the global lock 30 times, \
+         here 3 times. Seata repeats a commit or a rollback every second; here the wait grows from 3 s to 48 s. If a row is like neither of its images, Seata leaves it to a person; here nobody writes so.",
+        "模型依据 Seata 2.2 的 AT 模式。它的协调者（TC）是独立的服务器；银行会申请 30 次全局锁，这里只申请 3 次。Seata 每秒\
+         重试一次提交或回滚，这里的间隔从 3 秒增长到 48 秒。如果数据与前后镜像都不\
          一致，Seata 会交给人工处理；这里没有这样的写入。",
     )],
     glossary: &[(

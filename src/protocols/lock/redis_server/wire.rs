@@ -99,19 +99,19 @@ fn on_one_line(reply: &Reply) -> String {
     format!("[{}]", items.join(", "))
 }
 
-/// The reply to [`Ask::Hold`]: the token, if the lock has one, or what is left of somebody else's lease.
+/// Reads the reply to [`Ask::Hold`]: the token, if the lock has one, or what is left of somebody else's lease. A lock
+/// without a lease, whose `PTTL` is -1, lasts until it is released. An error grants nothing.
 pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
-    let (left, token) = match reply {
-        Reply::Integer(left) => (*left, None),
+    let taken = |left: i64| Err(u64::try_from(left).map_or(Span::LONGEST, Span::ms));
+    match reply {
+        Reply::Bulk(None) => Ok(None),
+        Reply::Integer(left) => taken(*left),
         Reply::Array(parts) => match parts[..] {
-            [Reply::Integer(left), Reply::Integer(token)] => (left, Some(token)),
-            _ => (-1, None),
+            [Reply::Integer(left), Reply::Integer(-1)] => taken(left),
+            [_, Reply::Integer(token)] => Ok(Some(Fence(token.unsigned_abs()))),
+            _ => Err(Span::ZERO),
         },
-        _ => (-1, None),
-    };
-    match u64::try_from(left) {
-        Ok(left) => Err(Span::ms(left)),
-        Err(_) => Ok(token.map(|token| Fence(token.unsigned_abs()))),
+        _ => Err(Span::ZERO),
     }
 }
 
@@ -253,4 +253,18 @@ pub fn lock_key(order: PaymentId) -> String {
 /// The counter that an order's fencing tokens are drawn from.
 pub(super) fn fence_key(order: PaymentId) -> String {
     format!("fence:order:{order}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn neither_an_error_nor_a_lock_without_a_lease_is_a_grant() {
+        let pair = |left, token| Reply::Array(vec![Reply::Integer(left), Reply::Integer(token)]);
+        assert_eq!([hold(&Reply::NIL), hold(&pair(-1, 7))], [Ok(None), Ok(Some(Fence(7)))]);
+        assert_eq!(hold(&Reply::Integer(500)), Err(Span::ms(500)));
+        assert_eq!([hold(&Reply::Integer(-1)), hold(&pair(-1, -1))], [Err(Span::LONGEST); 2]);
+        assert!(hold(&Reply::Error("WRONGTYPE".into())).is_err());
+    }
 }

@@ -1,6 +1,6 @@
 //! Redisson's lock, `RLock`: a hash in Redis with its owner, and how often that owner holds it.
 //!
-//! Source: redisson/redisson 3.x, the classes `RedissonLock`, `RedissonBaseLock`, `RedissonFencedLock`, `LockPubSub`
+//! Source: redisson/redisson 3.36, the classes `RedissonLock`, `RedissonBaseLock`, `RedissonFencedLock`, `LockPubSub`
 //! and `RedisExecutor`. The scripts are ours, and do the same.
 //!
 //! # Its rules
@@ -10,7 +10,8 @@
 //! - `unlock()` takes 1 off. With the last hold the lock is deleted and a message published. If the caller has no hold,
 //!   Redis answers nil, and Redisson throws an `IllegalMonitorStateException`.
 //! - The watchdog renews a lock that was taken without a lease time.
-//! - A request without a reply is sent again, up to three times. Then the call fails, and the worker tries later.
+//! - A request without a reply is sent again, up to three times. Then the call fails, and the worker tries later. If
+//!   a renewal or an `unlock()` fails, the watchdog stops.
 //!
 //! # Its mistakes
 //! - `watchdog: off` gives a lease time, which ends before the work does.
@@ -19,8 +20,9 @@
 //! - `fencing: off` is an `RLock`; `on` is an `RFencedLock`, whose token Redis counts in the same script.
 //!
 //! # What is not modelled
-//! An attempt to pay is a thread of its own, so its name stands for the field `uuid:threadId`. Newer versions send the
-//! lock's script only once to a single server; to replicated ones 3.52 still repeats it (issue 7367). There is no
+//! An attempt to pay is a thread of its own, so its name stands for the field `uuid:threadId`. From 3.37.0 on, the lock's
+//! script goes to a single server only once; to replicated ones 3.52 still repeats it (issue 7367). From 3.44.0 on, the watchdog
+//! outlives a failed renewal. There is no
 //! `tryLock` with a time to wait, and no `forceUnlock`, which deletes anybody's lock, as `DEL` does.
 
 mod words;
@@ -117,6 +119,12 @@ impl Redisson {
         cx: &mut Cx<Self>,
     ) -> Progress {
         match hold(reply) {
+            // Redisson throws, and the worker tries later.
+            _ if matches!(reply, Reply::Error(_)) => {
+                cx.cancel_timer(Timer::SinceAsked);
+                unsubscribe(client, job, cx);
+                Progress::Busy
+            }
             Ok(token) => self.acquired(client, job, token, cx),
             Err(left) => {
                 self.wait(client, job, left, cx);
@@ -156,13 +164,16 @@ impl Redisson {
     fn renew(&self, client: &mut Client, job: Option<Job>, cx: &mut Cx<Self>) {
         let Some(renewed) = client.renews else { return };
         cx.set_timer(Timer::Watchdog, third_of(self.lease));
-        let request = self.eval(Script::Renew, renewed, None);
         if job == Some(renewed) {
-            cx.set_timer(Timer::SinceAsked, self.lease);
-            client.asked.ask(renewed, Ask::Renewal, request, cx);
+            self.ask_for_renewal(client, renewed, cx);
         } else {
-            tell(client, renewed, Ask::Renewal, request, cx);
+            tell(client, renewed, Ask::Renewal, self.eval(Script::Renew, renewed, None), cx);
         }
+    }
+
+    fn ask_for_renewal(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) {
+        cx.set_timer(Timer::SinceAsked, self.lease);
+        client.asked.ask(job, Ask::Renewal, self.eval(Script::Renew, job, None), cx);
     }
 
     fn on_renewal_reply(&self, client: &mut Client, reply: &Reply, cx: &mut Cx<Self>) -> Progress {
@@ -174,20 +185,23 @@ impl Redisson {
         Progress::Lost
     }
 
-    /// Sends the request again, but for a renewal: the next one comes by itself. Redis may have executed it already.
+    /// Sends the request again. Redis may have executed it already.
     fn on_reply_timeout(&self, client: &mut Client, job: Job, cx: &mut Cx<Self>) -> Progress {
         let asked = client.asked.waits_for.take();
         client.asked.connection = client.asked.connection.wrapping_add(1);
-        if asked == Some(Ask::Renewal) {
-            return Progress::Pending;
-        }
         client.repeats += 1;
         if client.repeats > MOST_REPEATS {
             client.repeats = 0;
+            if asked == Some(Ask::Renewal) {
+                // Redisson only logs this: the worker goes on, and its lock runs out.
+                stop_watchdog(client, cx);
+                return Progress::Pending;
+            }
             unsubscribe(client, job, cx);
             return Progress::Busy;
         }
         match asked {
+            Some(Ask::Renewal) => self.ask_for_renewal(client, job, cx),
             Some(Ask::Subscribe) => self.wait(client, job, Span::ZERO, cx),
             _ => self.try_acquire(client, job, cx),
         }
@@ -205,6 +219,7 @@ impl Redisson {
             Some((job, repeats)) if repeats < MOST_REPEATS => {
                 self.unlock(client, (job, repeats + 1), cx);
             }
+            Some((job, _)) if client.renews == Some(job) => stop_watchdog(client, cx),
             _ => {}
         }
     }

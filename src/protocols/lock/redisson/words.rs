@@ -72,9 +72,11 @@ pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(
-        "Redisson’s client sends a request again after 2 s here, not after 3 s. It does not notice that Redis has \
+        "This follows Redisson 3.36. From 3.37.0 on, it sends the lock’s script to a single server only once, and from 3.44.0 \
+         on its watchdog outlives a failed renewal. The client sends a request again after 2 s here, not after 3 s. It does not notice that Redis has \
          restarted, so it does not subscribe again: it asks when the lease that it was told of is over.",
-        "这里的 Redisson 客户端 2 秒没有答复就重发，而不是 3 秒。它察觉不到 Redis 重启过，因此不会重新订阅，要等得知的剩余租\
+        "模型依据 Redisson 3.36。从 3.37.0 起，连接单台服务器时加锁脚本只发送一次；从 3.44.0 起，续期失败后看门狗仍会继续。\
+         这里的客户端 2 秒没有答复就重发，而不是 3 秒。它察觉不到 Redis 重启过，因此不会重新订阅，要等得知的剩余租\
          约过去才再次申请。",
     )],
     glossary: &[],

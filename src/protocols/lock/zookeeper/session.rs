@@ -230,7 +230,7 @@ impl ZooKeeperLock {
     }
 
     /// The session's time-out starts again. If ZooKeeper is further than the client has heard, you may have dropped a
-    /// notification. With `guid: off` the client does not notice: released links to that mistake would no longer open.
+    /// notification.
     fn on_pong(
         &self,
         client: &mut Client,
@@ -241,9 +241,7 @@ impl ZooKeeperLock {
     ) -> Progress {
         match (&self.recipe, &client.step, left) {
             (_, Step::Holding, Some(left)) => return Progress::Renewed(left),
-            (Recipe::Sequential(recipe), Step::Waiting(_), _)
-                if recipe.guid && zxid > client.last_seen =>
-            {
+            (Recipe::Sequential(recipe), Step::Waiting(_), _) if zxid > client.last_seen => {
                 self.resume(*recipe, client, job, cx);
             }
             _ => {}

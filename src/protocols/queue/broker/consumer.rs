@@ -19,6 +19,8 @@ pub(super) struct Consumer {
     pub(super) prefetch: usize,
     /// Whether it takes tasks from others when it is idle.
     pub(super) steals: bool,
+    /// Whether it enters a task as unacknowledged itself, as with Redis. Otherwise the broker does.
+    pub(super) notes_tasks: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,6 +135,9 @@ impl Feed for Consumer {
         match message.get() {
             Some(Say::Deliver(delivery)) => {
                 client.asked = false;
+                if self.notes_tasks {
+                    cx.send(QUEUE, Say::Note(*delivery));
+                }
                 ran!(self.on_delivery(client, *delivery, cx))
             }
             Some(Say::Reset) => {
@@ -158,6 +163,10 @@ impl Feed for Consumer {
             self.steal_after(client, cx.me(), cx);
         }
         next
+    }
+
+    fn reserved(&self, client: &Client) -> Vec<PaymentId> {
+        client.reserved.iter().filter(|_| self.notes_tasks).map(|it| it.task).collect()
     }
 
     fn items(&self, client: &Client) -> Vec<Item> {

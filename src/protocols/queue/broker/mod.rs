@@ -5,14 +5,16 @@
 //! `docs/getting-started/backends-and-brokers/redis.rst` (visibility time-out). A worker reserves up to `prefetch` tasks.
 //! What is not acknowledged within the visibility time-out is handed out again, and is next in the queue. Workers look
 //! for such tasks about every 100 s, and a message keeps its delivery tag, so the first acknowledgement ends it:
-//! `kombu/transport/redis.py`.
+//! `kombu/transport/redis.py` of kombu 5.7.0.
 //!
 //! # Its mistakes
+//! - Whatever is set, `BRPOP` removes a task from Redis, and the worker enters it as unacknowledged in a second request
+//!   (`_brpop_read`, `QoS.append`). If the worker dies in between, or the reply is lost, so is the task: celery/celery#4354.
 //! - `acknowledge: early`, Celery's default, acknowledges a task right before it runs. If the worker dies, it is lost.
 //! - `effect: unkeyed`: a task that takes longer than the visibility time-out runs twice, and is credited twice.
 //!
 //! # Sharing the load
-//! `sharing` is the same broker with other ways to share: `share: pull` reserves only the task that runs. With
+//! `sharing` has a broker that notes each task as it hands it out, and other ways to share: `share: pull` reserves only the task that runs. With
 //! `share: round-robin` all tasks are dealt out at once, so a slow worker keeps its share to itself. With `share: steal`
 //! whoever is idle takes the last task that another has reserved (Blumofe and Leiserson, "Scheduling Multithreaded
 //! Computations by Work Stealing", 1999).
@@ -55,7 +57,8 @@ pub static ENTRIES: &[Entry] = &[
             let prefetch = settings.count_of(&words::PREFETCH) as usize;
             let keyed = settings.is_at(&KEYED, "keyed");
             let workload = Workload::of(settings);
-            let consumer = Consumer { workload, acknowledge, prefetch, steals: false };
+            let consumer =
+                Consumer { workload, acknowledge, prefetch, steals: false, notes_tasks: true };
             open(settings, settings.time_of(&words::VISIBILITY_TIMEOUT), keyed, consumer)
         },
     },
@@ -69,7 +72,7 @@ pub static ENTRIES: &[Entry] = &[
             let prefetch = if settings.is_at(&words::SHARE, "pull") { 1 } else { usize::MAX };
             let steals = settings.is_at(&words::SHARE, "steal");
             let (workload, acknowledge) = (Workload::of(settings), Acknowledge::Late);
-            let consumer = Consumer { workload, acknowledge, prefetch, steals };
+            let consumer = Consumer { workload, acknowledge, prefetch, steals, notes_tasks: false };
             open(settings, words::VISIBILITY, true, consumer)
         },
     },
@@ -78,7 +81,7 @@ pub static ENTRIES: &[Entry] = &[
 pub use words::NOTES;
 
 fn open(settings: &Settings, visibility: Span, keyed: bool, consumer: Consumer) -> Simulation {
-    let broker = Broker { workload: consumer.workload, visibility };
+    let broker = Broker { workload: consumer.workload, visibility, pops: consumer.notes_tasks };
     Nodes {
         queue: Member::new("broker", Role::Server, broker),
         feed: consumer,
@@ -107,6 +110,8 @@ enum Say {
     /// The worker can reserve one more.
     Get,
     Deliver(Delivery),
+    /// The worker has read the task, and enters it as unacknowledged.
+    Note(Delivery),
     Ack(Delivery),
     /// The broker has crashed and is back.
     Reset,
@@ -134,6 +139,11 @@ impl Worded for Say {
             Say::Deliver(Delivery { task, .. }) => {
                 says!("basic.deliver {task}", "gives {} a task", "把一个任务交给 {}")
             }
+            Say::Note(Delivery { task, .. }) => says!(
+                "HSET unacked {task}",
+                "enters the task as unacknowledged at {}",
+                "在 {} 把任务登记为未确认"
+            ),
             Say::Ack(Delivery { task, .. }) => {
                 says!("basic.ack {task}", "acknowledges the task to {}", "向 {} 确认任务")
             }
@@ -154,6 +164,7 @@ impl Worded for Say {
             Say::Published => short::QUEUED,
             Say::Get => short::NEXT,
             Say::Deliver(it) | Say::Stolen(Some(it)) => return short::task(it.task),
+            Say::Note(it) => return phrase!("got {}", "收到 {}", it.task),
             Say::Ack(it) => return phrase!("ack {}", "确认 {}", it.task),
             Say::Reset => short::CLOSED,
             Say::Steal => Text::new("steal?", "窃取任务"),

@@ -6,8 +6,10 @@ use crate::text::Text;
 
 pub(super) const CELERY: Text = Text::new(
     "The broker hands out tasks and waits for acknowledgements. What is not acknowledged within the visibility time-out \
-     is handed out again.",
-    "broker 分发任务并等待确认。在可见性超时之前没有确认的任务，会再次分发。",
+     is handed out again. As in Celery with Redis (kombu 5.7), the worker itself enters a task as unacknowledged: until \
+     then, the broker has forgotten it.",
+    "broker 分发任务并等待确认。在可见性超时之前没有确认的任务，会再次分发。和使用 Redis 的 Celery（kombu 5.7）一样，任务\
+     由 worker 自己登记为未确认；在此之前，broker 里没有它的记录。",
 );
 
 pub(super) const SHARING: Text = Text::new(
@@ -27,8 +29,8 @@ pub(super) const ACKNOWLEDGE: Switch = Switch {
             "late",
             Text::new("when it is done", "完成之后"),
             Text::new(
-                "If the worker dies, the task runs again. So its effect needs a key.",
-                "worker 死亡后，任务会再次执行，所以入账需要幂等键。",
+                "If the worker dies while it runs the task, the task runs again. So its effect needs a key.",
+                "worker 在执行中死亡，任务会再次执行，所以入账需要幂等键。",
             ),
         ),
         mistake(

@@ -1,7 +1,11 @@
 //! Locked jobs with a stall check, in the words and with the defaults of BullMQ.
 //!
 //! Sources: BullMQ's guide, "Stalled Jobs", and its scripts `moveToActive`, `extendLock`, `moveToFinished` and
-//! `moveStalledJobsToWait`. A worker holds a lock on its job for 30 s and renews it every 15 s. Every 30 s the queue looks
+//! `moveStalledJobsToWait`, and `lock-manager.ts`, of version 6.9.0. A worker holds a lock on its job for 30 s. It renews it
+//! after about 15 s, and from then on every 7.5 s. The lock is a key with a deadline, which also passes while Redis is down. A
+//! client sends a command again if the connection is lost before its reply.
+//!
+//! Every 30 s the queue looks
 //! for active jobs without a lock, and lets them wait again. A worker that takes one for the second time gives it up: "job
 //! stalled more than allowable limit".
 //!
@@ -51,7 +55,7 @@ fn open(settings: &Settings) -> Simulation {
     };
     Nodes {
         queue: Member::new("bullmq", Role::Server, queue),
-        feed: Locks { renewal: Span::us(lock.as_us() / 2) },
+        feed: Locks { lock },
         errand: Errand {
             enqueue: |top_ups| Message::new(Say::AddJobs(top_ups.to_vec())),
             is_queued: |message| matches!(message.get(), Some(Say::Added)),
@@ -124,11 +128,16 @@ impl Worded for Say {
 /// How workers lock jobs.
 #[derive(Clone, Copy, Debug)]
 struct Locks {
-    renewal: Span,
+    lock: Span,
 }
 
-/// The worker's job; `None` while it waits for one.
-type Job = Option<PaymentId>;
+/// A worker's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Job {
+    /// It waits for a job, and has perhaps told the queue that this one is done.
+    Awaited(Option<PaymentId>),
+    Active(PaymentId),
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Renew;
@@ -138,25 +147,30 @@ impl Timed for Renew {
         TimerWords::new(
             "extend-lock",
             Text::new("renews lock", "续期锁"),
-            Text::new("Half of {it}’s lock is over", "{it}的锁已过半"),
+            Text::new("It is time for {it} to renew its lock", "{it}到了续期锁的时候"),
         )
     }
 }
 
 impl Locks {
-    fn ask(self, cx: &mut Context<Self>) {
-        cx.send(QUEUE, Say::MoveToActive(Token::of(cx)));
+    /// Asks for the next job, and ends the one that is `done`.
+    fn ask(self, done: Option<PaymentId>, cx: &mut Context<Self>) {
+        let token = Token::of(cx);
+        cx.send(
+            QUEUE,
+            done.map_or(Say::MoveToActive(token), |job| Say::MoveToFinished(token, job)),
+        );
     }
 
     fn on_active(self, job: &mut Job, next: PaymentId, cx: &mut Context<Self>) {
-        *job = Some(next);
-        cx.set_timer(Renew, self.renewal);
+        *job = Job::Active(next);
+        cx.set_timer(Renew, Span::us(self.lock.as_us() / 2));
     }
 
     /// The answer is not waited for: a worker that has lost its lock goes on, as in BullMQ.
     fn renew(self, job: PaymentId, cx: &mut Context<Self>) {
         cx.send(QUEUE, Say::ExtendLock(Token::of(cx), job));
-        cx.set_timer(Renew, self.renewal);
+        cx.set_timer(Renew, Span::us(self.lock.as_us() / 4));
     }
 }
 
@@ -166,12 +180,12 @@ impl Feed for Locks {
     type Clock = ();
 
     fn start(&self, _: &mut Context<Self>) -> Job {
-        None
+        Job::Awaited(None)
     }
 
     fn restart(&self, cx: &mut Context<Self>) -> Job {
-        self.ask(cx);
-        None
+        self.ask(None, cx);
+        Job::Awaited(None)
     }
 
     fn on_message(
@@ -181,26 +195,26 @@ impl Feed for Locks {
         message: &Message,
         cx: &mut Context<Self>,
     ) -> (Rule, Heard) {
-        match message.get() {
-            Some(Say::Active(token, next)) if *token == Token::of(cx) && job.is_none() => {
+        match (message.get(), *job) {
+            (Some(Say::Active(token, next)), Job::Awaited(_)) if *token == Token::of(cx) => {
                 (rule!(self.on_active(job, *next, cx)), Heard::Task(*next))
             }
-            Some(Say::Reset) if job.is_none() => ran!(self.ask(cx)),
+            (Some(Say::Reset), Job::Awaited(done)) => ran!(self.ask(done, cx)),
             _ => IGNORED,
         }
     }
 
     fn finish(&self, job: &mut Job, done: PaymentId, cx: &mut Context<Self>) -> Option<PaymentId> {
-        *job = None;
+        *job = Job::Awaited(Some(done));
         cx.cancel_timer(Renew);
-        cx.send(QUEUE, Say::MoveToFinished(Token::of(cx), done));
+        self.ask(Some(done), cx);
         None
     }
 
     fn on_timer(&self, job: &mut Job, _: Renew, cx: &mut Context<Self>) -> (Rule, Heard) {
         match *job {
-            Some(job) => ran!(self.renew(job, cx)),
-            None => IGNORED,
+            Job::Active(job) => ran!(self.renew(job, cx)),
+            Job::Awaited(_) => IGNORED,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::{AMOUNT, Workload, cards, event, in_hand, short};
 use super::{Say, Token};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::kernel::{Clock, Countdown, Dated, NodeId, Rule, Span};
 use crate::ledger::{PaymentId, Score, Settlement};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Slip, Stamp};
@@ -22,8 +22,8 @@ pub(super) struct Queue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum State {
     Waiting,
-    /// With the token of its lock, unless that has expired.
-    Active(Option<Token>),
+    /// With the token and the deadline of its lock, unless that has expired.
+    Active(Option<(Token, Countdown)>),
     Completed,
     Failed,
 }
@@ -44,7 +44,19 @@ pub(super) struct Jobs {
     all: Vec<Job>,
 }
 
-impl Dated for Jobs {}
+impl Dated for Jobs {
+    fn is_dated(&self) -> bool {
+        self.all.iter().any(|job| matches!(job.state, State::Active(Some(_))))
+    }
+
+    fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown)) {
+        for job in &mut self.all {
+            if let State::Active(Some((_, left))) = &mut job.state {
+                change(left);
+            }
+        }
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Timer {
@@ -93,8 +105,8 @@ impl Actor for Queue {
         }
         self.workload.workers().for_each(|worker| cx.send(worker, Say::Reset));
         for job in cx.disk().all.clone() {
-            if let State::Active(Some(_)) = job.state {
-                cx.set_timer(Timer::Lock(job.id), self.lock);
+            if let State::Active(Some((_, left))) = job.state {
+                cx.set_timer(Timer::Lock(job.id), left.local());
             }
         }
         Idle::new()
@@ -125,6 +137,10 @@ impl Actor for Queue {
         }
     }
 
+    fn clock(&self, timer: &Timer) -> Clock {
+        if let Timer::Lock(_) = timer { Clock::Wall } else { Clock::Monotonic }
+    }
+
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let row = |job: &Job| {
             let state = match job.state {
@@ -147,7 +163,7 @@ impl Actor for Queue {
         for &Job { id, state, .. } in &node.disk.all {
             disk.push(match state {
                 State::Active(lock) => {
-                    cards::leased(id, lock.map(|it| it.worker), node.remaining(&Timer::Lock(id)))
+                    cards::leased(id, lock.map(|it| it.0.worker), node.remaining(&Timer::Lock(id)))
                         .into()
                 }
                 State::Failed => {
@@ -181,11 +197,17 @@ fn write<T>(change: impl FnOnce(&mut Jobs) -> T, cx: &mut Context) -> T {
 impl Jobs {
     /// The job, if this token locks it.
     fn locked(&mut self, token: Token, id: PaymentId) -> Option<&mut Job> {
-        self.all.iter_mut().find(|job| job.id == id && job.state == State::Active(Some(token)))
+        let is_its =
+            |job: &Job| matches!(job.state, State::Active(Some((owner, _))) if owner == token);
+        self.all.iter_mut().find(|job| job.id == id && is_its(job))
     }
 }
 
 impl Queue {
+    fn locked_by(&self, token: Token) -> State {
+        State::Active(Some((token, Countdown::of(self.lock))))
+    }
+
     fn add_jobs(&self, idle: &mut Idle, from: NodeId, new: &[PaymentId], cx: &mut Context) {
         let add = |jobs: &mut Jobs| {
             for id in new {
@@ -216,7 +238,7 @@ impl Queue {
             let lock_next = |jobs: &mut Jobs| {
                 let next = jobs.all.iter_mut().find(|job| job.state == State::Waiting)?;
                 let fails = next.stalls > self.most_stalls;
-                next.state = if fails { State::Failed } else { State::Active(Some(token)) };
+                next.state = if fails { State::Failed } else { self.locked_by(token) };
                 Some((next.id, fails))
             };
             let Some((job, fails)) = write(lock_next, cx) else { return };
@@ -233,8 +255,10 @@ impl Queue {
 
     /// Only whoever has the lock can renew it.
     fn extend_lock(&self, token: Token, id: PaymentId, cx: &mut Context) {
-        let renew =
-            |jobs: &mut Jobs| jobs.locked(token, id).map(|job| job.stalled = false).is_some();
+        let renew = |jobs: &mut Jobs| {
+            let job = jobs.locked(token, id);
+            job.map(|job| (job.stalled, job.state) = (false, self.locked_by(token))).is_some()
+        };
         if write(renew, cx) {
             cx.set_timer(Timer::Lock(id), self.lock);
         }

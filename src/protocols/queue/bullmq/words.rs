@@ -19,8 +19,8 @@ pub(super) const LOCK: Quantity = Quantity {
     name: "lock-duration",
     title: Text::new("Lock duration", "锁的时长"),
     gloss: Text::new(
-        "How long a worker’s lock on its job lasts. It is renewed after half of that.",
-        "worker 对任务的锁持续多久。过半时续期。",
+        "How long a worker’s lock on its job lasts. It is renewed after half of that, and then every quarter.",
+        "worker 对任务的锁持续多久。过半时首次续期，之后每过四分之一续期一次。",
     ),
     range: Range::Time { default: Span::s(30), least: Span::ms(100), most: Span::s(3_600) },
 };
@@ -47,9 +47,9 @@ pub(super) const STALLS: Quantity = Quantity {
 
 pub const NOTES: Notes = Notes {
     limits: &[Text::new(
-        "The queue itself looks for stalled jobs; in BullMQ a worker’s clock starts the check. Jobs do not throw, so \
+        "This follows BullMQ 6.9, but the queue itself looks for stalled jobs; there a worker’s clock starts the check. Jobs do not throw, so \
          nothing is retried.",
-        "停滞检查由队列自己进行；在 BullMQ 中由 worker 的定时器触发。任务不会抛出异常，所以没有重试。",
+        "模型依据 BullMQ 6.9，但停滞检查由队列自己进行；在 BullMQ 中由 worker 的定时器触发。任务不会抛出异常，所以没有重试。",
     )],
     glossary: &[],
 };

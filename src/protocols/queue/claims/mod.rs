@@ -2,7 +2,7 @@
 //! works without an open transaction, and ends the job in another one.
 //!
 //! Sources: Delayed::Job (`lib/delayed/backend/active_record.rb`), ShedLock (`JdbcTemplateLockProvider`), db-scheduler
-//! (`JdbcTaskRepository`).
+//! 16.12 (`JdbcTaskRepository`, `Scheduler.updateHeartbeatForExecution`).
 //!
 //! # Its mistakes
 //! - `clock: worker`: whether a claim is over is a question of the time, and each worker answers it by its own clock. One
@@ -165,7 +165,8 @@ impl Claims {
         }
     }
 
-    /// Shows that the worker is alive, for another lease.
+    /// Shows that the worker is alive, for another lease. If the claim is lost, db-scheduler only tells its listeners, and
+    /// the work goes on.
     fn extend(self, job: PaymentId, cx: &mut Cx) {
         cx.send(QUEUE, Statement::Extend(Token::of(cx), job, self.lease(cx)));
         self.schedule_heartbeat(cx);
@@ -212,7 +213,6 @@ impl Feed for Claims {
         match (*client, *answer) {
             _ if *token != Token::of(cx) => IGNORED,
             (Client::Claim(_), Outcome::Claimed(job)) => ran!(self.on_claimed(client, job, cx)),
-            (Client::Work(_), Outcome::Extended(false)) => ran!(self.start_over(client, cx)),
             (Client::End, Outcome::Ended(own)) => ran!(self.on_ended(client, own, cx)),
             _ => IGNORED,
         }
