@@ -28,8 +28,9 @@ const MOST_BYTES: u64 = 512 << 20;
 const MOST_PAR: u8 = 3;
 
 /// Leads to the form.
-const OTHER: Text = Text::new("Other bounds", "其他范围");
-const BREAKS: Text = Text::new("It breaks", "会被违反");
+const OTHER: Text = Text::new("Other bounds", "调整范围");
+const HOLDS: Text = Text::new("It holds", "成立");
+const BREAKS: Text = Text::new("It breaks", "发现反例");
 const OPENED: Text = Text::new(
     "The run is open at the step that breaks the law.",
     "这次运行已经打开，停在违反不变量的那一步。",
@@ -183,10 +184,10 @@ impl Search {
             Some(Outcome::Broken(_)) => (BREAKS, Tone::Bad),
             Some(Outcome::Holds) if say::unshown_mistake(&self.survey).is_none() => {
                 let blocks = Text::new("It holds, but it can block", "成立，但可能阻塞");
-                let holds = (Text::new("It holds", "成立"), Tone::Good);
-                self.survey.blocking().map_or(holds, |_| (blocks, Tone::Open))
+                self.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
             }
-            _ => (Text::new("Not decided", "未有定论"), Tone::Open),
+            Some(Outcome::Holds) if self.survey.question.laws.len() == 1 => (HOLDS, Tone::Open),
+            _ => (Text::new("Not decided", "尚无结论"), Tone::Open),
         }
     }
 
@@ -194,7 +195,10 @@ impl Search {
         Item {
             at: row.standing.word().say(lang).to_owned(),
             text: row.law.title.say(lang).to_owned(),
-            note: row.faults,
+            note: match row.shown_by {
+                Some(_) => row.faults + Text::new(" · Show the run", " · 查看这次运行").say(lang),
+                None => row.faults,
+            },
             tone: match row.standing {
                 Standing::Holds => Tone::Good,
                 Standing::Broken => Tone::Bad,
@@ -253,8 +257,12 @@ impl Job for Search {
         } else {
             buttons.push(random::button(lang));
         }
-        let rows = say::rows(lang, &self.survey).into_iter().map(|row| self.item(lang, row));
-        let sheet = sheet.with(Block::Buttons(buttons)).with(Block::List(rows.collect()));
+        let mut rows: Vec<Item> =
+            say::rows(lang, &self.survey).into_iter().map(|row| self.item(lang, row)).collect();
+        // Those that lead to a run come first.
+        rows.sort_by_key(|row| row.place.is_none());
+        let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
+        let sheet = sheet.with(Block::Buttons(buttons)).with(Block::List(rows)).with(bounds);
         let draws = Text::new(
             "The search uses the shortest delays and waits (seed least) and tries everything else.",
             "延迟和等待都取最小值（seed least），其他可能性全部尝试。",

@@ -146,8 +146,7 @@ pub fn happened(lang: Lang, happened: &Happened) -> String {
     let events = happened.events.iter().map(|(verb, steps)| (verb.label, *steps));
     let one = |(what, steps): (Text, u64)| format!("{} {}", what.say(lang), with_commas(steps));
     let all: Vec<String> = std::iter::once(restarts).chain(events).map(one).collect();
-    let words =
-        Text::new("What happened, and in how many steps: {}.", "发生了什么，各在多少步中：{}。");
+    let words = Text::new("Events seen, each with its count: {}.", "各类事件出现的次数：{}。");
     fill(words.say(lang), &[&all.join(sep(lang))])
 }
 
@@ -176,8 +175,8 @@ pub fn round(lang: Lang, bounds: &Bounds, faults: u8) -> String {
         (Lang::Zh, Way::Asynchronous { .. }, _) => "正在尝试事件的每一种顺序。".into(),
         (Lang::En, _, 0) => "First the run without faults.".into(),
         (Lang::Zh, _, 0) => "先试没有故障的运行。".into(),
-        (Lang::En, _, 1) => "Now every run with 1 fault.".into(),
-        (Lang::En, ..) => format!("Now every run with up to {faults} faults."),
+        (Lang::En, _, 1) => "Trying every run with 1 fault.".into(),
+        (Lang::En, ..) => format!("Trying every run with up to {faults} faults."),
         (Lang::Zh, ..) => format!("现在尝试最多 {faults} 个故障的每一种运行。"),
     }
 }
@@ -223,11 +222,11 @@ pub fn broken_without_time(lang: Lang, found: &Found, states: u64) -> String {
 pub(super) const fn reason(why: Why) -> Text {
     match why {
         Why::Memory => Text::new("out of memory", "内存不足"),
-        Why::Stopped => Text::new("you stopped it", "被你停止"),
+        Why::Stopped => Text::new("you stopped it", "搜索已手动停止"),
         Why::OutsideBounds => Text::new("some runs went beyond the bounds", "有些运行超出了界限"),
-        Why::Depth | Why::States | Why::AnotherIsBroken => {
-            Text::new("a bound was reached", "到达了界限")
-        }
+        Why::Depth => Text::new("the limit on steps was reached", "到达了步数上限"),
+        Why::States => Text::new("the limit on states was reached", "到达了状态数上限"),
+        Why::AnotherIsBroken => Text::new("another law broke first", "另一条不变量先被违反"),
     }
 }
 

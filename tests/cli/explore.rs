@@ -54,7 +54,10 @@ fn a_search_that_gives_up_says_what_is_certain() {
     assert_eq!(output.status.code(), Some(3), "{}", stderr(&output));
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     assert!(
-        text.lines().next().unwrap().ends_with("Certain so far: no law breaks under 1 fault."),
+        text.lines()
+            .next()
+            .unwrap()
+            .ends_with("Certain so far: “An order is charged once” holds under 1 fault."),
         "{text}"
     );
     assert_eq!(json(&run(&[&question[..], &["--json"]].concat()))["proved"], 1);
@@ -310,17 +313,20 @@ fn runs_that_a_limit_cut_off_are_counted_and_an_unset_limit_rises() {
         code == Some(0) && text.lines().next().unwrap().contains(". Limits cut off "),
         "{text}"
     );
-    assert!(text.contains(" runs with more than 12 messages under way."), "{text}");
+    assert!(text.contains(" runs in which the messages under way exceeded 12."), "{text}");
     let (_, text) = said("agree/raft --max-pauses 1 --law one_leader_a_term");
-    assert!(!text.contains("more than 12 messages"), "{text}");
+    assert!(!text.contains("exceeded 12."), "{text}");
 }
 
 #[test]
 fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
-    for mistake in ["cache/leases --set order=cache-first", "commit/saga --set order=credit-first"]
-    {
+    for mistake in [
+        "cache/leases --set order=cache-first",
+        "commit/saga --set order=credit-first",
+        "commit/three-phase",
+    ] {
         let (code, text) = said(mistake);
-        assert!(code == Some(1) && text.contains("so the search took one that does: "), "{text}");
+        assert!(code == Some(1) && text.contains("To show it, the search used: "), "{text}");
     }
     let (code, text) = said("commit/saga --set order=credit-first --set bob=saves");
     let headline = "No law breaks under 1 fault, but “order credit-first” is a known mistake";

@@ -181,7 +181,7 @@ test("a search can be paused, resumed and stopped", async () => {
   await title(page, "Searching …").waitFor();
   await inLab(page, "Stop here").click();
   await title(page, "Not decided").waitFor();
-  await lab(page).getByText(/^Not decided: you stopped it\. Certain so far: no law breaks /).waitFor();
+  await lab(page).getByText(/^Not decided: you stopped it\. Certain so far: “Money is conserved” holds /).waitFor();
   await close();
 });
 
@@ -256,7 +256,7 @@ for (const { width, height, touch } of sizes) {
       test(`at ${width} × ${height}, ${theme}, ${language}, what starts a search is in sight`, async () => {
         const { page, close } = await site.open({ ...still, width, height, touch, theme, language });
         for (const [open, begin] of names) {
-          await openForm(page, open, { "寻找反例": "其他范围" }[open]);
+          await openForm(page, open, { "寻找反例": "调整范围" }[open]);
           await focusIs(page.locator("#lab-title"));
           const start = inLab(page, begin);
           await start.waitFor();

@@ -41,7 +41,8 @@ pub(super) fn run(
     let Some(found) = found else {
         let faults = if let Way::Timed { faults } = question.bounds.way { faults } else { 0 };
         let stopped = Some("random runs prove nothing");
-        return Ok(ExploreReport { verdict: "unfinished", faults, stopped, ..report });
+        let notes = [say::known_mistakes(Lang::En, from.setup()), report.notes].concat();
+        return Ok(ExploreReport { verdict: "unfinished", faults, stopped, notes, ..report });
     };
     let title = format!("Found by random runs: {} broken", found.laws[0].name);
     Ok(ExploreReport {

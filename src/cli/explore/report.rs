@@ -145,7 +145,8 @@ pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<Stri
 
 fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
     let laws = names(&found.laws).join(", ");
-    script(found, &part.from, &format!("Found by search: {laws} broken by {}", found.faults))
+    let verb = if let Purpose::Outage { .. } = part.purpose { "blocked" } else { "broken" };
+    script(found, &part.from, &format!("Found by search: {laws} {verb} by {}", found.faults))
 }
 
 impl ExploreReport {

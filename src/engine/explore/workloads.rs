@@ -14,7 +14,7 @@ use crate::protocols::settings::{Setting, Value};
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Workload {
     protocol: &'static str,
-    /// A switch and its value, as scripts write them. So are the settings.
+    /// A switch and its value, as scripts write them. So are the settings. Empty if the protocol itself is the mistake.
     mistake: &'static str,
     law: Law,
     settings: &'static [&'static str],
@@ -95,6 +95,7 @@ const WORKLOADS: &[Workload] = &[
     shows("two-phase", "refusal-log lazy", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
         .under(&[Crash, Drop, Delay])
         .of(&["transfers"]),
+    shows("three-phase", "", Law::A_TRANSFER_IS_ATOMIC).under(&[Cut, Cut]),
     shows("paxos-commit", "acceptors 1", Law::EVERY_TRANSFER_IS_SETTLED)
         .under(&[Crash])
         .of(&["transfers"]),
@@ -183,20 +184,27 @@ const ONLY_COSTLY: &[&str] = &[
 /// A listed mistake that a setup has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Mistake {
-    pub(crate) setting: Setting,
+    /// `None`: it has this flaw whatever is set.
+    pub(crate) setting: Option<Setting>,
     pub(crate) breaks_a_law: bool,
     pub(crate) workload: Option<&'static Workload>,
 }
 
 impl Mistake {
     pub(crate) fn all_in(setup: &Setup) -> impl Iterator<Item = Mistake> {
-        setup.settings.iter().filter_map(|setting| {
-            let Value::Choice(choice) = setting.value else { return None };
-            let name = setting.to_string();
-            let is_its = |it: &&Workload| it.mistake == name && it.protocol == setup.entry.id;
-            let (workload, breaks_a_law) =
-                (WORKLOADS.iter().find(is_its), !ONLY_COSTLY.contains(&&*name));
-            choice.is_mistake.then_some(Mistake { setting, breaks_a_law, workload })
+        let workload = |name: &str| {
+            WORKLOADS.iter().find(|it| it.mistake == name && it.protocol == setup.entry.id)
+        };
+        let is_mistake =
+            |it: &Setting| matches!(it.value, Value::Choice(choice) if choice.is_mistake);
+        let settings = setup.settings.iter().filter(is_mistake).map(Some);
+        settings.chain(workload("").map(|_| None)).map(move |setting| {
+            let name = setting.map(|it| it.to_string()).unwrap_or_default();
+            Mistake {
+                setting,
+                breaks_a_law: !ONLY_COSTLY.contains(&&*name),
+                workload: workload(&name),
+            }
         })
     }
 }
@@ -294,7 +302,7 @@ mod tests {
 
     #[test]
     fn a_workload_breaks_its_law_only_with_its_mistake() {
-        for workload in WORKLOADS {
+        for workload in WORKLOADS.iter().filter(|it| !it.mistake.is_empty()) {
             let entry = catalog::all().find(|it| it.id == workload.protocol).expect("it exists");
             let (switch, value) = workload.mistake.split_once(' ').expect("a switch and its value");
             let values =

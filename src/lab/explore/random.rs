@@ -68,10 +68,8 @@ impl Job for Random {
         );
         let (sheet, buttons) = match &self.found {
             Some((law, shown)) => {
-                let small = Text::new(
-                    "Faults that the breach does not need were left out.",
-                    "与违反无关的故障已经去掉。",
-                );
+                let small =
+                    Text::new("Unneeded faults were removed.", "与违反无关的故障已经去掉。");
                 let sheet =
                     Sheet { runs: vec![shown.script.clone()], ..Sheet::new(BREAKS.say(lang)) }
                         .saying(Tone::Bad, headline)
@@ -81,10 +79,11 @@ impl Job for Random {
             }
             None if self.has_ended => {
                 let sheet = Sheet::new(Text::new("Nothing found", "没有发现问题").say(lang));
-                (
-                    sheet.saying(Tone::Open, headline),
-                    vec![more, button(OTHER, Command::Form(Goal::Break))],
-                )
+                let mistakes = say::known_mistakes(lang, self.from.setup()).into_iter();
+                let sheet = mistakes.fold(sheet.saying(Tone::Open, headline), |sheet, it| {
+                    sheet.saying(Tone::Plain, it)
+                });
+                (sheet, vec![more, button(OTHER, Command::Form(Goal::Break))])
             }
             None => {
                 let sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));

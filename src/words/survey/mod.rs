@@ -3,14 +3,15 @@
 mod notes;
 mod rows;
 
-pub(crate) use notes::notes;
+pub(crate) use notes::{known_mistakes, notes};
 pub(crate) use rows::{Row, Standing, rows};
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
+use super::narrate::span;
 use super::text::fill;
 use super::{Lang, Text};
 use crate::engine::explore::{
-    Bounds, Fault, Faults, Finding, Mistake, Outcome, Purpose, Survey, Way,
+    Bounds, Fault, Faults, Finding, Mistake, Outcome, Part, Purpose, Survey, Way,
 };
 use crate::kernel::NodeId;
 use crate::ledger::Law;
@@ -21,7 +22,7 @@ pub(crate) fn headline(lang: Lang, survey: &Survey) -> String {
     let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
         return String::new();
     };
-    let safe = safe(lang, survey, first);
+    let safe = holds(lang, survey, &first.part.question.bounds);
     let verdict = match (survey.worst_breach(), &answer.outcome) {
         (Some((finding, law)), _) => {
             let breach = breach(lang, finding, law);
@@ -41,19 +42,19 @@ pub(crate) fn headline(lang: Lang, survey: &Survey) -> String {
                 }
             };
             let stopped =
-                say(Text::new("Not decided: {}.", "未有定论：{}。"), &[reason(*why).say(lang)]);
+                say(Text::new("Not decided: {}.", "尚无结论：{}。"), &[reason(*why).say(lang)]);
             let Some(certain) = certain else { return stopped };
             let words = Text::new("{} Certain so far: {}.", "{}目前可以确定：{}。");
-            say(words, &[&stopped, &none_breaks(lang, survey, &certain, "no")])
+            say(words, &[&stopped, &holds(lang, survey, &certain)])
         }
         (None, _) => match (unshown_mistake(survey), survey.blocking()) {
-            (Some(Mistake { setting, .. }), _) => {
-                let words = Text::new(
-                    "“{}” is a known mistake, which this search does not show",
-                    "“{}”是已知的错误做法，只是这次搜索没有暴露它",
-                );
-                let held = none_breaks(lang, survey, &first.part.question.bounds, "No");
-                say(BUT, &[&held, &say(words, &[&setting.to_string()])])
+            (Some(mistake), _) => {
+                let under = under(lang, survey, &first.part.question.bounds);
+                let none = say(Text::new("No law breaks {}", "{}没有不变量被违反"), &[&under]);
+                let held = if survey.question.laws.len() > 1 { &none } else { &safe };
+                let words =
+                    Text::new("{}, which this search does not show", "{}，只是这次搜索没有暴露它");
+                say(BUT, &[held, &say(words, &[&is_known(lang, mistake)])])
             }
             (None, Some((node, finding))) => {
                 say(BUT, &[&safe, &blocks(lang, survey, node, finding)])
@@ -77,13 +78,26 @@ const BUT: Text = Text::new("{}, but {}.", "{}，但{}。");
 
 /// Returns a listed mistake that is set and breaks a law, although the survey has not found how.
 pub(crate) fn unshown_mistake(survey: &Survey) -> Option<Mistake> {
-    let judges_all = survey.question.laws.len() > 1 && survey.breaches().next().is_none();
-    Mistake::all_in(survey.from.setup()).find(|it| judges_all && it.breaks_a_law)
+    Mistake::all_in(survey.from.setup())
+        .find(|it| it.breaks_a_law && survey.breaches().next().is_none())
+}
+
+/// `“fencing off” is a known mistake`
+fn is_known(lang: Lang, mistake: Mistake) -> String {
+    let Some(setting) = mistake.setting else {
+        return Text::new("this protocol has a known flaw", "这个协议有已知的缺陷")
+            .say(lang)
+            .to_owned();
+    };
+    fill(
+        Text::new("“{}” is a known mistake", "“{}”是已知的错误做法").say(lang),
+        &[setting.to_string()],
+    )
 }
 
 /// `The money is safe under 1 fault`, or the same of the laws that were named.
-fn safe(lang: Lang, survey: &Survey, first: &Finding) -> String {
-    let (asked, under) = (&survey.question.laws, under(lang, survey, &first.part.question.bounds));
+fn holds(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+    let (asked, under) = (&survey.question.laws, under(lang, survey, bounds));
     let all = survey.from.world().laws();
     match asked[..] {
         [law] => {
@@ -97,14 +111,6 @@ fn safe(lang: Lang, survey: &Survey, first: &Finding) -> String {
             Text::new("Every judged law holds {}", "{}所判断的不变量都成立").say(lang),
             &[under],
         ),
-    }
-}
-
-/// `no law breaks under 1 fault`, where `no` is the English sentence's first word.
-fn none_breaks(lang: Lang, survey: &Survey, bounds: &Bounds, no: &str) -> String {
-    match lang {
-        Lang::En => format!("{no} law breaks {}", under(lang, survey, bounds)),
-        Lang::Zh => format!("{}没有不变量被违反", under(lang, survey, bounds)),
     }
 }
 
@@ -127,7 +133,15 @@ fn with(lang: Lang, finding: &Finding) -> String {
         (.., Faults::NONE) => Text::new("with no faults", "在没有故障时就"),
         _ => Text::new("with {}", "在 {}后"),
     };
-    words.say(lang).replace("{}", &faults(lang, used))
+    let takes = words.say(lang).replace("{}", &faults(lang, used));
+    let Part { purpose, from, .. } = &finding.part;
+    let when = match purpose {
+        Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
+        // A search from the start has only the first request behind it.
+        _ if from.len() > 1 => Text::new("{} after the first steps", "在已有步骤之后，{}"),
+        _ => return takes,
+    };
+    fill(when.say(lang), &[takes])
 }
 
 /// `1 crash of the coordinator blocks the transfer`
@@ -190,13 +204,22 @@ fn under(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
         let words = Text::new("only {} may fail", "出故障的节点仅限 {}");
         details.push(fill(words.say(lang), &[names(lang, survey, victims)]));
     }
-    let words = match details[..] {
-        [] => Text::new("under {}", "在 {}下"),
-        [_] => Text::new("under {} ({})", "在 {}（{}）下"),
-        _ => Text::new("under {} ({}; {})", "在 {}（{}；{}）下"),
+    if bounds.within < Bounds::outlasting(survey.from.setup()) {
+        details.push(fill(
+            Text::new("in the first {}", "仅在前 {}内").say(lang),
+            &[span(lang, bounds.within)],
+        ));
+    }
+    let words = if details.is_empty() {
+        Text::new("under {}", "在 {}下")
+    } else {
+        Text::new("under {} ({})", "在 {}（{}）下")
     };
-    details.insert(0, what);
-    fill(words.say(lang), &details)
+    words.say(lang).replacen("{}", &what, 1).replacen(
+        "{}",
+        &details.join(Text::new("; ", "；").say(lang)),
+        1,
+    )
 }
 
 /// `1 run`, `1,200 runs`

@@ -1,8 +1,9 @@
 //! The notes below a survey's table, a sentence or two each: the workload, the bounds, and what was left out.
 
-use super::counted_runs;
+use super::{counted_runs, is_known};
+use crate::catalog::Setup;
 use crate::engine::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, Survey, Way};
-use crate::protocols::settings::Value;
+use crate::protocols::settings::{Setting, Value};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
 use crate::words::narrate::span;
 use crate::words::text::fill;
@@ -14,7 +15,7 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     let mut notes = mistakes(lang, survey);
     let held = survey.findings.iter().filter(|it| it.answer.outcome == Outcome::Holds);
     let held = held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. }));
-    notes.extend(held.flat_map(|it| cut_off(lang, it.cut_off)));
+    notes.extend(cut_off(lang, held.map(|it| it.cut_off).collect()));
     notes.extend(faults(lang, bounds));
     if survey
         .findings
@@ -22,8 +23,8 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         .any(|it| it.part.purpose == Purpose::Asked && it.part.question.bounds != *bounds)
     {
         let in_the_end = Text::new(
-            "Pauses and cuts may last for ever, so what must happen in the end is not asked under them.",
-            "暂停和断链可能永不结束，所以不在这两种故障下判断“最终必须发生”的不变量。",
+            "Pauses and cuts may last for ever, so settlement is not checked under them.",
+            "暂停和断链可能永不结束，所以不在这两种故障下检查最终是否有结果。",
         );
         notes.push(in_the_end.say(lang).to_owned());
     }
@@ -40,56 +41,73 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     notes
 }
 
+/// Explains each listed mistake of a setup, for an answer that has not shown it.
+pub(crate) fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
+    let explain = |mistake: Mistake| match mistake.setting {
+        Some(setting @ Setting { value: Value::Choice(choice), .. }) => {
+            let (words, subject) = if mistake.breaks_a_law {
+                (Text::new("{}. {}", "{}。{}"), is_known(lang, mistake))
+            } else {
+                (
+                    Text::new(
+                        "“{}” breaks no law, but it costs. {}",
+                        "“{}”不违反不变量，但有代价。{}",
+                    ),
+                    setting.to_string(),
+                )
+            };
+            fill(words.say(lang), &[&subject, choice.gloss.say(lang)])
+        }
+        _ => setup.entry.gloss.say(lang).to_owned(),
+    };
+    Mistake::all_in(setup).map(explain).collect()
+}
+
 /// Says which workload the search took by itself, or else what the listed mistakes in the settings do.
 fn mistakes(lang: Lang, survey: &Survey) -> Vec<String> {
     let Some((finding, _)) = survey.breaches().next() else {
-        let gloss = |Mistake { setting, breaks_a_law, .. }| {
-            let Value::Choice(choice) = setting.value else { return None };
-            let words = if breaks_a_law {
-                Text::new("“{}” is a known mistake. {}", "“{}”是已知的错误做法。{}")
-            } else {
-                Text::new("“{}” breaks no law, but it costs. {}", "“{}”不违反不变量，但有代价。{}")
-            };
-            Some(fill(words.say(lang), &[&setting.to_string(), choice.gloss.say(lang)]))
-        };
-        return Mistake::all_in(survey.from.setup()).filter_map(gloss).collect();
+        return known_mistakes(lang, survey.from.setup());
     };
-    let Purpose::Mistake(Mistake { setting, workload, .. }) = finding.part.purpose else {
-        return Vec::new();
-    };
+    let Purpose::Mistake(mistake) = finding.part.purpose else { return Vec::new() };
     let own = survey.from.setup().settings.changed();
     let added =
         finding.part.from.setup().settings.changed().into_iter().filter(|it| !own.contains(it));
-    let mut took: Vec<String> = added.map(|it| it.to_string()).collect();
-    let bounds = &finding.part.question.bounds;
-    if workload.is_some_and(|it| !it.opening.is_empty()) {
+    let mut took: Vec<String> = added.map(|it| format!("{}={}", it.name, it.value)).collect();
+    let faults = finding.part.question.bounds.faults;
+    if mistake.workload.is_some_and(|it| !it.opening.is_empty()) {
         took.push(
             Text::new("an opening with several faults", "一段含多个故障的开局")
                 .say(lang)
                 .to_owned(),
         );
-    } else {
-        took.push(crate::words::explore::faults(lang, bounds.faults));
+    } else if faults.total() > 0 {
+        took.push(crate::words::explore::faults(lang, faults));
     }
     let words = Text::new(
-        "The usual workload does not show the mistake “{}”, so the search took one that does: {}.",
-        "通常的负载暴露不出错误做法“{}”，所以搜索改用了能暴露它的负载：{}。",
+        "The usual search finds nothing, but {}. To show it, the search used: {}.",
+        "通常的搜索没有发现问题，但{}。为了暴露它，搜索改用了：{}。",
     );
-    vec![fill(words.say(lang), &[setting.to_string(), took.join(sep(lang))])]
+    vec![fill(words.say(lang), &[is_known(lang, mistake), took.join(sep(lang))])]
 }
 
-fn cut_off(lang: Lang, it: CutOff) -> impl Iterator<Item = String> {
+/// Counts the runs that each limit cut off in several searches, and names the lowest value that it had.
+fn cut_off(lang: Lang, all: Vec<CutOff>) -> impl Iterator<Item = String> {
     let crowded = Text::new(
-        "Not followed to the end: {} with more than {} messages under way.",
+        "Not followed to the end: {} in which the messages under way exceeded {}.",
         "没有搜完：{}，在途消息超过了 {} 条。",
     );
     let endless = Text::new(
         "Not followed to the end: {} that still went on {} steps after the last fault.",
         "没有搜完：{}，在最后一个故障之后 {} 步仍未结束。",
     );
-    let both = [(crowded, it.crowded, it.under_way.into()), (endless, it.endless, it.longest)];
-    both.into_iter().filter(|(_, runs, _)| *runs > 0).map(move |(words, runs, limit)| {
-        fill(words.say(lang), &[counted_runs(lang, runs), with_commas(limit.into())])
+    let by_limit: [(Text, Vec<(u64, u32)>); 2] = [
+        (crowded, all.iter().map(|it| (it.crowded, it.under_way.into())).collect()),
+        (endless, all.iter().map(|it| (it.endless, it.longest)).collect()),
+    ];
+    by_limit.into_iter().filter_map(move |(words, counts)| {
+        let limit = counts.iter().filter(|(runs, _)| *runs > 0).map(|(_, limit)| *limit).min()?;
+        let runs = counted_runs(lang, counts.iter().map(|(runs, _)| runs).sum());
+        Some(fill(words.say(lang), &[runs, with_commas(limit.into())]))
     })
 }
 
@@ -100,14 +118,14 @@ fn faults(lang: Lang, bounds: &Bounds) -> Vec<String> {
         let kinds: Vec<&str> = bounds.faults.kinds().map(|fault| kind(lang, fault)).collect();
         let words = Text::new(
             "Faults tried, at every moment of the first {}: {}.",
-            "在前 {} 内的每个时刻尝试了：{}。",
+            "在前 {}内的每个时刻尝试了：{}。",
         );
         notes.push(fill(words.say(lang), &[span(lang, bounds.within), kinds.join(sep(lang))]));
     }
     if bounds.any_time {
         let words = Text::new(
-            "The last request also came at any later moment, with 1 fault at most.",
-            "最后一个请求也尝试过在之后的任意时刻到来，此时最多 1 个故障。",
+            "The last request was also tried at every later time, with at most 1 fault.",
+            "还尝试了让最后一个请求在之后任意时刻到达，此时最多 1 个故障。",
         );
         notes.push(words.say(lang).to_owned());
     }

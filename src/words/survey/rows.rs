@@ -76,7 +76,9 @@ fn outage_row(lang: Lang, survey: &Survey, standing: Standing) -> Option<Row<'_>
     let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
         .filter(|(node, it)| match it.answer.outcome {
             // While a gateway is down, nothing happens that a law could judge.
-            Outcome::Holds => standing == Standing::Holds && servers.contains(node),
+            Outcome::Holds => {
+                standing == Standing::Holds && servers.contains(node) && it.cut_off.runs() == 0
+            }
             Outcome::Broken(_) => standing == Standing::Blocked,
             Outcome::Unfinished(_) => false,
         })
