@@ -17,7 +17,7 @@ const LINKS: &str = include_str!("../data/released/links.txt");
 const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
 
 /// Their runs ended in a way that the real servers do not, and the page says that they end differently now.
-const CORRECTED: [&str; 1] = ["longer-than-the-time-out"];
+const CORRECTED: [&str; 2] = ["longer-than-the-time-out", "the-orphan-in-the-queue"];
 
 /// The link's 54 steps once led to a broken law. Now they end before it, and the page says so.
 const CUT_SHORT: &str = "nobody-waits";

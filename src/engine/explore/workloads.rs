@@ -76,7 +76,11 @@ const WORKLOADS: &[Workload] = &[
         "ask-again 25s",
         "bank-timeout 90s",
     ]),
-    shows("row", "release-by timestamp", ORDER_SETTLED).with(&["take-over off"]).under(&[Drop]),
+    shows("row", "release-by timestamp", ORDER_SETTLED).with(&["take-over off"]).after(
+        "at 0s submit order 42
+        when worker-a acquires drop worker-a -> bank
+        play until 1s",
+    ),
     shows("pessimistic", "lock-order opposite", ORDER_SETTLED)
         .with(&["detection off", "lock-timeout 600s", "ask-again 1s"])
         .after(CROSSING_LOCKS),

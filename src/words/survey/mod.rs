@@ -125,7 +125,7 @@ fn with(lang: Lang, finding: &Finding) -> String {
     let used = finding.found().map_or(Faults::NONE, |found| found.faults);
     let words = match (finding.part.purpose, &finding.part.question.bounds.way, used) {
         (Purpose::Mistake(Mistake { workload: Some(it), .. }), ..) if !it.opening.is_empty() => {
-            Text::new("with several faults", "在多个故障下")
+            Text::new("after an opening with faults", "在一段含故障的开局之后")
         }
         (_, Way::Asynchronous { .. }, Faults::NONE) => {
             Text::new("by the order of events", "仅因事件的顺序就")

@@ -75,11 +75,7 @@ fn mistakes(lang: Lang, survey: &Survey) -> Vec<String> {
     let mut took: Vec<String> = added.map(|it| format!("{}={}", it.name, it.value)).collect();
     let faults = finding.part.question.bounds.faults;
     if mistake.workload.is_some_and(|it| !it.opening.is_empty()) {
-        took.push(
-            Text::new("an opening with several faults", "一段含多个故障的开局")
-                .say(lang)
-                .to_owned(),
-        );
+        took.push(Text::new("an opening with faults", "一段含故障的开局").say(lang).to_owned());
     } else if faults.total() > 0 {
         took.push(crate::words::explore::faults(lang, faults));
     }

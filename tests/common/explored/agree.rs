@@ -101,13 +101,13 @@ pub const CASES: &[Case] = &[
         counts: (10_219, 12_477),
     },
     Case {
-        title: "and settles the deposit whichever replica crashes",
+        title: "and Multi-Paxos settles the deposit whichever replica crashes",
         protocol: "multi-paxos",
         settings: &[("deposits", "1")],
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (16_325, 17_659),
+        counts: (4_079, 4_940),
     },
     Case {
         title: "a new leader that skips a hole loses what the others have credited there",
@@ -137,13 +137,13 @@ pub const CASES: &[Case] = &[
         counts: (19_755, 22_905),
     },
     Case {
-        title: "and settles the deposit whichever replica crashes",
+        title: "and Raft settles the deposit whichever replica crashes",
         protocol: "raft",
         settings: &[("deposits", "1")],
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (5_803, 6_850),
+        counts: (5_821, 6_876),
     },
     Case {
         title: "a leader with a lease and a slow clock shows an old balance",
@@ -254,13 +254,13 @@ pub const CASES: &[Case] = &[
         counts: (56_473, 63_559),
     },
     Case {
-        title: "and settles the deposit whichever replica crashes",
+        title: "and Zab settles the deposit whichever replica crashes",
         protocol: "zab",
         settings: &[("deposits", "1")],
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (16_238, 17_569),
+        counts: (16_325, 17_659),
     },
     Case {
         title: "a leader that skips the synchronisation credits a deposit that only it has",

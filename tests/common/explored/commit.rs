@@ -534,7 +534,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (220, 260),
+        counts: (261, 313),
     },
     Case {
         title: "but not with it, whatever fails, and whatever else is transferred",
@@ -543,6 +543,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_862, 18_694),
+        counts: (24_233, 28_556),
     },
 ];

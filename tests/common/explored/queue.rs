@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (321, 368),
+        counts: (81, 84),
     },
     Case {
         title: "a late one still loses the task of a worker that dies before it reads it",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: LOST,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (59, 71),
     },
     Case {
         title: "a late one with a keyed effect doubles nothing",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (33_882, 39_257),
+        counts: (33_655, 39_054),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (124, 136),
+        counts: (125, 137),
     },
     Case {
         title: "which the bank notices by its key",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_085, 2_605),
+        counts: (2_319, 2_877),
     },
     Case {
         title: "a job that stalls twice is given up",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (661, 1_037),
+        counts: (660, 1_036),
     },
     Case {
         title: "a stolen task is neither lost nor done twice",

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_251, 1_341),
+        counts: (1_259, 1_349),
     },
     Case {
         title: "a paused process renews nothing, and an RLock has no token",

@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: a_drop,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (240, 241),
+        counts: (242, 243),
     },
     Case {
         title: "with a mark it is found again",
