@@ -1,4 +1,6 @@
-//! The result of a search, in sentences. The bounds are always part of it.
+//! Words for faults and bounds, and the result of a single search in one sentence, for users of the library.
+//!
+//! The page and the command line answer with `words::survey`.
 
 use super::narrate::{list, span};
 use super::text::fill;
