@@ -129,17 +129,16 @@ test("two-phase commit is safe, its headline names the blocking, and a row opens
 });
 
 test("random runs find what takes two crashes of Redis, and prove nothing of two-phase commit", async () => {
-  const { page, close } = await site.open({ ...still, prepare });
   for (const [id, outcome, said] of [
     ["lock/redis", "It breaks", /^Not safe: random run \d+ breaks/],
     ["commit/two-phase", "Nothing found", /^Nothing found in 20,000 runs\. That is no proof/],
   ]) {
+    const { page, close } = await site.open({ ...still, prepare });
     await choose(page, id, [["fencing", "on"]]);
     await openForm(page, "Try to prove it");
     await lab(page).getByRole("button", { name: "Try random runs" }).click();
     await lab(page).getByRole("heading", { name: outcome, level: 2 }).waitFor({ timeout: 60_000 });
     await lab(page).getByText(said).waitFor();
-    await lab(page).getByRole("button", { name: "Close" }).click();
+    await close();
   }
-  await close();
 });

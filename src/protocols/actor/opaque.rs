@@ -1,6 +1,6 @@
 //! Values whose type only their own actor knows.
 
-use std::any::{Any, TypeId};
+use std::any::{Any, type_name};
 use std::cmp::Ordering;
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
@@ -73,11 +73,16 @@ impl<T: Data + Dated> Lasting for T {
 }
 
 pub trait Saying: Value + Worded {
+    fn kind(&self) -> &'static str;
     fn dated(&self) -> bool;
     fn redated(&self, change: &mut dyn FnMut(&mut Countdown)) -> Message;
 }
 
 impl<T: Data + Dated + Worded> Saying for T {
+    fn kind(&self) -> &'static str {
+        type_name::<T>()
+    }
+
     fn dated(&self) -> bool {
         self.is_dated()
     }
@@ -116,6 +121,11 @@ impl Message {
     pub fn new(value: impl Data + Dated + Worded) -> Message {
         Opaque(Arc::new(value))
     }
+
+    /// Names the message's type, which its hash leaves out. Unlike a `TypeId`, the name is the same in every build.
+    pub(crate) fn kind(&self) -> &'static str {
+        self.0.kind()
+    }
 }
 
 impl Timer {
@@ -128,11 +138,6 @@ impl<T: ?Sized + Value> Opaque<T> {
     /// The value, if it is of this type.
     pub fn get<U: 'static>(&self) -> Option<&U> {
         self.0.any().downcast_ref()
-    }
-
-    /// Returns the value's type, which its hash leaves out.
-    pub(crate) fn kind(&self) -> TypeId {
-        self.0.any().type_id()
     }
 }
 

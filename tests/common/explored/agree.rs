@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_576, 5_825),
+        counts: (4_573, 5_821),
     },
     Case {
         title: "and chooses one although any one replica crashes",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_318, 1_771),
+        counts: (1_321, 1_774),
     },
     Case {
         title: "an acceptor that forgets its promise lets two values be chosen",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (138_810, 174_059),
+        counts: (138_724, 173_973),
     },
     Case {
         title: "and one that does not forget does not",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (173_092, 224_697),
+        counts: (173_080, 224_680),
     },
     Case {
         title: "two proposers that never wait overtake each other without any fault",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_219, 12_477),
+        counts: (10_223, 12_481),
     },
     Case {
         title: "and Multi-Paxos settles the deposit whichever replica crashes",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (4_079, 4_940),
+        counts: (4_083, 4_944),
     },
     Case {
         title: "a new leader that skips a hole loses what the others have credited there",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (5_221, 6_199),
+        counts: (5_219, 6_197),
     },
     Case {
         title: "and one that fills it does not",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (53_239, 67_781),
+        counts: (53_187, 67_729),
     },
     Case {
         title: "Raft is safe from any one fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_755, 22_905),
+        counts: (19_721, 22_871),
     },
     Case {
         title: "and Raft settles the deposit whichever replica crashes",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (5_821, 6_876),
+        counts: (5_815, 6_870),
     },
     Case {
         title: "a leader with a lease and a slow clock shows an old balance",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(2),
-        counts: (26_210, 32_206),
+        counts: (26_156, 32_152),
     },
     Case {
         title: "and one that asks the others first does not",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::Nothing,
-        counts: (63_742, 105_587),
+        counts: (63_735, 105_580),
     },
     Case {
         title: "of four replicas, one that is silent can be left out safely",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_858, 9_236),
+        counts: (8_847, 9_225),
     },
     Case {
         title: "a leader that answers alone shows an old balance after a pause",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (7_812, 8_870),
+        counts: (7_798, 8_856),
     },
     Case {
         title: "without sessions, a request that arrives twice is credited twice",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_856, 23_029),
+        counts: (19_854, 23_027),
     },
     Case {
         title: "a leader that starts from a snapshot without sessions credits a deposit again",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_795, 40_168),
+        counts: (33_733, 40_106),
     },
     Case {
         title: "and one with sessions does not",
@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::Nothing,
-        counts: (58_186, 69_584),
+        counts: (58_131, 69_529),
     },
     Case {
         title: "a vote that a crash forgets makes two leaders in a term",
@@ -224,7 +224,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Crash]),
         laws: &[Law::ONE_LEADER_A_TERM],
         finds: Finds::ARunWith(2),
-        counts: (818_843, 939_273),
+        counts: (819_003, 939_433),
     },
     Case {
         title: "who votes without comparing logs elects a leader that lacks a deposit",
@@ -233,7 +233,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Pause]),
         laws: SURVIVES,
         finds: Finds::ARunWith(2),
-        counts: (126_499, 141_787),
+        counts: (126_585, 141_873),
     },
     Case {
         title: "and a replica that remembers its vote does no harm, whenever it pauses and crashes",
@@ -242,7 +242,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { victims: Some(vec![NodeId(3)]), ..only(&[Fault::Pause, Fault::Crash]) },
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (21_904, 29_966),
+        counts: (21_861, 29_923),
     },
     Case {
         title: "Zab is safe from any one fault",
@@ -251,7 +251,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (56_473, 63_559),
+        counts: (56_544, 63_630),
     },
     Case {
         title: "and Zab settles the deposit whichever replica crashes",
@@ -260,7 +260,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (16_325, 17_659),
+        counts: (16_303, 17_637),
     },
     Case {
         title: "a leader that skips the synchronisation credits a deposit that only it has",
@@ -269,7 +269,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (21_750, 23_594),
+        counts: (21_767, 23_611),
     },
     Case {
         title: "a sync asks only the leader, which may be an old one",
@@ -278,7 +278,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_372, 20_369),
+        counts: (18_366, 20_363),
     },
     Case {
         title: "a replica that answers with what it knows shows an old balance",
@@ -287,7 +287,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_342, 20_339),
+        counts: (18_337, 20_334),
     },
     Case {
         title: "primary, backup and witness are safe from any one fault",
@@ -296,7 +296,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_199, 20_524),
+        counts: (18_181, 20_506),
     },
     Case {
         title: "and settle every deposit whichever of the two crashes",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_286, 9_124),
+        counts: (8_288, 9_126),
     },
     Case {
         title: "a primary that answers before it has copied loses the deposit",
@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_687, 21_567),
+        counts: (18_725, 21_605),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",
@@ -341,7 +341,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_850, 8_647),
+        counts: (7_846, 8_643),
     },
     Case {
         title: "a replica that has not heard of a deposit shows an old balance",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (12_228, 13_763),
+        counts: (12_251, 13_786),
     },
     Case {
         title: "a primary that was cut off answers without a lease",
@@ -368,7 +368,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (2_572, 2_883),
+        counts: (2_573, 2_884),
     },
     Case {
         title: "one server with a log is safe from any two faults",
@@ -377,7 +377,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (27_324, 47_568),
+        counts: (27_292, 47_539),
     },
     Case {
         title: "and from two crashes at any moment, whatever the clocks",

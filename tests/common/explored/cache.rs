@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (6_026, 7_113),
+        counts: (6_023, 7_112),
     },
     Case {
         title: "who asks again after a payment is declined, because the cache has the new balance",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: DECLINED,
         finds: Finds::ARunWith(1),
-        counts: (623, 763),
+        counts: (624, 764),
     },
     Case {
         title: "a slow reader puts the old balance back into the cache",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (2_191, 2_537),
+        counts: (2_192, 2_538),
     },
     Case {
         title: "but without its lease the cache refuses it",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_249, 7_336),
+        counts: (6_243, 7_330),
     },
     Case {
         title: "of two payments that store their balance, the slower one has the older",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: a_payer_pauses,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (266, 300),
+        counts: (267, 301),
     },
     Case {
         title: "whoever repeats a payment and does not look after the cache leaves the old balance there",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..Bounds::timed(1) },
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (12_276, 14_998),
+        counts: (12_296, 15_016),
     },
     Case {
         title: "one that is deleted after it does not",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_085, 17_153),
+        counts: (15_095, 17_163),
     },
     Case {
         title: "who does not know the new cache node reads an old balance on the old one",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_951, 9_054),
+        counts: (7_944, 9_045),
     },
     Case {
         title: "which also helps when the new cache node leaves again",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_117, 9_321),
+        counts: (8_122, 9_329),
     },
     Case {
         title: "a cache that writes later dies with an acknowledged payment",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (3_046, 3_500),
+        counts: (3_038, 3_494),
     },
     Case {
         title: "unless it has a log",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_265, 6_463),
+        counts: (5_255, 6_453),
     },
     Case {
         title: "or writes before it answers",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_405, 8_854),
+        counts: (7_401, 8_852),
     },
 ];

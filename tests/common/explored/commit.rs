@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (1_543, 1_894),
+        counts: (1_540, 1_891),
     },
     Case {
         title: "a yes that binds nobody lets alice pay twice with the same money",
@@ -76,7 +76,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_570, 2_042),
+        counts: (1_574, 2_045),
     },
     Case {
         title: "two-phase commit is safe from any one fault",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_617, 3_359),
+        counts: (2_622, 3_362),
     },
     Case {
         title: "and from any order of events in which one timer ends",
@@ -112,7 +112,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes_and_a_message_is_lost,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_014, 6_366),
+        counts: (5_012, 6_364),
     },
     Case {
         title: "a coordinator that never comes back leaves the transfer open",
@@ -139,7 +139,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (409, 520),
+        counts: (411, 522),
     },
     Case {
         title: "it stays atomic when any two nodes crash",
@@ -148,7 +148,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Crash),
         laws: ATOMIC,
         finds: Finds::Nothing,
-        counts: (41_081, 64_573),
+        counts: (41_077, 64_564),
     },
     Case {
         title: "but not when two links are cut",
@@ -157,7 +157,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Cut),
         laws: ATOMIC,
         finds: Finds::ARunWith(2),
-        counts: (9_012, 14_342),
+        counts: (8_993, 14_323),
     },
     Case {
         title: "nor when answers are later than it assumes",
@@ -187,7 +187,7 @@ pub const CASES: &[Case] = &[
         },
         laws: &[Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED],
         finds: Finds::ARunWith(3),
-        counts: (4_152, 5_444),
+        counts: (4_150, 5_444),
     },
     Case {
         title: "whichever of three is gone, the other two finish",
@@ -214,7 +214,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_772, 6_111),
+        counts: (4_779, 6_117),
     },
     Case {
         title: "a Try that comes after its Cancel reserves for ever",
@@ -250,7 +250,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_609, 3_383),
+        counts: (2_608, 3_382),
     },
     Case {
         title: "a saga in memory begins again after a crash",
@@ -268,7 +268,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_402, 2_936),
+        counts: (2_404, 2_939),
     },
     Case {
         title: "what bob has spent cannot be taken back",
@@ -286,7 +286,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_404, 1_800),
+        counts: (1_405, 1_801),
     },
     Case {
         title: "a new idempotency key for each attempt charges twice, if the answer is lost",
@@ -340,7 +340,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (3_232, 4_064),
+        counts: (3_234, 4_067),
     },
     Case {
         title: "unless the relay marks what it has sent",
@@ -349,7 +349,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_000, 6_243),
+        counts: (5_006, 6_251),
     },
     Case {
         title: "or reads no further than the oldest open transaction",
@@ -358,7 +358,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_977, 6_222),
+        counts: (4_984, 6_230),
     },
     Case {
         title: "and whichever message is lost, both transfers are settled",
@@ -376,7 +376,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (4_836, 5_597),
+        counts: (4_840, 5_603),
     },
     Case {
         title: "who asks the primary first is safe from any one fault",
@@ -385,7 +385,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_479, 7_505),
+        counts: (6_486, 7_515),
     },
     Case {
         title: "whichever message is lost, the next try cleans up",
@@ -403,7 +403,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(2, Faults::NONE.with(Fault::Crash, 1)),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (204, 243),
+        counts: (205, 244),
     },
     Case {
         title: "one that is stored reaches the next bank, after any one fault",
@@ -412,7 +412,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_845, 3_461),
+        counts: (2_854, 3_469),
     },
     Case {
         title: "and a refusal reaches those who have to undo their part",
@@ -421,7 +421,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_870, 4_652),
+        counts: (3_876, 4_657),
     },
     Case {
         title: "without any fault, if she pays twice at once",
@@ -439,7 +439,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (5_221, 6_682),
+        counts: (5_232, 6_692),
     },
     Case {
         title: "nor in three-phase commit",
@@ -448,7 +448,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (3_274, 4_096),
+        counts: (3_269, 4_092),
     },
     Case {
         title: "nor in Paxos Commit, whose coordinators run both",
@@ -457,7 +457,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (14_760, 17_923),
+        counts: (14_782, 17_942),
     },
     Case {
         title: "nor in TCC, which freezes the money of the first",
@@ -466,7 +466,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_087, 8_918),
+        counts: (7_075, 8_902),
     },
     Case {
         title: "nor in Percolator, which sees the conflict",
@@ -475,7 +475,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (24_710, 28_146),
+        counts: (24_698, 28_134),
     },
     Case {
         title: "nor if they pay each other, as all lock in one order",
@@ -516,7 +516,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_WITH_A_SHARED_LIMIT,
         finds: Finds::Nothing,
-        counts: (9_567, 11_778),
+        counts: (9_571, 11_784),
     },
     Case {
         title: "whenever the second begins",
@@ -525,7 +525,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..so_often(1, Fault::Crash) },
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (22_299, 29_889),
+        counts: (22_272, 29_861),
     },
     Case {
         title: "who spends without the global lock makes money when Seata undoes the transfer",
@@ -543,6 +543,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (24_233, 28_556),
+        counts: (24_233, 28_559),
     },
 ];

@@ -48,7 +48,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (4_074, 4_527),
+        counts: (4_075, 4_528),
     },
     Case {
         title: "a row that is deleted and inserted again restarts at version 1, so its token is no newer",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_491, 13_966),
+        counts: (12_479, 13_953),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (930, 1_211),
+        counts: (929, 1_210),
     },
     Case {
         title: "a watchdog that raises a version stops in the end, so the search is finite",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (14_213, 15_786),
+        counts: (14_222, 15_794),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_659, 7_623),
+        counts: (6_645, 7_609),
     },
     Case {
         title: "a version that is rolled back is issued twice",
@@ -156,7 +156,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_384, 10_642),
+        counts: (9_381, 10_637),
     },
     Case {
         title: "a row lock with a number from a sequence is safe from any one fault",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_128, 17_183),
+        counts: (15_150, 17_206),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -183,7 +183,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(2),
-        counts: (40_949, 44_278),
+        counts: (40_925, 44_256),
     },
     Case {
         title: "it does not forget the sequence, so the money is safe",
@@ -192,7 +192,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (48_889, 53_143),
+        counts: (48_855, 53_110),
     },
     Case {
         title: "a session that stays open keeps its row locks when its client is gone",
@@ -210,7 +210,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (857, 1_246),
+        counts: (855, 1_244),
     },
     Case {
         title: "two rows in opposite order: one pause, and each waits for the other",
@@ -237,7 +237,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_639, 2_853),
+        counts: (2_638, 2_853),
     },
     Case {
         title: "a write that ignores the version is a lost update",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_086, 5_891),
+        counts: (5_077, 5_882),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",

@@ -51,7 +51,8 @@ pub struct Case {
     pub bounds: fn() -> Bounds,
     pub laws: &'static [Law],
     pub finds: Finds,
-    /// States that were searched, and computed ones.
+    /// States that were searched, and computed ones. In a timed search they depend on hashes, and so on the names of the
+    /// messages' types, but not on the platform.
     pub counts: (u64, u64),
 }
 

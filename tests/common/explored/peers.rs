@@ -32,7 +32,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (357, 385),
+        counts: (356, 384),
     },
     Case {
         title: "a worker that forgets its clock asks too early: one crash, and two enter",
@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (1_793, 2_204),
+        counts: (1_792, 2_203),
     },
     Case {
         title: "asking everybody is safe from any one fault",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_653, 1_911),
+        counts: (1_652, 1_910),
     },
     Case {
         title: "and so are three workers at once",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_999, 9_820),
+        counts: (8_000, 9_821),
     },
     Case {
         title: "without the timestamp as a token a charge outlives the worker that sent it",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (939, 1_087),
+        counts: (940, 1_088),
     },
     Case {
         title: "and three workers at once",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_024, 8_166),
+        counts: (7_031, 8_172),
     },
     Case {
         title: "a lost request: two enter",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_955, 4_773),
+        counts: (3_950, 4_768),
     },
     Case {
         title: "and any order of events in which three timers end, among three",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (736, 890),
+        counts: (735, 889),
     },
     Case {
         title: "a worker whose member crashes waits for ever",

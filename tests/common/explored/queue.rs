@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (1_738, 2_251),
+        counts: (1_739, 2_252),
     },
     Case {
         title: "a slow worker is taken for dead, and its top-up credited twice",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (849, 937),
+        counts: (848, 936),
     },
     Case {
         title: "a reliable queue with a keyed effect loses and doubles nothing",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_873, 5_745),
+        counts: (4_872, 5_744),
     },
     Case {
         title: "and credits everything in the end if a worker dies",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (1_079, 1_281),
+        counts: (1_078, 1_280),
     },
     Case {
         title: "an account that is credited outside the job’s transaction is credited again",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_818, 7_053),
+        counts: (6_821, 7_056),
     },
     Case {
         title: "in one transaction nothing is lost or doubled",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (49_648, 54_691),
+        counts: (49_673, 54_716),
     },
     Case {
         title: "a worker whose claim is over credits all the same",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Jump),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (368, 395),
+        counts: (369, 396),
     },
     Case {
         title: "a job that takes longer than its claim is credited twice without any fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Jump, 1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (13_653, 15_399),
+        counts: (13_658, 15_404),
     },
     Case {
         title: "an early acknowledgement loses the task of a dead worker",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (33_655, 39_054),
+        counts: (33_572, 38_970),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (660, 1_036),
+        counts: (661, 1_037),
     },
     Case {
         title: "a stolen task is neither lost nor done twice",
@@ -206,6 +206,6 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (819, 980),
+        counts: (820, 981),
     },
 ];

@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_880, 4_201),
+        counts: (3_881, 4_202),
     },
     Case {
         title: "with one idempotency key an order, no fault charges twice, even without fencing",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_867, 8_803),
+        counts: (7_859, 8_797),
     },
     Case {
         title: "without fencing and time, the order of events alone charges twice",
@@ -68,7 +68,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_258, 9_260),
+        counts: (8_256, 9_261),
     },
     Case {
         title: "the correct lock is safe from any order of events in which four timers end",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2).with(Fault::Pause, 0).with(Fault::Cut, 0),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_803, 43_641),
+        counts: (33_796, 43_643),
     },
     Case {
         title: "a file synced every second loses the lock and its token in a crash",
@@ -104,7 +104,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (829, 914),
+        counts: (828, 913),
     },
     Case {
         title: "a file synced before each reply survives two crashes",
@@ -113,7 +113,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 2)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (30_842, 36_973),
+        counts: (30_878, 37_016),
     },
     Case {
         title: "a replica that has not heard of the lock grants it again, with the same token",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_939, 21_234),
+        counts: (18_952, 21_251),
     },
     Case {
         title: "waiting for the replica is safe from any one fault, even a pause of the master",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (53_121, 58_190),
+        counts: (53_137, 58_210),
     },
     Case {
         title: "waiting for the replica is safe from a crash of the master",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (20_171, 22_163),
+        counts: (20_174, 22_166),
     },
     Case {
         title: "but not if the master restarts empty, and the replica copies it",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (12_414, 13_489),
+        counts: (12_413, 13_489),
     },
     Case {
         title: "a Redlock master that forgets allows a second majority",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (3_024, 3_903),
+        counts: (3_021, 3_901),
     },
     Case {
         title: "one that stays away for a lease does not",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (35_827, 39_875),
+        counts: (35_829, 39_874),
     },
     Case {
         title: "a master whose clock jumps allows a second majority",
@@ -185,7 +185,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Jump, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (181, 214),
+        counts: (182, 215),
     },
     Case {
         title: "one with a monotonic clock does not",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Jump, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (631, 669),
+        counts: (629, 669),
     },
     Case {
         title: "a release that does not compare deletes another's lock after one pause",
@@ -212,7 +212,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::Nothing,
-        counts: (8_258, 9_260),
+        counts: (8_256, 9_261),
     },
     Case {
         title: "a worker that crashes between SETNX and EXPIRE leaves a lock that never expires",
@@ -230,7 +230,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (430, 600),
+        counts: (428, 598),
     },
     Case {
         title: "a reply that nobody reads charges twice",
@@ -239,7 +239,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_377, 9_564),
+        counts: (9_373, 9_560),
     },
     Case {
         title: "a reply that is read does not",
@@ -248,7 +248,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (8_258, 9_260),
+        counts: (8_256, 9_261),
     },
     Case {
         title: "work that outlasts its lease charges twice without any fault",
@@ -275,7 +275,7 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_511, 2_570),
+        counts: (2_512, 2_571),
     },
     Case {
         title: "a fencing token does, with a watchdog too",
@@ -284,6 +284,6 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_564, 5_862),
+        counts: (5_564, 5_864),
     },
 ];

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_259, 1_349),
+        counts: (1_258, 1_349),
     },
     Case {
         title: "a paused process renews nothing, and an RLock has no token",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_223, 3_603),
+        counts: (3_224, 3_604),
     },
     Case {
         title: "an RFencedLock is safe from any one fault",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_677, 9_771),
+        counts: (8_656, 9_750),
     },
     Case {
         title: "whichever worker crashes, and whenever, the order is settled",
@@ -71,6 +71,6 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (360, 503),
+        counts: (359, 502),
     },
 ];

@@ -17,7 +17,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_776, 7_349),
+        counts: (6_774, 7_346),
     },
     Case {
         title: "deleting a node by its name can delete another's",
@@ -26,7 +26,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (7_503, 8_097),
+        counts: (7_505, 8_099),
     },
     Case {
         title: "an ephemeral node is safe from any one fault",
@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_561, 20_288),
+        counts: (18_561, 20_287),
     },
     Case {
         title: "and from any order of events in which two timers end, as a node",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (736, 1_015),
+        counts: (737, 1_016),
     },
     Case {
         title: "a queue without its numbers charges twice after one pause",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_870, 10_649),
+        counts: (9_871, 10_651),
     },
     Case {
         title: "without a mark, a lost reply loses the node, and its owner waits for itself",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_851, 18_505),
+        counts: (16_854, 18_509),
     },
     Case {
         title: "and from any order of events in which two timers end, as a queue",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_569, 18_252),
+        counts: (16_562, 18_249),
     },
     Case {
         title: "a queue moves up when its head crashes: the order is settled whichever worker crashes, and whenever",

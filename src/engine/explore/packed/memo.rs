@@ -1,7 +1,5 @@
 //! What a search has learnt from the kernel: the states of nodes, the messages, and every step of a node, once.
 
-use std::any::TypeId;
-
 use super::numbered::{Map, Name, Numbered, bytes_of};
 use super::verdicts::Verdicts;
 use super::{ABOUT_TO_CRASH, DATED, DOWN, Local, PAUSED, Packed, Post, SKEWED, Timer};
@@ -42,7 +40,7 @@ pub(in super::super) struct Memo {
     verbs: &'static [&'static Verb],
     /// With all timers at zero.
     pub(super) nodes: Numbered<(NodeId, NodeOf<System>)>,
-    pub(super) messages: Numbered<(TypeId, Message)>,
+    pub(super) messages: Numbered<(&'static str, Message)>,
     pub(super) effects: Vec<Effect>,
     effects_heap: usize,
     /// By node and input.
