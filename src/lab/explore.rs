@@ -248,7 +248,8 @@ impl Job for Search {
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let Some(runs) = &self.runs else { return self.going_on(lang, state) };
         let (title, tone) = self.title();
-        let mut sheet = Sheet::new(title.say(lang)).saying(tone, say::headline(lang, &self.survey));
+        let headline = say::headline(lang, &self.survey, self.survey.worst_breach());
+        let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
         sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
         let mut buttons = vec![button(lang, OTHER, self.again.clone())];
         if let (Some((_, law)), Some(place)) = (self.survey.worst_breach(), self.visit()) {
@@ -259,7 +260,7 @@ impl Job for Search {
         }
         let mut rows: Vec<Item> =
             say::rows(lang, &self.survey).into_iter().map(|row| self.item(lang, row)).collect();
-        // Those that lead to a run come first.
+        // Rows that lead to a run come first.
         rows.sort_by_key(|row| row.place.is_none());
         let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
         let sheet = sheet.with(Block::Buttons(buttons)).with(Block::List(rows)).with(bounds);

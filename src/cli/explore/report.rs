@@ -165,10 +165,11 @@ impl ExploreReport {
             verdict: row.standing.word().say(Lang::En),
             faults: row.faults,
         };
+        let breach = survey.breaches().next();
         let blocking = survey.blocking().and_then(|(_, it)| Some(script_of(it, it.found()?)));
         let report = ExploreReport {
             verdict: "holds",
-            summary: say::headline(Lang::En, survey),
+            summary: say::headline(Lang::En, survey, breach.map(|(it, found)| (it, found.laws[0]))),
             laws: say::rows(Lang::En, survey).into_iter().map(row).collect(),
             notes: say::notes(Lang::En, survey),
             cut_off: asked.map(|it| it.cut_off.runs()).sum(),
@@ -184,7 +185,7 @@ impl ExploreReport {
             blocking: blocking.transpose()?,
             ..ExploreReport::default()
         };
-        Ok(match (survey.breaches().next(), answer.outcome) {
+        Ok(match (breach, answer.outcome) {
             (Some((finding, found)), _) => ExploreReport {
                 verdict: "broken",
                 law: Some(found.laws[0].name),

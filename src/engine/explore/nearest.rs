@@ -13,7 +13,7 @@ pub(super) struct Nearest {
     queue: VecDeque<(Packed, Route)>,
     queue_bytes: usize,
     pub(super) statistics: Statistics,
-    /// Its share of the memo's effort.
+    /// The part of the memo's effort that this search has spent.
     pub(super) effort: u64,
     /// Whether a run went on beyond the depth that was asked for.
     pub(super) is_too_deep: bool,

@@ -26,7 +26,7 @@ const CHEAP: [u32; 2] = [1_000_000, 30_000];
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chosen {
     pub(crate) laws: bool,
-    /// Their number, their kinds, or the nodes that suffer them.
+    /// The number of faults, their kinds, or the nodes that suffer them.
     pub(crate) faults: bool,
     pub(crate) under_way: bool,
     /// The search begins after a script.
@@ -41,7 +41,7 @@ pub(crate) enum Purpose {
     Asked,
     /// Another law is broken already.
     Rest,
-    /// It has the workload that shows this mistake.
+    /// A search under the workload that shows this mistake.
     Mistake(Mistake),
     /// This node crashes. `in_doubt`: only runs count in which a bank is left waiting for a decision.
     Outage {
@@ -78,9 +78,9 @@ impl Finding {
 
 pub(crate) struct Survey {
     pub(crate) from: Rc<Timeline>,
-    /// With all laws together.
+    /// The user's question, with all its laws together.
     pub(crate) question: Question,
-    /// In the order of the searches.
+    /// The searches that have ended, in order.
     pub(crate) findings: Vec<Finding>,
     /// The parts that have not begun.
     pub(crate) planned: VecDeque<Part>,
@@ -241,7 +241,7 @@ fn limit_to_cheap(question: &mut Question) {
     question.limits.states = question.limits.states.min(most);
 }
 
-/// Plans one crash of each node that `all` lets crash, but not the question about the end.
+/// Plans one crash of each node that may crash in `all`, but is spared in `end`.
 fn outages(end: &Part, all: &Question) -> Vec<Part> {
     let crashes = |bounds: &Bounds, node| {
         bounds.way > (Way::Timed { faults: 0 })

@@ -47,7 +47,7 @@ impl Shared {
 /// One thread's part of the search.
 struct Walker {
     recent: Recent,
-    /// Those from `height` on are spare.
+    /// The stack of forks. Those from `height` on are kept only for their memory.
     forks: Vec<Fork>,
     height: usize,
     route: Route,

@@ -16,14 +16,14 @@ use crate::engine::explore::{
 use crate::kernel::NodeId;
 use crate::ledger::Law;
 
-/// Says what is safe, what is not, and under how many faults.
-pub(crate) fn headline(lang: Lang, survey: &Survey) -> String {
+/// Says what is safe, what is not, and under how many faults. `shown` is the breach whose run comes with the answer.
+pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law)>) -> String {
     let say = |words: Text, with: &[&str]| fill(words.say(lang), with);
     let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
         return String::new();
     };
     let safe = holds(lang, survey, &first.part.question.bounds);
-    let verdict = match (survey.worst_breach(), &answer.outcome) {
+    let verdict = match (shown, &answer.outcome) {
         (Some((finding, law)), _) => {
             let breach = breach(lang, finding, law);
             let is_safe =
@@ -128,9 +128,9 @@ fn with(lang: Lang, finding: &Finding) -> String {
             Text::new("after an opening with faults", "在一段含故障的开局之后")
         }
         (_, Way::Asynchronous { .. }, Faults::NONE) => {
-            Text::new("by the order of events", "仅因事件的顺序就")
+            Text::new("by the order of events", "仅因事件的顺序")
         }
-        (.., Faults::NONE) => Text::new("with no faults", "在没有故障时就"),
+        (.., Faults::NONE) => Text::new("with no faults", "在没有故障时"),
         _ => Text::new("with {}", "在 {}后"),
     };
     let takes = words.say(lang).replace("{}", &faults(lang, used));

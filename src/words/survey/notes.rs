@@ -50,7 +50,7 @@ pub(crate) fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
             } else {
                 (
                     Text::new(
-                        "“{}” breaks no law, but it costs. {}",
+                        "“{}” breaks no law, but costs time or messages. {}",
                         "“{}”不违反不变量，但有代价。{}",
                     ),
                     setting.to_string(),

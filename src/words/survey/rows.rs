@@ -31,9 +31,9 @@ impl Standing {
 pub(crate) struct Row<'s> {
     pub(crate) law: Law,
     pub(crate) standing: Standing,
-    /// The faults that it is about.
+    /// The faults under which the law has this standing, in words.
     pub(crate) faults: String,
-    /// The search whose run shows it.
+    /// The search whose run breaks or blocks the law.
     pub(crate) shown_by: Option<&'s Finding>,
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn rows(lang: Lang, survey: &Survey) -> Vec<Row<'_>> {
 
 fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
     if let Some((finding, _)) = survey.breaches().find(|(_, found)| found.laws.contains(&law)) {
-        let faults = with(lang, finding).trim_end_matches('就').to_owned();
+        let faults = with(lang, finding);
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
     let judged = survey.findings.iter().rfind(|it| {
@@ -84,17 +84,14 @@ fn outage_row(lang: Lang, survey: &Survey, standing: Standing) -> Option<Row<'_>
         })
         .unzip();
     let first = *findings.first()?;
-    let (words, shown_by) = if standing == Standing::Blocked {
-        let shown = survey.blocking().map_or(first, |(_, finding)| finding);
-        (Text::new("by 1 crash of any of: {}", "以下任一节点崩溃一次：{}"), Some(shown))
-    } else {
-        (Text::new("under 1 crash of any of: {}", "以下任一节点崩溃一次：{}"), None)
+    let is_blocked = standing == Standing::Blocked;
+    let words = match (is_blocked, nodes.len()) {
+        (true, 1) => Text::new("by 1 crash of {}", "{} 崩溃一次"),
+        (true, _) => Text::new("by 1 crash of any of: {}", "以下任一节点崩溃一次：{}"),
+        (false, 1) => Text::new("under 1 crash of {}", "{} 崩溃一次"),
+        (false, _) => Text::new("under 1 crash of any of: {}", "以下任一节点崩溃一次：{}"),
     };
     let faults = fill(words.say(lang), &[names(lang, survey, &nodes)]);
-    let faults = if nodes.len() == 1 {
-        faults.replace("any of: ", "").replace("任一", "")
-    } else {
-        faults
-    };
+    let shown_by = is_blocked.then(|| survey.blocking().map_or(first, |(_, finding)| finding));
     Some(Row { law: first.part.question.laws[0], standing, faults, shown_by })
 }

@@ -38,7 +38,7 @@ enum Known {
 pub(in super::super) struct Memo {
     pub(super) start: World,
     verbs: &'static [&'static Verb],
-    /// With all timers at zero.
+    /// The states of nodes, with all timers at zero.
     pub(super) nodes: Numbered<(NodeId, NodeOf<System>)>,
     pub(super) messages: Numbered<(&'static str, Message)>,
     pub(super) effects: Vec<Effect>,

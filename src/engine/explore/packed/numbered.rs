@@ -47,9 +47,9 @@ pub(super) fn bytes_of<K, V>(map: &Map<K, V>) -> usize {
 /// The name of a value in a [`Numbered`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Name {
-    /// Its place in this table.
+    /// The value's place in this table.
     pub(super) number: u32,
-    /// Its hash, which is the same in the tables of all threads.
+    /// The value's hash, which is the same in the tables of all threads.
     pub(super) hash: u64,
 }
 

@@ -134,7 +134,7 @@ struct Locks {
 /// A worker's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Job {
-    /// It waits for a job, and has perhaps told the queue that this one is done.
+    /// The worker waits for its next job. The value is the job that it has just reported as done, if any.
     Awaited(Option<PaymentId>),
     Active(PaymentId),
 }
