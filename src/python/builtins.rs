@@ -11,7 +11,8 @@ use crate::python::operators::LONGEST;
 use crate::python::value::{Function, List, Value};
 use crate::python::{Interpreter, Run, Stop, methods};
 
-const NATIVE: [&str; 43] = [
+const NATIVE: [&str; 44] = [
+    "_digest",
     "_contextmanager",
     "_host",
     "abs",
@@ -293,6 +294,18 @@ impl<'p> Interpreter<'p> {
                 Value::Function(function) => Value::Decorated(name, function),
                 other => other,
             },
+            "_digest" => {
+                use sha2::Digest;
+                let (Value::Str(kind), Some(Value::Bytes(data))) = (&one, &two) else {
+                    return self.fail("TypeError", "_digest() needs a name and bytes");
+                };
+                Value::Bytes(match &**kind {
+                    "md5" => md5::compute(data).0[..].into(),
+                    "sha1" => sha1_smol::Sha1::from(data).digest().bytes()[..].into(),
+                    "sha256" => sha2::Sha256::digest(data)[..].into(),
+                    _ => sha2::Sha512::digest(data)[..].into(),
+                })
+            }
             "_contextmanager" => match one {
                 Value::Function(function) => {
                     Value::Function(Rc::new(Function { manages: true, ..(*function).clone() }))

@@ -70,6 +70,7 @@ impl<'p> Interpreter<'p> {
             turns: 0,
             unasked: 0,
             printed: String::new(),
+            coverage: Default::default(),
             paused: None,
         }
     }
@@ -96,7 +97,10 @@ impl<'p> Interpreter<'p> {
         self.closures.push(Rc::clone(&module));
         let program = self.program;
         let loaded = match &program.body {
-            Ok(body) => self.block(body, &module),
+            Ok(body) => {
+                self.coverage.has_loaded = true;
+                self.block(body, &module)
+            }
             Err(error) => {
                 let why = format!("SyntaxError: {}", error.why);
                 *ended = Some(Ending::Raised { error: why, line: error.line });
@@ -195,11 +199,12 @@ impl<'p> Interpreter<'p> {
 
     /// Calls the world. Without a reply, the run ends here.
     pub(super) fn host(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p> {
-        if self.unasked > 0 {
+        if self.unasked > 0 && name != "gap" {
             let why = "a method that Python calls by itself, such as __eq__, cannot wait for a reply here";
-            return self.fail("NotImplementedError", why);
+            return self.host("gap", &[Value::str(why)]);
         }
-        if let Some((reply, rest)) = self.replies.split_first() {
+        if let Some((reply, rest)) = self.replies.split_first().filter(|_| name != "gap") {
+            self.coverage = Default::default();
             self.replies = rest;
             (self.turns, self.steps) = (0, 0);
             self.printed.clear();
@@ -211,7 +216,8 @@ impl<'p> Interpreter<'p> {
                 }
             };
         }
-        let call = Call { name: name.into(), arguments: arguments.iter().map(Data::of).collect() };
+        let sent = arguments.iter().map(Data::of).chain(self.coverage.lists(self.program));
+        let call = Call { name: name.into(), arguments: sent.collect() };
         let mut digest = Digest::default();
         digest.text(name.as_bytes());
         arguments.iter().for_each(|value| digest.value(value));

@@ -7,6 +7,7 @@ mod builtins;
 pub mod call;
 mod calls;
 mod classes;
+mod coverage;
 mod digest;
 mod exceptions;
 mod expressions;
@@ -151,6 +152,7 @@ struct Interpreter<'p> {
     unasked: u32,
     /// Since the last reply.
     printed: String,
+    coverage: coverage::Coverage,
     /// At the call without a reply.
     paused: Option<Paused>,
 }

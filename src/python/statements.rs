@@ -24,6 +24,9 @@ impl<'p> Interpreter<'p> {
     pub(super) fn block(&mut self, body: &'p [Stmt], env: &Env<'p>) -> Run<'p, ()> {
         body.iter().try_for_each(|statement| {
             let mark = self.mark();
+            if env.file == 0 {
+                self.coverage.begin(statement);
+            }
             let result = self
                 .enter_range(env.file, statement.range())
                 .and_then(|()| self.statement(statement, env));

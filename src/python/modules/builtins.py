@@ -38,6 +38,8 @@ class NameError(Exception): pass
 class UnboundLocalError(NameError): pass
 class OSError(Exception): pass
 class ConnectionError(OSError): pass
+class ConnectionResetError(ConnectionError): pass
+class ConnectionRefusedError(ConnectionError): pass
 class TimeoutError(OSError): pass
 class RuntimeError(Exception): pass
 class NotImplementedError(RuntimeError): pass
