@@ -1,415 +1,317 @@
-//! The functions that Python has without an import.
+//! The functions that Python has without an import. More are in `modules/builtins.py`.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use ruff_python_ast::Operator;
+use sha2::Digest;
 
 use crate::python::calls::Named;
-use crate::python::generators::Consumer;
-use crate::python::operators::LONGEST;
-use crate::python::value::{Function, List, Value};
-use crate::python::{Interpreter, Run, Stop, methods};
+use crate::python::iteration::Range;
+use crate::python::names::{is_special, words};
+use crate::python::value::Value;
+use crate::python::{Interpreter, Run};
 
-const NATIVE: [&str; 44] = [
-    "_digest",
-    "_contextmanager",
-    "_host",
-    "abs",
-    "all",
-    "any",
-    "bool",
-    "bytes",
-    "callable",
-    "classmethod",
-    "dict",
-    "enumerate",
-    "filter",
-    "float",
-    "getattr",
-    "hasattr",
-    "id",
-    "int",
-    "isinstance",
-    "issubclass",
-    "iter",
-    "len",
-    "list",
-    "map",
-    "max",
-    "min",
-    "next",
-    "object",
-    "open",
-    "print",
-    "property",
-    "range",
-    "repr",
-    "reversed",
-    "round",
-    "set",
-    "setattr",
-    "sorted",
-    "staticmethod",
-    "str",
-    "sum",
-    "tuple",
-    "type",
-    "zip",
-];
+const TYPES: &[&str] = words! {
+    str int bytes float bool list dict tuple set type super range property classmethod staticmethod
+};
+
+const FUNCTIONS: &[&str] = words! {
+    isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
+    print repr round _digest _in_any_order _math _resume
+};
+
+/// The other names that CPython has built in, besides those like `__file__`.
+const LACKING: &[&str] = words! {
+    aiter anext ascii breakpoint bytearray compile complex copyright credits delattr dir eval exec exit frozenset
+    globals help id input license locals memoryview open quit slice Ellipsis BaseExceptionGroup ExceptionGroup
+    BufferError ChildProcessError FloatingPointError IndentationError IsADirectoryError NotADirectoryError
+    ProcessLookupError ReferenceError StopAsyncIteration SystemError TabError UnicodeTranslateError BytesWarning
+    EncodingWarning FutureWarning ImportWarning PendingDeprecationWarning ResourceWarning SyntaxWarning UnicodeWarning
+};
 
 pub(super) fn native(name: &str) -> Option<&'static str> {
-    NATIVE.iter().find(|known| **known == name).copied()
+    TYPES.iter().chain(FUNCTIONS).find(|known| **known == name).copied()
+}
+
+/// Whether a [`Value::Native`] is a type. Some have no name in a program, such as `type(None)`.
+pub(super) fn is_type(name: &str) -> bool {
+    TYPES.contains(&name) || !FUNCTIONS.contains(&name)
+}
+
+pub(super) fn is_lacking(name: &str) -> bool {
+    LACKING.contains(&name) || is_special(name)
+}
+
+/// Lists the parameters of a function that can be given by name; "" is one that cannot.
+fn parameters(name: &str) -> &'static [&'static str] {
+    match name {
+        "int" => &["", "base"],
+        "round" => &["number", "ndigits"],
+        "str" | "bytes" => &["", "encoding", "errors"],
+        _ => &[],
+    }
+}
+
+fn digest(name: &str, data: &[u8]) -> Option<Vec<u8>> {
+    Some(match name {
+        "md5" => md5::compute(data).to_vec(),
+        "sha1" => sha1_smol::Sha1::from(data).digest().bytes().to_vec(),
+        "sha256" => sha2::Sha256::digest(data).to_vec(),
+        "sha512" => sha2::Sha512::digest(data).to_vec(),
+        _ => return None,
+    })
+}
+
+fn math(name: &str, of: f64) -> Option<f64> {
+    Some(match name {
+        "sqrt" => of.sqrt(),
+        "exp" => of.exp(),
+        "log" => of.ln(),
+        "log2" => of.log2(),
+        "log10" => of.log10(),
+        "floor" => of.floor(),
+        "ceil" => of.ceil(),
+        _ => return None,
+    })
+}
+
+fn range(arguments: &[Value]) -> Option<Range> {
+    let fit = |it: &Value| it.as_int().filter(|number| i64::try_from(*number).is_ok());
+    match arguments.iter().map(fit).collect::<Option<Vec<_>>>()?[..] {
+        [stop] => Some(Range { start: 0, stop, step: 1 }),
+        [start, stop] => Some(Range { start, stop, step: 1 }),
+        [start, stop, step] if step != 0 => Some(Range { start, stop, step }),
+        _ => None,
+    }
 }
 
 impl<'p> Interpreter<'p> {
+    /// Moves arguments that are given by name to their places. Any that is left over is a gap, so none is ignored.
+    pub(super) fn by_place(
+        &self,
+        function: &str,
+        parameters: &[&str],
+        mut arguments: Vec<Value<'p>>,
+        mut named: Named<'p>,
+    ) -> Run<'p, Vec<Value<'p>>> {
+        while let Some((first, _)) = named.first() {
+            let next = parameters.get(arguments.len()).filter(|name| !name.is_empty());
+            match named.iter().position(|(name, _)| Some(&&**name) == next) {
+                Some(at) => arguments.push(named.remove(at).1),
+                None => return self.unsupported(format!("{function}() with the argument {first}")),
+            }
+        }
+        Ok(arguments)
+    }
+
     pub(super) fn native(
         &mut self,
         name: &'static str,
         arguments: Vec<Value<'p>>,
         named: Named<'p>,
     ) -> Run<'p> {
-        let option = |name: &str| {
-            named.iter().find(|(known, _)| &**known == name).map(|(_, value)| value.clone())
-        };
-        let Some(one) = arguments.first().cloned() else {
-            return match name {
-                "str" => Ok(Value::str("")),
-                "int" => Ok(Value::Int(0)),
-                "float" => Ok(Value::Float(0.0)),
-                "bool" => Ok(Value::Bool(false)),
-                "list" => Ok(Value::list(vec![])),
-                "tuple" => Ok(Value::tuple(vec![])),
-                "set" => Ok(methods::set(vec![])),
-                "dict" => Ok(Value::dict(
-                    named.into_iter().map(|(name, value)| (Value::Str(name), value)).collect(),
-                )),
-                "object" => self.fail("NotImplementedError", "object() is not simulated"),
-                "print" => {
-                    self.printed += "\n";
-                    Ok(Value::None)
-                }
-                _ => self.fail("TypeError", format!("{name}() needs an argument")),
-            };
-        };
-        let two = arguments.get(1).cloned();
-        Ok(match name {
-            "print" => {
-                let separator = match option("sep") {
-                    Some(separator) => self.text(&separator)?,
-                    None => " ".into(),
-                };
-                let mut texts = Vec::new();
-                for value in &arguments {
-                    texts.push(self.text(value)?);
-                }
-                let end = match option("end") {
-                    Some(end) => self.text(&end)?,
-                    None => "\n".into(),
-                };
-                self.printed += &(texts.join(&separator) + &end);
-                Value::None
-            }
-            "len" => match self.special(&one, "__len__")? {
-                Some(method) => self.call_unasked(&method, vec![])?,
-                None if matches!(one, Value::Generator(_)) => {
-                    return self.fail("TypeError", "object of type 'generator' has no len()");
-                }
-                None => Value::Int(self.items(&one)?.len() as i64),
-            },
-            "str" => Value::str(self.text(&one)?),
-            "repr" => Value::str(self.repr(&one)?),
-            "bool" => Value::Bool(self.truth(&one)?),
-            "int" => self.int(&one, two.as_ref())?,
-            "float" => self.float(&one)?,
-            "bytes" => match &one {
-                Value::Str(text) => Value::Bytes(text.as_bytes().into()),
-                Value::Bytes(_) => one,
-                _ => {
-                    return self
-                        .fail("NotImplementedError", "this use of bytes() is not simulated");
-                }
-            },
-            "abs" => match &one {
-                Value::Int(number) if *number != i64::MIN => Value::Int(number.abs()),
-                Value::Float(number) => Value::Float(number.abs()),
-                _ => return self.fail("TypeError", "bad operand type for abs()"),
-            },
-            "round" => match (&one, two) {
-                (Value::Int(_), _) => one,
-                (Value::Float(number), Some(Value::Int(digits))) => {
-                    // Decimal digits decide, as in Python: 2.675 is a little less than it looks.
-                    let rounded = format!("{number:.*}", digits.clamp(0, 300) as usize);
-                    Value::Float(rounded.parse().unwrap_or(*number))
-                }
-                (Value::Float(number), _) => Value::Int(number.round_ties_even() as i64),
-                _ => return self.fail("TypeError", "round() needs a number"),
-            },
-            "range" => self.range(&arguments)?,
-            "list" => Value::list(self.items(&one)?),
-            "tuple" => Value::tuple(self.items(&one)?),
-            "set" => {
-                let items = self.items(&one)?;
-                self.unique(items)?
-            }
-            "reversed" => Value::list(self.items(&one)?.into_iter().rev().collect()),
-            "sorted" => {
-                let items = self.items(&one)?;
-                Value::list(self.sort(items, option("key"), option("reverse"))?)
-            }
-            "min" | "max" => {
-                let items = if arguments.len() == 1 { self.items(&one)? } else { arguments };
-                let reverse = Some(Value::Bool(name == "max"));
-                let first = self.sort(items, option("key"), reverse)?.into_iter().next();
-                match first.or_else(|| option("default")) {
-                    Some(found) => found,
-                    None => {
-                        return self
-                            .fail("ValueError", format!("{name}() arg is an empty sequence"));
-                    }
-                }
-            }
+        match name {
+            "print" => return self.print(&arguments, named),
             "dict" => {
-                let made = RefCell::new(Vec::new());
-                match &one {
-                    Value::Dict(from) => made.borrow_mut().extend(from.borrow().iter().cloned()),
-                    pairs => {
-                        for pair in self.items(pairs)? {
-                            match &self.items(&pair)?[..] {
-                                [key, value] => methods::insert(&made, key.clone(), value.clone()),
-                                _ => return self.fail("ValueError", "dict() needs pairs"),
-                            }
-                        }
-                    }
-                }
-                named
-                    .into_iter()
-                    .for_each(|(name, value)| methods::insert(&made, Value::Str(name), value));
-                Value::dict(made.take())
+                let dict = self.dict(vec![])?;
+                self.hold(&dict);
+                return self.method(&dict, "update", arguments, named).map(|_| dict);
             }
-            "sum" => {
-                let mut sum = two.unwrap_or(Value::Int(0));
-                for item in self.items(&one)? {
-                    sum = self.binary(Operator::Add, &sum, &item)?;
-                }
-                sum
+            _ => {}
+        }
+        let arguments = self.by_place(name, parameters(name), arguments, named)?;
+        let result = match TYPES.contains(&name) {
+            true => self.construct(name, &arguments)?,
+            false => self.apply(name, &arguments)?,
+        };
+        result.map_or_else(|| self.unsupported_call(name, &arguments), Ok)
+    }
+
+    /// Calls a type. None if there is no case for these arguments.
+    fn construct(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
+        Ok(Some(match (name, arguments) {
+            ("str", []) => Value::str(""),
+            ("str", [text @ Value::Str(_)]) => text.clone(),
+            ("str", [one]) => self.text(one).and_then(|text| self.str(text))?,
+            ("str", [bytes @ Value::Bytes(_), how @ ..]) => {
+                self.method(bytes, "decode", how.to_vec(), vec![])?
             }
-            "any" | "all" => {
-                let wanted = name == "any";
-                if let Value::Generator(generator) = &one {
-                    return match self.generate(generator, Consumer::Find(wanted)) {
-                        Ok(()) => Ok(Value::Bool(!wanted)),
-                        Err(Stop::Close(_)) => Ok(Value::Bool(wanted)),
-                        Err(stop) => Err(stop),
-                    };
-                }
-                for item in self.items(&one)? {
-                    if self.truth(&item)? == wanted {
-                        return Ok(Value::Bool(wanted));
-                    }
-                }
-                Value::Bool(!wanted)
+            ("str", [Value::Str(_), Value::Str(_)]) => {
+                return self.fail("TypeError", "decoding str is not supported");
             }
-            "enumerate" => {
-                let Value::Int(from @ -1_000_000..=1_000_000) =
-                    two.or_else(|| option("start")).unwrap_or(Value::Int(0))
-                else {
-                    return self.fail(
-                        "TypeError",
-                        "enumerate() starts with a number up to a million here",
-                    );
-                };
-                let items = self.items(&one)?.into_iter().zip(from..);
-                Value::list(
-                    items.map(|(item, at)| Value::tuple(vec![Value::Int(at), item])).collect(),
-                )
+            ("str", [Value::None, Value::Str(_)]) => {
+                return self.fail(
+                    "TypeError",
+                    "decoding to str: need a bytes-like object, NoneType found",
+                );
             }
-            "zip" => {
-                let mut columns = Vec::new();
-                for argument in &arguments {
-                    columns.push(self.items(argument)?);
-                }
-                let shortest = columns.iter().map(Vec::len).min().unwrap_or(0);
-                let row = |at: usize| {
-                    Value::tuple(columns.iter().map(|column| column[at].clone()).collect())
-                };
-                Value::list((0..shortest).map(row).collect())
+            ("bytes", []) => self.bytes(&[])?,
+            ("bytes", [bytes @ Value::Bytes(_)]) => bytes.clone(),
+            ("bytes", [Value::Str(_)]) => {
+                return self.fail("TypeError", "string argument without an encoding");
             }
-            "map" | "filter" => {
-                let items = self.items(&two.unwrap_or(Value::None))?;
-                self.hold(&Value::list(items.clone()));
-                let found = List::default();
-                self.hold(&Value::List(Rc::clone(&found)));
-                for (at, item) in items.into_iter().enumerate() {
-                    let mark = self.mark();
-                    self.hold(&Value::Int(at as i64));
-                    let value = self.call(&one, vec![item.clone()], vec![])?;
-                    if name == "map" {
-                        found.borrow_mut().push(value);
-                    } else if self.truth(&value)? {
-                        found.borrow_mut().push(item);
-                    }
-                    self.reset(mark);
-                }
-                Value::List(found)
+            ("bytes", [text @ Value::Str(_), how @ ..]) => {
+                self.method(text, "encode", how.to_vec(), vec![])?
             }
-            "type" => self.type_of(&one),
-            "isinstance" => Value::Bool(self.is_a(&one, &two.unwrap_or(Value::None))),
-            "issubclass" => match (&one, &two) {
-                (Value::Class(class), Some(Value::Class(other))) => Value::Bool(class.is(other)),
-                _ => return self.fail("TypeError", "issubclass() needs two classes"),
-            },
-            "callable" => Value::Bool(match &one {
-                Value::Function(_) | Value::Method(_) | Value::Class(_) => true,
-                Value::Native(_) | Value::NativeMethod(_) => true,
-                Value::Object(object) => object.class.find("__call__").is_some(),
-                _ => false,
-            }),
-            "hasattr" | "getattr" => {
-                let Some(Value::Str(attribute)) = &two else {
-                    return self.fail("TypeError", format!("{name}() needs a name"));
-                };
-                let missing = self.class_of("builtins", "AttributeError")?;
-                match (self.attribute(&one, attribute), arguments.get(2)) {
-                    (Ok(_), _) if name == "hasattr" => Value::Bool(true),
-                    (Err(Stop::Raise(error)), _)
-                        if name == "hasattr" && self.is_a(&error, &missing) =>
-                    {
-                        Value::Bool(false)
-                    }
-                    (Err(Stop::Raise(error)), Some(otherwise)) if self.is_a(&error, &missing) => {
-                        otherwise.clone()
-                    }
-                    (result, _) => result?,
-                }
+            ("bytes", [Value::Int(len @ 0..)]) => {
+                self.binary(Operator::Mult, &Value::Bytes([0].into()), &Value::Int(*len))?
             }
-            "setattr" => {
-                let (Some(Value::Str(attribute)), Some(value)) = (&two, arguments.get(2)) else {
-                    return self.fail("TypeError", "setattr() needs a name and a value");
-                };
-                self.set_attribute(&one, attribute, value.clone())?;
+            ("bytes", [numbers @ (Value::List(_) | Value::Tuple(_) | Value::Generator(_))]) => {
+                let byte = |it: &Value| u8::try_from(it.as_int()?).ok();
+                let bytes: Option<Vec<u8>> = self.items(numbers)?.iter().map(byte).collect();
+                return bytes.map(|bytes| self.bytes(&bytes)).transpose();
+            }
+            ("int", []) => Value::Int(0),
+            ("int", [one]) => self.int(one)?,
+            ("int", [text @ (Value::Str(_) | Value::Bytes(_)), Value::Int(base @ 2..=36)]) => {
+                self.int_of_text(text, *base as u32)?
+            }
+            ("float", []) => Value::Float(0.0),
+            ("float", [one]) => self.float(one)?,
+            ("bool", []) => Value::Bool(false),
+            ("bool", [one]) => Value::Bool(self.truth(one)?),
+            ("list", []) => self.list(vec![])?,
+            ("list", [all]) => self.items(all).and_then(|items| self.list(items))?,
+            ("tuple", []) => self.tuple(vec![])?,
+            ("tuple", [all]) => self.items(all).and_then(|items| self.tuple(items))?,
+            ("set", []) => self.set_of(vec![])?,
+            ("set", [all]) => self.items_in_any_order(all).and_then(|items| self.set_of(items))?,
+            ("range", _) => return Ok(range(arguments).map(|range| Value::Range(Rc::new(range)))),
+            ("type", [one]) => self.type_of(one)?,
+            ("super", [class, of]) => self.explicit_super(class, of)?,
+            ("property", [Value::Function(getter)]) => Value::Property(Rc::clone(getter), None),
+            ("property", [Value::Function(getter), Value::Function(setter)]) => {
+                Value::Property(Rc::clone(getter), Some(Rc::clone(setter)))
+            }
+            ("classmethod", [Value::Function(it)]) => Value::ClassMethod(Rc::clone(it)),
+            ("staticmethod", [Value::Function(it)]) => Value::StaticMethod(Rc::clone(it)),
+            _ => return Ok(None),
+        }))
+    }
+
+    /// Calls a function. None if there is no case for these arguments.
+    fn apply(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
+        Ok(Some(match (name, arguments) {
+            ("isinstance", [one, class]) => Value::Bool(self.is_instance(one, class)?),
+            ("issubclass", [class, of]) if class.native_type() == "type" => {
+                Value::Bool(self.is_subclass(class, of)?)
+            }
+            ("len", [one]) => Value::count(self.len(one)?),
+            ("getattr", [of, Value::Str(name)]) => self.attribute(of, name)?,
+            ("getattr", [of, Value::Str(name), otherwise]) => {
+                self.optional_attribute(of, name)?.unwrap_or_else(|| otherwise.clone())
+            }
+            ("hasattr", [of, Value::Str(name)]) => {
+                Value::Bool(self.optional_attribute(of, name)?.is_some())
+            }
+            ("setattr", [of, Value::Str(name), value]) => {
+                self.spend(name.len())?;
+                self.set_attribute(of, name.to_string().into(), value.clone())?;
                 Value::None
             }
-            "property" | "staticmethod" | "classmethod" => match one {
-                Value::Function(function) => Value::Decorated(name, function),
-                other => other,
-            },
-            "_digest" => {
-                use sha2::Digest;
-                let (Value::Str(kind), Some(Value::Bytes(data))) = (&one, &two) else {
-                    return self.fail("TypeError", "_digest() needs a name and bytes");
-                };
-                Value::Bytes(match &**kind {
-                    "md5" => md5::compute(data).0[..].into(),
-                    "sha1" => sha1_smol::Sha1::from(data).digest().bytes()[..].into(),
-                    "sha256" => sha2::Sha256::digest(data)[..].into(),
-                    _ => sha2::Sha512::digest(data)[..].into(),
-                })
+            ("callable", [Value::Object(object)]) => {
+                Value::Bool(object.class.find("__call__").is_some())
             }
-            "_contextmanager" => match one {
-                Value::Function(function) => {
-                    Value::Function(Rc::new(Function { manages: true, ..(*function).clone() }))
-                }
-                _ => return self.fail("TypeError", "contextmanager needs a function"),
+            ("callable", [Value::Function(_) | Value::Method(_) | Value::Class(_)])
+            | ("callable", [Value::Native(_) | Value::NativeMethod(_) | Value::StaticMethod(_)]) => {
+                Value::Bool(true)
+            }
+            ("callable", [one]) if !matches!(one, Value::Marker(_)) => Value::Bool(false),
+            ("repr", [one]) => self.repr(one).and_then(|text| self.str(text))?,
+            ("format", [one]) => self.field(one, None, "").and_then(|text| self.str(text))?,
+            ("format", [one, Value::Str(spec)]) => {
+                self.field(one, None, spec).and_then(|text| self.str(text))?
+            }
+            ("iter", [all]) => self.iterate(all)?,
+            ("next", [iterator]) => match self.next(iterator)? {
+                Some(item) => item,
+                None => return self.fail_with("StopIteration", vec![]),
             },
-            _ => return self.fail("NotImplementedError", format!("{name}() is not simulated")),
+            ("next", [iterator, otherwise]) => {
+                self.next(iterator)?.unwrap_or_else(|| otherwise.clone())
+            }
+            ("hash", [one]) if self.hashing > 0 => Value::Int(self.hash(one)?.into()),
+            ("hash", [number @ Value::Int(0..0x1fff_ffff_ffff_ffff)]) => number.clone(),
+            ("hash", [Value::Str(_) | Value::Bytes(_)]) => {
+                return self.gap("hash() of a text differs between processes; use hashlib");
+            }
+            _ if name.starts_with('_') => return self.serve_module(name, arguments),
+            _ => return self.apply_to_numbers(name, arguments),
+        }))
+    }
+
+    fn apply_to_numbers(
+        &mut self,
+        name: &str,
+        arguments: &[Value<'p>],
+    ) -> Run<'p, Option<Value<'p>>> {
+        Ok(match (name, arguments) {
+            ("abs", [Value::Float(number)]) => Some(Value::Float(number.abs())),
+            ("abs", [one]) if let Some(number) = one.as_int() => {
+                number.checked_abs().map(Value::Int)
+            }
+            ("abs", [one]) => self.call_special(one, "__abs__", &[])?,
+            ("round", _) => Some(self.round(arguments)?),
+            ("pow", [a, b]) => Some(self.binary(Operator::Pow, a, b)?),
+            ("divmod", [a, b]) if a.as_float().and(b.as_float()).is_some() => {
+                let both =
+                    vec![self.binary(Operator::FloorDiv, a, b)?, self.binary(Operator::Mod, a, b)?];
+                Some(self.tuple(both)?)
+            }
+            ("chr", [Value::Int(number)]) => {
+                let letter = u32::try_from(*number).ok().and_then(char::from_u32);
+                letter.map(|letter| Value::str(letter.encode_utf8(&mut [0; 4])))
+            }
+            ("ord", [Value::Str(text)]) => {
+                text.parse().ok().map(|it: char| Value::Int(u32::from(it).into()))
+            }
+            ("ord", [Value::Bytes(bytes)]) if bytes.len() == 1 => Some(Value::Int(bytes[0].into())),
+            _ => None,
         })
     }
 
-    fn int(&mut self, of: &Value<'p>, base: Option<&Value<'p>>) -> Run<'p> {
-        let text = match of {
-            Value::Int(_) => return Ok(of.clone()),
-            Value::Bool(yes) => return Ok(Value::Int((*yes).into())),
-            Value::Float(number) if number.abs() < 9e18 => return Ok(Value::Int(*number as i64)),
-            Value::Float(_) => return self.too_large(),
-            Value::Str(text) => text.to_string(),
-            Value::Bytes(bytes) => String::from_utf8_lossy(bytes).into_owned(),
-            _ => {
-                let why = format!(
-                    "int() argument must be a string or a number, not '{}'",
-                    of.type_name()
-                );
-                return self.fail("TypeError", why);
+    /// Calls a function that only our modules know.
+    fn serve_module(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
+        match (name, arguments) {
+            ("_host", [Value::Str(name), arguments @ ..]) => self.host(name, arguments).map(Some),
+            ("_digest", [Value::Str(name), Value::Bytes(data)]) => {
+                self.spend(16 + data.len() / 4)?;
+                digest(name, data).map(|digest| self.bytes(&digest)).transpose()
             }
-        };
-        let base = if let Some(Value::Int(base @ 2..=36)) = base { *base as u32 } else { 10 };
-        match i64::from_str_radix(text.trim(), base) {
-            Ok(number) => Ok(Value::Int(number)),
-            Err(_) => {
-                let text = self.repr(of)?;
-                self.fail(
-                    "ValueError",
-                    format!("invalid literal for int() with base {base}: {text}"),
-                )
+            ("_math", [Value::Str(name), of]) => {
+                Ok(of.as_float().and_then(|of| math(name, of)).map(Value::Float))
             }
+            ("_in_any_order", [set @ Value::Set(_)]) => {
+                self.items_in_any_order(set).and_then(|items| self.list(items)).map(Some)
+            }
+            ("_in_any_order", [other]) => Ok(Some(other.clone())),
+            // Gives a tuple with the next value, or an empty one.
+            ("_resume", [Value::Generator(generator), error @ ..]) => {
+                let value = self.resume(generator, error.first().cloned())?;
+                self.tuple(value.into_iter().collect()).map(Some)
+            }
+            _ => Ok(None),
         }
     }
 
-    fn float(&mut self, of: &Value<'p>) -> Run<'p> {
-        let number = match of {
-            Value::Int(number) => Some(*number as f64),
-            Value::Bool(yes) => Some(f64::from(u8::from(*yes))),
-            Value::Float(number) => Some(*number),
-            Value::Str(text) => text.trim().parse().ok(),
-            Value::Bytes(bytes) => String::from_utf8_lossy(bytes).trim().parse().ok(),
-            _ => {
-                let why = format!(
-                    "float() argument must be a string or a number, not '{}'",
-                    of.type_name()
-                );
-                return self.fail("TypeError", why);
-            }
-        };
-        match number {
-            Some(number) => Ok(Value::Float(number)),
-            None => {
-                let text = self.repr(of)?;
-                self.fail("ValueError", format!("could not convert string to float: {text}"))
+    fn print(&mut self, arguments: &[Value<'p>], named: Named<'p>) -> Run<'p> {
+        let (mut between, mut end) = (Rc::from(" "), Rc::from("\n"));
+        for (name, value) in named {
+            match (&*name, value) {
+                ("sep", Value::Str(text)) => between = text,
+                ("end", Value::Str(text)) => end = text,
+                ("sep" | "end", Value::None) | ("flush", Value::Bool(_)) => {}
+                _ => return self.unsupported(format!("print() with the argument {name}")),
             }
         }
-    }
-
-    fn range(&mut self, arguments: &[Value<'p>]) -> Run<'p> {
-        let (from, to, step) = match arguments {
-            [Value::Int(to)] => (0, *to, 1),
-            [Value::Int(from), Value::Int(to)] => (*from, *to, 1),
-            [Value::Int(from), Value::Int(to), Value::Int(step)] if *step != 0 => {
-                (*from, *to, *step)
-            }
-            _ => return self.fail("TypeError", "range() needs whole numbers"),
-        };
-        let numbers = std::iter::successors(Some(from), |at| at.checked_add(step));
-        let numbers = numbers.take_while(|at| if step > 0 { *at < to } else { *at > to });
-        let numbers: Vec<Value> = numbers.take(LONGEST + 1).map(Value::Int).collect();
-        self.room(numbers.len())?;
-        Ok(Value::list(numbers))
-    }
-
-    /// Equal items stay in their order.
-    pub(super) fn sort(
-        &mut self,
-        items: Vec<Value<'p>>,
-        key: Option<Value<'p>>,
-        reverse: Option<Value<'p>>,
-    ) -> Run<'p, Vec<Value<'p>>> {
-        let reverse = self.truth(&reverse.unwrap_or(Value::None))?;
-        let mut keyed = Vec::new();
-        for item in items {
-            let by = match &key {
-                None | Some(Value::None) => item.clone(),
-                Some(key) => self.call_unasked(key, vec![item.clone()])?,
-            };
-            keyed.push((by, item));
+        for (at, value) in arguments.iter().enumerate() {
+            self.printed += if at > 0 { &between } else { "" };
+            let text = self.text(value)?;
+            self.spend_on_text(between.len())?;
+            self.printed += &text;
         }
-        let mut failed = None;
-        keyed.sort_by(|(a, _), (b, _)| {
-            let (a, b) = if reverse { (b, a) } else { (a, b) };
-            self.order(a, b).unwrap_or_else(|stop| {
-                failed.get_or_insert(stop);
-                std::cmp::Ordering::Equal
-            })
-        });
-        failed.map_or(Ok(()), Err)?;
-        Ok(keyed.into_iter().map(|(_, item)| item).collect())
+        self.spend_on_text(end.len())?;
+        self.printed += &end;
+        Ok(Value::None)
     }
 }

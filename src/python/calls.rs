@@ -1,59 +1,69 @@
 //! Defines and calls functions.
 
-use std::cell::{Cell, OnceCell};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
-use ruff_python_ast::{Decorator, Parameters};
-use ruff_text_size::TextRange;
+use ruff_python_ast::{Decorator, Parameters, StmtFunctionDef};
+use ruff_text_size::Ranged;
 
-use crate::python::value::{
-    Body, Class, Env, Function, Generator, Object, Scope, Value, Variables,
-};
+use crate::python::generators::Code;
+use crate::python::modules::{self, PROGRAM};
+use crate::python::names::Names;
+use crate::python::scopes::{Env, Kind, Scope, Variables};
+use crate::python::value::{Body, Function, Value};
 use crate::python::{Interpreter, Run, Stop};
 
 pub(super) type Named<'p> = Vec<(Rc<str>, Value<'p>)>;
 
+/// For a call, besides its parameters.
+const STEPS_OF_A_CALL: usize = 4;
+
 impl<'p> Interpreter<'p> {
+    pub(super) fn define_function(
+        &mut self,
+        it: &'p StmtFunctionDef,
+        env: &Env<'p>,
+    ) -> Run<'p, ()> {
+        let decorators = self.decorators(&it.decorator_list, env)?;
+        let body = if it.is_async { Body::Async } else { Body::Block(&it.body) };
+        let function =
+            self.function(&it.name, Some(&it.parameters), body, it.start().into(), env)?;
+        let function = self.decorate(function, decorators)?;
+        self.set(env, &it.name, function)
+    }
+
     pub(super) fn function(
         &mut self,
-        name: &str,
+        name: &'p str,
         parameters: Option<&'p Parameters>,
         body: Body<'p>,
-        range: TextRange,
+        offset: u32,
         env: &Env<'p>,
-    ) -> Run<'p, Rc<Function<'p>>> {
+    ) -> Run<'p> {
         let mut defaults = Vec::new();
         let all = parameters.iter().flat_map(|all| all.iter_non_variadic_params());
         for default in all.filter_map(|parameter| parameter.default.as_deref()) {
-            defaults.push(self.eval(default, env)?);
-            self.hold(&defaults[defaults.len() - 1]);
+            defaults.push(self.eval_and_hold(default, env)?);
         }
-        self.closures.push(Rc::clone(env));
-        let (name, env, offset) = (name.into(), Rc::clone(env), range.start().into());
-        Ok(Rc::new(Function {
-            name,
-            parameters,
-            defaults,
-            body,
-            names: OnceCell::new(),
-            env,
-            offset,
-            manages: false,
-        }))
+        let (names, attributes, env) = (OnceCell::new(), Variables::default(), Rc::clone(env));
+        let function =
+            Function { name, parameters, defaults, body, names, attributes, env, offset };
+        self.keep(8 + parameters.map_or(0, Parameters::len), Value::Function(Rc::new(function)))
     }
 
-    pub(super) fn decorate(
+    pub(super) fn decorators(
         &mut self,
-        mut value: Value<'p>,
         decorators: &'p [Decorator],
         env: &Env<'p>,
-    ) -> Run<'p> {
-        for decorator in decorators.iter().rev() {
+    ) -> Run<'p, Vec<Value<'p>>> {
+        decorators.iter().map(|it| self.eval_and_hold(&it.expression, env)).collect()
+    }
+
+    pub(super) fn decorate(&mut self, value: Value<'p>, decorators: Vec<Value<'p>>) -> Run<'p> {
+        decorators.iter().rev().try_fold(value, |value, decorator| {
             self.hold(&value);
-            let by = self.eval(&decorator.expression, env)?;
-            value = self.call(&by, vec![value], vec![])?;
-        }
-        Ok(value)
+            self.call(decorator, vec![value], vec![])
+        })
     }
 
     pub(super) fn call(
@@ -63,29 +73,23 @@ impl<'p> Interpreter<'p> {
         named: Named<'p>,
     ) -> Run<'p> {
         match function {
-            Value::Function(function) | Value::Decorated(_, function) => {
-                self.enter(function, arguments, named, None)
+            Value::Function(function) | Value::StaticMethod(function) => {
+                self.enter(function, arguments, named)
             }
             Value::Method(method) => {
-                arguments.insert(0, method.of.clone());
-                self.enter(&method.function, arguments, named, Some((&method.class, &method.of)))
+                arguments.insert(0, method.0.clone());
+                self.enter(&method.1, arguments, named)
             }
-            Value::Class(class) => self.make(class, arguments, named),
-            Value::Object(_) => {
-                let call = self.attribute(function, "__call__")?;
-                self.call(&call, arguments, named)
-            }
-            Value::Native("_host") => match arguments.split_first() {
-                Some((Value::Str(name), arguments)) => self.host(name, arguments),
-                _ => self.fail("TypeError", "_host() needs a name"),
+            Value::Class(class) => self.nested(|run| run.make(class, arguments, named)),
+            Value::Native(name) => self.nested(|run| run.native(name, arguments, named)),
+            Value::NativeMethod(method) => self.method(&method.0, method.1, arguments, named),
+            _ => match self.special(function, "__call__")? {
+                Some(method) => self.nested(|run| run.call(&method, arguments, named)),
+                None => {
+                    let why = format!("'{}' object is not callable", function.type_name());
+                    self.mismatch("calling", &[function], why)
+                }
             },
-            Value::Native(name) => self.native(name, arguments, named),
-            Value::NativeMethod(method) => {
-                self.native_method(&method.0, &method.1, arguments, named)
-            }
-            _ => {
-                self.fail("TypeError", format!("'{}' object is not callable", function.type_name()))
-            }
         }
     }
 
@@ -97,70 +101,51 @@ impl<'p> Interpreter<'p> {
         arguments: Vec<Value<'p>>,
     ) -> Run<'p> {
         self.unasked += 1;
-        let result = self.call(method, arguments, vec![]);
+        let result = self.nested(|run| run.call(method, arguments, vec![]));
         self.unasked -= 1;
         result
     }
 
-    fn make(
-        &mut self,
-        class: &Rc<Class<'p>>,
-        mut arguments: Vec<Value<'p>>,
-        named: Named<'p>,
-    ) -> Run<'p> {
-        let object = Rc::new(Object { class: Rc::clone(class), attributes: Variables::default() });
-        if class.is_exception() {
-            object.attributes.borrow_mut().insert("args".into(), Value::tuple(arguments.clone()));
-        }
-        let object = Value::Object(object);
-        if let Some((Value::Function(init), owner)) = class.find("__init__") {
-            self.hold(&object);
-            arguments.insert(0, object.clone());
-            self.enter(&init, arguments, named, Some((&owner, &object)))?;
-        } else if !arguments.is_empty() || !named.is_empty() {
-            return self.fail("TypeError", format!("{}() takes no arguments", class.name));
-        }
-        Ok(object)
-    }
-
-    /// `method` is the class and the object that `super()` means inside.
     pub(super) fn enter(
         &mut self,
         function: &Rc<Function<'p>>,
         arguments: Vec<Value<'p>>,
         named: Named<'p>,
-        method: Option<(&Rc<Class<'p>>, &Value<'p>)>,
     ) -> Run<'p> {
-        self.step()?;
-        let env = Scope::inside(&function.env, Rc::clone(function.names()));
-        if let Some((class, of)) = method {
-            env.set("__class__", Value::Class(Rc::clone(class)));
-            env.set("__self__", of.clone());
-        }
-        self.bind(function, arguments, named, &env)?;
-        if function.names().yields {
-            return Ok(self.generator(Rc::clone(function), env));
-        }
+        let names = function.names.get_or_init(|| {
+            let known = self.names.entry((function.env.file, function.offset));
+            Rc::clone(known.or_insert_with(|| Rc::new(Names::of(function))))
+        });
+        self.spend(STEPS_OF_A_CALL + names.local.len())?;
+        let env = Scope::inside(&function.env, Kind::Function(Rc::clone(names)));
+        self.bind(function, arguments, named, &env.variables)?;
         let mark = self.mark();
         self.scopes.push(Rc::clone(&env));
         let result = match function.body {
-            Body::Lambda(body) => self.eval(body, &env),
+            Body::Block(body) if names.yields => {
+                self.generator(Code::Block(body), function.offset, env, vec![])
+            }
             Body::Block(body) => match self.block(body, &env) {
                 Ok(()) => Ok(Value::None),
                 Err(Stop::Return(value)) => Ok(value),
-                Err(Stop::Break | Stop::Continue) => {
-                    self.fail("SyntaxError", "'break' or 'continue' outside loop")
-                }
                 Err(stop) => Err(stop),
             },
-            Body::Comprehension(_) => Ok(Value::None),
+            Body::Lambda(body) => self.eval(body, &env),
+            Body::Async => self.async_call(function),
         };
         self.reset(mark);
         result
     }
 
-    pub(super) fn generator(&mut self, function: Rc<Function<'p>>, env: Env<'p>) -> Value<'p> {
-        Value::Generator(Rc::new(Generator { function, env, used: Cell::new(false) }))
+    fn async_call(&mut self, function: &Function<'p>) -> Run<'p> {
+        // If it is `pay`, no line of the program is under way.
+        if self.at.is_empty() {
+            self.at.push((
+                function.env.file,
+                ruff_text_size::TextRange::empty(function.offset.into()),
+            ));
+        }
+        self.unsupported(format!("calling the async function {}()", function.name))
     }
 
     fn bind(
@@ -168,62 +153,64 @@ impl<'p> Interpreter<'p> {
         function: &Function<'p>,
         arguments: Vec<Value<'p>>,
         mut named: Named<'p>,
-        env: &Env<'p>,
+        variables: &Variables<'p>,
     ) -> Run<'p, ()> {
-        let name_of_function = &function.name;
-        let Some(parameters) = function.parameters else {
-            if arguments.is_empty() && named.is_empty() {
-                return Ok(());
-            }
-            return self.fail("TypeError", format!("{name_of_function}() takes no arguments"));
-        };
         let mut given = arguments.into_iter();
-        let mut defaults = function.defaults.iter();
-        let by_place = parameters.posonlyargs.len() + parameters.args.len();
-        for (at, parameter) in parameters.iter_non_variadic_params().enumerate() {
-            let name = parameter.name().as_str();
-            let default = parameter.default.as_ref().and_then(|_| defaults.next());
-            let by_name = named.iter().position(|(known, _)| &**known == name);
-            let value = match (if at < by_place { given.next() } else { None }, by_name) {
-                (Some(_), Some(_)) => {
-                    let why =
-                        format!("{name_of_function}() got multiple values for argument '{name}'");
-                    return self.fail("TypeError", why);
-                }
-                (Some(value), None) => Some(value),
-                (None, Some(at)) => Some(named.remove(at).1),
-                (None, None) => default.cloned(),
-            };
-            let Some(value) = value else {
-                let why = format!("{name_of_function}() missing a required argument: '{name}'");
-                return self.fail("TypeError", why);
-            };
-            env.set(name, value);
-        }
-        let rest: Vec<Value> = given.collect();
-        match &parameters.vararg {
-            Some(it) => env.set(&it.name, Value::tuple(rest)),
-            None if rest.is_empty() => {}
-            None => {
-                let why = format!(
-                    "{name_of_function}() got {} positional arguments too many",
-                    rest.len()
-                );
-                return self.fail("TypeError", why);
+        if let Some(parameters) = function.parameters {
+            let mut defaults = function.defaults.iter();
+            let only_by_place = parameters.posonlyargs.len();
+            let by_place = only_by_place + parameters.args.len();
+            for (at, parameter) in parameters.iter_non_variadic_params().enumerate() {
+                let name = parameter.name().as_str();
+                let default = parameter.default.as_ref().and_then(|_| defaults.next());
+                let by_name = named.iter().position(|it| at >= only_by_place && &*it.0 == name);
+                let value =
+                    match (if at < by_place { given.next() } else { None }, by_name, default) {
+                        (Some(value), None, _) => value,
+                        (None, Some(at), _) => named.remove(at).1,
+                        (None, None, Some(default)) => default.clone(),
+                        (Some(_), Some(_), _) => {
+                            let why = format!("got multiple values for argument '{name}'");
+                            return self.misfit(function, &why, &format!("{name} given twice"));
+                        }
+                        (None, None, None) => {
+                            let why = format!("missing 1 required positional argument: '{name}'");
+                            return self.misfit(function, &why, &format!("no {name}"));
+                        }
+                    };
+                variables.set(name, value);
+            }
+            if let Some(rest) = &parameters.vararg {
+                variables.set(rest.name.as_str(), self.tuple(given.by_ref().collect())?);
+            }
+            if let Some(rest) = &parameters.kwarg {
+                let pairs = named.drain(..).map(|(name, value)| (Value::Str(name), value));
+                variables.set(rest.name.as_str(), self.dict(pairs.collect())?);
             }
         }
-        match (&parameters.kwarg, named.first()) {
-            (Some(it), _) => {
-                let named = named.into_iter().map(|(name, value)| (Value::Str(name), value));
-                env.set(&it.name, Value::dict(named.collect()));
-            }
-            (None, None) => {}
-            (None, Some((name, _))) => {
-                let why =
-                    format!("{name_of_function}() got an unexpected keyword argument '{name}'");
-                return self.fail("TypeError", why);
-            }
+        if let Some((name, _)) = named.first() {
+            let why = format!("got an unexpected keyword argument '{name}'");
+            return self.misfit(function, &why, &format!("the argument {name}"));
+        }
+        if given.next().is_some() {
+            return self.misfit(function, "got too many positional arguments", "so many arguments");
         }
         Ok(())
+    }
+
+    /// Fails for arguments that do not fit. A function of our modules may take fewer than the real one.
+    fn misfit(&mut self, function: &Function<'p>, why: &str, with: &str) -> Run<'p, ()> {
+        let name = function.name;
+        if function.env.file == PROGRAM {
+            return self.fail("TypeError", format!("{name}() {why}"));
+        }
+        let owner = match function.env.variables.get("__class__") {
+            Some(Value::Class(class)) => class.name,
+            _ => modules::name_of(function.env.file),
+        };
+        match name {
+            "__init__" => self.unsupported(format!("{owner}() with {with}")),
+            _ => self.unsupported(format!("{owner}.{name}() with {with}")),
+        }
     }
 }

@@ -27,10 +27,7 @@ impl Coverage {
     /// Makes the last arguments of a call: `["ran", line, …]`, and `["lines", line, …]` if the file was loaded.
     pub(super) fn lists(&self, program: &Program) -> Vec<Data> {
         let list = |name: &str, starts: &BTreeSet<u32>| {
-            let lines: BTreeSet<u32> = starts
-                .iter()
-                .map(|start| crate::python::line_at(&program.text, *start as usize))
-                .collect();
+            let lines: BTreeSet<u32> = starts.iter().map(|start| program.line_at(*start)).collect();
             let lines = lines.into_iter().map(|line| Data::Int(line.into()));
             Data::List([Data::Str(name.into())].into_iter().chain(lines).collect())
         };

@@ -1,20 +1,32 @@
 //! What decides how a paused program goes on, as one number.
+//!
+//! Each value is read once, however often it is shared. So a digest takes no longer than it took to make the values.
 
 use std::collections::{HashMap, VecDeque};
 use std::rc::Rc;
 
+use xxhash_rust::xxh3::xxh3_128;
+
 use crate::python::Interpreter;
-use crate::python::value::{Class, Env, Function, Value, Variables};
+use crate::python::classes::Class;
+use crate::python::modules::BUILTINS;
+use crate::python::scopes::Env;
+use crate::python::value::{Function, Value};
 
 /// Tuples inside each other that are told apart by what is in them. Deeper ones count as objects, so that no
 /// chain of them overflows the stack.
 const DEEPEST: u32 = 20;
+
+/// Longer texts are looked up by their address.
+const LONGEST_REPEATED: usize = 64;
 
 #[derive(Default)]
 pub(super) struct Digest<'p> {
     bytes: Vec<u8>,
     /// Objects count in the order in which they are reached, so that their addresses do not matter.
     reached: HashMap<*const (), u64>,
+    /// The hashes of tuples and long texts, by their address.
+    hashes: HashMap<*const (), u128>,
     /// Objects whose content is still to come.
     rest: VecDeque<Value<'p>>,
     depth: u32,
@@ -22,207 +34,201 @@ pub(super) struct Digest<'p> {
 
 impl<'p> Digest<'p> {
     pub(super) fn state(mut self, run: &Interpreter<'p>) -> u128 {
-        self.number(run.at.len() as u64);
+        self.count(run.at.len());
         for (file, range) in &run.at {
-            self.bytes.push(*file);
-            self.number(
-                u64::from(u32::from(range.start())) << 32 | u64::from(u32::from(range.end())),
-            );
+            self.place(*file, range.start().into());
+            self.number(u32::from(range.end()).into());
         }
         self.values(&run.held);
         self.values(&run.handling);
-        self.number(run.scopes.len() as u64);
-        run.scopes.iter().for_each(|env| self.env(env));
-        for consuming in &run.consumers {
-            self.bytes.push(consuming.has_yielded.into());
-            self.value(&consuming.left.as_ref().map_or(Value::None, |stop| stop.as_value()));
-        }
+        self.count(run.scopes.len());
+        run.scopes.iter().chain(run.modules.values()).for_each(|env| self.env(env));
         while let Some(object) = self.rest.pop_front() {
             self.content(&object);
         }
-        xxhash_rust::xxh3::xxh3_128(&self.bytes)
+        xxh3_128(&self.bytes)
     }
 
-    pub(super) fn number(&mut self, number: u64) {
+    fn number(&mut self, number: u64) {
         self.bytes.extend(number.to_le_bytes());
     }
 
+    fn count(&mut self, count: usize) {
+        self.number(count as u64);
+    }
+
+    fn place(&mut self, file: u8, offset: u32) {
+        self.number(u64::from(file) << 32 | u64::from(offset));
+    }
+
     pub(super) fn text(&mut self, text: &[u8]) {
-        self.number(text.len() as u64);
+        self.count(text.len());
         self.bytes.extend(text);
     }
 
     pub(super) fn values(&mut self, values: &[Value<'p>]) {
-        self.number(values.len() as u64);
+        self.count(values.len());
         values.iter().for_each(|value| self.value(value));
     }
 
-    /// Notes which object it is, and whether it is reached for the first time.
-    fn is_new<T: ?Sized>(&mut self, object: &Rc<T>) -> bool {
+    /// Notes the hash of something that cannot change, and writes it out only the first time.
+    fn shared(&mut self, address: *const (), write: impl FnOnce(&mut Self)) {
+        let hash = self.hashes.get(&address).copied().unwrap_or_else(|| {
+            let start = self.bytes.len();
+            write(self);
+            let hash = xxh3_128(&self.bytes[start..]);
+            self.bytes.truncate(start);
+            self.hashes.insert(address, hash);
+            hash
+        });
+        self.bytes.extend(hash.to_le_bytes());
+    }
+
+    fn shared_text(&mut self, text: &[u8]) {
+        if text.len() <= LONGEST_REPEATED {
+            return self.text(text);
+        }
+        self.count(text.len());
+        self.shared(text.as_ptr().cast(), |digest| digest.text(text));
+    }
+
+    /// Notes which object it is. Its content comes later, if it is reached for the first time.
+    fn object<T: ?Sized>(&mut self, object: &Rc<T>, value: impl FnOnce(Rc<T>) -> Value<'p>) {
         let next = self.reached.len() as u64;
         let number = *self.reached.entry(Rc::as_ptr(object).cast()).or_insert(next);
         self.number(number);
-        number == next
-    }
-
-    fn object<T: ?Sized>(&mut self, object: &Rc<T>, value: &Value<'p>) {
-        if self.is_new(object) {
-            self.rest.push_back(value.clone());
+        if number == next {
+            self.rest.push_back(value(Rc::clone(object)));
         }
     }
 
-    fn variables(&mut self, variables: &Variables<'p>) {
-        let variables = variables.borrow();
-        self.number(variables.len() as u64);
-        for (name, value) in &*variables {
-            self.text(name.as_bytes());
+    fn variables(&mut self, variables: &[(impl AsRef<str>, Value<'p>)]) {
+        self.count(variables.len());
+        for (name, value) in variables {
+            self.text(name.as_ref().as_bytes());
             self.value(value);
         }
     }
 
     fn env(&mut self, env: &Env<'p>) {
-        self.bytes.push(env.file);
-        // The modules of this crate keep no state.
-        if (env.file == 0 || !env.is_module()) && self.is_new(env) {
-            self.variables(&env.variables);
-            env.parent.iter().for_each(|parent| self.env(parent));
-        }
+        self.object(env, Value::Module);
     }
 
     fn function(&mut self, function: &Rc<Function<'p>>) {
-        if self.is_new(function) {
-            self.rest.push_back(Value::Function(Rc::clone(function)));
-        }
+        self.object(function, Value::Function);
     }
 
     fn class(&mut self, class: &Rc<Class<'p>>) {
-        self.bytes.push(class.file);
-        self.number(class.offset.into());
-        if class.file == 0 && self.is_new(class) {
-            self.rest.push_back(Value::Class(Rc::clone(class)));
+        self.place(class.file, class.offset);
+        if class.file != BUILTINS {
+            self.object(class, Value::Class);
         }
     }
 
-    /// What is inside an object.
+    /// Writes what is inside an object.
     fn content(&mut self, object: &Value<'p>) {
         match object {
             Value::Tuple(items) => self.values(items),
-            Value::List(items) | Value::Set(items) => self.values(&items.borrow()),
-            Value::Dict(items) => {
-                self.number(items.borrow().len() as u64);
-                for (key, value) in &*items.borrow() {
-                    self.value(key);
-                    self.value(value);
+            Value::List(items) => self.values(&items.borrow()),
+            Value::Dict(table) => {
+                self.bytes.push(table.is_copy.get().into());
+                self.count(table.len());
+                for (key, value) in table.pairs() {
+                    self.value(&key);
+                    self.value(&value);
                 }
             }
             Value::Function(function) => {
-                self.number(function.offset.into());
-                self.bytes.push(function.manages.into());
+                self.place(function.env.file, function.offset);
                 self.values(&function.defaults);
+                self.variables(&function.attributes.all());
                 self.env(&function.env);
             }
             Value::Class(class) => {
-                self.variables(&class.attributes);
-                self.number(class.bases.len() as u64);
-                class.bases.iter().for_each(|base| self.class(base));
+                self.variables(&class.attributes.all());
+                self.count(class.ancestors.len());
+                class.ancestors.iter().for_each(|ancestor| self.class(ancestor));
             }
             Value::Object(object) => {
                 self.class(&object.class);
-                self.variables(&object.attributes);
+                self.number(object.line.get().into());
+                self.variables(&object.attributes.all());
+            }
+            // Any scope. The builtins, which have none around them, never change.
+            Value::Module(env) => {
+                self.bytes.extend([env.file, env.parent.is_some().into()]);
+                if let Some(parent) = &env.parent {
+                    let mut variables = env.variables.all();
+                    variables.sort_unstable_by(|a, b| a.0.cmp(&b.0));
+                    self.variables(&variables);
+                    self.env(parent);
+                }
+            }
+            Value::Cursor(cursor) => {
+                self.value(&cursor.of);
+                self.number(cursor.at.get());
+                self.count(cursor.len);
+                self.bytes.push(cursor.is_stale().into());
             }
             Value::Generator(generator) => {
-                self.bytes.push(generator.used.get().into());
-                self.function(&generator.function);
+                self.place(generator.env.file, generator.offset);
+                self.bytes.push(generator.state.get() as u8);
+                self.values(&generator.path.borrow());
                 self.env(&generator.env);
             }
             _ => {}
         }
     }
 
-    pub(super) fn value(&mut self, value: &Value<'p>) {
-        let mut kind = |number: u8| self.bytes.push(number);
+    fn value(&mut self, value: &Value<'p>) {
+        self.bytes.extend(value.native_type().as_bytes());
+        self.bytes.push(0);
         match value {
-            Value::None => kind(0),
-            Value::Bool(false) => kind(1),
-            Value::Bool(true) => kind(2),
-            Value::Int(number) => {
-                kind(3);
-                self.number(*number as u64);
+            Value::None => {}
+            Value::Bool(yes) => self.bytes.push((*yes).into()),
+            Value::Int(number) => self.bytes.extend(number.to_le_bytes()),
+            Value::Float(number) => self.number(number.to_bits()),
+            Value::Str(text) => self.shared_text(text.as_bytes()),
+            Value::Bytes(bytes) => self.shared_text(bytes),
+            Value::Tuple(items) if self.depth < DEEPEST => {
+                self.depth += 1;
+                self.shared(Rc::as_ptr(items).cast(), |digest| digest.values(items));
+                self.depth -= 1;
             }
-            Value::Float(number) => {
-                kind(4);
-                self.number(number.to_bits());
+            Value::Tuple(items) => self.object(items, Value::Tuple),
+            Value::List(items) => self.object(items, Value::List),
+            Value::Set(table) | Value::Dict(table) | Value::View(_, table) => {
+                self.object(table, Value::Dict);
             }
-            Value::Str(text) => {
-                kind(5);
-                self.text(text.as_bytes());
+            Value::Range(range) => {
+                self.values(&[range.start, range.stop, range.step].map(Value::Int))
             }
-            Value::Bytes(bytes) => {
-                kind(6);
-                self.text(bytes);
-            }
-            Value::Tuple(items) => {
-                kind(7);
-                if self.depth < DEEPEST {
-                    self.depth += 1;
-                    self.values(items);
-                    self.depth -= 1;
-                } else {
-                    self.object(items, value);
-                }
-            }
-            Value::List(items) | Value::Set(items) => {
-                kind(if matches!(value, Value::List(_)) { 8 } else { 9 });
-                self.object(items, value);
-            }
-            Value::Dict(items) => {
-                kind(10);
-                self.object(items, value);
-            }
-            Value::Function(function) => {
-                kind(11);
-                self.function(function);
+            Value::Function(it) | Value::StaticMethod(it) | Value::ClassMethod(it) => {
+                self.function(it);
             }
             Value::Method(method) => {
-                kind(12);
-                self.value(&method.of);
-                self.function(&method.function);
-            }
-            Value::Native(name) => {
-                kind(13);
-                self.text(name.as_bytes());
-            }
-            Value::NativeMethod(method) => {
-                kind(14);
                 self.value(&method.0);
+                self.function(&method.1);
+            }
+            Value::Native(name) => self.text(name.as_bytes()),
+            Value::NativeMethod(method) => {
                 self.text(method.1.as_bytes());
+                self.value(&method.0);
             }
-            Value::Decorated(by, function) => {
-                kind(15);
-                self.text(by.as_bytes());
-                self.function(function);
+            Value::Property(getter, setter) => {
+                self.function(getter);
+                self.value(&setter.clone().map_or(Value::None, Value::Function));
             }
-            Value::Class(class) => {
-                kind(16);
-                self.class(class);
-            }
-            Value::Object(object) => {
-                kind(17);
-                self.object(object, value);
-            }
+            Value::Class(class) => self.class(class),
+            Value::Object(object) => self.object(object, Value::Object),
             Value::Super(of) => {
-                kind(18);
                 self.class(&of.0);
                 self.value(&of.1);
             }
-            Value::Module(env) => {
-                kind(19);
-                self.env(env);
-            }
-            Value::Generator(generator) => {
-                kind(20);
-                self.object(generator, value);
-            }
+            Value::Module(env) => self.env(env),
+            Value::Cursor(cursor) => self.object(cursor, Value::Cursor),
+            Value::Generator(generator) => self.object(generator, Value::Generator),
+            Value::Marker(marker) => self.bytes.push(*marker as u8),
         }
     }
 }

@@ -1,141 +1,174 @@
 //! Raises and handles exceptions.
 
-use std::rc::Rc;
+use ruff_python_ast::{ExceptHandler, Expr, StmtRaise, StmtTry};
 
-use ruff_python_ast::{ExceptHandler, ExceptHandlerExceptHandler, Expr, StmtTry};
-
-use crate::python::value::{Env, Object, Value, Variables};
+use crate::python::generators::Resumable;
+use crate::python::modules::BUILTINS;
+use crate::python::scopes::Env;
+use crate::python::value::Value;
 use crate::python::{Interpreter, Run, Stop};
 
-/// The attribute with the line where an exception was raised.
-const LINE: &str = "__line__";
-
-impl<'p> Stop<'p> {
-    /// For the state.
-    pub(super) fn as_value(&self) -> Value<'p> {
-        let (kind, value) = match self {
-            Stop::Raise(value) => (1, value.clone()),
-            Stop::Return(value) => (2, value.clone()),
-            Stop::Break => (3, Value::None),
-            Stop::Continue => (4, Value::None),
-            Stop::Close(stop) => (5, stop.as_value()),
-            Stop::Pause | Stop::Endless { .. } => (6, Value::None),
-        };
-        Value::tuple(vec![Value::Int(kind), value])
-    }
-}
+/// The parts of a `try` where a generator may wait. The handlers follow.
+const BODY: usize = 0;
+const ELSE: usize = 1;
+const HANDLERS: usize = 2;
 
 impl<'p> Interpreter<'p> {
-    /// Holds how a block has ended, while its `finally` or `__exit__` runs.
-    pub(super) fn hold_result(&mut self, result: &Run<'p, ()>) {
-        self.hold(&result.as_ref().map_or_else(Stop::as_value, |()| Value::None));
-    }
-
     /// Raises an exception that Python has built in.
+    #[cold]
     pub(super) fn fail<T>(&mut self, class: &str, text: impl AsRef<str>) -> Run<'p, T> {
-        let class = self.class_of("builtins", class)?;
-        Err(self.exception(&class, text.as_ref()))
+        // A module of ours has met a value that it does not expect. The real one might take it.
+        let is_misfit = matches!(class, "TypeError" | "AttributeError" | "NameError");
+        if is_misfit && self.file() > BUILTINS {
+            let module = crate::python::modules::name_of(self.file());
+            return self.unsupported(format!("this use of {module} ({})", text.as_ref()));
+        }
+        let text = self.str(text)?;
+        self.fail_with(class, vec![text])
     }
 
-    pub(super) fn key_error(&mut self, key: &Value<'p>) -> Stop<'p> {
-        match self.class_of("builtins", "KeyError") {
-            Ok(class) => self.exception_with(&class, vec![key.clone()]),
-            Err(stop) => stop,
+    pub(super) fn fail_with<T>(&mut self, class: &str, arguments: Vec<Value<'p>>) -> Run<'p, T> {
+        let error = self.builtin_error(class, arguments)?;
+        Err(self.raised(error))
+    }
+
+    pub(super) fn builtin_error(&mut self, class: &str, arguments: Vec<Value<'p>>) -> Run<'p> {
+        match self.builtins.variables.get(class) {
+            Some(Value::Class(class)) => self.object(&class, &arguments),
+            _ => self.unsupported(class),
         }
     }
 
-    pub(super) fn exception(&mut self, class: &Value<'p>, text: &str) -> Stop<'p> {
-        let arguments = if text.is_empty() { vec![] } else { vec![Value::str(text)] };
-        self.exception_with(class, arguments)
-    }
-
-    fn exception_with(&mut self, class: &Value<'p>, arguments: Vec<Value<'p>>) -> Stop<'p> {
-        let Value::Class(class) = class else { panic!("an exception is a class") };
-        let error = Object { class: Rc::clone(class), attributes: Variables::default() };
-        error.attributes.borrow_mut().insert("args".into(), Value::tuple(arguments));
-        self.raised(Value::Object(Rc::new(error)))
+    pub(super) fn is_builtin_error(&self, error: &Value<'p>, class: &str) -> bool {
+        matches!(error, Value::Object(object) if object.class.is_builtin(class))
     }
 
     /// Notes the line, unless the exception was raised before.
-    fn raised(&mut self, error: Value<'p>) -> Stop<'p> {
-        let line = Value::Int(self.line().into());
-        if let Value::Object(object) = &error {
-            object.attributes.borrow_mut().entry(LINE.into()).or_insert(line);
+    fn raised(&self, error: Value<'p>) -> Stop<'p> {
+        if let Value::Object(object) = &error
+            && object.line.get() == 0
+        {
+            object.line.set(self.line());
         }
         Stop::Raise(error)
     }
 
-    pub(super) fn line_of(&self, error: &Value) -> u32 {
-        let Value::Object(object) = error else { return 0 };
-        match object.attributes.borrow().get(LINE) {
-            Some(Value::Int(line)) => *line as u32,
-            _ => 0,
-        }
-    }
-
-    pub(super) fn raise(&mut self, error: Option<&'p Expr>, env: &Env<'p>) -> Run<'p, ()> {
-        let Some(error) = error else {
+    pub(super) fn raise(&mut self, it: &'p StmtRaise, env: &Env<'p>) -> Run<'p, ()> {
+        let Some(error) = &it.exc else {
             return match self.handling.last() {
                 Some(error) => Err(Stop::Raise(error.clone())),
                 None => self.fail("RuntimeError", "No active exception to reraise"),
             };
         };
-        let mut error = self.eval(error, env)?;
-        if let Value::Class(_) = error {
-            error = self.call(&error, vec![], vec![])?;
+        let error = self.eval_and_hold(error, env)?;
+        let cause = it.cause.as_ref().map(|cause| self.eval_and_hold(cause, env)).transpose()?;
+        let error = self.exception(error)?;
+        if let (Some(cause), Value::Object(object)) = (cause, &error) {
+            self.hold(&error);
+            let cause = if let Value::None = cause { cause } else { self.exception(cause)? };
+            object.attributes.set("__cause__", cause);
         }
-        match &error {
-            Value::Object(object) if object.class.is_exception() => Err(self.raised(error)),
+        Err(self.raised(error))
+    }
+
+    /// Takes an exception, or makes one from its class.
+    fn exception(&mut self, value: Value<'p>) -> Run<'p> {
+        match &value {
+            Value::Class(class) if class.is_exception() => self.call(&value, vec![], vec![]),
+            Value::Object(object) if object.class.is_exception() => Ok(value),
             _ => self.fail("TypeError", "exceptions must derive from BaseException"),
         }
     }
 
     pub(super) fn attempt(&mut self, it: &'p StmtTry, env: &Env<'p>) -> Run<'p, ()> {
-        if it.is_star {
-            return self.fail("NotImplementedError", "except* is not simulated");
+        let result = self.before_finally(it, env).guarded();
+        if it.finalbody.is_empty() || result.as_ref().is_err_and(|stop| !stop.runs_cleanup()) {
+            return result;
         }
-        let result = match self.block(&it.body, env) {
-            Ok(()) => self.block(&it.orelse, env),
-            Err(Stop::Raise(error)) => self.handle(&it.handlers, error, env),
+        match self.clean_up(&result, |run| run.block(&it.finalbody, env)) {
+            Ok(()) => result,
+            Err(Stop::Yield(_)) => self.unsupported("`yield` inside `finally`"),
             Err(stop) => Err(stop),
-        };
-        if result.as_ref().err().is_none_or(Stop::runs_cleanup) {
-            self.hold_result(&result);
-            self.block(&it.finalbody, env)?;
         }
-        result
     }
 
-    fn handle(
+    /// Runs a `finally` or an `__exit__`, and holds meanwhile how the block before it has ended.
+    pub(super) fn clean_up<T>(
         &mut self,
-        handlers: &'p [ExceptHandler],
-        error: Value<'p>,
-        env: &Env<'p>,
-    ) -> Run<'p, ()> {
+        result: &Run<'p, ()>,
+        work: impl FnOnce(&mut Self) -> Run<'p, T>,
+    ) -> Run<'p, T> {
+        let (how, with) = match result {
+            Err(Stop::Raise(error)) => (1, error.clone()),
+            Err(Stop::Return(value)) => (2, value.clone()),
+            Err(Stop::Break) => (3, Value::None),
+            Err(Stop::Continue) => (4, Value::None),
+            _ => (0, Value::None),
+        };
+        self.held.extend([Value::Int(how), with]);
+        let handled = self.handling.len();
+        if let Err(Stop::Raise(error)) = result {
+            self.handling.push(error.clone());
+        }
+        let done = work(self);
+        self.handling.truncate(handled);
+        done
+    }
+
+    fn before_finally(&mut self, it: &'p StmtTry, env: &Env<'p>) -> Run<'p, ()> {
+        let resumed = self.resumed_at().unwrap_or(BODY);
+        if resumed >= HANDLERS {
+            let error = self.resuming.pop().unwrap_or(Value::None);
+            return self.handle(&it.handlers[resumed - HANDLERS], error, env).resume_at(resumed);
+        }
+        let result = if resumed == BODY { self.block(&it.body, env) } else { Ok(()) };
+        let error = match result.resume_at(BODY) {
+            Ok(()) => return self.block(&it.orelse, env).resume_at(ELSE),
+            Err(Stop::Raise(error)) => error,
+            Err(stop) => return Err(stop),
+        };
         self.hold(&error);
-        for ExceptHandler::ExceptHandler(handler) in handlers {
-            if !self.catches(handler, &error, env)? {
-                continue;
+        for (at, handler) in it.handlers.iter().enumerate() {
+            let ExceptHandler::ExceptHandler(clause) = handler;
+            if self.catches(clause.type_.as_deref(), &error, env)? {
+                clause.name.iter().try_for_each(|name| self.set(env, name, error.clone()))?;
+                return self.handle(handler, error, env).resume_at(HANDLERS + at);
             }
-            let name = handler.name.as_ref().map(|name| name.as_str());
-            name.iter().for_each(|name| self.set(env, name, error.clone()));
-            self.handling.push(error);
-            let result = self.block(&handler.body, env);
-            self.handling.pop();
-            name.iter().for_each(|name| _ = env.home(name).variables.borrow_mut().remove(*name));
-            return result;
         }
         Err(Stop::Raise(error))
     }
 
+    fn handle(
+        &mut self,
+        handler: &'p ExceptHandler,
+        error: Value<'p>,
+        env: &Env<'p>,
+    ) -> Run<'p, ()> {
+        let ExceptHandler::ExceptHandler(handler) = handler;
+        self.handling.push(error.clone());
+        let result = self.block(&handler.body, env).resume_with(&error);
+        self.handling.pop();
+        if let (Some(name), false) = (&handler.name, matches!(result, Err(Stop::Yield(_)))) {
+            env.home(name).variables.remove(name);
+        }
+        result
+    }
+
     fn catches(
         &mut self,
-        handler: &'p ExceptHandlerExceptHandler,
+        classes: Option<&'p Expr>,
         error: &Value<'p>,
         env: &Env<'p>,
     ) -> Run<'p, bool> {
-        let Some(class) = &handler.type_ else { return Ok(true) };
-        let class = self.eval(class, env)?;
-        Ok(self.is_a(error, &class))
+        let Some(classes) = classes else { return Ok(true) };
+        let classes = self.eval(classes, env)?;
+        let all =
+            if let Value::Tuple(all) = &classes { all } else { std::slice::from_ref(&classes) };
+        self.spend(all.len())?;
+        if !all.iter().all(|it| matches!(it, Value::Class(class) if class.is_exception())) {
+            let why = "catching classes that do not inherit from BaseException is not allowed";
+            return self.fail("TypeError", why);
+        }
+        self.is_instance(error, &classes)
     }
 }

@@ -1,328 +1,335 @@
-//! Values as text: `str`, `repr`, f-strings, `%` and `format`.
-
-use std::rc::Rc;
+//! Formats values: the fields of f-strings, `str.format` and `%`.
 
 use crate::python::calls::Named;
+use crate::python::repr::{float, with_python_exponent};
 use crate::python::value::Value;
 use crate::python::{Interpreter, Run};
 
-/// Values inside each other that are turned into text.
-const DEEPEST: usize = 50;
+/// The largest width and precision.
+const WIDEST: usize = 1000;
 
-/// `[[fill]align][sign][0][width][,][.precision][type]`
+/// `[[fill]align][sign][#][0][width][,][.precision][type]`
+#[derive(Default)]
 struct Spec {
-    fill: char,
+    fill: Option<char>,
     align: Option<char>,
-    plus: bool,
+    sign: Option<char>,
+    has_prefix: bool,
+    has_zeros: bool,
     width: usize,
-    commas: bool,
+    grouping: Option<char>,
     precision: Option<usize>,
     kind: Option<char>,
 }
 
+/// Takes the next letter if it is one of these.
+fn take(rest: &mut &str, any_of: &str) -> Option<char> {
+    let letter = rest.chars().next().filter(|letter| any_of.contains(*letter))?;
+    *rest = &rest[letter.len_utf8()..];
+    Some(letter)
+}
+
+/// Takes a width or precision, which is 0 if there are no digits. None if it is too large.
+fn take_number(rest: &mut &str) -> Option<usize> {
+    let mut digits = std::iter::from_fn(|| take(rest, "0123456789")?.to_digit(10));
+    digits
+        .try_fold(0, |number, digit| Some(number * 10 + digit as usize).filter(|it| *it <= WIDEST))
+}
+
 impl Spec {
-    fn read(text: &str) -> Option<Spec> {
-        let mut rest: Vec<char> = text.chars().collect();
-        let is_align = |char: Option<&char>| char.is_some_and(|char| "<>^=".contains(*char));
-        let (mut fill, mut align) = (' ', None);
-        if is_align(rest.get(1)) {
-            (fill, align) = (rest[0], Some(rest[1]));
-            rest.drain(..2);
-        } else if is_align(rest.first()) {
-            align = Some(rest.remove(0));
+    fn read(mut rest: &str) -> Option<Spec> {
+        let mut spec = Spec::default();
+        let mut letters = rest.chars();
+        if let (Some(fill), true) =
+            (letters.next(), letters.as_str().starts_with(['<', '>', '^', '=']))
+        {
+            (spec.fill, rest) = (Some(fill), letters.as_str());
         }
-        let mut rest = rest.into_iter().peekable();
-        let plus = rest.next_if(|char| "+- ".contains(*char)) == Some('+');
-        if rest.next_if_eq(&'0').is_some() && align.is_none() {
-            (fill, align) = ('0', Some('='));
+        spec.align = take(&mut rest, "<>^=");
+        spec.sign = take(&mut rest, "+- ");
+        spec.has_prefix = take(&mut rest, "#").is_some();
+        spec.has_zeros = take(&mut rest, "0").is_some();
+        spec.width = take_number(&mut rest)?;
+        spec.grouping = take(&mut rest, ",_");
+        if take(&mut rest, ".").is_some() {
+            rest.chars().next().filter(char::is_ascii_digit)?;
+            spec.precision = Some(take_number(&mut rest)?);
         }
-        let number = |rest: &mut std::iter::Peekable<std::vec::IntoIter<char>>| {
-            let digits: String =
-                std::iter::from_fn(|| rest.next_if(char::is_ascii_digit)).collect();
-            digits.parse::<usize>().ok().map(|number| number.min(1000))
-        };
-        let width = number(&mut rest).unwrap_or(0);
-        let commas = rest.next_if_eq(&',').is_some();
-        let precision = rest.next_if_eq(&'.').and_then(|_| number(&mut rest));
-        let kind = rest.next();
-        rest.next().is_none().then_some(Spec { fill, align, plus, width, commas, precision, kind })
+        spec.kind = take(&mut rest, "sdxXobfeg%");
+        rest.is_empty().then_some(spec)
     }
 
-    fn pad(&self, text: String, is_number: bool) -> String {
-        let missing = self.width.saturating_sub(text.chars().count());
-        let fill = |count: usize| self.fill.to_string().repeat(count);
-        match self.align.unwrap_or(if is_number { '>' } else { '<' }) {
-            '<' => text + &fill(missing),
-            '^' => fill(missing / 2) + &text + &fill(missing - missing / 2),
-            '=' if text.starts_with(['-', '+']) => {
-                format!("{}{}{}", &text[..1], fill(missing), &text[1..])
+    /// Reads what follows a `%`, up to its type.
+    fn read_percent(rest: &mut &str) -> Option<Spec> {
+        let flags: String = std::iter::from_fn(|| take(rest, "-+ 0")).collect();
+        let width = take_number(rest)?;
+        let precision = if take(rest, ".").is_some() { Some(take_number(rest)?) } else { None };
+        let kind = take(rest, "srdixXofeg")?;
+        let is_number = !matches!(kind, 's' | 'r');
+        let has_zeros = is_number && flags.contains('0') && !flags.contains('-');
+        let align = if flags.contains('-') { Some('<') } else { (!has_zeros).then_some('>') };
+        let sign = ['+', ' '].into_iter().find(|sign| is_number && flags.contains(*sign));
+        Some(Spec { align, sign, has_zeros, width, precision, kind: Some(kind), ..Spec::default() })
+    }
+
+    /// None if there is no case for it.
+    fn apply(&self, value: &Value) -> Option<String> {
+        match (value, self.kind) {
+            (Value::Str(text), None | Some('s')) => {
+                let is_for_numbers =
+                    self.sign.is_some() || self.has_prefix || self.grouping.is_some();
+                let text: String =
+                    text.chars().take(self.precision.unwrap_or(usize::MAX)).collect();
+                (!is_for_numbers && self.align != Some('=')).then(|| self.pad("", &text, '<'))
             }
-            _ => fill(missing) + &text,
+            (Value::Float(_), _) | (_, Some('f' | 'e' | 'g' | '%')) => {
+                self.float(value.as_float()?)
+            }
+            _ => self.whole(value.as_int()?),
         }
+    }
+
+    fn whole(&self, number: i128) -> Option<String> {
+        let size = number.unsigned_abs();
+        let (prefix, digits) = match (self.kind, self.grouping, self.precision) {
+            (None | Some('d'), _, None) => ("", size.to_string()),
+            (Some('x'), None, None) => ("0x", format!("{size:x}")),
+            (Some('X'), None, None) => ("0X", format!("{size:X}")),
+            (Some('o'), None, None) => ("0o", format!("{size:o}")),
+            (Some('b'), None, None) => ("0b", format!("{size:b}")),
+            _ => return None,
+        };
+        self.number(number < 0, if self.has_prefix { prefix } else { "" }, &digits)
+    }
+
+    fn float(&self, number: f64) -> Option<String> {
+        let (size, digits) = (number.abs(), self.precision.unwrap_or(6));
+        let text = match self.kind {
+            _ if self.has_prefix || !(size * 100.0).is_finite() => return None,
+            None if self.precision.is_none() => float(size),
+            Some('f') => format!("{size:.digits$}"),
+            Some('%') => format!("{:.digits$}%", size * 100.0),
+            Some('e') => with_python_exponent(format!("{size:.digits$e}")),
+            Some('g') => general(size, digits.max(1))?,
+            _ => return None,
+        };
+        self.number(number.is_sign_negative(), "", &text)
+    }
+
+    fn number(&self, is_negative: bool, prefix: &str, text: &str) -> Option<String> {
+        let sign = if is_negative { Some('-') } else { self.sign.filter(|sign| *sign != '-') };
+        let lead = String::from_iter(sign) + prefix;
+        let align = if self.has_zeros { '=' } else { '>' };
+        let Some(separator) = self.grouping else { return Some(self.pad(&lead, text, align)) };
+        let whole = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
+        let mut grouped = text.to_string();
+        (1..whole)
+            .rev()
+            .filter(|at| (whole - at) % 3 == 0)
+            .for_each(|at| grouped.insert(at, separator));
+        // CPython would group the zeros too.
+        (!self.has_zeros && self.fill != Some('0')).then(|| self.pad(&lead, &grouped, align))
+    }
+
+    /// `lead` is the sign and prefix of a number.
+    fn pad(&self, lead: &str, text: &str, usual_align: char) -> String {
+        let missing = self.width.saturating_sub(lead.len() + text.chars().count());
+        let fill = self.fill.unwrap_or(if self.has_zeros { '0' } else { ' ' }).to_string();
+        let (before, inside) = match self.align.unwrap_or(usual_align) {
+            '<' => (0, 0),
+            '^' => (missing / 2, 0),
+            '=' => (0, missing),
+            _ => (missing, 0),
+        };
+        let after = missing - before - inside;
+        [&fill.repeat(before), lead, &fill.repeat(inside), text, &fill.repeat(after)].concat()
     }
 }
 
-/// A number with a comma after every three digits.
-fn with_commas(text: &str) -> String {
-    let (whole, rest) = text.find('.').map_or((text, ""), |dot| text.split_at(dot));
-    let digits = whole.trim_start_matches('-').len();
-    let mut grouped = String::new();
-    for (at, char) in whole.chars().enumerate() {
-        let left = whole.len() - at;
-        if left < digits && left % 3 == 0 {
-            grouped.push(',');
-        }
-        grouped.push(char);
-    }
-    grouped + rest
-}
-
-/// Python writes `1e+16` and `1e-05`, where Rust writes `1e16` and `1e-5`.
-fn float(number: f64) -> String {
-    if number.is_nan() {
-        return "nan".into();
-    }
-    let text = format!("{number:?}");
-    let Some((digits, exponent)) = text.split_once('e') else { return text };
-    let digits = digits.strip_suffix(".0").unwrap_or(digits);
-    match exponent.strip_prefix('-') {
-        Some(exponent) => format!("{digits}e-{exponent:0>2}"),
-        None => format!("{digits}e+{exponent:0>2}"),
-    }
+/// Writes so many significant digits, as the type `g` does.
+fn general(size: f64, digits: usize) -> Option<String> {
+    let trim = |text: &str| match text.contains('.') {
+        true => text.trim_end_matches('0').trim_end_matches('.').to_string(),
+        false => text.to_string(),
+    };
+    let scientific = format!("{size:.*e}", digits - 1);
+    let (front, exponent) = scientific.split_once('e')?;
+    let (exponent, digits) = (exponent.parse::<isize>().ok()?, digits as isize);
+    Some(match (-4..digits).contains(&exponent) {
+        true => trim(&format!("{size:.*}", (digits - 1 - exponent) as usize)),
+        false => with_python_exponent(format!("{}e{exponent}", trim(front))),
+    })
 }
 
 impl<'p> Interpreter<'p> {
-    pub(super) fn text(&mut self, value: &Value<'p>) -> Run<'p, String> {
-        match (value, self.special(value, "__str__")?) {
-            (Value::Str(text), _) => Ok(text.to_string()),
-            (_, Some(method)) => self.text_from(&method),
-            (_, None) => self.repr(value),
+    /// Formats `{value!conversion:spec}`.
+    pub(super) fn field(
+        &mut self,
+        value: &Value<'p>,
+        conversion: Option<char>,
+        spec: &str,
+    ) -> Run<'p, String> {
+        if let Some(conversion) = conversion {
+            let text = self.converted(value, conversion)?;
+            return self.field(&text, None, spec);
         }
-    }
-
-    fn text_from(&mut self, method: &Value<'p>) -> Run<'p, String> {
-        match self.call_unasked(method, vec![])? {
-            Value::Str(text) => Ok(text.to_string()),
-            other => {
-                let why = format!("__str__ returned non-string (type {})", other.type_name());
-                self.fail("TypeError", why)
-            }
+        if let Value::Object(_) = value
+            && let spec = self.str(spec)?
+            && let Some(text) = self.text_from(value, "__format__", &[spec])?
+        {
+            return Ok(text);
         }
-    }
-
-    fn all(&mut self, items: &[Value<'p>]) -> Run<'p, String> {
-        let mut texts = Vec::new();
-        for item in items {
-            texts.push(self.repr(item)?);
-        }
-        Ok(texts.join(", "))
-    }
-
-    pub(super) fn repr(&mut self, value: &Value<'p>) -> Run<'p, String> {
-        let (object, inside_itself): (*const (), &str) = match value {
-            Value::List(items) => (Rc::as_ptr(items).cast(), "[...]"),
-            Value::Dict(items) => (Rc::as_ptr(items).cast(), "{...}"),
-            Value::Tuple(items) => (Rc::as_ptr(items).cast(), "(...)"),
-            Value::Object(object) => (Rc::as_ptr(object).cast(), "<...>"),
-            _ => return self.repr_of(value),
-        };
-        self.step()?;
-        if self.printing.contains(&object) {
-            return Ok(inside_itself.into());
-        }
-        if self.printing.len() >= DEEPEST {
-            return self
-                .fail("RecursionError", "maximum recursion depth exceeded while getting the repr");
-        }
-        self.printing.push(object);
-        let text = self.repr_of(value);
-        self.printing.pop();
-        self.spend(text.as_ref().map_or(0, String::len))?;
-        text
-    }
-
-    fn repr_of(&mut self, value: &Value<'p>) -> Run<'p, String> {
-        Ok(match value {
-            Value::None => "None".into(),
-            Value::Bool(yes) => if *yes { "True" } else { "False" }.into(),
-            Value::Int(number) => number.to_string(),
-            Value::Float(number) => float(*number),
-            Value::Str(text) => {
-                let quote = if text.contains('\'') && !text.contains('"') { '"' } else { '\'' };
-                let text = text.replace('\\', "\\\\").replace('\n', "\\n").replace('\t', "\\t");
-                let text = if quote == '\'' { text.replace('\'', "\\'") } else { text };
-                format!("{quote}{text}{quote}")
-            }
-            Value::Bytes(bytes) => format!("b'{}'", bytes.escape_ascii()),
-            Value::Tuple(items) if items.len() == 1 => format!("({},)", self.all(items)?),
-            Value::Tuple(items) => format!("({})", self.all(items)?),
-            Value::List(items) => {
-                let items = items.borrow().clone();
-                format!("[{}]", self.all(&items)?)
-            }
-            Value::Set(items) if items.borrow().is_empty() => "set()".into(),
-            Value::Set(items) => {
-                let items = items.borrow().clone();
-                format!("{{{}}}", self.all(&items)?)
-            }
-            Value::Dict(items) => {
-                let items = items.borrow().clone();
-                let mut texts = Vec::new();
-                for (key, value) in &items {
-                    texts.push(format!("{}: {}", self.repr(key)?, self.repr(value)?));
-                }
-                format!("{{{}}}", texts.join(", "))
-            }
-            Value::Class(class) if class.file == 0 => format!("<class '__main__.{}'>", class.name),
-            Value::Class(class) => format!("<class '{}'>", class.name),
-            Value::Native(name) => format!("<class '{name}'>"),
-            Value::Object(object) => match self.special(value, "__repr__")? {
-                Some(method) => self.text_from(&method)?,
-                None => format!("<{} object>", object.class.name),
-            },
-            other => format!("<{}>", other.type_name()),
-        })
-    }
-
-    pub(super) fn format(&mut self, value: &Value<'p>, spec: &str) -> Run<'p, String> {
         if spec.is_empty() {
             return self.text(value);
         }
-        let Some(it) = Spec::read(spec) else {
-            return self.fail("ValueError", format!("Invalid format specifier '{spec}'"));
-        };
-        let number = match value {
-            Value::Int(number) => Some(*number as f64),
-            Value::Float(number) => Some(*number),
-            _ => None,
-        };
-        let digits = it.precision.unwrap_or(6);
-        let text = match (value, number, it.kind) {
-            (Value::Int(number), _, Some('x')) => format!("{number:x}"),
-            (Value::Int(_), _, None | Some('d')) => self.text(value)?,
-            (_, Some(number), Some('f')) => format!("{number:.digits$}"),
-            (_, Some(number), Some('%')) => format!("{:.digits$}%", number * 100.0),
-            (Value::Float(number), _, None) if it.precision.is_none() => float(*number),
-            (_, None, None | Some('s')) => {
-                let text = self.text(value)?;
-                text.chars().take(it.precision.unwrap_or(usize::MAX)).collect()
-            }
-            _ => {
-                return self
-                    .fail("NotImplementedError", format!("the format '{spec}' is not simulated"));
-            }
-        };
-        let text = if it.commas { with_commas(&text) } else { text };
-        let plus = if it.plus && number.is_some_and(|number| number >= 0.0) { "+" } else { "" };
-        Ok(it.pad(format!("{plus}{text}"), number.is_some()))
+        let kind = value.type_name();
+        if value.as_float().is_none() && !matches!(value, Value::Str(_)) {
+            let why = format!("unsupported format string passed to {kind}.__format__");
+            return self.mismatch("a format for", &[value], why);
+        }
+        self.spend(spec.len())?;
+        match (Spec::read(spec), value) {
+            (Some(Spec { kind: Some(code @ ('d' | 'f')), .. }), Value::Str(_))
+            | (Some(Spec { kind: Some(code @ 'd'), .. }), Value::Float(_)) => self.fail(
+                "ValueError",
+                format!("Unknown format code '{code}' for object of type '{kind}'"),
+            ),
+            (read, _) => self.formatted(read.and_then(|it| it.apply(value)), spec),
+        }
     }
 
-    /// `"%s of %d" % values`, where `values` may be one dict for `%(name)s`.
-    pub(super) fn percent(&mut self, pattern: &str, values: &[Value<'p>]) -> Run<'p, String> {
-        let mut text = String::new();
-        let mut rest = pattern;
-        let mut next = values.iter();
+    fn converted(&mut self, value: &Value<'p>, conversion: char) -> Run<'p> {
+        let text = match conversion {
+            's' => self.text(value)?,
+            'r' => self.repr(value)?,
+            _ => return self.unsupported(format!("the conversion !{conversion}")),
+        };
+        self.str(text)
+    }
+
+    fn formatted(&mut self, text: Option<String>, format: &str) -> Run<'p, String> {
+        let Some(text) = text else {
+            return self.unsupported(format!("the format '{format:.40}' for this value"));
+        };
+        self.spend(4 + text.len())?;
+        Ok(text)
+    }
+
+    /// `pattern % given`
+    pub(super) fn percent(&mut self, pattern: &str, given: &Value<'p>) -> Run<'p> {
+        let values =
+            if let Value::Tuple(values) = given { values } else { std::slice::from_ref(given) };
+        let (mut text, mut rest, mut values) = (String::new(), pattern, values.iter());
         while let Some((before, after)) = rest.split_once('%') {
             text += before;
-            let mut by_name = None;
             rest = after;
-            if let (Some((name, after)), [Value::Dict(dict)]) =
-                (rest.strip_prefix('(').and_then(|rest| rest.split_once(')')), values)
-            {
-                let name = Value::str(name);
-                by_name = Some(match crate::python::methods::look_up(dict, &name) {
-                    Some(value) => value,
-                    None => return Err(self.key_error(&name)),
-                });
-                next.next();
-                rest = after;
-            }
-            let end = rest.find(|char: char| !"-+0123456789.".contains(char));
-            let Some((spec, kind)) =
-                end.and_then(|end| Some((&rest[..end], rest[end..].chars().next()?)))
-            else {
-                return self.fail("ValueError", "incomplete format");
-            };
-            rest = &rest[spec.len() + kind.len_utf8()..];
-            if kind == '%' {
+            if take(&mut rest, "%").is_some() {
                 text.push('%');
                 continue;
             }
-            let Some(value) = by_name.or_else(|| next.next().cloned()) else {
+            let mut value = values.next().cloned();
+            let key = rest.strip_prefix('(').and_then(|rest| rest.split_once(')'));
+            if let (Some((key, after)), Value::Dict(_)) =
+                (key.filter(|it| !it.0.contains('(')), given)
+            {
+                let key = self.str(key)?;
+                (value, rest) = (Some(self.item(given, &key)?), after);
+            }
+            let Some(spec) = Spec::read_percent(&mut rest) else {
+                return self.unsupported(format!("the format '{pattern:.40}'"));
+            };
+            let Some(value) = value else {
                 return self.fail("TypeError", "not enough arguments for format string");
             };
-            // `%-5s` is to the left, and everything else to the right.
-            let spec = spec.strip_prefix('-').map_or_else(
-                || if spec.starts_with(['0', '+']) { spec.into() } else { format!(">{spec}") },
-                |spec| format!("<{spec}"),
-            );
-            text += &match (kind, &value) {
-                ('s', _) => {
-                    let value = Value::str(self.text(&value)?);
-                    self.format(&value, &spec)?
-                }
-                ('r', _) => {
-                    let value = Value::str(self.repr(&value)?);
-                    self.format(&value, &spec)?
-                }
-                ('d' | 'i', Value::Float(number)) => {
-                    self.format(&Value::Int(*number as i64), &format!("{spec}d"))?
-                }
-                ('d' | 'i', Value::Int(_)) => self.format(&value, &format!("{spec}d"))?,
-                ('d' | 'i', _) => {
-                    let why =
-                        format!("%d format: a real number is required, not {}", value.type_name());
-                    return self.fail("TypeError", why);
-                }
-                _ => self.format(&value, &format!("{spec}{kind}"))?,
-            };
+            let field = self.percent_field(spec, &value)?;
+            text += &self.formatted(field, pattern)?;
         }
-        if next.next().is_some() {
-            return self.fail("TypeError", "not all arguments converted during string formatting");
+        // What has items by key may stay unused.
+        match (values.next(), given) {
+            (None, _) | (_, Value::Dict(_) | Value::List(_) | Value::Bytes(_)) => {
+                self.str(text + rest)
+            }
+            (_, Value::Object(_)) => self.unsupported("% without a field"),
+            _ => self.mismatch(
+                "% on",
+                &[given],
+                "not all arguments converted during string formatting".into(),
+            ),
         }
-        Ok(text + rest)
     }
 
-    /// `"{} of {total:d}".format(…)`
+    fn percent_field(&mut self, mut spec: Spec, value: &Value<'p>) -> Run<'p, Option<String>> {
+        let value = match (spec.kind, value) {
+            (Some(conversion @ ('s' | 'r')), _) => self.converted(value, conversion)?,
+            (Some('d' | 'i'), Value::Float(_)) => self.int(value)?,
+            (_, Value::Bool(_) | Value::Int(_) | Value::Float(_)) => value.clone(),
+            (_, Value::Object(_)) => return Ok(None),
+            _ => {
+                let why =
+                    format!("%d format: a real number is required, not {}", value.type_name());
+                return self.mismatch("% on", &[value], why);
+            }
+        };
+        spec.kind = spec.kind.filter(|kind| !matches!(kind, 'r' | 'i'));
+        Ok(spec.apply(&value))
+    }
+
+    /// `pattern.format(*values, **named)`
     pub(super) fn braces(
         &mut self,
         pattern: &str,
         values: &[Value<'p>],
         named: &Named<'p>,
-    ) -> Run<'p, String> {
-        let mut text = String::new();
-        let mut next = 0;
-        let mut rest = pattern;
+    ) -> Run<'p> {
+        let (mut text, mut rest) = (String::new(), pattern);
+        let (mut counted, mut has_numbers) = (0, false);
         while let Some(at) = rest.find(['{', '}']) {
             text += &rest[..at];
-            if rest[at..].starts_with("{{") || rest[at..].starts_with("}}") {
-                text += &rest[at..=at];
-                rest = &rest[at + 2..];
+            rest = &rest[at..];
+            if rest.starts_with("{{") || rest.starts_with("}}") {
+                text += &rest[..1];
+                rest = &rest[2..];
                 continue;
             }
-            let Some(end) = rest[at..].find('}').filter(|end| *end > 0) else {
-                return self.fail("ValueError", "Single '}' or '{' encountered in format string");
+            let field = rest.strip_prefix('{').and_then(|rest| rest.split_once('}'));
+            let Some((field, after)) = field.filter(|(field, _)| !field.contains(['{', '[']))
+            else {
+                return self.unsupported(format!("the format '{pattern:.40}'"));
             };
-            let field = &rest[at + 1..at + end];
-            rest = &rest[at + end + 1..];
+            rest = after;
+            self.spend(2 + field.len() + named.len())?;
             let (name, spec) = field.split_once(':').unwrap_or((field, ""));
-            let (name, repr) = name.strip_suffix("!r").map_or((name, false), |name| (name, true));
-            let value = if name.is_empty() {
-                next += 1;
-                values.get(next - 1)
-            } else if let Ok(at) = name.parse::<usize>() {
-                values.get(at)
-            } else {
-                named.iter().find(|(known, _)| &**known == name).map(|(_, value)| value)
+            let (name, conversion) =
+                name.split_once('!').map_or((name, None), |(name, it)| (name, Some(it)));
+            let conversion = conversion.map(|it| it.parse().unwrap_or('?'));
+            let place = match name.parse::<u16>() {
+                _ if name.is_empty() && !has_numbers => {
+                    counted += 1;
+                    Some(counted - 1)
+                }
+                Ok(place) if counted == 0 && !name.starts_with('+') => {
+                    has_numbers = true;
+                    Some(usize::from(place))
+                }
+                _ if name.starts_with(|it: char| it.is_alphabetic() || it == '_')
+                    && !name.contains('.') =>
+                {
+                    None
+                }
+                _ => return self.unsupported(format!("the field {{{field:.40}}}")),
             };
-            let Some(mut value) = value.cloned() else {
-                return self.fail("IndexError", format!("there is nothing for {{{field}}}"));
+            let value = match place {
+                Some(place) if let Some(value) = values.get(place) => value,
+                Some(place) => {
+                    let why =
+                        format!("Replacement index {place} out of range for positional args tuple");
+                    return self.fail("IndexError", why);
+                }
+                None if let Some((_, value)) = named.iter().find(|it| &*it.0 == name) => value,
+                None => return self.fail_with("KeyError", vec![Value::str(name)]),
             };
-            if repr {
-                value = Value::str(self.repr(&value)?);
-            }
-            text += &self.format(&value, spec)?;
+            text += &self.field(value, conversion, spec)?;
         }
-        Ok(text + rest)
+        self.str(text + rest)
     }
 }

@@ -1,126 +1,70 @@
 //! Calls to the outside, and the loop that serves one order after the other.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::python::call::{Call, Data, Ending, Paused, Reply};
 use crate::python::digest::Digest;
-use crate::python::names::Names;
-use crate::python::value::{Scope, Value};
-use crate::python::{Interpreter, Program, Run, Stop, modules};
+use crate::python::gaps::Gap;
+use crate::python::modules::PROGRAM;
+use crate::python::value::Value;
+use crate::python::{Interpreter, Run, Stop};
 
 /// What the program calls when it has nothing to do.
 const NEXT_ORDER: &str = "order";
 
+/// The call that is never answered.
+const GAP: &str = "gap";
+
 /// Letters of a variable's value.
 const LONGEST_SHOWN: usize = 40;
 
-impl Data {
-    /// Lists inside lists do not leave the program: nobody asks for them, and they could be endless.
-    fn of(value: &Value) -> Data {
-        match value {
-            Value::Tuple(items) => Data::List(items.iter().map(Data::flat).collect()),
-            Value::List(items) => Data::List(items.borrow().iter().map(Data::flat).collect()),
-            value => Data::flat(value),
-        }
-    }
-
-    fn flat(value: &Value) -> Data {
-        match value {
-            Value::None => Data::None,
-            Value::Bool(yes) => Data::Bool(*yes),
-            Value::Int(number) => Data::Int(*number),
-            Value::Float(number) => Data::float(*number),
-            Value::Str(text) => Data::Str(text.to_string()),
-            Value::Bytes(bytes) => Data::Bytes(bytes.to_vec()),
-            other => Data::Str(format!("<{}>", other.type_name())),
-        }
-    }
-
-    fn value<'p>(&self) -> Value<'p> {
-        match self {
-            Data::None => Value::None,
-            Data::Bool(yes) => Value::Bool(*yes),
-            Data::Int(number) => Value::Int(*number),
-            Data::Float(bits) => Value::Float(f64::from_bits(*bits)),
-            Data::Str(text) => Value::str(text),
-            Data::Bytes(bytes) => Value::Bytes(bytes.as_slice().into()),
-            Data::List(items) => Value::list(items.iter().map(Data::value).collect()),
-        }
-    }
-}
-
 impl<'p> Interpreter<'p> {
-    pub(super) fn new(program: &'p Program, replies: &'p [Reply]) -> Interpreter<'p> {
-        Interpreter {
-            program,
-            replies,
-            at: Vec::new(),
-            held: Vec::new(),
-            scopes: Vec::new(),
-            consumers: Vec::new(),
-            handling: Vec::new(),
-            builtins: Scope::new(None, modules::BUILTINS, Names::default()),
-            modules: BTreeMap::new(),
-            closures: Vec::new(),
-            kept: Vec::new(),
-            printing: Vec::new(),
-            steps: 0,
-            steps_of_all: 0,
-            turns: 0,
-            unasked: 0,
-            printed: String::new(),
-            coverage: Default::default(),
-            paused: None,
-        }
-    }
-
     /// Loads the program with its first order, and works on one order after the other.
     pub(super) fn serve(&mut self) -> Paused {
         let mut ended = None;
-        let died = self.work(&mut ended).is_ok();
-        let waits = self.paused.take().filter(|_| !died);
-        let printed = std::mem::take(&mut self.printed);
-        match waits {
-            Some(paused) => Paused { ended, printed, ..paused },
-            None => Paused { call: None, line: 0, state: 0, ended, variables: vec![], printed },
+        let mut paused = match self.work(&mut ended) {
+            Err(Stop::Pause(paused)) => *paused,
+            Err(Stop::Gap(gap)) => at_gap(*gap),
+            _ => Paused::dead(""),
+        };
+        if let Some(call) = &mut paused.call {
+            call.arguments.extend(self.coverage.lists(self.program));
         }
+        Paused { ended, printed: std::mem::take(&mut self.printed), ..paused }
     }
 
     /// Ends well only if the program cannot be loaded.
     fn work(&mut self, ended: &mut Option<Ending>) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
-        let module = Scope::of_module(&self.builtins, 0);
-        module.set("__name__", Value::str("worker"));
-        self.scopes.push(Rc::clone(&module));
-        self.closures.push(Rc::clone(&module));
         let program = self.program;
-        let loaded = match &program.body {
-            Ok(body) => {
-                self.coverage.has_loaded = true;
-                self.block(body, &module)
-            }
+        let body = match &program.body {
+            Ok(body) => body,
             Err(error) => {
-                let why = format!("SyntaxError: {}", error.why);
-                *ended = Some(Ending::Raised { error: why, line: error.line });
+                let (what, line) = (error.why.clone(), program.line_at(error.offset));
+                if error.is_gap {
+                    return Err(Stop::Gap(Box::new(Gap { line, what })));
+                }
+                *ended = Some(Ending::Raised { error: format!("SyntaxError: {what}"), line });
                 return Ok(());
             }
         };
-        if let Err(stop) = loaded {
+        let module = self.new_module(PROGRAM);
+        self.coverage.has_loaded = self.replies.is_empty();
+        self.hold(&order);
+        if let Err(stop) = self.block(body, &module) {
             *ended = Some(self.ending(Err(stop))?);
             return Ok(());
         }
         loop {
             *ended = None;
-            let mark = self.mark();
-            let pay = module.variables.borrow().get("pay").cloned();
-            let result = match pay {
+            self.held.clear();
+            let result = match module.variables.get("pay") {
                 Some(pay) => self.call(&pay, vec![order], vec![]),
                 None => self.fail("NameError", "define a function pay(order)"),
             };
             *ended = Some(self.ending(result)?);
-            self.reset(mark);
+            self.held.clear();
             order = self.host(NEXT_ORDER, &[])?;
         }
     }
@@ -128,9 +72,9 @@ impl<'p> Interpreter<'p> {
     /// Fails only if there is no end yet.
     fn ending(&mut self, result: Run<'p>) -> Run<'p, Ending> {
         match result {
-            Ok(value) => Ok(Ending::Returned(Data::of(&value))),
+            Ok(value) => Ok(Ending::Returned(self.export(&value)?)),
             Err(Stop::Raise(error)) => {
-                let line = self.line_of(&error);
+                let line = if let Value::Object(it) = &error { it.line.get() } else { 0 };
                 let name = error.type_name();
                 let error = match self.text(&error) {
                     Ok(text) if !text.is_empty() => format!("{name}: {text}"),
@@ -138,94 +82,139 @@ impl<'p> Interpreter<'p> {
                 };
                 Ok(Ending::Raised { error, line })
             }
-            Err(Stop::Endless { line, limit }) => Ok(Ending::Raised { error: limit.error(), line }),
-            Err(Stop::Pause) => Err(Stop::Pause),
-            Err(_) => {
-                let error = "SyntaxError: 'return' outside function, or 'break' outside loop";
-                Ok(Ending::Raised { error: error.into(), line: 0 })
-            }
-        }
-    }
-
-    /// Those of the innermost function of the program, and of its `self`. The program's own `__repr__` is not asked.
-    fn variables(&mut self) -> Vec<(String, String)> {
-        let mut scopes = self.scopes.iter().rev();
-        let Some(scope) = scopes.find(|scope| scope.file == 0 && !scope.is_module()) else {
-            return Vec::new();
-        };
-        let mut found: Vec<(String, Value<'p>)> = Vec::new();
-        for (name, value) in &*scope.variables.borrow() {
-            match value {
-                Value::Object(object) if &**name == "self" => {
-                    let attributes = object.attributes.borrow();
-                    found.extend(
-                        attributes.iter().map(|(name, it)| (format!("self.{name}"), it.clone())),
-                    );
-                }
-                value if !name.starts_with("__") => found.push((name.to_string(), value.clone())),
-                _ => {}
-            }
-        }
-        found.into_iter().filter_map(|(name, value)| Some((name, self.brief(&value)?))).collect()
-    }
-
-    /// None for what is the same in every run, such as functions.
-    fn brief(&mut self, value: &Value<'p>) -> Option<String> {
-        let count = |count: usize| Some(format!("{} of {count}", value.type_name()));
-        match value {
-            Value::None
-            | Value::Bool(_)
-            | Value::Int(_)
-            | Value::Float(_)
-            | Value::Str(_)
-            | Value::Bytes(_) => {
-                let text = self.repr(value).ok()?;
-                let long = text.chars().count() > LONGEST_SHOWN;
-                let short = || text.chars().take(LONGEST_SHOWN - 1).chain(['…']).collect();
-                Some(if long { short() } else { text })
-            }
-            Value::Tuple(items) => count(items.len()),
-            Value::List(items) | Value::Set(items) => count(items.borrow().len()),
-            Value::Dict(items) => count(items.borrow().len()),
-            // Such as a UUID: modules of this crate have an honest `__str__`.
-            Value::Object(object)
-                if object.class.file != 0 && object.class.find("__str__").is_some() =>
-            {
-                self.text(value).ok()
-            }
-            _ => None,
+            Err(stop) => Err(stop),
         }
     }
 
     /// Calls the world. Without a reply, the run ends here.
     pub(super) fn host(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p> {
-        if self.unasked > 0 && name != "gap" {
-            let why = "a method that Python calls by itself, such as __eq__, cannot wait for a reply here";
-            return self.host("gap", &[Value::str(why)]);
+        if let (GAP, [Value::Str(what)]) = (name, arguments) {
+            return self.gap(&**what);
         }
-        if let Some((reply, rest)) = self.replies.split_first().filter(|_| name != "gap") {
-            self.coverage = Default::default();
-            self.replies = rest;
-            (self.turns, self.steps) = (0, 0);
-            self.printed.clear();
-            return match reply {
-                Reply::Value(value) => Ok(value.value()),
-                Reply::Raise { module, class, text } => {
-                    let class = self.class_of(module, class)?;
-                    Err(self.exception(&class, text))
-                }
-            };
+        if self.unasked > 0 {
+            let what =
+                "using a server, a clock or chance inside a method such as __eq__ or __str__";
+            return self.unsupported(what);
         }
-        let sent = arguments.iter().map(Data::of).chain(self.coverage.lists(self.program));
-        let call = Call { name: name.into(), arguments: sent.collect() };
+        self.spend_on_call()?;
+        match self.replies.split_first() {
+            Some((Reply::Value(value), rest)) => {
+                self.replies = rest;
+                self.printed.clear();
+                self.import_data(value)
+            }
+            Some((Reply::Raise { class, text, .. }, _)) => self.gap(format!("{class}: {text}")),
+            None => Err(Stop::Pause(Box::new(self.pause(name, arguments)?))),
+        }
+    }
+
+    fn pause(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Paused> {
+        let sent = arguments.iter().map(|value| self.export(value)).collect::<Run<'p, _>>()?;
         let mut digest = Digest::default();
         digest.text(name.as_bytes());
-        arguments.iter().for_each(|value| digest.value(value));
-        let state = digest.state(self);
-        let (line, variables) = (self.line(), self.variables());
-        let printed = String::new();
-        self.paused =
-            Some(Paused { call: Some(call), line, state, ended: None, variables, printed });
-        Err(Stop::Pause)
+        digest.values(arguments);
+        Ok(Paused {
+            call: Some(Call { name: name.into(), arguments: sent }),
+            line: self.line(),
+            state: digest.state(self),
+            ended: None,
+            variables: self.variables(),
+            printed: String::new(),
+        })
     }
+
+    /// Lists inside lists do not leave the program: nobody asks for them, and they could be endless.
+    fn export(&mut self, value: &Value<'p>) -> Run<'p, Data> {
+        if !matches!(value, Value::Tuple(_) | Value::List(_)) {
+            return self.export_flat(value);
+        }
+        let items = self.items(value)?;
+        Ok(Data::List(items.iter().map(|item| self.export_flat(item)).collect::<Run<'p, _>>()?))
+    }
+
+    fn export_flat(&mut self, value: &Value<'p>) -> Run<'p, Data> {
+        Ok(match value {
+            Value::None => Data::None,
+            Value::Bool(yes) => Data::Bool(*yes),
+            Value::Int(number) => match i64::try_from(*number) {
+                Ok(number) => Data::Int(number),
+                Err(_) => return self.unsupported("sending a whole number beyond 63 bits"),
+            },
+            Value::Float(number) => Data::float(*number),
+            Value::Str(text) => {
+                self.spend_on_text(text.len())?;
+                Data::Str(text.to_string())
+            }
+            Value::Bytes(bytes) => {
+                self.spend_on_text(bytes.len())?;
+                Data::Bytes(bytes.to_vec())
+            }
+            other => Data::Str(format!("<{}>", other.type_name())),
+        })
+    }
+
+    fn import_data(&mut self, data: &Data) -> Run<'p> {
+        match data {
+            Data::None => Ok(Value::None),
+            Data::Bool(yes) => Ok(Value::Bool(*yes)),
+            Data::Int(number) => Ok(Value::Int((*number).into())),
+            Data::Float(bits) => Ok(Value::Float(f64::from_bits(*bits))),
+            Data::Str(text) => self.str(text),
+            Data::Bytes(bytes) => self.bytes(bytes),
+            Data::List(items) => {
+                let items = items.iter().map(|item| self.nested(|run| run.import_data(item)));
+                let items = items.collect::<Run<'p, _>>()?;
+                self.list(items)
+            }
+        }
+    }
+
+    /// Shows the variables of the innermost function of the program, and those of its `self`.
+    fn variables(&mut self) -> Vec<(String, String)> {
+        let mut scopes = self.scopes.iter().rev();
+        let Some(scope) = scopes.find(|scope| scope.file == PROGRAM).map(Rc::clone) else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        for (name, value) in scope.variables.all() {
+            match &value {
+                Value::Object(object) if name == "self" => {
+                    let attributes = object.attributes.all().into_iter();
+                    found.extend(attributes.map(|(name, it)| (format!("self.{name}"), it)));
+                }
+                _ if name.starts_with("__") => {}
+                _ => found.push((name.to_string(), value)),
+            }
+        }
+        found.sort_by(|a, b| a.0.cmp(&b.0));
+        found.into_iter().filter_map(|(name, value)| Some((name, self.brief(&value)?))).collect()
+    }
+
+    /// None for what is the same in every run, such as functions. The program's own `__repr__` is not asked.
+    fn brief(&mut self, value: &Value<'p>) -> Option<String> {
+        let text = match value {
+            Value::None | Value::Bool(_) | Value::Int(_) | Value::Float(_) => self.repr(value),
+            Value::Str(_) | Value::Bytes(_) => self.repr(value),
+            Value::Tuple(_) | Value::List(_) | Value::Set(_) | Value::Dict(_) => {
+                return Some(format!("{} of {}", value.type_name(), self.len(value).ok()?));
+            }
+            // Such as a UUID.
+            Value::Object(object) if object.class.file != PROGRAM => self.text(value),
+            _ => return None,
+        };
+        let text = text.ok()?;
+        let is_long = text.chars().nth(LONGEST_SHOWN).is_some();
+        Some(if is_long {
+            text.chars().take(LONGEST_SHOWN - 1).chain(['…']).collect()
+        } else {
+            text
+        })
+    }
+}
+
+/// Programs that stop at the same gap go on alike: not at all.
+fn at_gap(Gap { line, what }: Gap) -> Paused {
+    let state = xxhash_rust::xxh3::xxh3_128(format!("{GAP} {line} {what}").as_bytes());
+    let call = Some(Call { name: GAP.into(), arguments: vec![Data::Str(what)] });
+    Paused { call, line, state, ended: None, variables: Vec::new(), printed: String::new() }
 }

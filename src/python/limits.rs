@@ -1,127 +1,165 @@
 //! What a program may use up. It may come from a stranger, and must neither hang nor crash who opens it.
+//!
+//! Time and memory have one unit, the step: a statement, an expression, an item of a collection or 16 bytes of a
+//! text that are made or looked at.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use ruff_text_size::TextRange;
 
-use crate::python::operators::LONGEST;
+use crate::python::scopes::Env;
 use crate::python::value::Value;
-use crate::python::{Interpreter, Run, Stop, methods};
+use crate::python::{Interpreter, Run};
 
-/// Work between two replies: turns of loops, calls, and 16 items or letters that are looked at.
-const MOST_STEPS: usize = 100_000;
+/// In one run, from the program's start.
+const MOST_STEPS: usize = 3_000_000;
 
-/// The same, since the program started.
-const MOST_STEPS_OF_ALL: usize = 20 * MOST_STEPS;
+/// In all the runs that led to a call: each call before it took a run of its own.
+const MOST_REPLAYED: usize = 40_000_000;
 
-/// Statements and expressions inside each other, through all functions under way. Each takes up to 2 KB of the
-/// stack, and a browser's tab has 1 MB.
+/// Bytes of a text, or items of a list.
+const LONGEST: usize = 1_000_000;
+
+const BYTES_OF_A_STEP: usize = 16;
+
+/// For a value that contains others, besides its items.
+const STEPS_OF_AN_OBJECT: usize = 4;
+
+/// Statements, expressions and values inside each other, through all functions under way. Each takes up to 2 KB of
+/// the stack, and a browser's tab has 1 MB.
 const DEEPEST: usize = 400;
 
-/// The limit that ended a program.
-#[derive(Clone, Copy)]
-pub(super) enum Limit {
-    /// [`MOST_STEPS`], used up mainly by turns of loops and calls.
-    Turns,
-    /// [`MOST_STEPS`], used up mainly by going through large values.
-    Items,
-    /// [`MOST_STEPS_OF_ALL`].
-    Total,
-}
+/// In bytes: what is left of the stack when it grows, and by how much. In a browser it does not grow.
+const LEAST_STACK: usize = 256 * 1024;
+const MORE_STACK: usize = 4 * 1024 * 1024;
 
-impl Limit {
-    /// Words the error that the program's author reads.
-    pub(super) fn error(self) -> String {
-        match self {
-            Limit::Turns => format!(
-                "EndlessLoop: this loop runs without calling anything, so no time passes; the limit is {MOST_STEPS} steps"
-            ),
-            Limit::Items => format!(
-                "TooMuchWork: a program may look at {} items between two calls to Redis or the bank, and each use of a \
-                 dict or set looks at all its items; use smaller values",
-                16 * MOST_STEPS
-            ),
-            Limit::Total => {
-                format!(
-                    "TooMuchWork: a program may take {MOST_STEPS_OF_ALL} steps in all; do less between its calls"
-                )
-            }
-        }
-    }
+/// What a program has used up. It depends on the replies alone, and is no part of the state.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Used {
+    steps: usize,
+    replayed: usize,
+    calls: usize,
+    depth: usize,
 }
 
 impl<'p> Interpreter<'p> {
-    /// To be called for each turn of a loop, and for each call.
-    pub(super) fn step(&mut self) -> Run<'p, ()> {
-        self.turns += 1;
-        self.spend(16)
+    pub(super) fn spend(&mut self, steps: usize) -> Run<'p, ()> {
+        self.used.steps = self.used.steps.saturating_add(steps);
+        if self.used.steps > MOST_STEPS { self.exhausted() } else { Ok(()) }
     }
 
-    /// To be called for so many items or letters that are looked at.
-    pub(super) fn spend(&mut self, items: usize) -> Run<'p, ()> {
-        self.steps += items;
-        self.steps_of_all += items;
-        let limit = match self.steps > 16 * MOST_STEPS {
-            // A turn of an endless loop may well copy some texts.
-            true if self.turns > MOST_STEPS / 20 => Limit::Turns,
-            true => Limit::Items,
-            false if self.steps_of_all > 16 * MOST_STEPS_OF_ALL => Limit::Total,
-            false => return Ok(()),
-        };
-        (self.turns, self.steps, self.steps_of_all) = (0, 0, 0);
-        Err(Stop::Endless { line: self.line(), limit })
+    #[cold]
+    fn exhausted(&self) -> Run<'p, ()> {
+        self.gap(format!(
+            "the program has used up its {MOST_STEPS} steps here; look for a loop that never ends, or very large values"
+        ))
     }
 
-    /// To be called before a text or a list of this length is made.
-    pub(super) fn room(&mut self, len: usize) -> Run<'p, ()> {
+    pub(super) fn spend_on_text(&mut self, bytes: usize) -> Run<'p, ()> {
+        self.spend(bytes / BYTES_OF_A_STEP)
+    }
+
+    /// Counts a call to the world.
+    pub(super) fn spend_on_call(&mut self) -> Run<'p, ()> {
+        self.used.replayed += self.used.steps;
+        self.used.calls += 1;
+        if self.used.replayed <= MOST_REPLAYED {
+            return Ok(());
+        }
+        self.gap(format!(
+            "the program has made {} calls and never comes back to the same state; if this loop counts its \
+             tries, let it give up sooner",
+            self.used.calls
+        ))
+    }
+
+    /// Checks the length of a text or a list before it is made.
+    pub(super) fn room(&self, len: usize) -> Run<'p, ()> {
         if len > LONGEST {
-            let why = format!("texts and lists longer than {LONGEST} are not simulated");
-            return self.fail("MemoryError", why);
+            return self.gap(format!("a text or list may be {LONGEST} long; use smaller values"));
         }
-        self.spend(len)
-    }
-
-    pub(super) fn enter_range(&mut self, file: u8, range: TextRange) -> Run<'p, ()> {
-        if self.at.len() >= DEEPEST {
-            return self.fail("RecursionError", "maximum recursion depth exceeded");
-        }
-        self.at.push((file, range));
         Ok(())
     }
 
-    /// A set. Each item is compared with all before it.
-    pub(super) fn unique(&mut self, items: Vec<Value<'p>>) -> Run<'p> {
-        self.spend(items.len().saturating_mul(items.len()) / 2)?;
-        Ok(methods::set(items))
+    /// Does something that may lead to itself again.
+    pub(super) fn nested<T>(&mut self, work: impl FnOnce(&mut Self) -> Run<'p, T>) -> Run<'p, T> {
+        self.spend(1)?;
+        if self.used.depth >= DEEPEST {
+            return self
+                .gap("calls or values are nested too deeply; look for an endless recursion");
+        }
+        self.used.depth += 1;
+        let result = match self.used.depth % 4 {
+            1 => stacker::maybe_grow(LEAST_STACK, MORE_STACK, || work(self)),
+            _ => work(self),
+        };
+        self.used.depth -= 1;
+        result
     }
 
+    /// Runs a statement or an expression, and lets go of what it has held.
+    pub(super) fn within<T>(
+        &mut self,
+        file: u8,
+        range: TextRange,
+        work: impl FnOnce(&mut Self) -> Run<'p, T>,
+    ) -> Run<'p, T> {
+        let mark = self.mark();
+        self.at.push((file, range));
+        let result = self.nested(work);
+        self.reset(mark);
+        result
+    }
+
+    pub(super) fn str(&mut self, text: impl AsRef<str>) -> Run<'p> {
+        let text = text.as_ref();
+        self.room(text.len())?;
+        self.spend(1 + text.len() / BYTES_OF_A_STEP)?;
+        Ok(Value::Str(text.into()))
+    }
+
+    pub(super) fn bytes(&mut self, bytes: &[u8]) -> Run<'p> {
+        self.room(bytes.len())?;
+        self.spend(1 + bytes.len() / BYTES_OF_A_STEP)?;
+        Ok(Value::Bytes(bytes.into()))
+    }
+
+    pub(super) fn tuple(&mut self, items: Vec<Value<'p>>) -> Run<'p> {
+        self.keep(items.len(), Value::Tuple(items.into()))
+    }
+
+    pub(super) fn list(&mut self, items: Vec<Value<'p>>) -> Run<'p> {
+        self.keep(items.len(), Value::List(Rc::new(RefCell::new(items))))
+    }
+
+    /// Counts a new value that contains others.
+    ///
     /// Values can contain each other in a ring, or in a chain so long that to free its end overflows the stack. So
     /// all are kept until [`Interpreter::forget`] takes them apart one by one.
-    pub(super) fn keep(&mut self, value: &Value<'p>) {
-        if !matches!(
-            value,
-            Value::None
-                | Value::Bool(_)
-                | Value::Int(_)
-                | Value::Float(_)
-                | Value::Str(_)
-                | Value::Bytes(_)
-        ) {
-            self.kept.push(value.clone());
-        }
+    pub(super) fn keep(&mut self, items: usize, value: Value<'p>) -> Run<'p> {
+        self.kept.push(value.clone());
+        self.spend(STEPS_OF_AN_OBJECT + items)?;
+        Ok(value)
     }
 
     pub(super) fn forget(&mut self) {
-        let modules = std::mem::take(&mut self.modules).into_values();
-        for scope in self.closures.drain(..).chain(modules).chain([Rc::clone(&self.builtins)]) {
-            scope.variables.take();
-        }
+        let empty = |env: &Env<'p>| env.outwards().for_each(|scope| _ = scope.variables.take());
+        self.modules.values().chain([&self.builtins]).for_each(empty);
         for value in &self.kept {
             match value {
-                Value::List(items) | Value::Set(items) => _ = items.take(),
-                Value::Dict(items) => _ = items.take(),
+                Value::List(items) => _ = items.take(),
+                Value::Set(table) | Value::Dict(table) => table.clear(),
                 Value::Object(object) => _ = object.attributes.take(),
-                Value::Generator(generator) => _ = generator.env.variables.take(),
+                Value::Class(class) => _ = class.attributes.take(),
+                Value::Function(function) => {
+                    function.attributes.take();
+                    empty(&function.env);
+                }
+                Value::Generator(generator) => {
+                    generator.path.take();
+                    empty(&generator.env);
+                }
                 _ => {}
             }
         }

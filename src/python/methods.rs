@@ -1,350 +1,159 @@
-//! The methods of strings, bytes, lists, sets and dicts.
+//! Finds and calls the methods of built-in types.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::python::calls::Named;
-use crate::python::operators::equal;
-use crate::python::value::{Dict, List, Value};
+use crate::python::names::words;
+use crate::python::value::Value;
 use crate::python::{Interpreter, Run};
 
-type Pairs<'p> = RefCell<Vec<(Value<'p>, Value<'p>)>>;
-
-pub(super) fn exists(of: &Value, name: &str) -> bool {
-    let known: &[&str] = match of {
-        Value::Str(_) => &[
-            "count",
-            "encode",
-            "endswith",
-            "find",
-            "format",
-            "isdigit",
-            "join",
-            "lower",
-            "lstrip",
-            "partition",
-            "replace",
-            "rsplit",
-            "rstrip",
-            "split",
-            "startswith",
-            "strip",
-            "upper",
-            "zfill",
-        ],
-        Value::Bytes(_) => &["decode", "hex"],
-        Value::List(_) => &[
-            "append", "clear", "copy", "count", "extend", "index", "insert", "pop", "remove",
-            "reverse", "sort",
-        ],
-        Value::Set(_) => &["add", "clear", "copy", "discard", "remove", "update"],
-        Value::Dict(_) => {
-            &["clear", "copy", "get", "items", "keys", "pop", "setdefault", "update", "values"]
-        }
-        Value::Decorated("property", _) => &["setter"],
-        _ => &[],
+/// Finds a method that CPython has. To call one that we lack is a gap.
+pub(super) fn find(of: &Value, name: &str) -> Option<&'static str> {
+    const OF_TEXTS: &[&str] = words! {
+        startswith endswith join split strip lower upper replace capitalize center count expandtabs find index
+        isalnum isalpha isascii isdigit islower isspace istitle isupper ljust lstrip maketrans partition
+        removeprefix removesuffix rfind rindex rjust rpartition rsplit rstrip splitlines swapcase title translate zfill
     };
-    known.contains(&name)
-}
-
-/// Counts from the end if it is negative.
-pub(super) fn index(at: i64, len: usize) -> Option<usize> {
-    let at = if at < 0 { at + len as i64 } else { at };
-    usize::try_from(at).ok().filter(|at| *at < len)
-}
-
-pub(super) fn set(items: Vec<Value>) -> Value {
-    let mut unique: Vec<Value> = Vec::new();
-    for item in items {
-        if !unique.iter().any(|known| equal(known, &item)) {
-            unique.push(item);
+    let (own, shared): (&[&str], &[&str]) = match of {
+        Value::Str(_) => (
+            words! { encode format casefold format_map isdecimal isidentifier isnumeric isprintable },
+            OF_TEXTS,
+        ),
+        Value::Bytes(_) => (words! { decode hex fromhex }, OF_TEXTS),
+        Value::Int(_) | Value::Bool(_) => {
+            (words! { as_integer_ratio bit_count bit_length conjugate from_bytes to_bytes }, &[])
         }
+        Value::Float(_) => (words! { as_integer_ratio conjugate fromhex hex is_integer }, &[]),
+        Value::Tuple(_) => (words! { count index }, &[]),
+        Value::List(_) => {
+            (words! { append clear copy count extend index insert pop remove reverse sort }, &[])
+        }
+        Value::Dict(_) => (
+            words! { get items clear copy fromkeys keys pop popitem setdefault update values },
+            &[],
+        ),
+        Value::Set(_) => (
+            words! {
+                add clear copy difference difference_update discard intersection intersection_update isdisjoint
+                issubset issuperset pop remove symmetric_difference symmetric_difference_update union update
+            },
+            &[],
+        ),
+        Value::Property(..) => (words! { setter }, &[]),
+        Value::Native("bytes") => (words! { fromhex }, &[]),
+        Value::Native("int") => (words! { from_bytes }, &[]),
+        Value::Native("dict") => (words! { fromkeys }, &[]),
+        _ => return None,
+    };
+    own.iter().chain(shared).find(|known| **known == name).copied()
+}
+
+/// Whether CPython has this attribute, which is no method.
+pub(super) fn is_lacking(of: &Value, name: &str) -> bool {
+    of.as_float().is_some()
+        && matches!(name, "real" | "imag" | "numerator" | "denominator" | "is_integer")
+}
+
+/// Lists the parameters of a method that can be given by name.
+fn parameters(name: &str) -> &'static [&'static str] {
+    match name {
+        "encode" | "decode" => &["encoding", "errors"],
+        "split" | "rsplit" => &["sep", "maxsplit"],
+        "to_bytes" => &["length", "byteorder"],
+        "from_bytes" => &["bytes", "byteorder"],
+        _ => &[],
     }
-    Value::Set(Rc::new(RefCell::new(unique)))
 }
 
-pub(super) fn insert<'p>(dict: &Pairs<'p>, key: Value<'p>, value: Value<'p>) {
-    let mut dict = dict.borrow_mut();
-    match dict.iter_mut().find(|(known, _)| equal(known, &key)) {
-        Some((_, old)) => *old = value,
-        None => dict.push((key, value)),
+/// Puts bytes from big-endian order into the named one, or back.
+fn in_order(mut bytes: Vec<u8>, order: &[Value]) -> Option<Vec<u8>> {
+    match order {
+        [] => {}
+        [Value::Str(order)] if &**order == "big" => {}
+        [Value::Str(order)] if &**order == "little" => bytes.reverse(),
+        _ => return None,
     }
+    Some(bytes)
 }
 
-pub(super) fn remove<'p>(dict: &Pairs<'p>, key: &Value<'p>) -> Option<Value<'p>> {
-    let at = dict.borrow().iter().position(|(known, _)| equal(known, key))?;
-    Some(dict.borrow_mut().remove(at).1)
-}
-
-pub(super) fn look_up<'p>(dict: &Pairs<'p>, key: &Value<'p>) -> Option<Value<'p>> {
-    dict.borrow().iter().find(|(known, _)| equal(known, key)).map(|(_, value)| value.clone())
+fn from_hex(text: &str) -> Option<Vec<u8>> {
+    let digit = |digit: &u8| char::from(*digit).to_digit(16);
+    let byte = |pair: &[u8]| Some((digit(&pair[0])? * 16 + digit(pair.get(1)?)?) as u8);
+    text.as_bytes().chunks(2).map(byte).collect()
 }
 
 impl<'p> Interpreter<'p> {
-    pub(super) fn native_method(
+    pub(super) fn method(
         &mut self,
         of: &Value<'p>,
         name: &str,
         arguments: Vec<Value<'p>>,
         named: Named<'p>,
     ) -> Run<'p> {
-        // Collections are searched from one end to the other.
-        self.spend(match of {
-            Value::List(_) if name == "append" || (name == "pop" && arguments.is_empty()) => 0,
-            Value::List(items) | Value::Set(items) => items.borrow().len(),
-            Value::Dict(items) => items.borrow().len(),
-            _ => 0,
-        })?;
-        match of {
-            Value::Str(text) => self.method_of_str(text, name, &arguments, &named),
-            Value::Bytes(bytes) if name == "decode" => {
-                Ok(Value::str(String::from_utf8_lossy(bytes)))
+        match (of, name) {
+            (Value::Str(pattern), "format") => return self.braces(pattern, &arguments, &named),
+            (Value::List(list), "sort") if arguments.is_empty() => {
+                return self.sort_list(list, named);
             }
-            Value::Bytes(bytes) => {
-                Ok(Value::str(bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>()))
-            }
-            Value::List(list) => self.method_of_list(list, name, arguments, named),
-            Value::Set(set) => self.method_of_set(set, name, arguments),
-            Value::Dict(dict) => self.method_of_dict(dict, name, arguments, named),
-            _ => self.fail("NotImplementedError", format!("{name}() is not simulated")),
-        }
-    }
-
-    fn method_of_str(
-        &mut self,
-        text: &str,
-        name: &str,
-        arguments: &[Value<'p>],
-        named: &Named<'p>,
-    ) -> Run<'p> {
-        match name {
-            "format" => return Ok(Value::str(self.braces(text, arguments, named)?)),
-            "join" => {
-                let mut parts = Vec::new();
-                for part in self.items(arguments.first().unwrap_or(&Value::None))? {
-                    let Value::Str(part) = part else {
-                        let why = format!("join() needs strings, {} found", part.type_name());
-                        return self.fail("TypeError", why);
-                    };
-                    parts.push(part);
-                }
-                self.room(parts.iter().map(|part| part.len() + text.len()).sum())?;
-                return Ok(Value::str(parts.join(text)));
-            }
-            "startswith" | "endswith" if matches!(arguments.first(), Some(Value::Tuple(_))) => {
-                for one in self.items(&arguments[0])? {
-                    if let yes @ Value::Bool(true) =
-                        self.method_of_str(text, name, &[one], named)?
-                    {
-                        return Ok(yes);
-                    }
-                }
-                return Ok(Value::Bool(false));
+            (Value::Dict(table), "update") if arguments.len() <= 1 => {
+                return self.update(table, arguments.first(), named);
             }
             _ => {}
         }
-        let strings = arguments
-            .iter()
-            .map(|value| if let Value::Str(text) = value { Some(&**text) } else { None });
-        let strings: Vec<Option<&str>> = strings.collect();
-        let most = match arguments.get(1) {
-            Some(Value::Int(most)) => usize::try_from(*most).ok(),
+        let arguments = self.by_place(name, parameters(name), arguments, named)?;
+        let result = match of {
+            Value::Str(_) | Value::Bytes(_) => self.method_of_text(of, name, &arguments)?,
+            Value::List(list) => self.method_of_list(of, list, name, &arguments)?,
+            Value::Tuple(_) => self.method_of_sequence(of, name, &arguments)?,
+            Value::Dict(table) => self.method_of_dict(table, name, &arguments)?,
+            Value::Set(table) => self.method_of_set(table, name, &arguments)?,
+            _ => self.other_method(of, name, &arguments)?,
+        };
+        result.map_or_else(
+            || self.unsupported_call(&format!("{}.{name}", of.type_name()), &arguments),
+            Ok,
+        )
+    }
+
+    fn other_method(
+        &mut self,
+        of: &Value<'p>,
+        name: &str,
+        arguments: &[Value<'p>],
+    ) -> Run<'p, Option<Value<'p>>> {
+        Ok(match (of, name, arguments) {
+            (Value::Property(getter, _), "setter", [Value::Function(setter)]) => {
+                Some(Value::Property(Rc::clone(getter), Some(Rc::clone(setter))))
+            }
+            (Value::Float(number), "is_integer", []) => Some(Value::Bool(number.fract() == 0.0)),
+            (Value::Int(number), "bit_length", []) => {
+                Some(Value::Int((128 - number.unsigned_abs().leading_zeros()).into()))
+            }
+            (Value::Int(number @ 0..), "to_bytes", [Value::Int(len @ 0..=16), order @ ..]) => {
+                let all = number.to_be_bytes();
+                let (dropped, bytes) = all.split_at(16 - *len as usize);
+                let bytes =
+                    in_order(bytes.to_vec(), order).filter(|_| dropped.iter().all(|it| *it == 0));
+                bytes.map(|bytes| self.bytes(&bytes)).transpose()?
+            }
+            (Value::Native("int"), "from_bytes", [Value::Bytes(bytes), order @ ..])
+                if bytes.len() <= 64 =>
+            {
+                let append =
+                    |sum: i128, byte: &u8| sum.checked_mul(256)?.checked_add((*byte).into());
+                in_order(bytes.to_vec(), order)
+                    .and_then(|it| it.iter().try_fold(0, append))
+                    .map(Value::Int)
+            }
+            (Value::Native("bytes"), "fromhex", [Value::Str(text)]) => {
+                from_hex(text).map(|bytes| self.bytes(&bytes)).transpose()?
+            }
+            (Value::Native("dict"), "fromkeys", [keys, value @ ..]) if value.len() <= 1 => {
+                let value = value.first().unwrap_or(&Value::None);
+                let pairs = self.items(keys)?.into_iter().map(|key| (key, value.clone()));
+                Some(self.dict(pairs.collect())?)
+            }
             _ => None,
-        };
-        let all = |parts: Vec<&str>| Value::list(parts.into_iter().map(Value::str).collect());
-        let chars = |set: &str, char: char| {
-            if set.is_empty() { char.is_whitespace() } else { set.contains(char) }
-        };
-        Ok(match (name, &strings[..]) {
-            ("encode", _) => Value::Bytes(text.as_bytes().into()),
-            ("lower", []) => Value::str(text.to_lowercase()),
-            ("upper", []) => Value::str(text.to_uppercase()),
-            ("isdigit", []) => {
-                Value::Bool(!text.is_empty() && text.chars().all(|char| char.is_ascii_digit()))
-            }
-            ("strip" | "lstrip" | "rstrip", [] | [Some(_)]) => {
-                let set = strings.first().copied().flatten().unwrap_or("");
-                let mut rest = text;
-                if name != "rstrip" {
-                    rest = rest.trim_start_matches(|char| chars(set, char));
-                }
-                if name != "lstrip" {
-                    rest = rest.trim_end_matches(|char| chars(set, char));
-                }
-                Value::str(rest)
-            }
-            ("split" | "rsplit", []) => all(text.split_whitespace().collect()),
-            ("split", [Some(by), ..]) if !by.is_empty() => match most {
-                Some(most) => all(text.splitn(most + 1, by).collect()),
-                None => all(text.split(by).collect()),
-            },
-            ("rsplit", [Some(by), ..]) if !by.is_empty() => match most {
-                Some(most) => {
-                    let mut parts: Vec<&str> = text.rsplitn(most + 1, by).collect();
-                    parts.reverse();
-                    all(parts)
-                }
-                None => all(text.split(by).collect()),
-            },
-            ("partition", [Some(by)]) => {
-                let (left, right) = text.split_once(by).unwrap_or((text, ""));
-                let middle = if text.contains(by) { by } else { "" };
-                Value::tuple(vec![Value::str(left), Value::str(middle), Value::str(right)])
-            }
-            ("replace", [Some(from), Some(to)]) => {
-                self.room(text.len().saturating_mul(to.len().max(1)))?;
-                Value::str(text.replace(from, to))
-            }
-            ("startswith", [Some(part)]) => Value::Bool(text.starts_with(part)),
-            ("endswith", [Some(part)]) => Value::Bool(text.ends_with(part)),
-            ("count", [Some(part)]) => Value::Int(text.matches(part).count() as i64),
-            ("find", [Some(part)]) => {
-                let at = text.find(part).map(|at| text[..at].chars().count() as i64);
-                Value::Int(at.unwrap_or(-1))
-            }
-            ("zfill", [None]) => {
-                let width = if let Value::Int(width) = arguments[0] { width.max(0) } else { 0 };
-                Value::str(self.format(&Value::str(text), &format!("0={width}"))?)
-            }
-            _ => {
-                return self.fail(
-                    "NotImplementedError",
-                    format!("this use of str.{name} is not simulated"),
-                );
-            }
-        })
-    }
-
-    fn method_of_list(
-        &mut self,
-        list: &List<'p>,
-        name: &str,
-        arguments: Vec<Value<'p>>,
-        named: Named<'p>,
-    ) -> Run<'p> {
-        let position = |one: &Value<'p>| list.borrow().iter().position(|known| equal(known, one));
-        match (name, &arguments[..]) {
-            ("append", [one]) => list.borrow_mut().push(one.clone()),
-            ("extend", [more]) => {
-                let more = self.items(more)?;
-                self.room(list.borrow().len() + more.len())?;
-                list.borrow_mut().extend(more);
-            }
-            ("insert", [Value::Int(at), one]) => {
-                let len = list.borrow().len() as i64;
-                let at = if *at < 0 { (at + len).max(0) } else { (*at).min(len) };
-                list.borrow_mut().insert(at as usize, one.clone());
-            }
-            ("pop", [] | [Value::Int(_)]) => {
-                let at = if let Some(Value::Int(at)) = arguments.first() { *at } else { -1 };
-                let at = index(at, list.borrow().len());
-                return match at {
-                    Some(at) => Ok(list.borrow_mut().remove(at)),
-                    None => self.fail("IndexError", "pop index out of range"),
-                };
-            }
-            ("remove" | "index", [one]) => {
-                let Some(at) = position(one) else {
-                    return self.fail("ValueError", format!("list.{name}(x): x not in list"));
-                };
-                if name == "index" {
-                    return Ok(Value::Int(at as i64));
-                }
-                list.borrow_mut().remove(at);
-            }
-            ("count", [one]) => {
-                let count = list.borrow().iter().filter(|known| equal(known, one)).count();
-                return Ok(Value::Int(count as i64));
-            }
-            ("clear", []) => list.borrow_mut().clear(),
-            ("copy", []) => return Ok(Value::list(list.borrow().clone())),
-            ("reverse", []) => list.borrow_mut().reverse(),
-            ("sort", []) => {
-                let option = |name: &str| {
-                    named.iter().find(|(known, _)| &**known == name).map(|(_, it)| it.clone())
-                };
-                let items = list.borrow().clone();
-                let sorted = self.sort(items, option("key"), option("reverse"))?;
-                *list.borrow_mut() = sorted;
-            }
-            _ => return self.fail("TypeError", format!("list.{name}() takes other arguments")),
-        }
-        Ok(Value::None)
-    }
-
-    fn method_of_set(
-        &mut self,
-        items: &List<'p>,
-        name: &str,
-        arguments: Vec<Value<'p>>,
-    ) -> Run<'p> {
-        let position = |one: &Value<'p>| items.borrow().iter().position(|known| equal(known, one));
-        match (name, &arguments[..]) {
-            ("add", [one]) if position(one).is_none() => items.borrow_mut().push(one.clone()),
-            ("add", [_]) => {}
-            ("update", [more]) => {
-                for one in self.items(more)? {
-                    self.method_of_set(items, "add", vec![one])?;
-                }
-            }
-            ("discard" | "remove", [one]) => match position(one) {
-                Some(at) => _ = items.borrow_mut().remove(at),
-                None if name == "discard" => {}
-                None => return Err(self.key_error(one)),
-            },
-            ("clear", []) => items.borrow_mut().clear(),
-            ("copy", []) => return Ok(set(items.borrow().clone())),
-            _ => return self.fail("TypeError", format!("set.{name}() takes other arguments")),
-        }
-        Ok(Value::None)
-    }
-
-    fn method_of_dict(
-        &mut self,
-        dict: &Dict<'p>,
-        name: &str,
-        arguments: Vec<Value<'p>>,
-        named: Named<'p>,
-    ) -> Run<'p> {
-        let otherwise = arguments.get(1).cloned();
-        Ok(match (name, &arguments[..]) {
-            ("get", [key] | [key, _]) => look_up(dict, key).or(otherwise).unwrap_or(Value::None),
-            ("pop", [key] | [key, _]) => match remove(dict, key).or(otherwise) {
-                Some(value) => value,
-                None => return Err(self.key_error(key)),
-            },
-            ("setdefault", [key] | [key, _]) => match look_up(dict, key) {
-                Some(value) => value,
-                None => {
-                    let value = otherwise.unwrap_or(Value::None);
-                    insert(dict, key.clone(), value.clone());
-                    value
-                }
-            },
-            ("items", []) => {
-                let pair = |(key, value): &(Value<'p>, Value<'p>)| {
-                    Value::tuple(vec![key.clone(), value.clone()])
-                };
-                Value::list(dict.borrow().iter().map(pair).collect())
-            }
-            ("keys", []) => Value::list(dict.borrow().iter().map(|(key, _)| key.clone()).collect()),
-            ("values", []) => {
-                Value::list(dict.borrow().iter().map(|(_, value)| value.clone()).collect())
-            }
-            ("update", [] | [Value::Dict(_)]) => {
-                if let Some(Value::Dict(more)) = arguments.first() {
-                    let more = more.borrow().clone();
-                    more.into_iter().for_each(|(key, value)| insert(dict, key, value));
-                }
-                named.into_iter().for_each(|(name, value)| insert(dict, Value::Str(name), value));
-                Value::None
-            }
-            ("clear", []) => {
-                dict.borrow_mut().clear();
-                Value::None
-            }
-            ("copy", []) => Value::dict(dict.borrow().clone()),
-            _ => return self.fail("TypeError", format!("dict.{name}() takes other arguments")),
         })
     }
 }

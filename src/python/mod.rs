@@ -2,38 +2,54 @@
 //!
 //! Nothing is saved but the replies. At the call, [`Paused::state`] tells whether two programs will go on
 //! alike: it is a fingerprint of where the program is and of every value that it can still reach.
+//!
+//! The interpreter does what CPython 3.11 does, or it stops with the call `gap`, which no program can catch. Every
+//! `match` on names, arguments or operands ends in a gap; an exception is raised only where CPython raises it too.
 
+mod assignments;
+mod attributes;
 mod builtins;
 pub mod call;
 mod calls;
 mod classes;
+mod collections;
+mod comparisons;
 mod coverage;
 mod digest;
 mod exceptions;
 mod expressions;
 mod format;
+mod gaps;
 mod generators;
 mod hints;
 mod host;
+mod iteration;
 mod limits;
 mod methods;
 mod modules;
 mod names;
 mod nesting;
+mod numbers;
 mod operators;
+mod program;
+mod repr;
+mod scopes;
 mod statements;
+mod strings;
+mod subscripts;
+mod table;
 mod value;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use ruff_python_ast::Stmt;
 use ruff_text_size::TextRange;
 
 pub use call::{Call, Data, Ending, Paused, Reply};
-use generators::Consuming;
-use value::{Env, Value};
+use program::Program;
+use scopes::Env;
+use value::Value;
 
 /// Runs a program up to the first call without a reply. The first call of all asks for an order, and so does the
 /// one after each order.
@@ -51,68 +67,22 @@ pub fn run(text: &str, replies: &[Reply]) -> Paused {
     paused
 }
 
-struct Program {
-    text: String,
-    body: Result<Vec<Stmt>, SyntaxError>,
-}
-
-struct SyntaxError {
-    why: String,
-    line: u32,
-}
-
-impl Program {
-    fn new(text: &str) -> Program {
-        Program { text: text.into(), body: read(text) }
-    }
-}
-
-fn read(text: &str) -> Result<Vec<Stmt>, SyntaxError> {
-    if let Some(line) = nesting::too_deep(text) {
-        let why = "this is nested too deeply: put parts of it into variables or functions".into();
-        return Err(SyntaxError { why, line });
-    }
-    let parsed = ruff_python_parser::parse_module(text).map_err(|error| {
-        let at = usize::from(error.location.start());
-        let line = line_at(text, at);
-        let rest = text.get(at..).and_then(|rest| rest.lines().next()).unwrap_or_default();
-        let foreign = rest.chars().find_map(|sign| Some((sign, hints::instead_of_sign(sign)?)));
-        let why = match foreign {
-            Some((sign, instead)) => format!("type '{instead}' instead of '{sign}'"),
-            None => error.error.to_string(),
-        };
-        SyntaxError { why, line }
-    })?;
-    Ok(parsed.into_syntax().body.into_iter().collect())
-}
-
-/// Lines count from 1.
-fn line_at(text: &str, offset: usize) -> u32 {
-    1 + text.bytes().take(offset).filter(|byte| *byte == b'\n').count() as u32
-}
-
 /// Why the statements that follow are not run.
-#[derive(Clone)]
 enum Stop<'p> {
     Raise(Value<'p>),
     Return(Value<'p>),
     Break,
     Continue,
-    /// The loop over a generator was left, and so is the generator.
-    Close(Box<Stop<'p>>),
+    Yield(Box<generators::Suspension<'p>>),
     /// The next call has no reply yet.
-    Pause,
-    /// It would never end, so no `finally` runs either.
-    Endless {
-        line: u32,
-        limit: limits::Limit,
-    },
+    Pause(Box<Paused>),
+    Gap(Box<gaps::Gap>),
 }
 
 impl Stop<'_> {
-    /// Whether `except`, `finally` and `__exit__` have a say.
+    /// Whether `finally` and `__exit__` have a say.
     fn runs_cleanup(&self) -> bool {
-        !matches!(self, Stop::Pause | Stop::Endless { .. })
+        !matches!(self, Stop::Yield(_) | Stop::Pause(_) | Stop::Gap(_))
     }
 }
 
@@ -125,36 +95,32 @@ type Run<'p, T = Value<'p>> = Result<T, Stop<'p>>;
 struct Interpreter<'p> {
     program: &'p Program,
     replies: &'p [Reply],
-    /// The statements and expressions that are under way, from the outermost in. File 0 is the program.
+    /// The statements and expressions that are under way, from the outermost in, each with its file.
     at: Vec<(u8, TextRange)>,
     /// What they have computed so far.
     held: Vec<Value<'p>>,
     /// The variables of the functions that are under way.
     scopes: Vec<Env<'p>>,
-    /// Who uses the generators that are under way.
-    consumers: Vec<Consuming<'p>>,
-    /// The exceptions whose `except` is under way.
+    /// The exceptions that a bare `raise` would raise again.
     handling: Vec<Value<'p>>,
+    /// The rest of the way to the `yield` where a generator goes on; see [`generators`].
+    resuming: Vec<Value<'p>>,
     builtins: Env<'p>,
     modules: BTreeMap<&'static str, Env<'p>>,
-    /// Scopes that a function refers to. They may refer to the function, and would never be freed.
-    closures: Vec<Env<'p>>,
+    /// The names of the functions that were called, by file and offset.
+    names: BTreeMap<(u8, u32), Rc<names::Names<'p>>>,
     /// See [`Interpreter::keep`].
     kept: Vec<Value<'p>>,
     /// What is being turned into text, from the outermost in.
     printing: Vec<*const ()>,
-    /// Since the last reply; see [`Interpreter::spend`].
-    steps: usize,
-    steps_of_all: usize,
-    /// Turns of loops and calls since the last reply.
-    turns: usize,
+    used: limits::Used,
     /// More than 0 while Python calls a method by itself, such as `__eq__`.
     unasked: u32,
+    /// More than 0 inside a `__hash__` that a dict or set has called.
+    hashing: u32,
     /// Since the last reply.
     printed: String,
     coverage: coverage::Coverage,
-    /// At the call without a reply.
-    paused: Option<Paused>,
 }
 
 /// How far the stacks of an [`Interpreter`] reach.
@@ -166,6 +132,28 @@ struct Mark {
 }
 
 impl<'p> Interpreter<'p> {
+    fn new(program: &'p Program, replies: &'p [Reply]) -> Interpreter<'p> {
+        Interpreter {
+            program,
+            replies,
+            at: Vec::new(),
+            held: Vec::new(),
+            scopes: Vec::new(),
+            handling: Vec::new(),
+            resuming: Vec::new(),
+            builtins: scopes::Scope::of_module(None, modules::BUILTINS),
+            modules: BTreeMap::new(),
+            names: BTreeMap::new(),
+            kept: Vec::new(),
+            printing: Vec::new(),
+            used: limits::Used::default(),
+            unasked: 0,
+            hashing: 0,
+            printed: String::new(),
+            coverage: coverage::Coverage::default(),
+        }
+    }
+
     fn mark(&self) -> Mark {
         Mark { at: self.at.len(), held: self.held.len(), scopes: self.scopes.len() }
     }
@@ -183,8 +171,13 @@ impl<'p> Interpreter<'p> {
 
     /// The innermost line of the program.
     fn line(&self) -> u32 {
-        let innermost = self.at.iter().rev().find(|(file, _)| *file == 0);
-        innermost.map_or(0, |(_, range)| line_at(&self.program.text, range.start().into()))
+        let innermost = self.at.iter().rev().find(|(file, _)| *file == modules::PROGRAM);
+        innermost.map_or(0, |(_, range)| self.program.line_at(range.start().into()))
+    }
+
+    /// The file whose code is running.
+    fn file(&self) -> u8 {
+        self.at.last().map_or(modules::PROGRAM, |(file, _)| *file)
     }
 }
 

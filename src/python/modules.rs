@@ -1,15 +1,19 @@
-//! The modules that a program can import, written in Python themselves. They keep no state, and reach the
-//! world through `_host(name, *arguments)`.
+//! The modules that a program can import, written in Python themselves. They reach the world through
+//! `_host(name, *arguments)`.
 
 use std::rc::Rc;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use ruff_python_ast::Stmt;
 
-use crate::python::value::{Env, Scope, Value};
+use crate::python::scopes::{Env, Scope};
+use crate::python::value::{Marker, Value};
 use crate::python::{Interpreter, Run, hints};
 
-/// The file of what Python has without an import. File 0 is the program, and module n is file n + 1.
+/// The file of the program. Module n is file n + 1.
+pub(super) const PROGRAM: u8 = 0;
+
+/// The file of what Python has without an import.
 pub(super) const BUILTINS: u8 = 1;
 
 /// The names and texts of modules.
@@ -24,74 +28,86 @@ const TEXTS: &[(&str, &str)] = texts! {
 };
 
 /// Only for annotations, which are not looked at.
-const OF_TYPES: [&str; 2] = ["typing", "__future__"];
+const OF_TYPES: [&str; 3] = ["typing", "__future__", "collections.abc"];
 
 struct Module {
     name: &'static str,
-    body: Vec<Stmt>,
+    text: &'static str,
+    body: OnceLock<Vec<Stmt>>,
 }
 
 static MODULES: LazyLock<Vec<Module>> = LazyLock::new(|| {
-    let parsed = TEXTS.iter().map(|(name, text)| {
-        let parsed = ruff_python_parser::parse_module(text);
-        let parsed = parsed.unwrap_or_else(|why| panic!("the module {name} of this crate: {why}"));
-        Module { name, body: parsed.into_syntax().body.into_iter().collect() }
-    });
-    parsed.collect()
+    TEXTS.iter().map(|it| Module { name: it.0, text: it.1, body: OnceLock::new() }).collect()
 });
 
+impl Module {
+    fn body(&self) -> &[Stmt] {
+        self.body.get_or_init(|| {
+            let parsed = ruff_python_parser::parse_module(self.text);
+            let parsed = parsed.unwrap_or_else(|why| panic!("our module {}: {why}", self.name));
+            parsed.into_syntax().body.into_iter().collect()
+        })
+    }
+}
+
+fn module_of(file: u8) -> Option<&'static Module> {
+    MODULES.get(usize::from(file).checked_sub(1)?)
+}
+
 pub(super) fn name_of(file: u8) -> &'static str {
-    let module = usize::from(file).checked_sub(1).and_then(|at| MODULES.get(at));
-    module.map_or("worker", |module| module.name)
+    module_of(file).map_or("worker", |module| module.name)
 }
 
 impl<'p> Interpreter<'p> {
     pub(super) fn load_builtins(&mut self) -> Run<'p, ()> {
         let builtins = Rc::clone(&self.builtins);
-        self.block(&MODULES[0].body, &builtins)
+        self.block(MODULES[0].body(), &builtins)
     }
 
-    fn module(&mut self, name: &str) -> Run<'p, Env<'p>> {
-        if let Some(module) = self.modules.get(name) {
-            return Ok(Rc::clone(module));
-        }
+    /// Makes the variables of a module that has not run yet.
+    pub(super) fn new_module(&mut self, file: u8) -> Env<'p> {
+        let env = Scope::of_module(Some(&self.builtins), file);
+        env.variables.set("__name__", Value::str(name_of(file)));
+        self.modules.insert(name_of(file), Rc::clone(&env));
+        env
+    }
+
+    /// Loads a module, unless it is loaded. None if there is none of this name.
+    pub(super) fn module(&mut self, name: &str) -> Run<'p, Option<Value<'p>>> {
         let found = (BUILTINS..).zip(&*MODULES).skip(1).find(|(_, module)| module.name == name);
-        let Some((file, module)) = found else {
-            let instead = hints::instead_of_module(name);
-            let why = format!("'{name}' is not simulated: {instead}");
-            return self.fail("ModuleNotFoundError", why);
-        };
-        let env = Scope::of_module(&self.builtins, file);
-        self.modules.insert(module.name, Rc::clone(&env));
-        self.block(&module.body, &env)?;
-        Ok(env)
+        let Some((file, module)) = found else { return Ok(None) };
+        if let Some(env) = self.modules.get(name) {
+            return Ok(Some(Value::Module(Rc::clone(env))));
+        }
+        let env = self.new_module(file);
+        self.block(module.body(), &env)?;
+        Ok(Some(Value::Module(env)))
     }
 
     /// `import redis.exceptions` gives the last part.
     pub(super) fn import(&mut self, path: &str) -> Run<'p> {
         if OF_TYPES.contains(&path) {
-            return Ok(Value::Module(Scope::of_module(&self.builtins, BUILTINS)));
+            return Ok(Value::Marker(Marker::Typing));
         }
         let mut parts = path.split('.');
-        let mut module = Value::Module(self.module(parts.next().unwrap_or_default())?);
+        let first = parts.next().unwrap_or_default();
+        let Some(mut module) = self.module(first)? else {
+            let instead = hints::instead_of_module(first);
+            return self.gap(format!("the module {first} is not simulated; {instead}"));
+        };
         for part in parts {
             module = self.attribute(&module, part)?;
         }
         Ok(module)
     }
 
-    pub(super) fn import_from(&mut self, path: &str, name: &str) -> Run<'p> {
-        if OF_TYPES.contains(&path) {
-            return Ok(Value::None);
+    /// Looks up a name of `typing`. Most can be imported and subscripted, and any other use is a gap.
+    pub(super) fn name_of_typing(&self, name: &str) -> Option<Value<'p>> {
+        match name {
+            "TYPE_CHECKING" => Some(Value::Bool(false)),
+            "cast" => self.builtins.variables.get("_cast"),
+            "TypeVar" | "ParamSpec" => self.builtins.variables.get("_type_variable"),
+            _ => Some(Value::Marker(Marker::Annotation)),
         }
-        let module = self.import(path)?;
-        self.attribute(&module, name)
-    }
-
-    /// The class of an exception that a reply raises.
-    pub(super) fn class_of(&mut self, module: &str, name: &str) -> Run<'p> {
-        let env =
-            if module == "builtins" { Rc::clone(&self.builtins) } else { self.module(module)? };
-        Ok(env.get(name).unwrap_or_else(|| panic!("there is no class {module}.{name}")))
     }
 }

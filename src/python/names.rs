@@ -1,44 +1,59 @@
 //! Which names a function assigns to. Python decides that before the function runs: to read one of them
 //! before it has a value is a mistake, even if the module has the same name.
 
-use std::collections::BTreeSet;
-use std::rc::Rc;
-
 use ruff_python_ast::visitor::{self, Visitor};
-use ruff_python_ast::{ExceptHandler, Expr, ExprContext, Stmt};
+use ruff_python_ast::{Alias, ExceptHandler, Expr, ExprContext, Stmt};
 
-use crate::python::value::{Env, Scope};
+use crate::python::value::{Body, Function};
 
-/// Modules and classes have none.
-pub(super) type Names<'p> = Rc<NamesOfFunction<'p>>;
+/// Makes a list of names from words.
+macro_rules! words {
+    ($($word:ident)*) => { &[$(stringify!($word)),*] };
+}
+pub(super) use words;
+
+/// Recognises names like `__init__`.
+pub(super) fn is_special(name: &str) -> bool {
+    name.starts_with("__") && name.ends_with("__")
+}
 
 #[derive(Default)]
-pub(super) struct NamesOfFunction<'p> {
-    local: BTreeSet<&'p str>,
-    global: BTreeSet<&'p str>,
-    nonlocal: BTreeSet<&'p str>,
+pub(super) struct Names<'p> {
+    pub local: Vec<&'p str>,
+    pub global: Vec<&'p str>,
+    pub nonlocal: Vec<&'p str>,
+    /// The parameter that `super()` takes for the object.
+    pub first: Option<&'p str>,
     /// Whether it is a generator.
     pub yields: bool,
 }
 
-impl<'p> NamesOfFunction<'p> {
-    pub(super) fn of(body: &'p [Stmt]) -> Names<'p> {
-        let mut names = NamesOfFunction::default();
-        names.visit_body(body);
-        Rc::new(names)
-    }
-
-    pub(super) fn is_local(&self, name: &str) -> bool {
-        self.local.contains(name) && !self.global.contains(name) && !self.nonlocal.contains(name)
+impl<'p> Names<'p> {
+    pub(super) fn of(function: &Function<'p>) -> Names<'p> {
+        let mut names = Names::default();
+        if let Some(parameters) = function.parameters {
+            names.local.extend(parameters.iter().map(|it| it.name().as_str()));
+            let first = parameters.posonlyargs.first().or(parameters.args.first());
+            names.first = first.map(|it| it.name().as_str());
+        }
+        match function.body {
+            Body::Block(body) => names.visit_body(body),
+            Body::Lambda(body) => names.visit_expr(body),
+            Body::Async => {}
+        }
+        names.local.sort_unstable();
+        names.local.dedup();
+        names.local.retain(|name| !names.global.contains(name) && !names.nonlocal.contains(name));
+        names
     }
 }
 
-impl<'p> Visitor<'p> for NamesOfFunction<'p> {
+impl<'p> Visitor<'p> for Names<'p> {
     fn visit_stmt(&mut self, statement: &'p Stmt) {
         match statement {
             // Their bodies have names of their own.
-            Stmt::FunctionDef(it) => _ = self.local.insert(&it.name),
-            Stmt::ClassDef(it) => _ = self.local.insert(&it.name),
+            Stmt::FunctionDef(it) => self.local.push(&it.name),
+            Stmt::ClassDef(it) => self.local.push(&it.name),
             Stmt::Global(it) => self.global.extend(it.names.iter().map(|name| name.as_str())),
             Stmt::Nonlocal(it) => self.nonlocal.extend(it.names.iter().map(|name| name.as_str())),
             _ => visitor::walk_stmt(self, statement),
@@ -52,7 +67,7 @@ impl<'p> Visitor<'p> for NamesOfFunction<'p> {
             | Expr::SetComp(_)
             | Expr::DictComp(_)
             | Expr::Generator(_) => return,
-            Expr::Name(it) if it.ctx != ExprContext::Load => _ = self.local.insert(&it.id),
+            Expr::Name(it) if it.ctx != ExprContext::Load => self.local.push(&it.id),
             Expr::Yield(_) | Expr::YieldFrom(_) => self.yields = true,
             _ => {}
         }
@@ -65,25 +80,8 @@ impl<'p> Visitor<'p> for NamesOfFunction<'p> {
         visitor::walk_except_handler(self, handler);
     }
 
-    fn visit_alias(&mut self, alias: &'p ruff_python_ast::Alias) {
+    fn visit_alias(&mut self, alias: &'p Alias) {
         let name = alias.asname.as_ref().unwrap_or(&alias.name).as_str();
         self.local.extend(name.split('.').next());
-    }
-}
-
-impl<'p> Scope<'p> {
-    /// Where a name belongs: `global` and `nonlocal` say so.
-    pub(super) fn home<'s>(self: &'s Env<'p>, name: &str) -> &'s Env<'p> {
-        let around = || std::iter::successors(self.parent.as_ref(), |scope| scope.parent.as_ref());
-        let found = if self.names.global.contains(name) {
-            around().find(|scope| scope.is_module())
-        } else if self.names.nonlocal.contains(name) {
-            around().find(|scope| {
-                scope.names.is_local(name) || scope.variables.borrow().contains_key(name)
-            })
-        } else {
-            None
-        };
-        found.unwrap_or(self)
     }
 }

@@ -6,13 +6,14 @@ use ruff_python_parser::{Mode, lexer};
 /// Blocks, brackets, operators and dots inside each other.
 const DEEPEST: usize = 150;
 
-/// The first line that is too deep, from 1.
+/// Finds an offset in the first line that is too deep.
 pub(super) fn too_deep(text: &str) -> Option<u32> {
     if !is_too_deep(text) {
         return None;
     }
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
-    Some(1 + ends.partition_point(|end| !is_too_deep(&text[..*end])) as u32)
+    let line = ends.partition_point(|end| !is_too_deep(&text[..*end]));
+    Some(*ends.get(line).unwrap_or(&text.len()) as u32)
 }
 
 /// Every operator counts as a level of its own, until a comma or the end of its line.

@@ -1,312 +1,149 @@
-//! Arithmetic, comparisons and subscripts.
+//! Unary and binary operators, truth and length.
 
-use std::cell::Cell;
-use std::cmp::Ordering;
-use std::rc::Rc;
+use ruff_python_ast::{Operator, UnaryOp};
 
-use ruff_python_ast::{CmpOp, Operator};
+use crate::python::value::{Marker, Value};
+use crate::python::{Interpreter, Run};
 
-use crate::python::generators::Consumer;
-use crate::python::value::{List, Value};
-use crate::python::{Interpreter, Run, methods};
+const OPERATORS: [Operator; 13] = {
+    use Operator::*;
+    [Add, Sub, Mult, MatMult, Div, Mod, Pow, LShift, RShift, BitOr, BitXor, BitAnd, FloorDiv]
+};
 
-/// Longer texts and lists would fill the memory.
-pub(super) const LONGEST: usize = 100_000;
-
-/// What [`alike`] and [`order`] look at before they give up: values can contain themselves.
-const MOST_COMPARED: u32 = 100_000;
-const DEEPEST_COMPARED: u32 = 100;
-
-fn as_float(value: &Value) -> Option<f64> {
-    match value {
-        Value::Bool(yes) => Some(f64::from(u8::from(*yes))),
-        Value::Int(number) => Some(*number as f64),
-        Value::Float(number) => Some(*number),
-        _ => None,
-    }
+/// Recognises names like `__add__`, `__radd__` and `__iadd__`.
+pub(super) fn is_method(name: &str) -> bool {
+    let names = |op: &Operator| [op.dunder(), op.reflected_dunder(), op.in_place_dunder()];
+    OPERATORS.iter().flat_map(names).any(|known| known == name)
 }
 
-/// `is`
-fn same<'p>(left: &Value<'p>, right: &Value<'p>) -> bool {
-    match (left, right) {
-        (Value::List(left), Value::List(right)) | (Value::Set(left), Value::Set(right)) => {
-            Rc::ptr_eq(left, right)
-        }
-        (Value::Dict(left), Value::Dict(right)) => Rc::ptr_eq(left, right),
-        (Value::Bool(left), Value::Bool(right)) => left == right,
-        (Value::Bool(_), _) | (_, Value::Bool(_)) => false,
-        (Value::Int(_), Value::Float(_)) | (Value::Float(_), Value::Int(_)) => false,
-        _ => equal(left, right),
-    }
+fn is_sequence(value: &Value) -> bool {
+    matches!(value, Value::Str(_) | Value::Bytes(_) | Value::Tuple(_) | Value::List(_))
 }
 
-/// `==`, without the `__eq__` of the program's classes.
-pub(super) fn equal<'p>(left: &Value<'p>, right: &Value<'p>) -> bool {
-    alike(left, right, 0, &Cell::new(MOST_COMPARED)).unwrap_or(false)
-}
-
-/// None if the values are nested too deeply.
-fn alike<'p>(
-    left: &Value<'p>,
-    right: &Value<'p>,
-    depth: u32,
-    left_over: &Cell<u32>,
-) -> Option<bool> {
-    if depth > DEEPEST_COMPARED || left_over.get() == 0 {
-        return None;
-    }
-    left_over.set(left_over.get() - 1);
-    let alike = |left: &Value<'p>, right: &Value<'p>| alike(left, right, depth + 1, left_over);
-    let all = |left: &[Value<'p>], right: &[Value<'p>]| {
-        if left.len() != right.len() {
-            return Some(false);
-        }
-        for (left, right) in left.iter().zip(right) {
-            if !alike(left, right)? {
-                return Some(false);
-            }
-        }
-        Some(true)
-    };
-    Some(match (left, right) {
-        (Value::Tuple(left), Value::Tuple(right)) => return all(left, right),
-        (Value::List(left), Value::List(right)) => {
-            return if Rc::ptr_eq(left, right) {
-                Some(true)
-            } else {
-                all(&left.borrow(), &right.borrow())
-            };
-        }
-        (Value::Dict(left), Value::Dict(right)) => {
-            let (left, right) = (left.borrow(), right.borrow());
-            if left.len() != right.len() {
-                return Some(false);
-            }
-            for (key, value) in &*left {
-                match right.iter().find(|(other, _)| equal(key, other)) {
-                    Some((_, other)) if alike(value, other)? => {}
-                    _ => return Some(false),
-                }
-            }
-            true
-        }
-        (Value::None, Value::None) => true,
-        (Value::Str(left), Value::Str(right)) => left == right,
-        (Value::Bytes(left), Value::Bytes(right)) => left == right,
-        (Value::Int(left), Value::Int(right)) => left == right,
-        (Value::Set(left), Value::Set(right)) => {
-            let (left, right) = (left.borrow(), right.borrow());
-            left.len() == right.len()
-                && left.iter().all(|one| right.iter().any(|other| equal(one, other)))
-        }
-        (Value::Class(left), Value::Class(right)) => Rc::ptr_eq(left, right),
-        (Value::Object(left), Value::Object(right)) => Rc::ptr_eq(left, right),
-        (Value::Function(left), Value::Function(right)) => Rc::ptr_eq(left, right),
-        (Value::Native(left), Value::Native(right)) => left == right,
-        _ => {
-            matches!((as_float(left), as_float(right)), (Some(left), Some(right)) if left == right)
-        }
-    })
-}
-
-fn order<'p>(left: &Value<'p>, right: &Value<'p>, depth: u32) -> Option<Ordering> {
-    if depth > DEEPEST_COMPARED {
-        return None;
-    }
-    let all = |left: &[Value<'p>], right: &[Value<'p>]| {
-        let differ = left.iter().zip(right).find(|(left, right)| !equal(left, right));
-        differ.map_or(Some(left.len().cmp(&right.len())), |(left, right)| {
-            order(left, right, depth + 1)
-        })
-    };
-    match (left, right) {
-        (Value::Str(left), Value::Str(right)) => Some(left.cmp(right)),
-        (Value::Bytes(left), Value::Bytes(right)) => Some(left.cmp(right)),
-        (Value::Int(left), Value::Int(right)) => Some(left.cmp(right)),
-        (Value::Tuple(left), Value::Tuple(right)) => all(left, right),
-        (Value::List(left), Value::List(right)) => all(&left.borrow(), &right.borrow()),
-        _ => as_float(left)?.partial_cmp(&as_float(right)?),
-    }
-}
-
-/// None if the result does not fit, or is no whole number.
-fn whole(op: Operator, a: i64, b: i64) -> Option<i64> {
-    // Python rounds down, Rust towards zero.
-    let down =
-        |a: i64, b: i64| Some(a.checked_div(b)? - i64::from(a % b != 0 && (a < 0) != (b < 0)));
-    match op {
-        Operator::Add => a.checked_add(b),
-        Operator::Sub => a.checked_sub(b),
-        Operator::Mult => a.checked_mul(b),
-        Operator::FloorDiv => down(a, b),
-        Operator::Mod => Some(a - down(a, b)? * b),
-        Operator::Pow => a.checked_pow(b.try_into().ok()?),
-        Operator::LShift => {
-            a.checked_mul(1i64.checked_shl(b.try_into().ok()?).filter(|by| *by > 0)?)
-        }
-        Operator::RShift => Some(a >> b.clamp(0, 63)),
-        Operator::BitOr => Some(a | b),
-        Operator::BitAnd => Some(a & b),
-        Operator::BitXor => Some(a ^ b),
-        Operator::Div | Operator::MatMult => None,
-    }
+fn if_implemented(result: Option<Value>) -> Option<Value> {
+    result.filter(|result| !matches!(result, Value::Marker(Marker::NotImplemented)))
 }
 
 impl<'p> Interpreter<'p> {
-    pub(super) fn too_large<T>(&mut self) -> Run<'p, T> {
-        self.fail("OverflowError", "numbers beyond 64 bits are not simulated")
-    }
-
-    pub(super) fn binary(&mut self, op: Operator, left: &Value<'p>, right: &Value<'p>) -> Run<'p> {
-        if let (Some(a), Some(b)) = (as_float(left), as_float(right)) {
-            return self.calculate(op, left, right, a, b);
-        }
-        let len = |value: &Value<'p>| match value {
-            Value::Str(text) => text.len(),
-            Value::Bytes(bytes) => bytes.len(),
-            Value::Tuple(items) => items.len(),
-            Value::List(items) => items.borrow().len(),
-            _ => 0,
+    pub(super) fn unary(&mut self, op: UnaryOp, value: &Value<'p>) -> Run<'p> {
+        let method = match (op, value, value.as_int()) {
+            (UnaryOp::Not, ..) => return Ok(Value::Bool(!self.truth(value)?)),
+            (UnaryOp::USub, _, Some(_)) => {
+                return self.binary(Operator::Sub, &Value::Int(0), value);
+            }
+            (UnaryOp::UAdd, _, Some(number)) => return Ok(Value::Int(number)),
+            (UnaryOp::Invert, _, Some(number)) => return Ok(Value::Int(!number)),
+            (UnaryOp::USub, Value::Float(number), _) => return Ok(Value::Float(-number)),
+            (UnaryOp::UAdd, Value::Float(_), _) => return Ok(value.clone()),
+            (UnaryOp::USub, ..) => "__neg__",
+            (UnaryOp::UAdd, ..) => "__pos__",
+            (UnaryOp::Invert, ..) => "__invert__",
         };
-        self.room(match (op, right) {
-            (Operator::Mult, Value::Int(count)) => {
-                len(left).saturating_mul((*count).max(0) as usize)
-            }
-            _ => len(left) + len(right),
-        })?;
-        Ok(match (op, left, right) {
-            (Operator::Add, Value::Str(a), Value::Str(b)) => Value::str([&**a, &**b].concat()),
-            (Operator::Add, Value::Bytes(a), Value::Bytes(b)) => {
-                Value::Bytes([&**a, &**b].concat().into())
-            }
-            (Operator::Add, Value::List(a), Value::List(b)) => {
-                Value::list([&a.borrow()[..], &b.borrow()[..]].concat())
-            }
-            (Operator::Add, Value::Tuple(a), Value::Tuple(b)) => {
-                Value::tuple([&a[..], &b[..]].concat())
-            }
-            (Operator::Mult, Value::Str(a), Value::Int(b)) => {
-                Value::str(a.repeat((*b).max(0) as usize))
-            }
-            (Operator::Mult, Value::List(a), Value::Int(b)) => {
-                let items = a.borrow();
-                let count = (*b).max(0) as usize * items.len();
-                Value::list(items.iter().cycle().take(count).cloned().collect())
-            }
-            (Operator::Mod, Value::Str(pattern), Value::Tuple(values)) => {
-                Value::str(self.percent(pattern, values)?)
-            }
-            (Operator::Mod, Value::Str(pattern), value) => {
-                Value::str(self.percent(pattern, std::slice::from_ref(value))?)
-            }
-            _ => {
-                let (left, right) = (left.type_name(), right.type_name());
-                let why = format!(
-                    "unsupported operand type(s) for {}: '{left}' and '{right}'",
-                    op.as_str()
-                );
-                return self.fail("TypeError", why);
-            }
+        self.call_special(value, method, &[])?.map(Ok).unwrap_or_else(|| {
+            let why = format!("bad operand type for unary {op}: '{}'", value.type_name());
+            self.mismatch(&format!("{op} before"), &[value], why)
         })
     }
 
-    fn calculate(
+    /// `left += right`, which changes a list, dict or set itself.
+    pub(super) fn in_place(
         &mut self,
         op: Operator,
         left: &Value<'p>,
         right: &Value<'p>,
-        a: f64,
-        b: f64,
     ) -> Run<'p> {
-        if b == 0.0 && matches!(op, Operator::Div | Operator::FloorDiv | Operator::Mod) {
-            return self.fail("ZeroDivisionError", "division by zero");
-        }
-        let is_float = |value: &Value| matches!(value, Value::Float(_));
-        let stays_whole = op != Operator::Div && !(op == Operator::Pow && b < 0.0);
-        if !is_float(left) && !is_float(right) && stays_whole {
-            let int = |value: &Value| {
-                if let Value::Int(number) = value {
-                    *number
-                } else {
-                    as_float(value).map_or(0, |n| n as i64)
-                }
-            };
-            return match whole(op, int(left), int(right)) {
-                Some(number) => Ok(Value::Int(number)),
-                None => self.too_large(),
-            };
-        }
-        Ok(Value::Float(match op {
-            Operator::Add => a + b,
-            Operator::Sub => a - b,
-            Operator::Mult => a * b,
-            Operator::Div => a / b,
-            Operator::FloorDiv => (a / b).floor(),
-            Operator::Mod => a - b * (a / b).floor(),
-            Operator::Pow => a.powf(b),
+        let method = match (op, left, right) {
+            (Operator::Add, Value::List(_), _) => "extend",
+            (Operator::BitOr, Value::Dict(_), _)
+            | (Operator::BitOr, Value::Set(_), Value::Set(_)) => "update",
+            (_, Value::List(_) | Value::Set(_), _) => {
+                return self.unsupported(format!("{op}= on a {}", left.type_name()));
+            }
             _ => {
-                return self
-                    .fail("TypeError", format!("unsupported operand type(s) for {}", op.as_str()));
+                let result =
+                    self.call_special(left, op.in_place_dunder(), std::slice::from_ref(right))?;
+                return if_implemented(result).map_or_else(|| self.binary(op, left, right), Ok);
             }
-        }))
+        };
+        self.method(left, method, vec![right.clone()], vec![])?;
+        Ok(left.clone())
     }
 
-    pub(super) fn compare(
-        &mut self,
-        op: CmpOp,
-        left: &Value<'p>,
-        right: &Value<'p>,
-    ) -> Run<'p, bool> {
-        Ok(match op {
-            CmpOp::Eq => self.equal(left, right)?,
-            CmpOp::NotEq => !self.equal(left, right)?,
-            CmpOp::Is => same(left, right),
-            CmpOp::IsNot => !same(left, right),
-            CmpOp::In => self.contains(right, left)?,
-            CmpOp::NotIn => !self.contains(right, left)?,
-            CmpOp::Lt => self.order(left, right)?.is_lt(),
-            CmpOp::LtE => self.order(left, right)?.is_le(),
-            CmpOp::Gt => self.order(left, right)?.is_gt(),
-            CmpOp::GtE => self.order(left, right)?.is_ge(),
-        })
-    }
-
-    fn contains(&mut self, all: &Value<'p>, one: &Value<'p>) -> Run<'p, bool> {
-        if let (Value::Str(text), Value::Str(part)) = (all, one) {
-            return Ok(text.contains(&**part));
+    pub(super) fn binary(&mut self, op: Operator, left: &Value<'p>, right: &Value<'p>) -> Run<'p> {
+        if let Some(result) = self.calculate(op, left, right) {
+            return result;
         }
-        for item in self.items(all)? {
-            if self.equal(one, &item)? {
-                return Ok(true);
+        match (op, left, right) {
+            (Operator::Add, Value::Str(a), Value::Str(b)) => self.str([&**a, &**b].concat()),
+            (Operator::Add, Value::Bytes(a), Value::Bytes(b)) => self.bytes(&[&**a, &**b].concat()),
+            (Operator::Add, Value::Tuple(a), Value::Tuple(b)) => self.tuple([&**a, &**b].concat()),
+            (Operator::Add, Value::List(a), Value::List(b)) => {
+                let items = [&a.borrow()[..], &b.borrow()[..]].concat();
+                self.list(items)
             }
-        }
-        Ok(false)
-    }
-
-    fn equal(&mut self, left: &Value<'p>, right: &Value<'p>) -> Run<'p, bool> {
-        match self.special(left, "__eq__")? {
-            Some(method) => {
-                let value = self.call_unasked(&method, vec![right.clone()])?;
-                self.truth(&value)
+            (Operator::Mult, items, times) | (Operator::Mult, times, items)
+                if is_sequence(items)
+                    && let Some(times) = times.as_int() =>
+            {
+                self.repeated(items, times)
             }
-            None => match alike(left, right, 0, &Cell::new(MOST_COMPARED)) {
-                Some(alike) => Ok(alike),
-                None => {
-                    self.fail("RecursionError", "maximum recursion depth exceeded in comparison")
-                }
-            },
+            (Operator::Mod, Value::Str(pattern), _) => self.percent(pattern, right),
+            (Operator::Mod, Value::Bytes(_), _) => self.unsupported("% on bytes"),
+            (Operator::BitOr, Value::Dict(a), Value::Dict(b)) => {
+                self.dict([a.pairs(), b.pairs()].concat())
+            }
+            (
+                Operator::BitOr | Operator::BitAnd | Operator::Sub | Operator::BitXor,
+                Value::Set(a),
+                Value::Set(b),
+            ) => self.combine_sets(op, a, b),
+            (Operator::BitOr, Value::Marker(Marker::Annotation), _) => Ok(left.clone()),
+            _ => self.binary_of_objects(op, left, right),
         }
     }
 
-    pub(super) fn order(&mut self, left: &Value<'p>, right: &Value<'p>) -> Run<'p, Ordering> {
-        match order(left, right, 0) {
-            Some(order) => Ok(order),
-            None => {
-                let (left, right) = (left.type_name(), right.type_name());
-                self.fail(
-                    "TypeError",
-                    format!("'<' not supported between instances of '{left}' and '{right}'"),
-                )
+    fn binary_of_objects(&mut self, op: Operator, left: &Value<'p>, right: &Value<'p>) -> Run<'p> {
+        let reflected = op.reflected_dunder();
+        let mut sides = vec![(left, op.dunder(), right), (right, reflected, left)];
+        if let (Value::Object(a), Value::Object(b)) = (left, right) {
+            let mut below = b.class.lineage().take_while(|class| !a.class.is(class));
+            if std::rc::Rc::ptr_eq(&a.class, &b.class) {
+                sides.pop();
+            } else if b.class.is(&a.class) && below.any(|class| class.attributes.has(reflected)) {
+                sides.reverse();
+            }
+        }
+        for (of, method, other) in sides {
+            let result = self.call_special(of, method, std::slice::from_ref(other))?;
+            if let Some(result) = if_implemented(result) {
+                return Ok(result);
+            }
+        }
+        let (a, b) = (left.type_name(), right.type_name());
+        let why = match (op, left) {
+            (Operator::Add, Value::Bytes(_)) => format!("can't concat {b} to bytes"),
+            (Operator::Add, _) if is_sequence(left) => {
+                format!("can only concatenate {a} (not \"{b}\") to {a}")
+            }
+            _ => format!("unsupported operand type(s) for {op}: '{a}' and '{b}'"),
+        };
+        self.mismatch(&format!("{op} on"), &[left, right], why)
+    }
+
+    /// `of * times`
+    fn repeated(&mut self, of: &Value<'p>, times: i128) -> Run<'p> {
+        if i64::try_from(times).is_err() {
+            return self.too_large();
+        }
+        let times = usize::try_from(times.max(0)).unwrap_or(usize::MAX);
+        let len = if let Value::Str(text) = of { text.len() } else { self.len(of)? };
+        self.room(len.saturating_mul(times))?;
+        match of {
+            Value::Str(text) => self.str(text.repeat(times)),
+            Value::Bytes(bytes) => self.bytes(&bytes.repeat(times)),
+            _ => {
+                let items = self.items(of)?.into_iter().cycle().take(len * times).collect();
+                if let Value::Tuple(_) = of { self.tuple(items) } else { self.list(items) }
             }
         }
     }
@@ -318,150 +155,46 @@ impl<'p> Interpreter<'p> {
             Value::Int(number) => *number != 0,
             Value::Float(number) => *number != 0.0,
             Value::Str(text) => !text.is_empty(),
-            Value::Bytes(bytes) => !bytes.is_empty(),
-            Value::Tuple(items) => !items.is_empty(),
-            Value::List(items) | Value::Set(items) => !items.borrow().is_empty(),
-            Value::Dict(items) => !items.borrow().is_empty(),
-            Value::Object(_) => {
-                let method = self.special(value, "__bool__")?;
-                match method
-                    .map_or_else(|| self.special(value, "__len__"), |method| Ok(Some(method)))?
-                {
-                    Some(method) => {
-                        let value = self.call_unasked(&method, vec![])?;
-                        self.truth(&value)?
-                    }
-                    None => true,
+            Value::Range(range) => range.len() > 0,
+            Value::Bytes(_) | Value::Tuple(_) | Value::List(_) => self.len(value)? > 0,
+            Value::Set(_) | Value::Dict(_) | Value::View(..) => self.len(value)? > 0,
+            Value::Object(object) => match self.call_special(value, "__bool__", &[])? {
+                Some(Value::Bool(yes)) => yes,
+                Some(other) => {
+                    let why =
+                        format!("__bool__ should return bool, returned {}", other.type_name());
+                    return self.fail("TypeError", why);
                 }
-            }
+                None => object.class.find("__len__").is_none() || self.len(value)? > 0,
+            },
             _ => true,
         })
     }
 
-    /// All that a loop would go through.
-    pub(super) fn items(&mut self, of: &Value<'p>) -> Run<'p, Vec<Value<'p>>> {
-        Ok(match of {
-            Value::List(items) | Value::Set(items) => items.borrow().clone(),
-            Value::Tuple(items) => items.to_vec(),
-            Value::Dict(items) => items.borrow().iter().map(|(key, _)| key.clone()).collect(),
-            Value::Str(text) => text.chars().map(|char| Value::str(char.to_string())).collect(),
-            Value::Bytes(bytes) => bytes.iter().map(|byte| Value::Int((*byte).into())).collect(),
-            Value::Generator(generator) if !generator.function.manages => {
-                let all = List::default();
-                self.hold(&Value::List(Rc::clone(&all)));
-                self.generate(generator, Consumer::Collect(Rc::clone(&all)))?;
-                all.take()
+    pub(super) fn len(&mut self, of: &Value<'p>) -> Run<'p, usize> {
+        let len = match of {
+            Value::Str(text) => {
+                self.spend_on_text(text.len() / 8)?;
+                return Ok(text.chars().count());
             }
-            _ => {
-                return self
-                    .fail("TypeError", format!("'{}' object is not iterable", of.type_name()));
+            Value::Bytes(bytes) => return Ok(bytes.len()),
+            Value::Tuple(items) => return Ok(items.len()),
+            Value::List(items) => return Ok(items.borrow().len()),
+            Value::Set(table) | Value::Dict(table) | Value::View(_, table) => {
+                return Ok(table.len());
             }
-        })
-    }
-
-    /// `of[key]`
-    pub(super) fn item(&mut self, of: &Value<'p>, key: &Value<'p>) -> Run<'p> {
-        match (of, key) {
-            (Value::Dict(dict), _) => {
-                self.spend(dict.borrow().len())?;
-                methods::look_up(dict, key).ok_or_else(|| self.key_error(key))
-            }
-            (
-                Value::Str(_) | Value::Bytes(_) | Value::Tuple(_) | Value::List(_),
-                Value::Int(at),
-            ) => {
-                let pick =
-                    |items: &[Value<'p>]| Some(items[methods::index(*at, items.len())?].clone());
-                let item = match of {
-                    Value::List(items) => pick(&items.borrow()),
-                    Value::Tuple(items) => pick(items),
-                    _ => {
-                        let items = self.items(of)?;
-                        self.spend(items.len())?;
-                        pick(&items)
-                    }
-                };
-                match item {
-                    Some(item) => Ok(item),
-                    None => {
-                        self.fail("IndexError", format!("{} index out of range", of.type_name()))
-                    }
+            Value::Range(range) => Some(range.len()),
+            _ => match self.call_special(of, "__len__", &[])? {
+                Some(len) => len.as_int(),
+                None => {
+                    let why = format!("object of type '{}' has no len()", of.type_name());
+                    return self.mismatch("len() of", &[of], why);
                 }
-            }
-            (Value::Object(_), _) => {
-                let get = self.attribute(of, "__getitem__")?;
-                self.call(&get, vec![key.clone()], vec![])
-            }
-            _ => self.fail(
-                "TypeError",
-                format!("'{}' object cannot be indexed like this", of.type_name()),
-            ),
-        }
-    }
-
-    /// `of[key] = value`
-    pub(super) fn set_item(
-        &mut self,
-        of: &Value<'p>,
-        key: &Value<'p>,
-        value: Value<'p>,
-    ) -> Run<'p, ()> {
-        match (of, key) {
-            (Value::Dict(dict), _) => {
-                self.spend(dict.borrow().len())?;
-                methods::insert(dict, key.clone(), value);
-            }
-            (Value::List(list), Value::Int(at)) => {
-                let at = methods::index(*at, list.borrow().len());
-                let Some(at) = at else {
-                    return self.fail("IndexError", "list assignment index out of range");
-                };
-                list.borrow_mut()[at] = value;
-            }
-            _ => {
-                let set = self.attribute(of, "__setitem__")?;
-                self.call(&set, vec![key.clone(), value], vec![])?;
-            }
-        }
-        Ok(())
-    }
-
-    /// `of[from:to:step]`
-    pub(super) fn slice(&mut self, of: &Value<'p>, [from, to, step]: [&Value<'p>; 3]) -> Run<'p> {
-        let mut items = match of {
-            Value::Str(_) | Value::Bytes(_) | Value::Tuple(_) | Value::List(_) => self.items(of)?,
-            _ => {
-                return self
-                    .fail("TypeError", format!("'{}' object has no slices", of.type_name()));
-            }
+            },
         };
-        match step {
-            Value::None | Value::Int(1) => {}
-            Value::Int(-1) if matches!((from, to), (Value::None, Value::None)) => items.reverse(),
-            _ => return self.fail("NotImplementedError", "this step of a slice is not simulated"),
+        match len.and_then(|len| u32::try_from(len).ok()) {
+            Some(len) => Ok(len as usize),
+            None => self.unsupported("this length"),
         }
-        let len = items.len() as i64;
-        let bound = |value: &Value, otherwise: i64| match value {
-            Value::Int(at) if *at < 0 => (at + len).max(0) as usize,
-            Value::Int(at) => (*at).min(len) as usize,
-            _ => otherwise as usize,
-        };
-        let (from, to) = (bound(from, 0), bound(to, len));
-        let part = &items[from..to.max(from)];
-        Ok(match of {
-            Value::Str(_) => {
-                let chars =
-                    part.iter().map(|char| if let Value::Str(char) = char { char } else { "" });
-                Value::str(chars.collect::<String>())
-            }
-            Value::Bytes(_) => {
-                let bytes = part
-                    .iter()
-                    .map(|byte| if let Value::Int(byte) = byte { *byte as u8 } else { 0 });
-                Value::Bytes(bytes.collect())
-            }
-            Value::Tuple(_) => Value::tuple(part.to_vec()),
-            _ => Value::list(part.to_vec()),
-        })
     }
 }

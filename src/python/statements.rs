@@ -1,43 +1,37 @@
-//! Runs statements.
-
-use std::rc::Rc;
+//! Runs statements. Those that contain others can be left by a `yield` and entered again: see [`super::generators`].
 
 use ruff_python_ast::{
-    Expr, Identifier, Operator, Stmt, StmtClassDef, StmtFor, StmtFunctionDef, StmtWhile, WithItem,
+    Expr, Stmt, StmtAssert, StmtFor, StmtIf, StmtImport, StmtImportFrom, StmtWhile, WithItem,
 };
 use ruff_text_size::Ranged;
 
-use crate::python::generators::Consumer;
-use crate::python::names::Names;
-use crate::python::value::{Body, Class, Env, Scope, Value};
-use crate::python::{Interpreter, Run, Stop, methods};
-
-/// Where a value can be put. What is inside has been computed, once.
-enum Target<'p> {
-    Name(&'p str),
-    Attribute(Value<'p>, &'p str),
-    Item(Value<'p>, Value<'p>),
-    Several(&'p [Expr]),
-}
+use crate::python::generators::{Resumable, is_only_reference};
+use crate::python::modules::PROGRAM;
+use crate::python::scopes::{Env, Kind};
+use crate::python::value::{Marker, Value};
+use crate::python::{Interpreter, Run, Stop};
 
 impl<'p> Interpreter<'p> {
     pub(super) fn block(&mut self, body: &'p [Stmt], env: &Env<'p>) -> Run<'p, ()> {
-        body.iter().try_for_each(|statement| {
-            let mark = self.mark();
-            if env.file == 0 {
+        let first = self.resumed_at().unwrap_or(0);
+        for (at, statement) in body.iter().enumerate().skip(first) {
+            if env.file == PROGRAM && self.replies.is_empty() && self.resuming.is_empty() {
                 self.coverage.begin(statement);
             }
-            let result = self
-                .enter_range(env.file, statement.range())
-                .and_then(|()| self.statement(statement, env));
-            self.reset(mark);
-            result
-        })
+            self.within(env.file, statement.range(), |run| run.statement(statement, env))
+                .resume_at(at)?;
+        }
+        Ok(())
     }
 
     fn statement(&mut self, statement: &'p Stmt, env: &Env<'p>) -> Run<'p, ()> {
         match statement {
-            Stmt::Expr(it) => self.eval(&it.value, env).map(|_| ()),
+            Stmt::Expr(it) => match &*it.value {
+                Expr::Yield(it) => self.yield_one(it.value.as_deref(), env),
+                Expr::YieldFrom(it) => self.yield_all(&it.value, env),
+                Expr::StringLiteral(_) => Ok(()),
+                value => self.eval(value, env).map(|_| ()),
+            },
             Stmt::Pass(_) => Ok(()),
             Stmt::Break(_) => Err(Stop::Break),
             Stmt::Continue(_) => Err(Stop::Continue),
@@ -46,69 +40,30 @@ impl<'p> Interpreter<'p> {
                 let value = self.eval(&it.value, env)?;
                 it.targets.iter().try_for_each(|target| self.assign(target, &value, env))
             }
-            Stmt::AnnAssign(it) => match &it.value {
-                Some(value) => {
-                    let value = self.eval(value, env)?;
-                    self.assign(&it.target, &value, env)
-                }
-                None => Ok(()),
-            },
-            Stmt::AugAssign(it) => self.change(&it.target, it.op, &it.value, env),
+            Stmt::AnnAssign(it) => it.value.iter().try_for_each(|value| {
+                let value = self.eval(value, env)?;
+                self.assign(&it.target, &value, env)
+            }),
+            Stmt::AugAssign(it) => self.change(it, env),
             Stmt::Delete(it) => it.targets.iter().try_for_each(|target| self.delete(target, env)),
-            Stmt::If(it) => {
-                if self.holds(&it.test, env)? {
-                    return self.block(&it.body, env);
-                }
-                for clause in &it.elif_else_clauses {
-                    if clause.test.as_ref().map_or(Ok(true), |test| self.holds(test, env))? {
-                        return self.block(&clause.body, env);
-                    }
-                }
-                Ok(())
-            }
+            Stmt::If(it) => self.branch(it, env),
             Stmt::While(it) => self.repeat(it, env),
-            Stmt::For(it) => self.for_each(it, env),
-            Stmt::With(it) => self.with(&it.items, &it.body, env),
-            Stmt::Try(it) => self.attempt(it, env),
-            Stmt::Raise(it) => self.raise(it.exc.as_deref(), env),
-            Stmt::Assert(it) => {
-                if self.holds(&it.test, env)? {
-                    return Ok(());
-                }
-                let text = match &it.msg {
-                    Some(text) => {
-                        let text = self.eval(text, env)?;
-                        self.text(&text)?
-                    }
-                    None => String::new(),
-                };
-                self.fail("AssertionError", text)
+            Stmt::For(it) if !it.is_async => self.for_each(it, env),
+            Stmt::With(it) if !it.is_async => self.with(&it.items, &it.body, env),
+            Stmt::Try(it) if !it.is_star => self.attempt(it, env),
+            Stmt::Raise(it) => self.raise(it, env),
+            Stmt::Assert(it) => self.assert(it, env),
+            Stmt::Import(it) => self.import_modules(it, env),
+            Stmt::ImportFrom(it) => self.import_names(it, env),
+            // `Names` has seen to them.
+            Stmt::Global(_) if !matches!(env.kind, Kind::Class) => Ok(()),
+            Stmt::Nonlocal(it) if it.names.iter().all(|name| env.home(name).is_local(name)) => {
+                Ok(())
             }
-            Stmt::Import(it) => it.names.iter().try_for_each(|alias| {
-                let path = alias.name.as_str();
-                let module = self.import(path)?;
-                let (name, module) = match (&alias.asname, path.split_once('.')) {
-                    (Some(name), _) => (name.as_str(), module),
-                    // `import redis.exceptions` gives the program `redis`.
-                    (None, Some((first, _))) => (first, self.import(first)?),
-                    (None, None) => (path, module),
-                };
-                self.set(env, name, module);
-                Ok(())
-            }),
-            Stmt::ImportFrom(it) => it.names.iter().try_for_each(|alias| {
-                let value = self
-                    .import_from(it.module.as_ref().map_or("", Identifier::as_str), &alias.name)?;
-                self.set(env, alias.asname.as_ref().unwrap_or(&alias.name), value);
-                Ok(())
-            }),
-            // `names` has seen to them.
-            Stmt::Global(_) | Stmt::Nonlocal(_) => Ok(()),
             Stmt::FunctionDef(it) => self.define_function(it, env),
             Stmt::ClassDef(it) => self.define_class(it, env),
-            Stmt::Match(_) | Stmt::TypeAlias(_) | Stmt::IpyEscapeCommand(_) => {
-                self.fail("NotImplementedError", "this statement is not simulated")
-            }
+            Stmt::Match(_) => self.unsupported("the statement `match`"),
+            _ => self.unsupported("this statement"),
         }
     }
 
@@ -117,258 +72,157 @@ impl<'p> Interpreter<'p> {
         self.truth(&value)
     }
 
+    fn branch(&mut self, it: &'p StmtIf, env: &Env<'p>) -> Run<'p, ()> {
+        let resumed = self.resumed_at();
+        let others = it.elif_else_clauses.iter().map(|clause| (clause.test.as_ref(), &clause.body));
+        for (at, (test, body)) in
+            [(Some(&*it.test), &it.body)].into_iter().chain(others).enumerate()
+        {
+            let is_taken = match (resumed, test) {
+                (Some(taken), _) => at == taken,
+                (None, Some(test)) => self.holds(test, env)?,
+                (None, None) => true,
+            };
+            if is_taken {
+                return self.block(body, env).resume_at(at);
+            }
+        }
+        Ok(())
+    }
+
     fn repeat(&mut self, it: &'p StmtWhile, env: &Env<'p>) -> Run<'p, ()> {
-        while self.holds(&it.test, env)? {
-            self.step()?;
-            match self.block(&it.body, env) {
+        const BODY: usize = 0;
+        const ELSE: usize = 1;
+        let mut resumed = self.resumed_at();
+        while resumed.take().map_or_else(|| self.holds(&it.test, env), |part| Ok(part == BODY))? {
+            match self.block(&it.body, env).resume_at(BODY) {
                 Ok(()) | Err(Stop::Continue) => {}
                 Err(Stop::Break) => return Ok(()),
                 Err(stop) => return Err(stop),
             }
         }
-        self.block(&it.orelse, env)
+        self.block(&it.orelse, env).resume_at(ELSE)
     }
 
     fn for_each(&mut self, it: &'p StmtFor, env: &Env<'p>) -> Run<'p, ()> {
-        let over = self.eval(&it.iter, env)?;
-        if let Value::Generator(generator) = &over {
-            let consumer =
-                Consumer::For { target: &it.target, body: &it.body, env: Rc::clone(env) };
-            return match self.generate(generator, consumer) {
-                Ok(()) => self.block(&it.orelse, env),
-                Err(Stop::Close(stop)) if matches!(*stop, Stop::Break) => Ok(()),
-                Err(Stop::Close(stop)) => Err(*stop),
-                Err(stop) => Err(stop),
-            };
-        }
-        let items = self.items(&over)?;
-        self.hold(&Value::list(items.clone()));
-        let mark = self.mark();
-        for (at, item) in items.into_iter().enumerate() {
-            self.step()?;
-            self.hold(&Value::Int(at as i64));
-            self.assign(&it.target, &item, env)?;
-            match self.block(&it.body, env) {
-                Ok(()) | Err(Stop::Continue) => {}
+        let (iterator, is_resumed) = match self.resuming.pop() {
+            Some(iterator) => (iterator, true),
+            None => {
+                let over = self.eval(&it.iter, env)?;
+                (self.iterate(&over)?, false)
+            }
+        };
+        // None stands for the `else`.
+        if !matches!(iterator, Value::None) {
+            let is_owned = is_only_reference(&iterator);
+            self.hold(&iterator);
+            let result = self.turns(it, &iterator, is_resumed, env);
+            match self.leave_loop(&iterator, is_owned, result) {
+                Ok(()) => {}
                 Err(Stop::Break) => return Ok(()),
                 Err(stop) => return Err(stop),
             }
-            self.reset(mark);
         }
-        self.block(&it.orelse, env)
+        self.block(&it.orelse, env).resume_with(&Value::None)
     }
 
-    pub(super) fn with(
+    fn turns(
         &mut self,
-        items: &'p [WithItem],
-        body: &'p [Stmt],
+        it: &'p StmtFor,
+        iterator: &Value<'p>,
+        mut is_resumed: bool,
         env: &Env<'p>,
     ) -> Run<'p, ()> {
+        loop {
+            if !std::mem::take(&mut is_resumed) {
+                let Some(item) = self.next_of_loop(iterator)? else { return Ok(()) };
+                self.assign(&it.target, &item, env)?;
+            }
+            match self.block(&it.body, env).resume_with(iterator) {
+                Ok(()) | Err(Stop::Continue) => {}
+                Err(stop) => return Err(stop),
+            }
+        }
+    }
+
+    fn with(&mut self, items: &'p [WithItem], body: &'p [Stmt], env: &Env<'p>) -> Run<'p, ()> {
         let Some((item, rest)) = items.split_first() else { return self.block(body, env) };
-        let manager = self.eval(&item.context_expr, env)?;
-        let target = item.optional_vars.as_deref();
-        if let Value::Generator(generator) = &manager
-            && generator.function.manages
-        {
-            return self
-                .generate(generator, Consumer::With { target, rest, body, env: Rc::clone(env) });
-        }
-        self.hold(&manager);
-        let enter = self.attribute(&manager, "__enter__")?;
-        let exit = self.attribute(&manager, "__exit__")?;
-        let entered = self.call(&enter, vec![], vec![])?;
-        let result = match target {
-            Some(target) => self.assign(target, &entered, env),
-            None => Ok(()),
+        let (exit, entered) = match self.resuming.pop() {
+            Some(exit) => {
+                self.hold(&exit);
+                (exit, None)
+            }
+            None => {
+                let (enter, exit) = self.manager(&item.context_expr, env)?;
+                self.hold(&exit);
+                (exit, Some(self.call(&enter, vec![], vec![])?))
+            }
         };
-        let result = result.and_then(|()| self.with(rest, body, env));
+        let result = match (&item.optional_vars, entered) {
+            (Some(target), Some(entered)) => self.assign(target, &entered, env),
+            _ => Ok(()),
+        };
+        let result = result.and_then(|()| self.nested(|run| run.with(rest, body, env)));
         if result.as_ref().is_err_and(|stop| !stop.runs_cleanup()) {
-            return result;
+            return result.resume_with(&exit).guarded();
         }
-        self.hold_result(&result);
-        let (class, error) = match &result {
-            Err(Stop::Raise(error)) => (self.type_of(error), error.clone()),
-            _ => (Value::None, Value::None),
+        let arguments = match &result {
+            Err(Stop::Raise(error)) => {
+                vec![self.type_of(error)?, error.clone(), Value::Marker(Marker::Traceback)]
+            }
+            _ => vec![Value::None; 3],
         };
-        let swallows = self.call(&exit, vec![class, error, Value::None], vec![])?;
-        if matches!(result, Err(Stop::Raise(_))) && self.truth(&swallows)? {
-            Ok(())
-        } else {
-            result
+        let swallows = self.clean_up(&result, |run| run.call(&exit, arguments, vec![]))?;
+        match result {
+            Err(Stop::Raise(_)) if self.truth(&swallows)? => Ok(()),
+            result => result,
         }
     }
 
-    fn define_function(&mut self, it: &'p StmtFunctionDef, env: &Env<'p>) -> Run<'p, ()> {
-        if it.is_async {
-            return self.fail("NotImplementedError", "async functions are not simulated");
-        }
-        let body = Body::Block(&it.body);
-        let function = self.function(&it.name, Some(&it.parameters), body, it.range(), env)?;
-        let function = Value::Function(function);
-        self.keep(&function);
-        let value = self.decorate(function, &it.decorator_list, env)?;
-        self.set(env, &it.name, value);
-        Ok(())
-    }
-
-    fn define_class(&mut self, it: &'p StmtClassDef, env: &Env<'p>) -> Run<'p, ()> {
-        let mut bases = Vec::new();
-        for base in it.arguments.iter().flat_map(|arguments| &arguments.args) {
-            match self.eval(base, env)? {
-                Value::Class(base) => bases.push(base),
-                // `object`, and names that are only for annotations
-                Value::Native("object") | Value::None => {}
-                other => {
-                    return self
-                        .fail("TypeError", format!("cannot inherit from a {}", other.type_name()));
-                }
-            }
-        }
-        let body = Scope::inside(env, Names::default());
-        self.scopes.push(Rc::clone(&body));
-        self.block(&it.body, &body)?;
-        let annotated = it.body.iter().filter_map(|statement| match statement {
-            Stmt::AnnAssign(it) => it.target.as_name_expr().map(|name| Value::str(&name.id)),
-            _ => None,
-        });
-        let annotated: Vec<_> = annotated.collect();
-        if !annotated.is_empty() {
-            body.set("__annotations__", Value::tuple(annotated));
-        }
-        // Methods do not see the names of their class, so none stay there.
-        let attributes = body.variables.take().into();
-        let (name, offset) = (it.name.as_str().into(), it.range().start().into());
-        let class =
-            Value::Class(Rc::new(Class { name, bases, attributes, file: env.file, offset }));
-        self.keep(&class);
-        let value = self.decorate(class, &it.decorator_list, env)?;
-        self.set(env, &it.name, value);
-        Ok(())
-    }
-
-    pub(super) fn set(&mut self, env: &Env<'p>, name: &str, value: Value<'p>) {
-        env.home(name).set(name, value);
-    }
-
-    fn locate(&mut self, target: &'p Expr, env: &Env<'p>) -> Run<'p, Target<'p>> {
-        Ok(match target {
-            Expr::Name(it) => Target::Name(&it.id),
-            Expr::Attribute(it) => Target::Attribute(self.eval(&it.value, env)?, &it.attr),
-            Expr::Subscript(it) => {
-                let of = self.eval(&it.value, env)?;
-                self.hold(&of);
-                Target::Item(of, self.eval(&it.slice, env)?)
-            }
-            Expr::Tuple(it) => Target::Several(&it.elts),
-            Expr::List(it) => Target::Several(&it.elts),
-            _ => return self.fail("SyntaxError", "cannot assign to this"),
+    /// Computes a context manager, and returns its `__enter__` and `__exit__`.
+    fn manager(&mut self, manager: &'p Expr, env: &Env<'p>) -> Run<'p, (Value<'p>, Value<'p>)> {
+        let manager = self.eval(manager, env)?;
+        let methods = self.special(&manager, "__enter__")?.zip(self.special(&manager, "__exit__")?);
+        methods.map(Ok).unwrap_or_else(|| {
+            let name = manager.type_name();
+            let why = format!("'{name}' object does not support the context manager protocol");
+            self.mismatch("`with` on", &[&manager], why)
         })
     }
 
-    pub(super) fn assign(
-        &mut self,
-        target: &'p Expr,
-        value: &Value<'p>,
-        env: &Env<'p>,
-    ) -> Run<'p, ()> {
-        if let Expr::Name(it) = target {
-            self.set(env, &it.id, value.clone());
+    fn assert(&mut self, it: &'p StmtAssert, env: &Env<'p>) -> Run<'p, ()> {
+        if self.holds(&it.test, env)? {
             return Ok(());
         }
-        self.hold(value);
-        let target = self.locate(target, env)?;
-        self.store(target, value, env)
+        let message = it.msg.as_ref().map(|message| self.eval(message, env)).transpose()?;
+        self.fail_with("AssertionError", message.into_iter().collect())
     }
 
-    fn store(&mut self, target: Target<'p>, value: &Value<'p>, env: &Env<'p>) -> Run<'p, ()> {
-        match target {
-            Target::Name(name) => self.set(env, name, value.clone()),
-            Target::Attribute(of, name) => return self.set_attribute(&of, name, value.clone()),
-            Target::Item(of, key) => return self.set_item(&of, &key, value.clone()),
-            Target::Several(targets) => {
-                let mut items = self.items(value)?;
-                let starred = targets.iter().position(Expr::is_starred_expr);
-                if let Some(at) = starred
-                    && items.len() + 1 >= targets.len()
-                {
-                    let rest = items.split_off(at);
-                    let after = targets.len() - at - 1;
-                    let (middle, last) = rest.split_at(rest.len() - after);
-                    items.push(Value::list(middle.to_vec()));
-                    items.extend(last.iter().cloned());
-                }
-                if items.len() != targets.len() {
-                    let why =
-                        format!("cannot unpack {} values into {}", items.len(), targets.len());
-                    return self.fail("ValueError", why);
-                }
-                for (target, item) in targets.iter().zip(&items) {
-                    let target = if let Expr::Starred(it) = target { &it.value } else { target };
-                    self.assign(target, item, env)?;
-                }
-            }
-        }
-        Ok(())
+    fn import_modules(&mut self, it: &'p StmtImport, env: &Env<'p>) -> Run<'p, ()> {
+        it.names.iter().try_for_each(|alias| {
+            let path = alias.name.as_str();
+            let module = self.import(path)?;
+            let (name, module) = match (&alias.asname, path.split_once('.')) {
+                (Some(name), _) => (name.as_str(), module),
+                // `import redis.exceptions` gives the program `redis`.
+                (None, Some((first, _))) => (first, self.import(first)?),
+                (None, None) => (path, module),
+            };
+            self.set(env, name, module)
+        })
     }
 
-    /// `target += by`
-    fn change(
-        &mut self,
-        target: &'p Expr,
-        op: Operator,
-        by: &'p Expr,
-        env: &Env<'p>,
-    ) -> Run<'p, ()> {
-        let target = self.locate(target, env)?;
-        let old = match &target {
-            Target::Name(name) => self.look_up(name, env)?,
-            Target::Attribute(of, name) => {
-                self.hold(of);
-                self.attribute(of, name)?
-            }
-            Target::Item(of, key) => {
-                self.hold(key);
-                self.item(of, key)?
-            }
-            Target::Several(_) => return self.fail("SyntaxError", "cannot assign to this"),
+    fn import_names(&mut self, it: &'p StmtImportFrom, env: &Env<'p>) -> Run<'p, ()> {
+        let (Some(path), 0) = (&it.module, it.level) else {
+            return self.gap("a program is one file here; paste the code that this line imports");
         };
-        self.hold(&old);
-        let by = self.eval(by, env)?;
-        let new = match (&old, op) {
-            // The same list grows.
-            (Value::List(list), Operator::Add) => {
-                let more = self.items(&by)?;
-                self.room(list.borrow().len() + more.len())?;
-                list.borrow_mut().extend(more);
-                old
+        let module = self.import(path)?;
+        it.names.iter().try_for_each(|alias| {
+            if alias.name.as_str() == "*" {
+                return self.unsupported("`import *`");
             }
-            _ => self.binary(op, &old, &by)?,
-        };
-        self.store(target, &new, env)
-    }
-
-    fn delete(&mut self, target: &'p Expr, env: &Env<'p>) -> Run<'p, ()> {
-        match self.locate(target, env)? {
-            Target::Name(name) => {
-                if env.home(name).variables.borrow_mut().remove(name).is_none() {
-                    return self.fail("NameError", format!("name '{name}' is not defined"));
-                }
-            }
-            Target::Attribute(Value::Object(object), name) => {
-                if object.attributes.borrow_mut().remove(name).is_none() {
-                    return self.fail("AttributeError", name);
-                }
-            }
-            Target::Item(Value::Dict(dict), key) => {
-                if methods::remove(&dict, &key).is_none() {
-                    return Err(self.key_error(&key));
-                }
-            }
-            Target::Several(targets) => {
-                return targets.iter().try_for_each(|target| self.delete(target, env));
-            }
-            _ => return self.fail("NotImplementedError", "this use of del is not simulated"),
-        }
-        Ok(())
+            let value = self.attribute(&module, &alias.name)?;
+            self.set(env, alias.asname.as_ref().unwrap_or(&alias.name), value)
+        })
     }
 }

@@ -1,181 +1,153 @@
 //! What programs compute with.
 
 use std::cell::{Cell, OnceCell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use ruff_python_ast::{Expr, ExprGenerator, Parameters, Stmt};
+use ruff_python_ast::{Expr, Parameters, Stmt};
 
-use crate::python::names::{Names, NamesOfFunction};
+use crate::python::classes::Class;
+use crate::python::generators::Generator;
+use crate::python::iteration::{Cursor, Range};
+use crate::python::modules::PROGRAM;
+use crate::python::names::Names;
+use crate::python::scopes::{Env, Variables};
+use crate::python::table::Table;
 
-pub(super) type Variables<'p> = RefCell<BTreeMap<Rc<str>, Value<'p>>>;
-pub(super) type Env<'p> = Rc<Scope<'p>>;
 pub(super) type List<'p> = Rc<RefCell<Vec<Value<'p>>>>;
-/// In the order of insertion, as Python has it. They are small: looking through them is fast enough.
-pub(super) type Dict<'p> = Rc<RefCell<Vec<(Value<'p>, Value<'p>)>>>;
 
+/// A value. Those that contain others are made by the interpreter, which counts them: see [`super::limits`].
 #[derive(Clone)]
 pub(super) enum Value<'p> {
     None,
     Bool(bool),
-    Int(i64),
+    Int(i128),
     Float(f64),
     Str(Rc<str>),
     Bytes(Rc<[u8]>),
-    Tuple(Rc<Vec<Value<'p>>>),
+    Tuple(Rc<[Value<'p>]>),
     List(List<'p>),
-    Set(List<'p>),
-    Dict(Dict<'p>),
+    Set(Rc<Table<'p>>),
+    Dict(Rc<Table<'p>>),
+    View(View, Rc<Table<'p>>),
+    Range(Rc<Range>),
     Function(Rc<Function<'p>>),
-    Method(Rc<Method<'p>>),
-    /// A function that Rust brings, by its name.
+    /// A function of a class, after what it is called on.
+    Method(Rc<(Value<'p>, Rc<Function<'p>>)>),
+    /// A function or type that Rust brings, by its name.
     Native(&'static str),
-    /// A method of a string, a list and the like, and what it is called on.
-    NativeMethod(Rc<(Value<'p>, Rc<str>)>),
-    /// `property`, `staticmethod` or `classmethod`, and the function below it.
-    Decorated(&'static str, Rc<Function<'p>>),
+    /// A method of a string, a list and the like, after what it is called on.
+    NativeMethod(Rc<(Value<'p>, &'static str)>),
+    /// A getter and its setter.
+    Property(Rc<Function<'p>>, Option<Rc<Function<'p>>>),
+    StaticMethod(Rc<Function<'p>>),
+    ClassMethod(Rc<Function<'p>>),
     Class(Rc<Class<'p>>),
     Object(Rc<Object<'p>>),
-    /// What `super()` gives: the class whose bases are meant, and the object.
+    /// The result of `super()`: the class after which to look, and the object.
     Super(Rc<(Rc<Class<'p>>, Value<'p>)>),
     Module(Env<'p>),
+    Cursor(Rc<Cursor<'p>>),
     Generator(Rc<Generator<'p>>),
+    Marker(Marker),
 }
 
-pub(super) struct Scope<'p> {
-    pub variables: Variables<'p>,
-    pub parent: Option<Env<'p>>,
-    /// 0 is the program; see [`crate::python::modules`].
-    pub file: u8,
-    pub names: Names<'p>,
+/// The part of a dict that `keys()`, `values()` or `items()` shows.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum View {
+    Keys,
+    Values,
+    Items,
+}
+
+/// A value that can be passed around, and little else.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Marker {
+    NotImplemented,
+    Ellipsis,
+    Traceback,
+    /// The module `typing`.
+    Typing,
+    /// Any of its names.
+    Annotation,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum Body<'p> {
     Block(&'p [Stmt]),
     Lambda(&'p Expr),
-    Comprehension(&'p ExprGenerator),
+    /// An `async def`, which can be defined but not called.
+    Async,
 }
 
-#[derive(Clone)]
 pub(super) struct Function<'p> {
-    pub name: Rc<str>,
+    pub name: &'p str,
     pub parameters: Option<&'p Parameters>,
     pub defaults: Vec<Value<'p>>,
     pub body: Body<'p>,
     /// Most functions are never called, and need none.
-    pub names: OnceCell<Names<'p>>,
+    pub names: OnceCell<Rc<Names<'p>>>,
+    pub attributes: Variables<'p>,
     /// Where it was defined.
     pub env: Env<'p>,
-    pub offset: u32,
-    /// Whether `contextlib.contextmanager` decorates it.
-    pub manages: bool,
-}
-
-/// A function of a class, and what it is called on.
-pub(super) struct Method<'p> {
-    pub of: Value<'p>,
-    pub function: Rc<Function<'p>>,
-    pub class: Rc<Class<'p>>,
-}
-
-pub(super) struct Class<'p> {
-    pub name: Rc<str>,
-    pub bases: Vec<Rc<Class<'p>>>,
-    pub attributes: Variables<'p>,
-    pub file: u8,
     pub offset: u32,
 }
 
 pub(super) struct Object<'p> {
     pub class: Rc<Class<'p>>,
     pub attributes: Variables<'p>,
-}
-
-/// A call of a function with `yield`.
-pub(super) struct Generator<'p> {
-    pub function: Rc<Function<'p>>,
-    pub env: Env<'p>,
-    /// Nothing comes the second time.
-    pub used: Cell<bool>,
-}
-
-impl<'p> Scope<'p> {
-    pub(super) fn new(parent: Option<Env<'p>>, file: u8, names: Names<'p>) -> Env<'p> {
-        Rc::new(Scope { variables: Variables::default(), parent, file, names })
-    }
-
-    pub(super) fn of_module(builtins: &Env<'p>, file: u8) -> Env<'p> {
-        Scope::new(Some(Rc::clone(builtins)), file, Names::default())
-    }
-
-    pub(super) fn inside(parent: &Env<'p>, names: Names<'p>) -> Env<'p> {
-        Scope::new(Some(Rc::clone(parent)), parent.file, names)
-    }
-
-    /// Whether only the builtins are around it.
-    pub(super) fn is_module(&self) -> bool {
-        self.parent.as_ref().is_none_or(|parent| parent.parent.is_none())
-    }
-
-    /// From here or from around here.
-    pub(super) fn get(&self, name: &str) -> Option<Value<'p>> {
-        let own = self.variables.borrow().get(name).cloned();
-        own.or_else(|| self.parent.as_ref()?.get(name))
-    }
-
-    pub(super) fn set(&self, name: &str, value: Value<'p>) {
-        self.variables.borrow_mut().insert(name.into(), value);
-    }
-}
-
-impl<'p> Function<'p> {
-    pub(super) fn names(&self) -> &Names<'p> {
-        self.names.get_or_init(|| match self.body {
-            Body::Block(body) => NamesOfFunction::of(body),
-            Body::Lambda(_) | Body::Comprehension(_) => Names::default(),
-        })
-    }
-}
-
-impl<'p> Class<'p> {
-    /// What the class or a base has, and which one of them.
-    pub(super) fn find(self: &Rc<Class<'p>>, name: &str) -> Option<(Value<'p>, Rc<Class<'p>>)> {
-        if let Some(value) = self.attributes.borrow().get(name) {
-            return Some((value.clone(), Rc::clone(self)));
-        }
-        self.bases.iter().find_map(|base| base.find(name))
-    }
-
-    pub(super) fn is(self: &Rc<Class<'p>>, other: &Rc<Class<'p>>) -> bool {
-        Rc::ptr_eq(self, other) || self.bases.iter().any(|base| base.is(other))
-    }
-
-    pub(super) fn is_exception(&self) -> bool {
-        let is_root =
-            self.file == crate::python::modules::BUILTINS && &*self.name == "BaseException";
-        is_root || self.bases.iter().any(|base| base.is_exception())
-    }
+    /// Where an exception was first raised; else 0.
+    pub line: Cell<u32>,
 }
 
 impl<'p> Value<'p> {
-    pub(super) fn str(text: impl AsRef<str>) -> Value<'p> {
-        Value::Str(text.as_ref().into())
+    /// Makes a text that is known to be short. Others are made by [`super::Interpreter::str`].
+    pub(super) fn str(text: &str) -> Value<'p> {
+        Value::Str(text.into())
     }
 
-    pub(super) fn tuple(items: Vec<Value<'p>>) -> Value<'p> {
-        Value::Tuple(Rc::new(items))
+    pub(super) fn count(count: usize) -> Value<'p> {
+        Value::Int(count as i128)
     }
 
-    pub(super) fn list(items: Vec<Value<'p>>) -> Value<'p> {
-        Value::List(Rc::new(RefCell::new(items)))
+    /// Reads an `int`, which may be a `bool`.
+    pub(super) fn as_int(&self) -> Option<i128> {
+        match self {
+            Value::Bool(yes) => Some((*yes).into()),
+            Value::Int(number) => Some(*number),
+            _ => None,
+        }
     }
 
-    pub(super) fn dict(items: Vec<(Value<'p>, Value<'p>)>) -> Value<'p> {
-        Value::Dict(Rc::new(RefCell::new(items)))
+    /// Reads any number.
+    pub(super) fn as_float(&self) -> Option<f64> {
+        match self {
+            Value::Float(number) => Some(*number),
+            _ => self.as_int().map(|number| number as f64),
+        }
     }
 
-    pub(super) fn type_name(&self) -> Rc<str> {
+    /// Whether we know all that CPython can do with it, so that what we cannot do is the program's mistake.
+    pub(super) fn is_fully_known(&self) -> bool {
+        match self {
+            Value::None | Value::Bool(_) | Value::Int(_) | Value::Float(_) => true,
+            Value::Str(_) | Value::Bytes(_) => true,
+            Value::Tuple(_) | Value::List(_) | Value::Set(_) | Value::Dict(_) => true,
+            Value::Function(function) => function.env.file == PROGRAM,
+            Value::Generator(generator) => generator.env.file == PROGRAM,
+            Value::Object(object) => object.class.is_fully_known(),
+            _ => false,
+        }
+    }
+
+    pub(super) fn type_name(&self) -> &'p str {
+        match self {
+            Value::Object(object) => object.class.name,
+            _ => self.native_type(),
+        }
+    }
+
+    /// Names the type of anything but an object of a class.
+    pub(super) fn native_type(&self) -> &'static str {
         match self {
             Value::None => "NoneType",
             Value::Bool(_) => "bool",
@@ -187,16 +159,27 @@ impl<'p> Value<'p> {
             Value::List(_) => "list",
             Value::Set(_) => "set",
             Value::Dict(_) => "dict",
+            Value::View(View::Keys, _) => "dict_keys",
+            Value::View(View::Values, _) => "dict_values",
+            Value::View(View::Items, _) => "dict_items",
+            Value::Range(_) => "range",
             Value::Function(_) => "function",
             Value::Method(_) => "method",
+            Value::Native(name) if crate::python::builtins::is_type(name) => "type",
             Value::Native(_) | Value::NativeMethod(_) => "builtin_function_or_method",
-            Value::Decorated(name, _) => name,
+            Value::Property(..) => "property",
+            Value::StaticMethod(_) => "staticmethod",
+            Value::ClassMethod(_) => "classmethod",
             Value::Class(_) => "type",
-            Value::Object(object) => return Rc::clone(&object.class.name),
+            Value::Object(_) => "object",
             Value::Super(_) => "super",
-            Value::Module(_) => "module",
+            Value::Module(_) | Value::Marker(Marker::Typing) => "module",
+            Value::Cursor(_) => "iterator",
             Value::Generator(_) => "generator",
+            Value::Marker(Marker::NotImplemented) => "NotImplementedType",
+            Value::Marker(Marker::Ellipsis) => "ellipsis",
+            Value::Marker(Marker::Traceback) => "traceback",
+            Value::Marker(Marker::Annotation) => "typing",
         }
-        .into()
     }
 }
