@@ -157,7 +157,8 @@ impl Connection {
         self.latest = Latest::Abandoned;
     }
 
-    fn open(&mut self) -> Ticket {
+    /// Opens a new request in place of any other. Its time-out is the caller's business.
+    pub(crate) fn open(&mut self) -> Ticket {
         if self.unanswered == MOST_UNANSWERED {
             self.abandon();
             return self.ticket;
@@ -179,7 +180,8 @@ impl Connection {
         self.ticket
     }
 
-    fn accept(&mut self, ticket: Ticket) -> bool {
+    /// Takes a reply if it is the first to the open request.
+    pub(crate) fn accept(&mut self, ticket: Ticket) -> bool {
         if ticket != self.ticket {
             return false;
         }

@@ -3,7 +3,7 @@
 use crate::protocols::event::Verb;
 use crate::text::Text;
 
-pub static VERBS: [&Verb; 23] = [
+pub static VERBS: [&Verb; 24] = [
     &SUBMITS,
     &ASKS,
     &ACQUIRES,
@@ -27,6 +27,7 @@ pub static VERBS: [&Verb; 23] = [
     &CALLS_BANK,
     &SLEEPS,
     &RAISES,
+    &MEETS_GAP,
 ];
 
 pub static SUBMITS: Verb = Verb {
@@ -241,4 +242,11 @@ pub static RAISES: Verb = Verb {
     label: Text::new("raises", "抛出异常"),
     numbers: &["line"],
     says: |_| Text::new("{who} raises an exception in line {line}", "{who}在第 {line} 行抛出异常"),
+};
+
+pub(crate) static MEETS_GAP: Verb = Verb {
+    name: "cannot-tell",
+    label: Text::new("not simulated", "无法模拟"),
+    numbers: &["line"],
+    says: |_| Text::new("{who} meets something in line {line} that is not simulated", "{who}在第 {line} 行遇到了无法模拟的操作"),
 };

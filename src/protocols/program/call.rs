@@ -1,114 +1,218 @@
-//! What a program asks for, as the simulation understands it. The other side is `python/modules/`.
+//! The calls of a program, as the simulation understands them. Both engines make the same ones: `python/modules/` and
+//! `cli/cpython/`.
+//!
+//! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
+//! something on a [`Channel`], and their reply is the first [`Event`] on any channel.
 
+use super::http;
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
-use crate::python::{self, Data, Reply};
+use crate::python::{Data, Reply};
 use crate::services::redis;
 
+/// One of a worker's connections or sleepers. It has at most one request and one timer.
+pub(crate) type Channel = u8;
+
+const CHANNELS: i64 = 16;
+
+/// The call at which a program stands.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Call {
-    Redis(redis::Request),
-    IsPaid {
-        /// None: the one that the program works on. Over HTTP its number is somewhere in the address.
-        order: Option<PaymentId>,
-        token: Option<u64>,
-    },
-    Charge {
-        order: Option<PaymentId>,
-        /// None: a new one for this request.
-        key: Option<String>,
-        token: Option<u64>,
-    },
-    Sleep(Span),
     Now,
+    Monotonic,
     Unique,
+    Random,
+    Pid,
     Hostname,
-    /// It has nothing to do.
+    /// It waits for an event.
+    Wait,
+    /// It waits for an event or an order: `pay` is not running.
     Order,
+    /// It has met something that is not simulated, and never goes on.
+    Gap(String),
 }
 
-impl Call {
-    /// Or what is wrong with it.
-    pub(super) fn read(call: &python::Call) -> Result<Call, String> {
-        Ok(match (&*call.name, &call.arguments[..]) {
-            ("redis", words) => {
-                let words = words.iter().map(|word| match word {
-                    Data::Str(text) => Ok(text.clone()),
-                    _ => Err("a word for Redis must be text or a number".to_string()),
-                });
-                Call::Redis(redis::Request::new(words.collect::<Result<Vec<_>, _>>()?))
-            }
-            ("is_paid", [order, token]) => {
-                Call::IsPaid { order: order_of(order)?, token: token_of(token)? }
-            }
-            ("charge", [order, key, token]) => Call::Charge {
-                order: order_of(order)?,
-                key: if let Data::Str(key) = key { Some(key.clone()) } else { None },
-                token: token_of(token)?,
-            },
-            ("sleep", [Data::Float(seconds)]) => {
-                // A negative or undefined one is refused by `time.sleep`, or sleeps for no time.
-                let us = f64::from_bits(*seconds) * 1e6;
-                Call::Sleep(Span::us(us as u64).min(Span::LONGEST))
-            }
-            ("now", []) => Call::Now,
-            ("unique", []) => Call::Unique,
-            ("hostname", []) => Call::Hostname,
-            ("order", []) => Call::Order,
-            (name, _) => return Err(format!("'{name}' is not simulated with these arguments")),
-        })
+/// What a program begins on a channel before it waits.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Start {
+    /// Commands that travel together.
+    Redis { address: String, db: u8, requests: Vec<redis::Request> },
+    Bank(BankRequest),
+    /// A request that does not reach the bank's books, and its status.
+    Elsewhere(u16),
+    Timeout(Span),
+    Sleep(Span),
+    Close,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct BankRequest {
+    /// `None`: the one that the program works on.
+    pub order: Option<PaymentId>,
+    pub token: Option<u64>,
+    /// `None`: it only asks whether the order is paid.
+    pub charge: Option<Charge>,
+    pub api: Api,
+    /// Empty for the module `bank`.
+    pub host: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Charge {
+    pub key: Option<String>,
+    /// A hash of what must be the same whenever the key is used again. `None`: the bank does not compare.
+    pub terms: Option<u64>,
+}
+
+/// The form in which a program expects the bank's answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Api {
+    Module,
+    Http,
+    /// The address names a payment, which is not found while the order is unpaid.
+    HttpPayment,
+    Stripe,
+}
+
+/// What ends the wait on a channel.
+pub(crate) enum Event<'e> {
+    Timeout,
+    Reset,
+    Redis(&'e [redis::Reply]),
+    Http(u16, String),
+    Bank(Data),
+    /// The class of the module `bank`'s exception, and its text.
+    Refused(&'static str, String),
+}
+
+impl Event<'_> {
+    pub(crate) fn on(self, channel: Channel) -> Reply {
+        let (kind, details) = match self {
+            Event::Timeout => ("timeout", vec![]),
+            Event::Reset => ("reset", vec![]),
+            Event::Redis(replies) => ("redis", replies.iter().map(data).collect()),
+            Event::Http(status, body) => ("http", vec![Data::Int(status.into()), Data::Str(body)]),
+            Event::Bank(value) => ("bank", vec![value]),
+            Event::Refused(class, why) => ("refused", vec![Data::Str(class.into()), Data::Str(why)]),
+        };
+        let head = [Data::Int(channel.into()), Data::Str(kind.into())];
+        Reply::Value(Data::List(head.into_iter().chain(details).collect()))
     }
 }
 
-fn order_of(data: &Data) -> Result<Option<PaymentId>, String> {
+fn data(reply: &redis::Reply) -> Data {
+    let text = |bytes: &[u8]| Data::Str(String::from_utf8_lossy(bytes).into_owned());
+    match reply {
+        redis::Reply::Status(status) => text(status),
+        redis::Reply::Error(why) => Data::List(vec![Data::Bool(false), text(why)]),
+        redis::Reply::Integer(number) => Data::Int(*number),
+        redis::Reply::Bulk(None) | redis::Reply::NoArray => Data::None,
+        redis::Reply::Bulk(Some(bytes)) => Data::Bytes(bytes.to_vec()),
+        redis::Reply::Array(all) => Data::List(all.iter().map(data).collect()),
+    }
+}
+
+/// Reads a call. Whatever is not understood is a [`Call::Gap`].
+pub(super) fn read(name: &str, arguments: &[Data]) -> (Call, Vec<(Channel, Start)>) {
+    let call = match (name, arguments) {
+        ("now", []) => Call::Now,
+        ("monotonic", []) => Call::Monotonic,
+        ("unique", []) => Call::Unique,
+        ("random", []) => Call::Random,
+        ("pid", []) => Call::Pid,
+        ("hostname", []) => Call::Hostname,
+        ("gap", [Data::Str(what)]) => Call::Gap(what.clone()),
+        ("wait" | "order", items) => match starts(items) {
+            Ok(starts) => return (if name == "wait" { Call::Wait } else { Call::Order }, starts),
+            Err(what) => Call::Gap(what),
+        },
+        _ => Call::Gap(not_understood(name)),
+    };
+    (call, Vec::new())
+}
+
+fn not_understood(name: &str) -> String {
+    format!("'{name}' is not simulated with these arguments")
+}
+
+fn starts(items: &[Data]) -> Result<Vec<(Channel, Start)>, String> {
+    let mut starts: Vec<(Channel, Start)> = Vec::new();
+    for item in items {
+        let Data::List(item) = item else { return Err(not_understood("wait")) };
+        let [Data::Str(name), Data::Int(channel @ 0..CHANNELS), arguments @ ..] = &item[..] else {
+            return Err(format!("a worker can wait for at most {CHANNELS} things at once"));
+        };
+        let channel = *channel as Channel;
+        let latest = starts.iter_mut().rfind(|it| it.0 == channel && !matches!(it.1, Start::Timeout(_)));
+        match (start(name, arguments)?, latest) {
+            (Start::Redis { requests: more, .. }, Some((_, Start::Redis { requests, .. }))) => {
+                requests.extend(more);
+            }
+            (start, _) => starts.push((channel, start)),
+        }
+    }
+    Ok(starts)
+}
+
+fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
+    let bank = |order, token, charge| {
+        let (order, token) = (Some(order_of(order)?), token_of(token)?);
+        Ok(Start::Bank(BankRequest { order, token, charge, api: Api::Module, host: String::new() }))
+    };
+    match (name, arguments) {
+        ("redis", [Data::Str(address), Data::Int(db @ 0..16), words @ ..]) => {
+            let words: Option<Vec<&[u8]>> = words.iter().map(bytes_of).collect();
+            let request = redis::Request::new(words.ok_or_else(|| not_understood(name))?);
+            let address = address.replace("127.0.0.1", "localhost");
+            Ok(Start::Redis { address, db: *db as u8, requests: vec![request] })
+        }
+        ("http", [Data::Str(method), Data::Str(url), body, headers @ ..]) => {
+            let text = |data| bytes_of(data).map(String::from_utf8_lossy).unwrap_or_default();
+            let headers = headers.chunks_exact(2).map(|it| (text(&it[0]).into(), text(&it[1]).into()));
+            http::route(method, url, headers.collect(), bytes_of(body).unwrap_or_default())
+        }
+        ("is_paid", [order, token]) => bank(order, token, None),
+        ("charge", [order, key, token]) => {
+            let key = if let Data::Str(key) = key { Some(key.clone()) } else { None };
+            bank(order, token, Some(Charge { key, terms: None }))
+        }
+        ("timeout", [seconds]) => span_of(seconds).map(Start::Timeout),
+        ("sleep", [seconds]) => span_of(seconds).map(Start::Sleep),
+        ("close", []) => Ok(Start::Close),
+        _ => Err(not_understood(name)),
+    }
+}
+
+fn bytes_of(data: &Data) -> Option<&[u8]> {
+    match data {
+        Data::Str(text) => Some(text.as_bytes()),
+        Data::Bytes(bytes) => Some(bytes),
+        _ => None,
+    }
+}
+
+fn span_of(seconds: &Data) -> Result<Span, String> {
+    let seconds = match seconds {
+        Data::Float(bits) => f64::from_bits(*bits),
+        Data::Int(seconds) => *seconds as f64,
+        _ => return Err("a time is a number of seconds".into()),
+    };
+    Ok(Span::us((seconds * 1e6).round() as u64).min(Span::LONGEST))
+}
+
+fn order_of(data: &Data) -> Result<PaymentId, String> {
     let order = match data {
-        Data::None => return Ok(None),
         Data::Int(order) => u32::try_from(*order).ok(),
         Data::Str(order) => order.parse().ok(),
         _ => None,
     };
-    order
-        .map(|order| Some(PaymentId(order)))
-        .ok_or_else(|| "the bank knows orders by their number".into())
+    order.map(PaymentId).ok_or_else(|| "the bank knows orders by their number".into())
 }
 
 fn token_of(data: &Data) -> Result<Option<u64>, String> {
     match data {
         Data::None => Ok(None),
         Data::Int(token) if *token >= 0 => Ok(Some(*token as u64)),
-        _ => Err("a fencing token is a number from 0 on".into()),
-    }
-}
-
-pub fn nothing() -> Reply {
-    Reply::Value(Data::None)
-}
-
-pub fn text(text: impl Into<String>) -> Reply {
-    Reply::Value(Data::Str(text.into()))
-}
-
-pub fn exception(module: &str, class: &str, text: impl Into<String>) -> Reply {
-    Reply::Raise { module: module.into(), class: class.into(), text: text.into() }
-}
-
-pub fn from_redis(reply: &redis::Reply) -> Reply {
-    match reply {
-        redis::Reply::Error(why) => {
-            exception("redis", "ResponseError", String::from_utf8_lossy(why).into_owned())
-        }
-        reply => Reply::Value(data(reply)),
-    }
-}
-
-fn data(reply: &redis::Reply) -> Data {
-    match reply {
-        redis::Reply::Status(text) | redis::Reply::Error(text) => {
-            Data::Str(String::from_utf8_lossy(text).into_owned())
-        }
-        redis::Reply::Integer(number) => Data::Int(*number),
-        redis::Reply::Bulk(None) | redis::Reply::NoArray => Data::None,
-        redis::Reply::Bulk(Some(bytes)) => Data::Bytes(bytes.to_vec()),
-        redis::Reply::Array(all) => Data::List(all.iter().map(data).collect()),
+        _ => Err("a fencing token is a whole number from 0 on".into()),
     }
 }

@@ -4,7 +4,10 @@
 //! interprets a few hundred steps and looks up the rest.
 
 pub mod call;
+mod coverage;
+mod http;
 pub mod recipes;
+pub(crate) mod recording;
 
 use std::collections::HashMap;
 use std::fmt;
@@ -15,6 +18,10 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;
 pub use call::Call;
+use call::{Channel, Start};
+pub(crate) use coverage::Coverage;
+use coverage::Lines;
+use recording::Recording;
 
 /// None while it has not been loaded.
 type Interpreter = fn(&str, &[Reply]) -> Option<Paused>;
@@ -73,8 +80,27 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     interpreter(text, replies)
 }
 
-/// A program that raises for every call that nobody understands would never come to an end.
-const MOST_MISTAKES: usize = 100;
+/// A real Python that runs programs in place of our interpreter.
+pub(crate) trait RealPython: Send + Sync {
+    fn run(&self, replies: &[Reply]) -> Paused;
+
+    /// Names itself and the libraries of the program.
+    fn versions(&self) -> String;
+}
+
+/// The source that the command line was told to run in a real Python.
+static REAL: OnceLock<(String, Arc<dyn RealPython>)> = OnceLock::new();
+
+/// Has `python` run this source from now on.
+pub(crate) fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
+    let _ = REAL.set((source.trim_end().into(), python));
+}
+
+/// Names that read the time of day, besides those of the module `time`.
+const CLOCKS: [&str; 6] = ["now", "utcnow", "today", "uuid1", "uuid7", "time_ns"];
+
+/// The order with which a program is tried first.
+const FIRST_ORDER: i64 = 42;
 
 /// How a worker tells the gateway that `pay` returned `False`.
 pub const NOT_PAID: &str = "409 not paid";
@@ -98,13 +124,15 @@ pub struct Place {
     /// Equal if the program goes on alike.
     state: u128,
     pub call: Call,
+    /// What it begins before it waits.
+    pub(crate) starts: Vec<(Channel, Start)>,
     /// Of the program; 0 if it waits for an order.
     pub line: u32,
     /// Names and values, for people.
     pub variables: Vec<(String, String)>,
     /// Those that lead here, from the start.
     replies: Vec<Reply>,
-    next: Mutex<HashMap<Reply, Next>>,
+    next: Mutex<HashMap<Reply, (Next, Lines)>>,
 }
 
 impl PartialEq for Place {
@@ -131,6 +159,8 @@ pub struct Program {
     text: String,
     places: Mutex<HashMap<u128, Arc<Place>>>,
     start: OnceLock<Arc<Place>>,
+    recording: Option<Recording>,
+    coverage: Mutex<Coverage>,
 }
 
 impl PartialEq for Program {
@@ -153,16 +183,48 @@ impl Program {
         static LAST: Mutex<Option<Arc<Program>>> = Mutex::new(None);
         let mut last = lock(&LAST);
         let known = last.take().filter(|program| program.text == text);
-        let program = known.unwrap_or_else(|| {
-            let (places, start) = (Mutex::default(), OnceLock::new());
-            Arc::new(Program { text: text.into(), places, start })
-        });
+        let program = known.unwrap_or_else(|| Program::anew(text));
         *last = Some(Arc::clone(&program));
         program
     }
 
+    /// Makes a program that remembers no step yet.
+    pub(crate) fn anew(text: &str) -> Arc<Program> {
+        Arc::new(Program {
+            text: text.into(),
+            places: Mutex::default(),
+            start: OnceLock::new(),
+            recording: Recording::in_text(text),
+            coverage: Mutex::default(),
+        })
+    }
+
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    /// Returns the text without the calls that were recorded below it.
+    pub(crate) fn source(&self) -> &str {
+        recording::source(&self.text)
+    }
+
+    fn real_python(&self) -> Option<&dyn RealPython> {
+        REAL.get().filter(|(source, _)| source == self.source().trim_end()).map(|(_, python)| &**python)
+    }
+
+    /// Names the real Python that runs the program, or whose calls were recorded.
+    pub(crate) fn versions(&self) -> Option<String> {
+        let recorded = || self.recording.as_ref().map(|it| it.versions.clone());
+        self.real_python().map(RealPython::versions).or_else(recorded)
+    }
+
+    /// Returns what the program has done since [`Program::forget_coverage`].
+    pub(crate) fn coverage(&self) -> Coverage {
+        lock(&self.coverage).clone()
+    }
+
+    pub(crate) fn forget_coverage(&self) {
+        *lock(&self.coverage) = Coverage::default();
     }
 
     /// By its number from 1, without white space around it.
@@ -171,16 +233,22 @@ impl Program {
         at.and_then(|at| self.text.lines().nth(at)).map_or("", str::trim)
     }
 
-    /// Whether it may ask what time it is. Only then do runs differ by when something happens.
+    /// Whether it may read the time of day. Only then do runs differ by when something happens. A program that reads
+    /// it although its text does not look so meets a gap.
     pub fn reads_clock(&self) -> bool {
-        ["time()", "time_ns", "monotonic", "perf_counter"]
-            .iter()
-            .any(|name| self.text.contains(name))
+        let code = self.source().lines().filter(|line| !line.trim_start().starts_with('#'));
+        code.map(str::trim).filter(|line| *line != "import time").any(|line| {
+            let harmless = ["time.sleep", "time.monotonic", "from time import sleep"];
+            let line = harmless.iter().fold(line.to_owned(), |line, it| line.replace(it, ""));
+            let mut names = line.split(|c: char| !c.is_alphanumeric() && c != '_');
+            let lists_modules = line.starts_with("import ") && !line.contains(" as ");
+            names.any(|name| name == "time" && !lists_modules || CLOCKS.contains(&name))
+        })
     }
 
     /// Why it cannot even begin, after the line: it is no Python, imports what there is not, or has no `pay`.
     pub fn trouble(&self) -> Option<(u32, String)> {
-        let Paused { call, ended, .. } = run(&self.text, &[Reply::Value(Data::Int(1))])?;
+        let Paused { call, ended, .. } = self.paused(&[Reply::Value(Data::Int(FIRST_ORDER))])?;
         match ended? {
             python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
                 Some((line, error))
@@ -195,6 +263,7 @@ impl Program {
             let start = Place {
                 state: 0,
                 call: Call::Order,
+                starts: Vec::new(),
                 line: 0,
                 variables: Vec::new(),
                 replies: Vec::new(),
@@ -205,39 +274,43 @@ impl Program {
     }
 
     pub fn after(&self, place: &Place, reply: Reply) -> Next {
-        if let Some(next) = lock(&place.next).get(&reply) {
+        if let Some((next, lines)) = lock(&place.next).get(&reply) {
+            lock(&self.coverage).note(next, lines);
             return next.clone();
         }
-        let next = self.run(place.replies.iter().chain([&reply]).cloned().collect());
-        note_awaited(Language::Python, next.is_none());
-        let Some(next) = next else {
+        let found = self.run(place.replies.iter().chain([&reply]).cloned().collect());
+        note_awaited(Language::Python, found.is_none());
+        let Some((next, lines)) = found else {
             let error = "the Python interpreter has not been loaded".into();
             return Next { place: self.start(), ended: Some(Ending::Raised { error, line: 0 }) };
         };
-        lock(&place.next).insert(reply, next.clone());
+        lock(&self.coverage).note(&next, &lines);
+        lock(&place.next).insert(reply, (next.clone(), lines));
         next
     }
 
-    /// A call that nobody understands is a mistake of the program, and raises there.
-    fn run(&self, mut replies: Vec<Reply>) -> Option<Next> {
-        for _ in 0..MOST_MISTAKES {
-            let Paused { call, line, state, ended, variables, .. } = run(&self.text, &replies)?;
-            let ended = ended.map(ending);
-            let Some(call) = call else { return Some(Next { place: self.start(), ended }) };
-            match Call::read(&call) {
-                Ok(call) => {
-                    let mut places = lock(&self.places);
-                    let place = places.entry(state).or_insert_with(|| {
-                        let next = Mutex::default();
-                        Arc::new(Place { state, call, line, variables, replies, next })
-                    });
-                    return Some(Next { place: Arc::clone(place), ended });
-                }
-                Err(why) => replies.push(call::exception("builtins", "TypeError", why)),
-            }
+    fn paused(&self, replies: &[Reply]) -> Option<Paused> {
+        match (self.real_python(), &self.recording) {
+            (Some(python), _) => Some(python.run(replies)),
+            // Its scripts in Lua need the interpreters all the same.
+            (None, Some(recording)) => can_run().then(|| recording.run(replies)),
+            (None, None) => run(self.source(), replies),
         }
-        let error = "TypeError: it goes on after every mistake".into();
-        Some(Next { place: self.start(), ended: Some(Ending::Raised { error, line: 0 }) })
+    }
+
+    fn run(&self, replies: Vec<Reply>) -> Option<(Next, Lines)> {
+        let Paused { call, line, state, ended, variables, .. } = self.paused(&replies)?;
+        let ended = ended.map(ending);
+        let Some(python::Call { name, mut arguments }) = call else {
+            return Some((Next { place: self.start(), ended }, Lines::default()));
+        };
+        let lines = Lines::take_from(&mut arguments);
+        let mut places = lock(&self.places);
+        let place = places.entry(state).or_insert_with(|| {
+            let ((call, starts), next) = (call::read(&name, &arguments), Mutex::default());
+            Arc::new(Place { state, call, starts, line, variables, replies, next })
+        });
+        Some((Next { place: Arc::clone(place), ended }, lines))
     }
 }
 

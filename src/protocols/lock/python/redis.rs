@@ -1,17 +1,22 @@
 //! Redis, as programs use it: any key can be a lock. Who created it with `NX` or a script counts as its holder.
 
+use litemap::LiteMap;
+
+use super::gap;
 use super::wire::{Change, Command, Replied, clipped};
 use crate::kernel::{Clock, NodeId, Rule};
-use crate::ledger::{Claim, Claimed, Score};
+use crate::ledger::{Claim, Claimed, PaymentId, Score};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item};
 use crate::protocols::lock::redis_server::{
     self, Expiries, Persistence, Stored, Timer, append, fsync,
 };
-use crate::protocols::lock::{ORDER, cards, event};
+use crate::protocols::lock::{cards, event};
+use crate::protocols::program::call::Channel;
 use crate::rule;
-use crate::services::redis::{Effects, Key, Keyspace, Request};
+use crate::services::redis::session::{Session, key_in};
+use crate::services::redis::{Effects, Key, Keyspace, Reply, Request};
 
 pub(super) struct Redis {
     pub persistence: Persistence,
@@ -20,8 +25,11 @@ pub(super) struct Redis {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
     keyspace: Keyspace,
-    /// The keys that are locks, and who has them.
-    holders: Vec<(Key, NodeId)>,
+    /// The keys that are locks, who has them, and for which order.
+    holders: Vec<(Key, NodeId, PaymentId)>,
+    /// The connections that watch keys or are inside `MULTI`.
+    sessions: LiteMap<(NodeId, Channel), Session>,
+    has_gap: bool,
 }
 
 type Context<'a, 'w> = Cx<'a, 'w, Redis>;
@@ -41,7 +49,7 @@ impl Actor for Redis {
         for (key, left) in disk.deadlines() {
             cx.set_timer(Timer::Expiry(key.clone()), left);
         }
-        Memory { keyspace: disk.keyspace, holders: Vec::new() }
+        Memory { keyspace: disk.keyspace, ..Memory::default() }
     }
 
     fn on_message(
@@ -78,7 +86,7 @@ impl Actor for Redis {
         let keyspace = node.memory.map_or(&node.disk.keyspace, |memory| &memory.keyspace);
         let lock = node.memory.and_then(|memory| memory.holders.first());
         let mut items = Vec::new();
-        if let Some((key, holder)) = lock {
+        if let Some((key, holder, _)) = lock {
             let left = node.remaining(&Timer::Expiry(key.clone()));
             let note = left.is_none().then(|| cards::NEVER_EXPIRES.into());
             items.push(cards::lock(Some(*holder), left, note));
@@ -95,7 +103,8 @@ impl Actor for Redis {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let holders = node.memory.into_iter().flat_map(|memory| &memory.holders);
-        for &(_, whose) in holders {
+        score.claims.extend(node.memory.filter(|it| it.has_gap).map(|_| gap::claim(node.id)));
+        for &(_, whose, _) in holders {
             score.claims.push(Claim { lane: node.id, kind: Claimed::OnRecord, whose });
             // While Redis has the key, nobody else can take it.
             score.claims.push(Claim { lane: whose, kind: Claimed::Held, whose });
@@ -105,33 +114,48 @@ impl Actor for Redis {
 
 impl Redis {
     fn execute(&self, memory: &mut Memory, from: NodeId, command: &Command, cx: &mut Context) {
-        let Command { ticket, ref request } = *command;
         // Locks that end at this very moment have ended.
         let left = |key: &Key| cx.remaining(Timer::Expiry(key.clone()));
-        let locks = memory.holders.iter().map(|(key, _)| key);
+        let locks = memory.holders.iter().map(|(key, ..)| key);
         let ended = locks.filter(|key| left(key).is_some_and(|left| left.as_ms() == 0));
         for key in ended.cloned().collect::<Vec<_>>() {
             cx.cancel_timer(Timer::Expiry(key.clone()));
             self.expire(memory, &key, cx);
         }
-        let wanted = lock_wanted(request).filter(|key| !has(&memory.keyspace, key));
-        let (reply, effects) =
-            memory.keyspace.perform(&mut Expiries { cx, due: &mut Vec::new() }, request);
-        self.append(memory, &effects, cx);
+        let Command { tag, db, order, .. } = *command;
+        let mut replied = Replied { tag, replies: Vec::new(), continues: false, lock: None };
+        let known = memory.sessions.remove(&(from, tag.channel));
+        let Some(mut session) = (if command.continues { known } else { Some(Session::default()) }) else {
+            return cx.send(from, replied);
+        };
+        let wanted = command.requests.iter().find_map(lock_wanted).map(|key| key_in(db, &key));
+        let wanted = wanted.filter(|key| !has(&memory.keyspace, key));
+        for request in &command.requests {
+            let mut deadlines = Expiries { cx, due: &mut Vec::new() };
+            let (reply, effects) = session.perform(db, &mut memory.keyspace, &mut deadlines, request);
+            self.append(memory, &effects, cx);
+            replied.replies.push(reply);
+        }
+        if let Some(what) = replied.replies.iter().find_map(Reply::gap) {
+            memory.has_gap = true;
+            return gap::tell(command.line, what, cx);
+        }
+        replied.continues = !session.is_idle();
+        if replied.continues {
+            memory.sessions.insert((from, tag.channel), session);
+        }
 
-        let mut lock = None;
-        while let Some(at) = memory.holders.iter().position(|(key, _)| !has(&memory.keyspace, key))
-        {
-            let (_, holder) = memory.holders.remove(at);
-            cx.happens(event::DELETES.of([ORDER.into(), holder.into()]));
-            lock = Some(Change::Deleted(holder));
+        while let Some(at) = memory.holders.iter().position(|it| !has(&memory.keyspace, &it.0)) {
+            let (_, holder, order) = memory.holders.remove(at);
+            cx.happens(event::DELETES.of([order.into(), holder.into()]));
+            replied.lock = Some(Change::Deleted(holder));
         }
         if let Some(key) = wanted.filter(|key| has(&memory.keyspace, key)) {
-            memory.holders.push((key, from));
-            cx.happens(event::GRANTS.of([ORDER.into(), from.into()]));
-            lock = Some(Change::Taken);
+            memory.holders.push((key, from, order));
+            cx.happens(event::GRANTS.of([order.into(), from.into()]));
+            replied.lock = Some(Change::Taken);
         }
-        cx.send(from, Replied { ticket, reply, lock });
+        cx.send(from, replied);
     }
 
     fn expire(&self, memory: &mut Memory, key: &Key, cx: &mut Context) {
@@ -139,13 +163,15 @@ impl Redis {
             return;
         }
         self.append(memory, &Effects::of_expiry(key), cx);
-        if let Some(at) = memory.holders.iter().position(|(lock, _)| lock == key) {
-            memory.holders.remove(at);
-            cx.happens(event::EXPIRES.of([ORDER.into()]));
+        if let Some(at) = memory.holders.iter().position(|(lock, ..)| lock == key) {
+            let (.., order) = memory.holders.remove(at);
+            cx.happens(event::EXPIRES.of([order.into()]));
         }
     }
 
-    fn append(&self, memory: &Memory, effects: &Effects, cx: &mut Context) {
+    /// Tells the watching connections and the append-only file of a change.
+    fn append(&self, memory: &mut Memory, effects: &Effects, cx: &mut Context) {
+        memory.sessions.iter_mut().for_each(|(_, session)| session.notice(effects));
         let stored = |cx: &Context| {
             Stored::of(&memory.keyspace, |key| cx.remaining(Timer::Expiry(key.clone())))
         };

@@ -10,14 +10,15 @@ pub(super) const WORKER: Text = Text::new(
 pub const NOTES: Notes = Notes {
     limits: &[
         Text::new(
-            "A program in Python runs in one thread and handles one order at a time. It has no files, no \
-             database, no asyncio, and only the modules that the editor lists.",
-            "Python 程序只有一个线程，一次处理一个订单；没有文件、数据库和 asyncio，只能使用编辑器里列出的模块。",
+            "On the page, a program in Python runs in one thread, with the modules that the editor lists. Anything \
+             else ends the run with “cannot tell”. On the command line, --python runs real Python.",
+            "在页面上，Python 程序只有一个线程，只能使用编辑器里列出的模块；用到别的，运行就以“无法判断”结束。命令行加上 --python \
+             可以用真正的 Python 运行。",
         ),
         Text::new(
-            "In such a program, random waits take the shortest time, and time.sleep() lasts at least a second, \
-             unless you set it otherwise.",
-            "这样的程序里，随机等待总取最短时间；time.sleep() 默认至少持续一秒，可在设置中修改。",
+            "In such a program, time.sleep() lasts at least a second, unless you set it otherwise. There is one Redis \
+             and one bank.",
+            "这样的程序里，time.sleep() 默认至少持续一秒，可在设置中修改。只有一个 Redis 和一家银行。",
         ),
     ],
     glossary: &[],

@@ -1,0 +1,92 @@
+//! What differs from worker to worker and from call to call: random values, process numbers and clocks.
+
+use xxhash_rust::xxh3::xxh3_128;
+
+use super::worker::Context;
+use crate::kernel::{Countdown, Dated, Span};
+use crate::protocols::connection::Starts;
+
+/// So many random values are new, then they come again. A worker that draws one in every turn of an endless loop would
+/// never be where it was.
+const MOST_DRAWN: u32 = 64;
+
+/// What `time.time()` says when a run begins: some day in 2027.
+const BEGINNING: f64 = 1.8e9;
+
+/// The seconds by which each worker's clock is ahead of the one before it.
+const AHEAD: f64 = 0.013_7;
+
+/// The part of 0 to 1 from which `random.random()` draws.
+#[derive(Clone, Copy)]
+pub(super) struct Chance {
+    pub from: f64,
+    pub width: f64,
+}
+
+/// A worker's machine, which is the same after a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Machine {
+    pub starts: Starts,
+    drawn: u32,
+    /// Counts down from the start of the run if the program may read the time of day, or else from its first look at
+    /// the monotonic clock. Worlds then differ by when something happens, so all other programs go without.
+    clock: Option<Countdown>,
+    knows_time_of_day: bool,
+}
+
+impl Machine {
+    pub(super) fn new(knows_time_of_day: bool) -> Machine {
+        Machine { clock: knows_time_of_day.then_some(STARTED), knows_time_of_day, ..Machine::default() }
+    }
+}
+
+impl Dated for Machine {
+    fn is_dated(&self) -> bool {
+        self.clock.is_some()
+    }
+
+    fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown)) {
+        self.clock.iter_mut().for_each(change);
+    }
+}
+
+const STARTED: Countdown = Countdown::of(Span::LONGEST);
+
+fn passed(cx: &mut Context) -> f64 {
+    if cx.disk().clock.is_none() {
+        cx.save(Machine { clock: Some(STARTED), ..cx.disk().clone() });
+    }
+    cx.disk().clock.map_or(0.0, |left| Span::LONGEST.minus(left.local()).as_s())
+}
+
+pub(super) fn time_of_day(cx: &mut Context) -> Option<f64> {
+    cx.disk().knows_time_of_day.then(|| BEGINNING + AHEAD * f64::from(cx.me().0) + passed(cx))
+}
+
+/// Returns the seconds since the machine was started, which was on another day for each.
+pub(super) fn monotonic(cx: &mut Context) -> f64 {
+    100_000.0 * f64::from(cx.me().0) + passed(cx)
+}
+
+pub(super) fn process_number(cx: &Context) -> i64 {
+    1_000 * i64::from(cx.me().0) + i64::from(cx.disk().starts.0)
+}
+
+fn draw(cx: &mut Context) -> u128 {
+    let drawn = cx.disk().drawn % MOST_DRAWN + 1;
+    cx.save(Machine { drawn, ..cx.disk().clone() });
+    xxh3_128(&[cx.me().0, drawn as u8])
+}
+
+/// Draws 32 hexadecimal digits.
+pub(super) fn unique(cx: &mut Context) -> String {
+    format!("{:032x}", draw(cx))
+}
+
+impl Chance {
+    pub(super) fn draw(self, cx: &mut Context) -> f64 {
+        // With 40 bits the sum stays below 1.
+        let share = (draw(cx) >> 88) as u64 as f64 / (1u64 << 40) as f64;
+        self.from + self.width * share
+    }
+}

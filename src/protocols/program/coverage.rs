@@ -1,0 +1,65 @@
+//! What a program did in the runs of a search. That every law holds says nothing of a line that never ran.
+
+use std::collections::BTreeSet;
+
+use super::call::{Api, Start};
+use super::{Call, Ending, Next};
+use crate::python::Data;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Coverage {
+    /// The first lines of all statements.
+    lines: BTreeSet<u32>,
+    ran: BTreeSet<u32>,
+    /// The line and the class of each exception that left `pay`.
+    pub raised: BTreeSet<(u32, String)>,
+    pub uses_http: bool,
+    pub uses_random: bool,
+}
+
+/// The lines that an engine reports with a call.
+#[derive(Debug, Default)]
+pub(super) struct Lines {
+    /// Since the last reply.
+    ran: Vec<u32>,
+    /// All statements, if the program was loaded since the last reply.
+    all: Vec<u32>,
+}
+
+impl Lines {
+    /// Takes the lists `ran` and `lines` from the end of a call's arguments.
+    pub(super) fn take_from(arguments: &mut Vec<Data>) -> Lines {
+        let mut lines = Lines::default();
+        while let Some(Data::List(list)) = arguments.last() {
+            let into = match list.first() {
+                Some(Data::Str(name)) if name == "ran" => &mut lines.ran,
+                Some(Data::Str(name)) if name == "lines" => &mut lines.all,
+                _ => break,
+            };
+            into.extend(list.iter().filter_map(|it| if let Data::Int(line) = it { Some(*line as u32) } else { None }));
+            arguments.pop();
+        }
+        lines
+    }
+}
+
+impl Coverage {
+    pub(super) fn note(&mut self, next: &Next, lines: &Lines) {
+        self.lines.extend(&lines.all);
+        self.ran.extend(&lines.ran);
+        if let Some(Ending::Raised { error, line }) = &next.ended {
+            let class = error.split(':').next().unwrap_or_default();
+            self.raised.insert((*line, class.into()));
+        }
+        let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
+        self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
+        self.uses_random |= next.place.call == Call::Random;
+    }
+
+    /// Lists the statements that never ran, as the first and last line of each stretch.
+    pub(crate) fn never_ran(&self) -> Vec<(u32, u32)> {
+        let lines: Vec<u32> = self.lines.iter().copied().collect();
+        let stretches = lines.split(|line| self.ran.contains(line));
+        stretches.filter_map(|it| Some((*it.first()?, *it.last()?))).collect()
+    }
+}

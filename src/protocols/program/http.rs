@@ -1,0 +1,189 @@
+//! The meaning of a program's HTTP request: a charge, a question to the bank, or a message to somebody else.
+//!
+//! A request that fits none of these is a gap. To take it for harmless could hide a second charge.
+
+use serde_json::Value;
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::call::{Api, BankRequest, Charge, Start};
+use crate::ledger::PaymentId;
+
+/// Ends of paths that charge. Names are compared without case, `-` and `_`.
+const CHARGES: &[&str] = &["charge", "charges", "pay", "payment", "payments", "paymentintents"];
+const ORDERS: &[&str] = &["order", "orders"];
+
+/// Words in the host or path of a service that moves no money.
+const BYSTANDERS: &[&str] = &[
+    "alert", "analytics", "audit", "event", "hook", "logs", "mail", "metric", "notif", "receipt", "sendgrid",
+    "slack", "sms", "twilio",
+];
+
+const KEY_HEADERS: &[&str] = &["idempotencykey", "xidempotencykey", "paypalrequestid"];
+const KEY_FIELDS: &[&str] = &["idempotencykey", "outtradeno"];
+const ORDER_FIELDS: &[&str] = &["order", "orderid", "orderno", "ordernumber"];
+const TOKENS: &[&str] = &["fencingtoken", "xfencingtoken", "fence"];
+
+/// Names with their values, from a query, a form, JSON or headers.
+#[derive(Default)]
+struct Fields(Vec<(String, String)>);
+
+impl Fields {
+    /// `metadata[order_id]` counts as `orderid`.
+    fn add(&mut self, name: &str, value: &str) {
+        let name = name.trim_end_matches(']').rsplit('[').next().unwrap_or_default();
+        self.0.push((plain(name), value.trim().into()));
+    }
+
+    fn add_form(&mut self, form: &[u8]) {
+        form_urlencoded::parse(form).for_each(|(name, value)| self.add(&name, &value));
+    }
+
+    fn add_json(&mut self, name: &str, value: &Value) {
+        match value {
+            Value::Null => {}
+            Value::Object(all) => all.iter().for_each(|(name, value)| self.add_json(name, value)),
+            Value::String(text) => self.add(name, text),
+            other => self.add(name, &other.to_string()),
+        }
+    }
+
+    fn get(&self, names: &[&str]) -> Option<&str> {
+        let found = self.0.iter().find(|(name, value)| names.contains(&&**name) && !value.is_empty());
+        found.map(|(_, value)| &**value)
+    }
+}
+
+fn plain(name: &str) -> String {
+    name.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
+}
+
+/// Decides where a request goes, or says why that is not simulated.
+pub(super) fn route(
+    method: &str,
+    url: &str,
+    headers: Vec<(String, String)>,
+    body: &[u8],
+) -> Result<Start, String> {
+    let address = url.split_once("://").map_or(url, |(_, rest)| rest);
+    let (address, query) = address.split_once('?').unwrap_or((address, ""));
+    let (host, path) = address.split_once('/').unwrap_or((address, ""));
+    let host = host.trim_end_matches(":443").trim_end_matches(":80").to_ascii_lowercase();
+    let path: Vec<String> = path.split('/').filter(|it| !it.is_empty()).map(plain).collect();
+    let (mut head, mut fields) = (Fields::default(), Fields::default());
+    headers.iter().for_each(|(name, value)| head.add(name, value));
+    fields.add_form(query.as_bytes());
+    let is_json = head.get(&["contenttype"]).is_some_and(|it| it.contains("json"));
+    match serde_json::from_slice(body) {
+        Ok(json) => fields.add_json("", &json),
+        Err(_) if is_json && !body.is_empty() => return Ok(Start::Elsewhere(400)),
+        Err(_) => fields.add_form(body),
+    }
+
+    let unknown = || {
+        format!(
+            "{method} {address} is not simulated: the bank has POST /charges and GET /orders/NUMBER, \
+             and other services only take notices such as receipts"
+        )
+    };
+    let is_among = |names: &[&str], part: &String| names.contains(&&**part);
+    let names_bystander = |text: &String| BYSTANDERS.iter().any(|word| text.contains(word));
+    let is_stripe = host.ends_with("stripe.com");
+    let charges = path.last().is_some_and(|it| is_among(CHARGES, it));
+    let is_notice = path.last().is_some_and(names_bystander)
+        || !charges && (names_bystander(&host) || path.iter().any(names_bystander));
+    let noun = path.iter().rposition(|it| is_among(ORDERS, it) || is_among(CHARGES, it));
+    let after_noun = |names| path.windows(2).find(|it| is_among(names, &it[0])).map(|it| &*it[1]);
+    let mut api = if is_stripe { Api::Stripe } else { Api::Http };
+    let mut order = fields.get(ORDER_FIELDS).or(after_noun(ORDERS).filter(|it| !CHARGES.contains(it)));
+    let charge = match method {
+        "POST" | "PUT" if is_notice && !is_stripe => return Ok(Start::Elsewhere(200)),
+        "POST" if charges && !names_bystander(&host) => {
+            let is_intent = path.last().is_some_and(|it| it == "paymentintents");
+            let is = |name, value: &str| fields.get(&[name]).is_some_and(|it| it.eq_ignore_ascii_case(value));
+            if is_intent && !is("confirm", "true") || is("capture", "false") || is("capturemethod", "manual") {
+                return Err("a payment in two steps is not simulated: confirm and capture it at once".into());
+            }
+            let amount = fields.get(&["amount"]).map(|it| it.parse::<f64>().unwrap_or(0.0));
+            if amount.is_some_and(|amount| amount.is_nan() || amount <= 0.0) {
+                return Ok(Start::Elsewhere(400));
+            }
+            let key = head.get(KEY_HEADERS).or(fields.get(KEY_FIELDS)).map(String::from);
+            // Stripe compares all parameters.
+            let terms = if is_stripe { xxh3_64(body) } else { amount.map_or(0, f64::to_bits) };
+            Some(Charge { key, terms: Some(terms) })
+        }
+        "GET" if !is_stripe && noun.is_some() && !is_notice => {
+            if order.is_none() {
+                (order, api) = (Some(after_noun(CHARGES).ok_or_else(unknown)?), Api::HttpPayment);
+            }
+            None
+        }
+        _ => return Err(unknown()),
+    };
+    let order = order.map(order_in).transpose()?;
+    let token = head.get(TOKENS).or(fields.get(TOKENS)).map(str::parse).transpose();
+    let Ok(token) = token else { return Ok(Start::Elsewhere(400)) };
+    Ok(Start::Bank(BankRequest { order, token, charge, api, host }))
+}
+
+/// Reads `42`, `order-42` or `ORD00042`.
+fn order_in(name: &str) -> Result<PaymentId, String> {
+    let number = name.trim_matches(|c: char| !c.is_ascii_digit()).parse();
+    number.map(PaymentId).map_err(|_| format!("the bank knows orders by their number, and '{name}' has none or several"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn post(url: &str, headers: &[(&str, &str)], body: &str) -> Result<Start, String> {
+        let headers = headers.iter().map(|(name, value)| ((*name).into(), (*value).into()));
+        route("POST", url, headers.collect(), body.as_bytes())
+    }
+
+    /// Returns the order and the key of a charge.
+    fn charge(routed: Result<Start, String>) -> (Option<u32>, Option<String>) {
+        let Ok(Start::Bank(BankRequest { order, charge: Some(charge), .. })) = routed else {
+            panic!("{routed:?} is no charge")
+        };
+        (order.map(|it| it.0), charge.key)
+    }
+
+    #[test]
+    fn a_key_is_found_wherever_providers_take_it() {
+        const URL: &str = "https://bank.example/v1/charges";
+        for routed in [
+            post(URL, &[("idempotency-key", "k")], r#"{"order": 7}"#),
+            post(URL, &[("X-Idempotency-Key", "k")], "metadata%5Border_id%5D=order-7"),
+            post(URL, &[], r#"{"idempotencyKey": "k", "metadata": {"orderId": "7"}}"#),
+            post("http://psp/orders/7/pay/?idempotency_key=k", &[], ""),
+        ] {
+            assert_eq!(charge(routed), (Some(7), Some("k".into())));
+        }
+        let other_names = post(URL, &[("X-Request-Id", "k"), ("Idempotency-Key", "")], "");
+        assert_eq!(charge(other_names), (None, None));
+    }
+
+    #[test]
+    fn only_notices_are_taken_for_harmless() {
+        for url in ["https://mail.example/send", "https://bank.example/payments/7/receipt"] {
+            assert_eq!(post(url, &[], ""), Ok(Start::Elsewhere(200)));
+        }
+        for url in [
+            "https://backup.example/debit",
+            "https://bank.example/refunds",
+            "https://hooks.example/payments",
+            "https://api.stripe.com/v1/payment_intents",
+        ] {
+            assert!(post(url, &[], "").is_err(), "{url}");
+        }
+    }
+
+    #[test]
+    fn a_body_that_makes_no_sense_is_a_bad_request() {
+        for body in [r#"{"amount": -1}"#, r#"{"amount": "ten"}"#, "{'amount': 1}"] {
+            let routed = post("http://bank/charges", &[("Content-Type", "application/json")], body);
+            assert_eq!(routed, Ok(Start::Elsewhere(400)));
+        }
+    }
+}
