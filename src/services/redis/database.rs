@@ -13,6 +13,8 @@ use super::value::Value;
 pub(super) enum Role {
     /// A master's clients: looking up an expired key removes it, and the removal is replicated.
     Master,
+    /// A user's program: a master's client that has selected this database.
+    Program { db: u8 },
     /// A replica's clients: they see no expired keys, but only the master removes them.
     Replica,
     /// Replayed effects: they apply whatever the clock says.
@@ -39,6 +41,10 @@ impl<'a> Database<'a> {
     ) -> Self {
         let effects = Effects::default();
         Self { values, deadlines, role, effects, changed: false, propagated_as: None }
+    }
+
+    pub(super) fn role(&self) -> Role {
+        self.role
     }
 
     /// Whether clients may only read.

@@ -8,6 +8,7 @@
 use std::fmt;
 
 use super::bytes::{Bytes, Key};
+use super::commands;
 use super::request::Request;
 
 /// A command with the same effect wherever it is replayed.
@@ -65,6 +66,16 @@ impl Effect {
                 Some((channel, message))
             }
             _ => None,
+        }
+    }
+
+    /// Whether this changed a key, as `WATCH` sees it. `existed` is of the time before.
+    pub(super) fn touches(&self, key: &Key, existed: bool) -> bool {
+        let Some(name) = self.words.first() else { return false };
+        match name.to_ascii_lowercase().as_slice() {
+            b"flushall" => existed,
+            b"del" | b"unlink" if !existed => false,
+            _ => commands::names(self.request(0).arguments(), key),
         }
     }
 

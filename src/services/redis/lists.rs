@@ -204,12 +204,12 @@ pub(super) fn brpop(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 fn pop_first(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
     let (timeout, keys) = call.arguments[1..].split_last().ok_or_else(Reply::syntax_error)?;
     timeout_ms(timeout)?;
-    for key in keys {
+    for (key, as_sent) in keys.iter().zip(&call.as_sent[1..]) {
         if let Some(mut items) = list(database, key)? {
             let item = end.pop(&mut items);
             keep(database, key, items);
             database.propagate_as(Effect::verbatim(&[end.pop_command().into(), key.clone()]));
-            return Ok(Reply::Array(vec![Reply::bulk(key), Reply::bulk(item)]));
+            return Ok(Reply::Array(vec![Reply::bulk(as_sent), Reply::bulk(item)]));
         }
     }
     Ok(Reply::NoArray)

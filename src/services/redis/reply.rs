@@ -44,6 +44,20 @@ impl Reply {
         matches!(self, Self::Error(_))
     }
 
+    /// Says what is not modelled, or which limit of ours was reached, if this reply or one inside it is such a refusal.
+    /// A script that meets one ends with it, whatever it catches.
+    pub(crate) fn gap(&self) -> Option<String> {
+        match self {
+            // Only our own errors have our name in them.
+            Self::Error(text) => {
+                let text = String::from_utf8_lossy(text.strip_prefix(b"ERR ")?);
+                text.contains("Faultline").then(|| format!("in Redis, {text}"))
+            }
+            Self::Array(items) => items.iter().find_map(Self::gap),
+            _ => None,
+        }
+    }
+
     pub(super) fn wrong_type() -> Self {
         Self::Error("WRONGTYPE Operation against a key holding the wrong kind of value".into())
     }
@@ -69,9 +83,14 @@ impl Reply {
         Self::Error("READONLY You can't write against a read only replica.".into())
     }
 
-    /// The only answer that is not Redis's own: for real commands that this model lacks.
+    /// A gap: something real that this model lacks.
     pub(super) fn not_modelled(what: &str) -> Self {
         Self::error(format!("'{what}' is not modelled by Faultline"))
+    }
+
+    /// A gap: `what` exceeds a limit that Redis does not have.
+    pub(super) fn too_much(what: &str) -> Self {
+        Self::error(format!("{what}, which is more than Faultline allows"))
     }
 
     fn write_indented(&self, f: &mut fmt::Formatter<'_>, indent: usize) -> fmt::Result {

@@ -150,7 +150,7 @@ fn a_script_that_never_ends_or_grows_is_ended() {
         ("return (('x'):rep(1e6):gsub('x', ('y'):rep(1e6)))", "too long"),
         ("local function f() return 1 + f() end return f()", "stack overflow"),
         ("local t = {} t[1] = t return t", "nested 10 deep"),
-        ("for i = 1, 2000 do redis.call('incr', 'n') end", "at most 1000 commands"),
+        ("for i = 1, 2000 do redis.call('incr', 'n') end", "over 1,000 commands"),
     ] {
         let reply = server.request(&Request::new(["EVAL", script, "0"]));
         assert!(reply.contains("(error) ERR ") && reply.contains(why), "{script}: {reply}");

@@ -8,7 +8,7 @@ use super::reply::Reply;
 use super::request::Request;
 
 /// What a client has sent since `MULTI`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Transaction {
     #[default]
     None,
@@ -56,9 +56,14 @@ impl Transaction {
     }
 
     fn queue(&mut self, request: &Request) -> Reply {
-        if let Err(error) = commands::check(request.arguments()) {
-            return self.refuse(error);
+        match commands::check(request.arguments()) {
+            Ok(()) => self.push(request),
+            Err(error) => self.refuse(error),
         }
+    }
+
+    /// Queues a request that the caller has checked.
+    pub(super) fn push(&mut self, request: &Request) -> Reply {
         if let Self::Queued(requests) = self {
             requests.push(request.clone());
         }

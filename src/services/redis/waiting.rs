@@ -43,7 +43,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
     ) -> Served<C> {
         let (reply, effects) = keyspace.perform(deadlines, request);
         let mut served = Served { replies: Vec::new(), effects: vec![effects] };
-        if reply == Reply::NoArray && !keys(request).is_empty() {
+        if would_wait(request, &reply) {
             self.clients.push((client, request.clone()));
         } else {
             served.replies.push((client, reply));
@@ -62,10 +62,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         let (mut replies, mut effects, mut filled) = (Vec::new(), Effects::default(), Vec::new());
         for request in requests {
             let (reply, done) = keyspace.perform(deadlines, request);
-            // `BLMOVE` has another nil for a client that may not wait than for one that has waited in vain.
-            let is_move =
-                matches!(request.arguments(), [name, ..] if name.eq_ignore_ascii_case(b"BLMOVE"));
-            replies.push(if is_move && reply == Reply::NoArray { Reply::NIL } else { reply });
+            replies.push(without_waiting(request, reply));
             effects.0.extend(done.0);
             self.find_filled(keyspace, &mut filled);
         }
@@ -123,6 +120,17 @@ impl<C: Clone + PartialEq> Waiting<C> {
 pub fn patience_ms(request: &Request) -> Option<u64> {
     let timeout = request.arguments().last()?;
     timeout_ms(timeout).ok().filter(|ms| *ms > 0)
+}
+
+/// Whether a client waits in place of getting this reply from the keyspace.
+pub(super) fn would_wait(request: &Request, reply: &Reply) -> bool {
+    *reply == Reply::NoArray && !keys(request).is_empty()
+}
+
+/// The reply for a client that may not wait. `BLMOVE` has another nil then than after waiting in vain.
+pub(super) fn without_waiting(request: &Request, reply: Reply) -> Reply {
+    let is_move = matches!(request.arguments(), [name, ..] if name.eq_ignore_ascii_case(b"BLMOVE"));
+    if is_move && reply == Reply::NoArray { Reply::NIL } else { reply }
 }
 
 /// The lists that a request would wait for; none if it never waits.

@@ -58,12 +58,15 @@ pub(super) fn run(
     loop {
         match task.next() {
             Next::Asks(_) if task.replies.len() == MOST_COMMANDS => {
-                let why = format!("Faultline runs at most {MOST_COMMANDS} commands of a script");
-                return Err(Reply::error(why));
+                return Err(Reply::too_much("this script calls over 1,000 commands"));
             }
             Next::Asks(command) => {
                 let answer = commands::run_in_script(database, &command);
-                task.replies.push(answer.unwrap_or_else(|error| error));
+                let reply = answer.unwrap_or_else(|error| error);
+                if reply.gap().is_some() {
+                    return Err(reply);
+                }
+                task.replies.push(reply);
             }
             Next::Ends(error @ Reply::Error(_)) => return Err(error),
             Next::Ends(reply) => return Ok(reply),
@@ -118,7 +121,9 @@ impl Task {
     #[cfg(target_arch = "wasm32")]
     fn find_next(&self, request: &[u8]) -> Next {
         let answer = INTERPRETER.get().and_then(|interpreter| Next::read(&interpreter(request)?));
-        answer.unwrap_or_else(|| Next::Ends(Reply::error("the browser stopped this script")))
+        answer.unwrap_or_else(|| {
+            Next::Ends(Reply::error("the browser stopped this script for Faultline"))
+        })
     }
 
     fn write(&self) -> Vec<u8> {
