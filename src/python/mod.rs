@@ -20,6 +20,7 @@ mod modules;
 mod names;
 mod nesting;
 mod operators;
+pub(crate) mod pasted;
 mod statements;
 mod value;
 
