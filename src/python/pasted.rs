@@ -98,7 +98,7 @@ fn replace_odd_spaces(lines: &mut [String]) {
     }
 }
 
-/// Removes a gutter, if every line has the next number and one of them stands before `def` or `import`.
+/// Removes a gutter, if every line has the next number and one of them stands before `def`, `import` or a prompt.
 fn remove_line_numbers(lines: &mut [String]) {
     let numbered = lines.iter().enumerate().filter(|(_, line)| !is_blank(line));
     let numbered = numbered.map(|(at, line)| Some((at, split_number(line)?)));
@@ -107,8 +107,7 @@ fn remove_line_numbers(lines: &mut [String]) {
     let places = places(lines);
     let is_no_python = numbered.iter().any(|&(at, (_, code))| {
         let begins_with = |word| code.trim_start().starts_with(word);
-        places[at] != Place::String
-            && ["def ", "async def ", "import "].into_iter().any(begins_with)
+        places[at] != Place::String && ["def ", "import ", ">>> "].into_iter().any(begins_with)
     });
     if !counts_up || !is_no_python {
         return;
