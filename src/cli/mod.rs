@@ -2,6 +2,7 @@
 
 mod clients;
 mod compare;
+mod cpython;
 mod encoding;
 mod experiment;
 mod explore;
@@ -12,6 +13,7 @@ mod linearizable;
 mod list;
 mod page;
 mod progress;
+mod real_python;
 mod report;
 mod run;
 pub mod serve;
@@ -40,7 +42,8 @@ Exit codes:
   0  every law holds, every expectation is met, and every fault of the script happened
   1  a law is broken, an expectation is not met, the compared runs differ, or the history is not
      linearizable
-  2  the request is invalid or failed; or no law broke, but a fault of the script never happened
+  2  the request is invalid or failed; a program needs something that is not simulated; or no law
+     broke, but a fault of the script never happened
   3  a search gave up or was stopped before it had an answer, or random runs found nothing";
 
 /// Real payment protocols over a simulated network.

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use clap::Args;
 
+use super::real_python::PythonOption;
 use super::report::RunReport;
 use super::source::{Changes, Source, complain_of, refusal};
 use super::{Outcome, complain, language, text, write_json};
@@ -20,6 +21,8 @@ pub(super) struct Run {
     script: String,
     #[command(flatten)]
     changes: Changes,
+    #[command(flatten)]
+    python: PythonOption,
     /// Print JSON
     #[arg(long)]
     json: bool,
@@ -43,7 +46,7 @@ pub(super) struct Show {
 
 impl Run {
     pub(super) fn play(&self) -> Result<Show, String> {
-        let (script, as_written) = Source::read(&self.script)?.with(&self.changes)?;
+        let (script, as_written) = Source::read_for(&self.script, &self.python)?.with(&self.changes)?;
         let mut performance = script.play();
         if !as_written {
             performance.unmet.clear();

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use serde::Serialize;
 
+use super::real_python::PythonOption;
 use super::source::{Changes, Source, play};
 use super::{Outcome, language, write_json};
 use crate::engine::Timeline;
@@ -23,6 +24,8 @@ pub(super) struct Why {
     law: Option<String>,
     #[command(flatten)]
     changes: Changes,
+    #[command(flatten)]
+    python: PythonOption,
     /// Output language: `en` or `zh`
     #[arg(long, default_value = "en", value_parser = language)]
     lang: Lang,
@@ -58,6 +61,9 @@ struct AccountReport {
     spare: Vec<u32>,
     /// Whether the run was repeated without each of the causes.
     thorough: bool,
+    /// For a program: what the breach takes, the lines to blame, and the cure.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    advice: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -79,7 +85,7 @@ struct LinkReport {
 
 impl Why {
     pub(super) fn answer(&self) -> Result<Answer, String> {
-        let (script, _) = Source::read(&self.script)?.with(&self.changes)?;
+        let (script, _) = Source::read_for(&self.script, &self.python)?.with(&self.changes)?;
         let laws = script.setup.open().laws();
         let law = self.law.as_deref().map(|name| law_named(name, laws)).transpose()?;
         let timeline = play(&script)?;
@@ -136,7 +142,8 @@ impl Answer {
                 writeln!(out, "                   {}", said.note)?;
             }
         }
-        let remarks = words::why::remarks(self.lang, account);
+        let advice = words::diagnosis::advice(self.lang, &self.timeline, account.law);
+        let remarks = [advice, words::why::remarks(self.lang, account)].concat();
         if !remarks.is_empty() {
             writeln!(out)?;
         }
@@ -177,6 +184,7 @@ impl Answer {
             past: account.past.clone(),
             spare: account.spare.clone(),
             thorough: account.thorough,
+            advice: words::diagnosis::advice(self.lang, &self.timeline, account.law),
         }
     }
 }

@@ -69,6 +69,9 @@ fn undisturbed(setup: &Setup) -> Option<Timeline> {
 
 pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     let run = undisturbed(setup)?;
+    if let Some(gap) = gap(&run) {
+        return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
+    }
     let broken = judge(&run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
     let charged = (1..=run.len()).find(|step| {
         run.record(*step)
@@ -78,7 +81,10 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
         let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(&run, step));
         exception(&run, step).or(denied)
     };
-    Some(Failure { law: broken.law, raised: (1..=run.len()).find_map(first) })
+    let raised = (1..=run.len()).find_map(first);
+    // To charge twice without a fault is a verdict, which the search gives.
+    let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
+    (!is_verdict).then_some(Failure { law: broken.law, raised })
 }
 
 /// A program that has an order charged, and says that it is not paid.
@@ -112,10 +118,20 @@ pub fn last_exception(run: &Timeline) -> Option<Raised> {
 
 /// The one that left the program in a step.
 pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
+    told(run, step, "raises")
+}
+
+/// Returns the first thing in a run that is not simulated. What follows it says nothing about the real program.
+pub(crate) fn gap(run: &Timeline) -> Option<Raised> {
+    told(run, run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize, "cannot-tell")
+}
+
+/// Reads what a step with this event tells the gateway: `500 line 12: KeyError: 'token'`.
+fn told(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
     let record = run.record(step)?;
-    let line = record.events.iter().find(|event| event.verb.name == "raises")?.number("line")?;
-    // It tells the gateway `500 line 12: KeyError: 'token'`.
-    let (_, error) = record.sent.last()?.text.split_once(": ")?;
+    let line = record.events.iter().find(|event| event.verb.name == verb)?.number("line")?;
+    let after = format!(" line {line}: ");
+    let (_, error) = record.sent.iter().rev().find_map(|sent| sent.text.split_once(&after))?;
     Some(Raised { line: line as u32, error: error.into() })
 }
 

@@ -180,8 +180,13 @@ impl Search {
     }
 
     fn title(&self) -> (Text, Tone) {
+        if self.survey.gap().is_some() {
+            return (Text::new("Cannot tell", "无法判断"), Tone::Open);
+        }
+        if self.survey.breaches().next().is_some() {
+            return (BREAKS, Tone::Bad);
+        }
         match self.survey.answer().map(|answer| answer.outcome) {
-            Some(Outcome::Broken(_)) => (BREAKS, Tone::Bad),
             Some(Outcome::Holds) if say::unshown_mistake(&self.survey).is_none() => {
                 let blocks = Text::new("It holds, but it can block", "成立，但可能阻塞");
                 self.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
@@ -238,7 +243,8 @@ impl Job for Search {
     }
 
     fn visit(&self) -> Option<Place> {
-        self.place(self.survey.worst_breach()?.1)
+        let gap = self.survey.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
+        self.place(gap.or_else(|| Some(self.survey.worst_breach()?.1))?)
     }
 
     fn par(&self) -> Option<u32> {
@@ -252,10 +258,12 @@ impl Job for Search {
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
         sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
         let mut buttons = vec![button(lang, OTHER, self.again.clone())];
-        if let (Some((_, law)), Some(place)) = (self.survey.worst_breach(), self.visit()) {
+        if let (Some((finding, law)), Some(place)) = (self.survey.worst_breach(), self.visit()) {
+            let remedy = say::remedy(lang, &self.survey, finding, law).into_iter();
+            sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
             buttons.insert(0, why_button(lang, law, place.run));
-        } else {
+        } else if self.survey.gap().is_none() {
             buttons.push(random::button(lang));
         }
         let mut rows: Vec<Item> =

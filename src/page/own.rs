@@ -6,7 +6,9 @@ use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 use crate::engine::program::{self, Failure, Raised, fails_undisturbed, script_of, script_of_sql};
+use crate::ledger::Law;
 use crate::protocols::wallet;
+use crate::words::diagnosis::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -22,6 +24,9 @@ pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
     let failure = fails_undisturbed(run.look().setup());
     match failure {
         None => Ok(run),
+        Some(Failure { law, raised: Some(Raised { line, error }) }) if law == Law::EVERY_LINE_IS_SIMULATED => {
+            Err(Trouble { line: line as usize, column: 1, what: cannot_tell(lang, &Raised { line: 0, error }) })
+        }
         Some(Failure { raised: Some(Raised { line, error }), .. }) => {
             Err(Trouble { line: line as usize, column: 1, what: error })
         }

@@ -53,6 +53,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "experiments",
             "figure",
             "mutated",
+            "python",
             "kernel",
             "checker",
             "linearizability",

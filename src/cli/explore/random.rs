@@ -7,6 +7,7 @@ use crate::cli::interrupt;
 use crate::cli::progress::ProgressLine;
 use crate::engine::Timeline;
 use crate::engine::explore::{Question, RandomRuns, Way};
+use crate::ledger::Law;
 use crate::words::explore::with_commas;
 use crate::words::{Lang, survey as say};
 
@@ -46,7 +47,7 @@ pub(super) fn run(
     };
     let title = format!("Found by random runs: {} broken", found.laws[0].name);
     Ok(ExploreReport {
-        verdict: "broken",
+        verdict: if law == Some(Law::EVERY_LINE_IS_SIMULATED) { "cannot-tell" } else { "broken" },
         law: law.map(|law| law.name),
         faults: found.faults.total(),
         script: Some(script(&found, from, &title)?),

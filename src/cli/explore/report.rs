@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 
 use crate::checker::Why;
+use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
 use crate::engine::Timeline;
 use crate::engine::explore::{self, Finding, Found, Happened, Purpose, Question, Survey, Way};
@@ -15,11 +16,14 @@ use crate::words::{Lang, survey as say};
 /// `explore --json` prints this.
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
-    /// `broken`, `holds` or `unfinished`.
+    /// `broken`, `holds`, `unfinished`, or `cannot-tell` if a program meets something that is not simulated.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
     pub(super) summary: String,
+    /// For a program: what the breach takes, the lines to blame, and the cure.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) advice: Vec<String>,
     pub(super) laws: Vec<LawReport>,
     pub(super) notes: Vec<String>,
     /// Runs that a limit ended early: `holds` says nothing about them.
@@ -140,7 +144,7 @@ pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<Stri
     let script = found.small_script(from, found.laws[0], title);
     let script =
         script.map_err(|why| format!("the run that was found cannot be replayed: {why:?}"));
-    Ok(script?.to_string())
+    Ok(recorded(script?).to_string())
 }
 
 fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
@@ -185,10 +189,15 @@ impl ExploreReport {
             blocking: blocking.transpose()?,
             ..ExploreReport::default()
         };
+        if let Some((finding, _)) = survey.gap() {
+            let script = finding.found().map(|found| script_of(finding, found)).transpose()?;
+            return Ok(ExploreReport { verdict: "cannot-tell", script, ..report });
+        }
         Ok(match (breach, answer.outcome) {
             (Some((finding, found)), _) => ExploreReport {
                 verdict: "broken",
                 law: Some(found.laws[0].name),
+                advice: say::remedy(Lang::En, survey, finding, found.laws[0]),
                 faults: found.faults.total(),
                 script: Some(script_of(finding, found)?),
                 ..report
@@ -207,6 +216,7 @@ impl ExploreReport {
         match self.verdict {
             "holds" => Outcome::Good,
             "broken" => Outcome::Bad,
+            "cannot-tell" => Outcome::Refused,
             _ => Outcome::Unfinished,
         }
     }
@@ -219,7 +229,7 @@ impl ExploreReport {
         let widest = |cell: fn(&LawReport) -> &str| self.laws.iter().map(|it| cell(it).len()).max();
         let [laws, verdicts] =
             [widest(|it| it.law), widest(|it| it.verdict)].map(Option::unwrap_or_default);
-        let mut lines = vec![self.summary.clone(), String::new()];
+        let mut lines = [std::slice::from_ref(&self.summary), &self.advice, &[String::new()]].concat();
         for LawReport { law, verdict, faults } in &self.laws {
             lines.push(format!("  {law:laws$}  {verdict:verdicts$}  {faults}"));
         }

@@ -4,6 +4,8 @@
 //! - If none breaks although a listed mistake is set, the search takes the [workload](super::workloads) that shows it.
 //! - What must happen in the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
 //!   and the answer can say whose crash blocks. That breaks no promise of the protocol.
+//! - A Python program that survives is searched in [other worlds](super::worlds). One that does not is searched under each
+//!   kind of fault alone, so that the answer can say what it takes. A run that meets a gap is no breach, and no proof.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -11,13 +13,15 @@ use std::rc::Rc;
 use super::workloads::Mistake;
 use super::{
     Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question, Team,
-    Way, explore,
+    Way, at_the_start, explore, explore_past_gaps, worlds,
 };
 use crate::checker::Why;
+use crate::engine::program::{Raised, gap};
 use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
+use crate::protocols::program::{Coverage, Language, Program};
 
 /// The most states of a search that nobody asked for: with time, and without.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
@@ -43,6 +47,10 @@ pub(crate) enum Purpose {
     Rest,
     /// A search under the workload that shows this mistake.
     Mistake(Mistake),
+    /// A search of a program under another setting of its world.
+    World,
+    /// A law of a program is broken already. Is one fault of this kind enough, too?
+    Alone(Fault),
     /// This node crashes. `in_doubt`: only runs count in which a bank is left waiting for a decision.
     Outage {
         node: NodeId,
@@ -63,6 +71,10 @@ pub(crate) struct Finding {
     pub(crate) part: Part,
     pub(crate) answer: Answer,
     pub(crate) cut_off: CutOff,
+    /// The run that was found, if it is of a Python program.
+    pub(crate) run: Option<Timeline>,
+    /// What that run meets that is not simulated.
+    pub(crate) gap: Option<Raised>,
 }
 
 impl Finding {
@@ -72,7 +84,7 @@ impl Finding {
 
     /// Tells whether the verdict of the survey depends on it.
     pub(crate) fn decides(&self) -> bool {
-        matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_))
+        matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_) | Purpose::World)
     }
 }
 
@@ -84,8 +96,10 @@ pub(crate) struct Survey {
     pub(crate) findings: Vec<Finding>,
     /// The parts that have not begun.
     pub(crate) planned: VecDeque<Part>,
+    /// What a Python program did in all runs, unless the search begins after a script.
+    pub(crate) coverage: Option<Coverage>,
     current: Option<(Part, Exploration)>,
-    raises_limits: bool,
+    chosen: Chosen,
     is_stopped: bool,
 }
 
@@ -111,14 +125,15 @@ impl Survey {
             }
         }
         planned.extend(outages.into_iter().flatten());
-        let (findings, raises_limits) = (Vec::new(), !chosen.under_way);
+        program_of(&from).into_iter().for_each(Program::forget_coverage);
         let mut survey = Survey {
             from,
             question,
-            findings,
+            findings: Vec::new(),
+            coverage: None,
             planned,
             current: None,
-            raises_limits,
+            chosen: chosen.clone(),
             is_stopped: false,
         };
         survey.begin_next();
@@ -138,9 +153,10 @@ impl Survey {
     }
 
     fn begin_next(&mut self) {
+        let explore = if self.first_gap().is_some() { explore_past_gaps } else { explore };
         self.current = self.planned.pop_front().map(|part| {
             let search = explore(&part.from, &part.question);
-            (part, if self.raises_limits { search.raising_limits() } else { search })
+            (part, if self.chosen.under_way { search } else { search.raising_limits() })
         });
     }
 
@@ -161,11 +177,36 @@ impl Survey {
 
     fn end_current(&mut self) {
         let Some((part, search)) = self.current.take() else { return };
-        let finding = Finding { part, answer: search.answer(), cut_off: search.cut_off() };
+        let (answer, cut_off) = (search.answer(), search.cut_off());
+        let mut finding = Finding { part, answer, cut_off, run: None, gap: None };
+        let from = Rc::clone(&finding.part.from);
+        if let Some(program) = program_of(&from) {
+            let script = finding.found().and_then(|it| it.small_script(&from, it.laws[0], "").ok());
+            finding.run = script.map(|script| script.play().timeline);
+            finding.gap = finding.run.as_ref().and_then(gap);
+            self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
+        }
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
+            if finding.run.is_some() && finding.gap.is_none() && self.breaches().next().is_none() {
+                self.planned.extend(each_fault_alone(&finding.part, found));
+            }
         }
         self.findings.push(finding);
+        self.plan_other_worlds();
+    }
+
+    /// Plans them once, when a program has survived every question that was asked.
+    fn plan_other_worlds(&mut self) {
+        let survives = |it: &Finding| it.part.purpose == Purpose::Asked && it.answer.outcome == Outcome::Holds;
+        let is_next = self.planned.iter().all(|it| it.purpose != Purpose::Asked) && self.findings.iter().all(survives);
+        let is_timed = matches!(self.question.bounds.way, Way::Timed { .. });
+        let Some(met) = self.coverage.as_ref().filter(|_| is_next && is_timed) else { return };
+        let asked: Vec<Question> = self.findings.iter().map(|it| it.part.question.clone()).collect();
+        for (setup, question) in worlds::others(self.from.setup(), &asked, met, &self.chosen).into_iter().rev() {
+            let from = at_the_start(&setup, question.bounds.way).into();
+            self.planned.push_front(Part { purpose: Purpose::World, question, from });
+        }
     }
 
     fn plan_after(&mut self, broken: &Part, found: &Found) {
@@ -173,17 +214,20 @@ impl Survey {
             Purpose::Outage { node, .. } => {
                 self.planned.retain(|it| it.purpose != Purpose::Outage { node, in_doubt: false });
             }
-            Purpose::Mistake(_) => self.planned.clear(),
+            Purpose::Mistake(_) | Purpose::World => self.planned.clear(),
+            Purpose::Alone(_) => {}
             Purpose::Asked | Purpose::Rest => {
                 let mut rest = broken.clone();
                 rest.question.laws.retain(|law| !found.laws.contains(law));
                 self.planned.push_front(rest);
                 self.planned.retain(|it| {
-                    matches!(it.purpose, Purpose::Asked | Purpose::Rest)
+                    matches!(it.purpose, Purpose::Asked | Purpose::Rest | Purpose::Alone(_))
                         && !it.question.laws.is_empty()
                 });
                 for Part { purpose, question, .. } in &mut self.planned {
-                    *purpose = Purpose::Rest;
+                    if *purpose == Purpose::Asked {
+                        *purpose = Purpose::Rest;
+                    }
                     limit_to_cheap(question);
                 }
             }
@@ -202,13 +246,26 @@ impl Survey {
         if self.is_stopped && answer.outcome == Outcome::Holds {
             answer.outcome = Outcome::Unfinished(Why::Stopped);
         }
+        if self.gap().is_some() {
+            (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
+        }
         Some(answer)
+    }
+
+    /// Returns the first search that has met something that is not simulated.
+    pub(crate) fn first_gap(&self) -> Option<(&Finding, &Raised)> {
+        self.findings.iter().find_map(|it| Some((it, it.gap.as_ref()?)))
+    }
+
+    /// Returns the gap that leaves the survey without a verdict. A breach in a run without one is a verdict.
+    pub(crate) fn gap(&self) -> Option<(&Finding, &Raised)> {
+        self.first_gap().filter(|_| self.breaches().next().is_none())
     }
 
     /// Lists the findings that break a law, the first found first.
     pub(crate) fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
-        all.filter(|(it, _)| !matches!(it.part.purpose, Purpose::Outage { .. }))
+        all.filter(|(it, _)| it.gap.is_none() && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)))
     }
 
     /// Returns the breach of the most serious law, and that law.
@@ -221,7 +278,7 @@ impl Survey {
 
     /// Lists the nodes that crashed alone, each with its last finding.
     pub(crate) fn outages(&self) -> impl Iterator<Item = (NodeId, &Finding)> {
-        self.findings.iter().filter_map(|it| match it.part.purpose {
+        self.findings.iter().filter(|it| it.gap.is_none()).filter_map(|it| match it.part.purpose {
             Purpose::Outage { node, in_doubt } if !in_doubt || it.found().is_some() => {
                 Some((node, it))
             }
@@ -234,6 +291,25 @@ impl Survey {
         let servers = self.from.world().nodes_as(Role::Server);
         self.outages().find(|(node, it)| it.found().is_some() && servers.contains(node))
     }
+}
+
+fn program_of(run: &Timeline) -> Option<&Program> {
+    run.setup().settings.program_in(Language::Python).map(|it| &**it)
+}
+
+/// Plans a search for each other kind of fault, if one fault has broken a law.
+fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
+    let Bounds { way, faults, .. } = broken.question.bounds;
+    let is_wanted = found.faults.total() == 1 && matches!(way, Way::Timed { .. });
+    let kinds = faults.kinds().filter(|kind| is_wanted && found.faults.of(*kind) == 0);
+    let alone = |fault| {
+        let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
+        let Question { laws, bounds, .. } = &mut part.question;
+        (*laws, bounds.way, bounds.faults) = (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
+        limit_to_cheap(&mut part.question);
+        part
+    };
+    kinds.map(alone).collect()
 }
 
 fn limit_to_cheap(question: &mut Question) {

@@ -2,6 +2,7 @@
 
 use super::error::{ErrorKind, ScriptError};
 use super::spelling::words;
+use super::words::is_fence;
 use crate::catalog::Setup;
 use crate::protocols::program::Program;
 
@@ -35,7 +36,9 @@ impl Brought<'_> {
         }
         // However the file was saved, its lines are the same.
         let text = self.text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        setup.settings.bring(Program::of(&text));
+        // A fence that it has not opened is that of the whole script.
+        let unfenced = text.trim_end().rsplit_once('\n').filter(|(rest, last)| is_fence(last) && !rest.lines().any(is_fence));
+        setup.settings.bring(Program::of(unfenced.map_or(&text, |(rest, _)| rest)));
         Ok(())
     }
 }

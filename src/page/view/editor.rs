@@ -22,11 +22,12 @@ const CONTRACT: Text = Text::new(
     "贴上你的代码，并定义 pay(order)。每个 worker 都会用订单号调用它。正常返回表示“已付款”；返回 False 或抛出异常时，网关会再次派单。",
 );
 const MODULES: Text = Text::new(
-    "You can import redis (with its Lock, and eval), requests, time, uuid, random, json, logging, os, contextlib, dataclasses, \
-     functools, and bank: bank.is_paid(order) and bank.charge(order, key=None, token=None). The program sees only \
-     the simulation.",
-    "可以导入 redis（含 Lock 和 eval）、requests、time、uuid、random、json、logging、os、contextlib、dataclasses、functools，以及 bank：\
-     bank.is_paid(order) 和 bank.charge(order, key=None, token=None)。程序只能接触到这个模拟环境。",
+    "You can import redis (with Lock, pipeline and eval), requests, time, datetime, uuid, random, hashlib, json, logging and a few \
+     more, and bank: bank.is_paid(order) and bank.charge(order, key=None, token=None). For threads, asyncio or other libraries, \
+     use faultline explore lock.py --python.",
+    "可以导入 redis（含 Lock、pipeline 和 eval）、requests、time、datetime、uuid、random、hashlib、json、logging 等模块，以及 bank：\
+     bank.is_paid(order) 和 bank.charge(order, key=None, token=None)。需要线程、asyncio 或其他库时，请用 \
+     faultline explore lock.py --python。",
 );
 const BEGIN_FROM: Text = Text::new("Begin from", "从示例开始");
 const CODE: Text = Text::new("Your worker in Python", "你的 Python worker");
@@ -62,7 +63,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             // The state may lag behind the text area by a letter.
             let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
-            // A program can freeze the tab, and then nothing is saved any more.
+            // Running it may take a moment, in which nothing is saved.
             memory::keep_changes();
             match own::open(lang, &area.value()) {
                 Ok(run) => {
@@ -95,7 +96,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         .setup()
         .settings
         .program_in(Language::Python)
-        .map(|program| program.text().to_owned());
+        .map(|program| program.source().to_owned());
     let text = props.code.clone().or(own).unwrap_or_else(|| recipes::ALL[0].text.to_owned());
     let marked: Vec<_> = trouble.iter().map(|it| (it.line, it.what.clone())).collect();
     let is_ready = *loaded == Some(true);

@@ -6,21 +6,31 @@ use yew::prelude::*;
 use super::laws::ask;
 use super::lesson::task;
 use super::on_click;
+use crate::engine::program::gap;
 use crate::lab::Command;
+use crate::ledger::Law;
 use crate::page::own;
 use crate::page::state::{Act, Dialog, State};
 use crate::protocols::program::recipes;
+use crate::words::diagnosis::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui};
 
 const EDIT: Text = Text::new("Edit the program", "修改程序");
 const RAN: Text = Text::new("{} has run line {}.", "{} 刚执行了第 {} 行。");
+const RECORDED: Text = Text::new(
+    "These calls were recorded with {}. Other faults need the command line.",
+    "这些调用是用 {} 录下的。要试别的故障，请用命令行。",
+);
 const PROGRAM: Text = Text::new("The program, with the line that ran", "程序，标出刚执行的那一行");
 
 pub fn listing(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let setup = run.setup();
-    let text = setup.settings.program().map_or(recipes::ALL[0].text, |program| program.text());
+    let text = setup.settings.program().map_or(recipes::ALL[0].text, |program| program.source());
+    let recorded = setup.settings.program().and_then(|program| program.versions());
+    let has_met_gap = run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some_and(|at| at as usize <= run.position());
+    let gap = gap(&run).filter(|_| has_met_gap);
     let ran = own::line_that_ran(&run);
     let raised = own::exception(&run);
     html! {
@@ -32,6 +42,12 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
             </div>
             if let Some(raised) = raised {
                 <p class="trouble" role="status"><b>{ own::in_line(lang, raised.line as usize) }</b>{ " " }{ raised.error }</p>
+            }
+            if let Some(gap) = gap {
+                <p class="trouble" role="status">{ cannot_tell(lang, &gap) }</p>
+            }
+            if let Some(versions) = recorded {
+                <p class="gloss">{ fill(RECORDED.say(lang), &[versions]) }</p>
             }
             if let Some((line, node)) = &ran {
                 <p class="gloss">{ fill(RAN.say(lang), &[node, &line.to_string()]) }</p>

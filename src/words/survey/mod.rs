@@ -1,11 +1,14 @@
 //! The answer of a survey, for the page and the command line: one line, a table of laws, and notes on the bounds.
 
 mod notes;
+mod program;
 mod rows;
 
 pub(crate) use notes::{known_mistakes, notes};
+pub(crate) use program::remedy;
 pub(crate) use rows::{Row, Standing, rows};
 
+use super::diagnosis::cannot_tell;
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;
 use super::text::fill;
@@ -22,12 +25,17 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
     let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
         return String::new();
     };
+    if let Some((_, gap)) = survey.gap() {
+        return cannot_tell(lang, gap);
+    }
     let safe = holds(lang, survey, &first.part.question.bounds);
     let verdict = match (shown, &answer.outcome) {
         (Some((finding, law)), _) => {
             let breach = breach(lang, finding, law);
+            // The other worlds of a program are not searched after a breach.
+            let is_program = finding.run.is_some();
             let is_safe =
-                first.answer.outcome == Outcome::Holds && first.part.question.laws[0] != law;
+                first.answer.outcome == Outcome::Holds && first.part.question.laws[0] != law && !is_program;
             match (law.is_of_the_end, is_safe) {
                 (true, true) => say(BUT, &[&safe, &breach]),
                 (true, false) => say(ALONE, &[&breach]),
@@ -137,6 +145,11 @@ fn with(lang: Lang, finding: &Finding) -> String {
     let Part { purpose, from, .. } = &finding.part;
     let when = match purpose {
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
+        Purpose::World => {
+            let world = from.setup().settings.changed().into_iter().map(|it| format!("{}={}", it.name, it.value));
+            let world = world.collect::<Vec<_>>().join(sep(lang));
+            return fill(Text::new("{} and {}", "设置 {1} 时，{0}").say(lang), &[takes, world]);
+        }
         // A search from the start has only the first request behind it.
         _ if from.len() > 1 => Text::new("{} after the first steps", "在已有步骤之后，{}"),
         _ => return takes,
@@ -234,6 +247,10 @@ pub(crate) fn counted_runs(lang: Lang, runs: u64) -> String {
 
 /// Says what came of random runs: the last of them has broken `law`, or none has broken any.
 pub(crate) fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
+    if law == Some(Law::EVERY_LINE_IS_SIMULATED) {
+        let words = Text::new("Cannot tell: random run {} meets a line that is not simulated.", "无法判断：第 {} 次随机运行遇到了无法模拟的行。");
+        return fill(words.say(lang), &[with_commas(runs)]);
+    }
     let Some(law) = law else {
         let words =
             Text::new("Nothing found in {}. That is no proof.", "{}都没有发现问题。但这不是证明。");

@@ -48,6 +48,13 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
         let faults = with(lang, finding);
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
+    if let Some((finding, gap)) = survey.first_gap() {
+        if law != Law::EVERY_LINE_IS_SIMULATED {
+            return Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None };
+        }
+        let faults = fill(Text::new("line {}, {}", "第 {} 行，{}").say(lang), &[gap.line.to_string(), with(lang, finding)]);
+        return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
+    }
     let judged = survey.findings.iter().rfind(|it| {
         matches!(it.part.purpose, Purpose::Asked | Purpose::Rest)
             && it.part.question.laws.contains(&law)

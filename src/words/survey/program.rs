@@ -1,0 +1,80 @@
+//! The notes about somebody's own program: what to change, or what “holds” does not cover.
+
+use crate::engine::diagnosis::diagnose;
+use crate::engine::explore::{Fault, Finding, Outcome, Purpose, Survey};
+use crate::ledger::Law;
+use crate::protocols::program::Language;
+use crate::words::diagnosis::{advice, takes};
+use crate::words::explore::{kind, sep};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+/// Says what the breach of `law` takes and what cures it, and which other single faults break the law too.
+pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -> Vec<String> {
+    let Some(run) = &finding.run else { return Vec::new() };
+    let mut notes = advice(lang, run, law);
+    let alone = survey.findings.iter().filter(|it| it.part.question.laws == [law]);
+    let alone = alone.filter_map(|it| if let Purpose::Alone(fault) = it.part.purpose { Some((fault, it)) } else { None });
+    let (mut enough, mut harmless): (Vec<String>, Vec<Fault>) = Default::default();
+    for (fault, it) in alone {
+        match it.run.as_ref().filter(|_| it.gap.is_none()) {
+            Some(run) => enough.extend(diagnose(run, law).map(|found| takes(lang, run, &found))),
+            None if it.answer.outcome == Outcome::Holds => harmless.push(fault),
+            None => {}
+        }
+    }
+    if !enough.is_empty() {
+        let words = Text::new("Each of these is enough, too: {}.", "以下任一故障也足以触发：{}。");
+        notes.push(fill(words.say(lang), &[enough.join(Text::new("; ", "；").say(lang))]));
+    }
+    if !harmless.is_empty() {
+        let kinds: Vec<&str> = harmless.into_iter().map(|it| kind(lang, it)).collect();
+        let words = Text::new("One fault of these kinds is not enough: {}.", "只出一次以下故障不会触发：{}。");
+        notes.push(fill(words.say(lang), &[kinds.join(sep(lang))]));
+    }
+    notes
+}
+
+/// Names the engine and, if no law breaks, the other worlds, the lines that never ran and the exceptions.
+pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
+    let setup = survey.from.setup();
+    let Some(program) = setup.settings.program_in(Language::Python) else { return Vec::new() };
+    let mut notes = Vec::new();
+    let mut note = |words: Text, parts: Vec<String>| {
+        notes.extend((!parts.is_empty()).then(|| fill(words.say(lang), &[parts.join(sep(lang))])));
+    };
+    note(
+        Text::new(
+            "It ran in {}. Threads switch only when they wait, in one order.",
+            "运行于 {}。线程只在等待时切换，且只有一种顺序。",
+        ),
+        program.versions().into_iter().collect(),
+    );
+    if survey.answer().is_none_or(|answer| answer.outcome != Outcome::Holds) {
+        return notes;
+    }
+    if let Some(met) = &survey.coverage {
+        let stretch = |(first, last): (u32, u32)| if first == last { first.to_string() } else { format!("{first}–{last}") };
+        note(
+            Text::new("Lines that never ran, so nothing is known of them: {}.", "从未执行、因此没有检验到的行：{}。"),
+            met.never_ran().into_iter().map(stretch).collect(),
+        );
+        let raised = |(line, class): &(u32, String)| {
+            fill(Text::new("{} in line {}", "{}（第 {} 行）").say(lang), &[class, &line.to_string()])
+        };
+        note(Text::new("Exceptions that left pay: {}.", "从 pay 抛出的异常：{}。"), met.raised.iter().map(raised).collect());
+    }
+    let own = setup.settings.changed();
+    let worlds = survey.findings.iter().filter(|it| it.part.purpose == Purpose::World);
+    let settings = worlds.flat_map(|it| it.part.from.setup().settings.changed()).filter(|it| !own.contains(it));
+    let mut settings: Vec<String> = settings.map(|it| format!("{}={}", it.name, it.value)).collect();
+    settings.dedup();
+    note(
+        Text::new(
+            "Also tried, one at a time: {}. The second order met no fault; resets and errors 5xx followed lost and late messages.",
+            "还分别尝试了：{}。第二个订单没有遇到故障；连接重置和 5xx 错误发生在消息丢失或迟到之后。",
+        ),
+        settings,
+    );
+    notes
+}
