@@ -1,15 +1,38 @@
-# Nothing is set, so programs get their defaults.
+from typing import Any
+
+import _world
+
+
+# No variable is set, so programs get their defaults.
 class _Environ:
-    def get(self, name, default=None):
+    def get(self, key: str, default: Any = None) -> Any:
+        if not isinstance(key, str):
+            raise TypeError("str expected, not " + _world.kind(key))
         return default
 
-    def __getitem__(self, name):
-        raise KeyError(name)
+    def __getitem__(self, key: str) -> str:
+        self.get(key)
+        raise KeyError(key)
+
+    def __contains__(self, key: str) -> bool:
+        return self.get(key, False)
+
+    def __len__(self) -> int:
+        return 0
+
+    def __setitem__(self, key: str, value: str) -> None:
+        _world.gap("changing os.environ")
 
 
 environ = _Environ()
 getenv = environ.get
 
 
-def getpid():
-    return 1
+def getpid() -> int:
+    return _world.call("pid")
+
+
+def urandom(size: int, /) -> bytes:
+    if size < 0:
+        raise ValueError("negative argument not allowed")
+    return bytes.fromhex(_world.unique(2 * size))

@@ -1,2 +1,8 @@
-def gethostname():
-    return _host("hostname")
+import _world
+
+error = OSError
+timeout = TimeoutError
+
+
+def gethostname() -> str:
+    return _world.call("hostname")

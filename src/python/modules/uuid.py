@@ -1,20 +1,66 @@
+from typing import Any
+
+import _world
+
+
 class UUID:
-    def __init__(self, hex):
-        self.hex = hex
+    def __init__(self, hex: str) -> None:
+        digits = hex.replace("urn:", "").replace("uuid:", "").strip("{}").replace("-", "")
+        if len(digits) != 32:
+            raise ValueError("badly formed hexadecimal UUID string")
+        if digits.strip("0123456789abcdefABCDEF"):
+            raise ValueError(f"invalid literal for int() with base 16: {digits!r}")
+        self.hex = digits.lower()
 
-    def __str__(self):
-        h = self.hex
-        return "-".join([h[:8], h[8:12], h[12:16], h[16:20], h[20:]])
+    @property
+    def bytes(self) -> Any:
+        return bytes.fromhex(self.hex)
 
-    def __repr__(self):
-        return "UUID('" + str(self) + "')"
+    @property
+    def version(self) -> int | None:
+        return int(self.hex[12], 16) if self.hex[16] in "89ab" else None
 
-    def __eq__(self, other):
+    def __str__(self) -> str:
+        digits = self.hex
+        return f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
+
+    def __repr__(self) -> str:
+        return f"UUID('{self}')"
+
+    def __eq__(self, other: object) -> bool:
         return isinstance(other, UUID) and self.hex == other.hex
 
+    def __hash__(self) -> int:
+        _world.gap("a UUID as a key of a dict or in a set")
+        return 0
 
-def uuid4():
-    return UUID(_host("unique"))
+    def __lt__(self, other: "UUID") -> bool:
+        if not isinstance(other, UUID):
+            return NotImplemented
+        return self.hex < other.hex
 
 
-uuid1 = uuid4
+def _stamped(digits: str, version: str) -> UUID:
+    return UUID(digits[:12] + version + digits[13:16] + "89ab"[int(digits[16], 16) % 4] + digits[17:32])
+
+
+def uuid1() -> UUID:
+    return _stamped(_world.call("unique"), "1")
+
+
+def uuid3(namespace: UUID, name: str) -> UUID:
+    return _stamped(_world.digest("md5", namespace.bytes + bytes(name, "utf-8")).hex(), "3")
+
+
+def uuid4() -> UUID:
+    return _stamped(_world.call("unique"), "4")
+
+
+def uuid5(namespace: UUID, name: str) -> UUID:
+    return _stamped(_world.digest("sha1", namespace.bytes + bytes(name, "utf-8")).hex(), "5")
+
+
+NAMESPACE_DNS = UUID("6ba7b8109dad11d180b400c04fd430c8")
+NAMESPACE_URL = UUID("6ba7b8119dad11d180b400c04fd430c8")
+NAMESPACE_OID = UUID("6ba7b8129dad11d180b400c04fd430c8")
+NAMESPACE_X500 = UUID("6ba7b8149dad11d180b400c04fd430c8")

@@ -1,0 +1,31 @@
+# The calls that leave the program. Only this module names the interpreter's own functions.
+from typing import Any, NoReturn
+
+call = _host  # type: ignore[name-defined]  # noqa: F821
+
+# A program waits for one thing at a time, so one channel serves all but a connection that WATCHes.
+CHANNEL = 0
+WATCHING = 1
+
+
+def gap(what: str) -> NoReturn:  # type: ignore[misc]
+    call("gap", what + " is not simulated; --python runs it with the real library")
+
+
+def digest(name: str, data: bytes) -> bytes:
+    return _digest(name, data)  # type: ignore[name-defined]  # noqa: F821
+
+
+def sleep(seconds: float) -> None:
+    call("wait", ["sleep", CHANNEL, float(seconds)])
+
+
+def unique(digits: int) -> str:
+    found = ""
+    while len(found) < digits:
+        found += call("unique")
+    return found[:digits]
+
+
+def kind(value: Any) -> str:
+    return "NoneType" if value is None else type(value).__name__

@@ -1,0 +1,50 @@
+from typing import Any
+
+import _world
+
+e = 2.718281828459045
+pi = 3.141592653589793
+inf = float("inf")
+nan = float("nan")
+
+
+def _real(x: Any) -> Any:
+    if x is None or isinstance(x, (str, bytes, list, tuple, dict)):
+        raise TypeError("must be real number, not " + _world.kind(x))
+    if not isinstance(x, (int, float)):
+        _world.gap("math with a " + _world.kind(x))
+    return x
+
+
+def trunc(x: float, /) -> int:
+    return int(_real(x))
+
+
+def floor(x: float, /) -> int:
+    return trunc(x) - 1 if trunc(x) > x else trunc(x)
+
+
+def ceil(x: float, /) -> int:
+    return trunc(x) + 1 if trunc(x) < x else trunc(x)
+
+
+def fabs(x: float, /) -> float:
+    return abs(float(_real(x)))
+
+
+def pow(x: float, y: float, /) -> float:
+    if _real(x) <= 0:
+        _world.gap("math.pow() of a number that is not positive")
+    return float(x) ** float(_real(y))
+
+
+def isnan(x: float, /) -> bool:
+    return _real(x) != x
+
+
+def isinf(x: float, /) -> bool:
+    return fabs(x) == inf
+
+
+def isfinite(x: float, /) -> bool:
+    return fabs(x) < inf
