@@ -15,8 +15,7 @@ use crate::protocols::lock::redis_server::{
 use crate::protocols::lock::{cards, event};
 use crate::protocols::program::call::Channel;
 use crate::rule;
-use crate::services::redis::session::{Session, key_in};
-use crate::services::redis::{Effects, Key, Keyspace, Reply, Request};
+use crate::services::redis::{Effects, Key, Keyspace, Reply, Request, Session, key_in};
 
 pub(super) struct Redis {
     pub persistence: Persistence,
