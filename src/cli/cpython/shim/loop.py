@@ -1,0 +1,138 @@
+"""The event loop of asyncio: the real one, on our sockets and with the world's timers."""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import selectors
+import socket
+import sys
+from typing import Any
+
+from . import clocks, frames, sockets, threads
+from .channels import Channel
+from .frames import patch
+
+_numbers = itertools.count(1)
+
+
+class Numbered:
+    """Hashes by age rather than by address, so that a set of tasks has the same order in every replay."""
+
+    _number = 0
+
+    def __hash__(self) -> int:
+        self._number = self._number or next(_numbers)
+        return self._number
+
+
+class Future(Numbered, asyncio.Future):  # type: ignore[type-arg]
+    pass
+
+
+class Task(Numbered, asyncio.Task):  # type: ignore[type-arg]
+    line = 0
+    """The line of the program that started it."""
+
+
+class Selector(selectors.SelectSelector):
+    """Waits until a socket is ready, or a timer or another thread has given the loop something to do."""
+
+    def __init__(self, loop: Any) -> None:
+        super().__init__()
+        self._loop = loop
+
+    def _select(self, readers: Any, writers: Any, _errors: Any, timeout: float | None) -> tuple[Any, Any, Any]:
+        if timeout != 0:
+            threads.wait(lambda: bool(self._loop._ready or writers or sockets.readable(readers)))
+        return sockets.readable(readers), list(writers), []
+
+
+class Loop(asyncio.SelectorEventLoop):
+    """Gives each timer a channel of its own, so that the loop itself never needs the clock."""
+
+    _ready: Any
+
+    def __init__(self, selector: object = None) -> None:
+        self._timers: dict[int, Channel] = {}
+        self._has_deadlines = False
+        super().__init__(Selector(self))
+
+    def time(self) -> float:
+        caller = sys._getframe(1)
+        if frames.package_of(caller) in frames.own_packages:
+            self._has_deadlines = True
+        return clocks.monotonic.read(caller)
+
+    def call_later(self, delay: float, callback: Any, *arguments: Any, context: Any = None) -> asyncio.TimerHandle:  # type: ignore[override]
+        return self._start_timer(delay, callback, arguments, context)
+
+    def call_at(self, when: float, callback: Any, *arguments: Any, context: Any = None) -> asyncio.TimerHandle:  # type: ignore[override]
+        # A library has just computed `when` from the estimate. The program may have done so long ago.
+        is_old = self._has_deadlines and _is_programs_deadline()
+        now = clocks.monotonic.exact() if is_old else clocks.monotonic.estimate
+        return self._start_timer(when - now, callback, arguments, context)
+
+    def _start_timer(self, seconds: float, callback: Any, arguments: Any, context: Any) -> asyncio.TimerHandle:
+        if self.is_closed():
+            raise RuntimeError("Event loop is closed")
+        handle = asyncio.TimerHandle(clocks.monotonic.estimate + seconds, callback, arguments, self, context)
+
+        def fire(_event: object) -> None:
+            del self._timers[id(handle)]
+            self._ready.append(handle)
+
+        if seconds <= 0:
+            self._ready.append(handle)
+        elif seconds != float("inf"):
+            is_sleep = callback is vars(asyncio.futures)["_set_result_unless_cancelled"]
+            self._timers[id(handle)] = channel = Channel(fire)
+            channel.start_timer("sleep" if is_sleep else "timeout", seconds)
+        return handle
+
+    def _timer_handle_cancelled(self, handle: asyncio.TimerHandle) -> None:
+        if channel := self._timers.pop(id(handle), None):
+            channel.close()
+
+    def close(self) -> None:
+        super().close()
+        while self._timers:
+            self._timers.popitem()[1].close()
+
+    def create_future(self) -> Any:
+        return Future(loop=self)
+
+    def create_task(self, coro: Any, **options: Any) -> Any:  # type: ignore[override]
+        if self.get_task_factory() or self.is_closed():
+            return super().create_task(coro, **options)
+        task = Task(coro, loop=self, **options)
+        task.line = frames.here().line
+        return task
+
+    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:  # type: ignore[override]
+        return socket.getaddrinfo(host, port, **options)
+
+    def _ignore(self, *_: object) -> Any:
+        pass
+
+    # No signal comes, and the selector sees by itself when another thread adds work.
+    _make_self_pipe = _close_self_pipe = _write_to_self = add_signal_handler = _ignore  # type: ignore[assignment]
+
+
+def _is_programs_deadline() -> bool:
+    """Tells whether the nearest caller outside of asyncio and anyio is the program."""
+    packages = (frames.package_of(frame) for frame in frames.stack())
+    passing = ("_faultline", "asyncio", "anyio", "async_timeout", "contextlib")
+    return next((package for package in packages if package not in passing), "") in frames.own_packages
+
+
+def _line_of_task() -> int:
+    loop = asyncio._get_running_loop()
+    return getattr(loop and asyncio.current_task(loop), "line", 0)
+
+
+def install() -> None:
+    frames.line_of_task = _line_of_task
+    patch(asyncio, new_event_loop=Loop, SelectorEventLoop=Loop, EventLoop=Loop)
+    patch(asyncio.events, new_event_loop=Loop)
+    patch(vars(asyncio.unix_events)["_UnixDefaultEventLoopPolicy"], _loop_factory=Loop)

@@ -1,0 +1,28 @@
+//! The engine on systems without `fork`, where it only says so.
+
+use std::path::Path;
+
+use crate::python::{Paused, Reply};
+
+const NO_FORK: &str =
+    "--python needs fork(), which Windows lacks: run Faultline in WSL, or leave --python out";
+
+pub(in crate::cli) struct CPython;
+
+impl CPython {
+    pub(in crate::cli) fn start(
+        _python: &Path,
+        _file: Option<&Path>,
+        _text: &str,
+    ) -> Result<CPython, String> {
+        Err(NO_FORK.into())
+    }
+
+    pub(in crate::cli) fn versions(&self) -> String {
+        String::new()
+    }
+
+    pub(in crate::cli) fn run(&self, _replies: &[Reply]) -> Paused {
+        Paused::dead(NO_FORK)
+    }
+}
