@@ -9,7 +9,7 @@ import socket
 import sys
 from typing import Any
 
-from . import clocks, frames, sockets, threads
+from . import clocks, frames, sockets
 from .channels import Channel
 from .frames import patch
 
@@ -42,10 +42,8 @@ class Selector(selectors.SelectSelector):
         super().__init__()
         self._loop = loop
 
-    def _select(self, readers: Any, writers: Any, _errors: Any, timeout: float | None) -> tuple[Any, Any, Any]:
-        if timeout != 0:
-            threads.wait(lambda: bool(self._loop._ready or writers or sockets.readable(readers)))
-        return sockets.readable(readers), list(writers), []
+    def _select(self, readers: Any, writers: Any, _errors: Any, timeout: float | None) -> Any:
+        return sockets.choose(readers, writers, timeout, lambda: self._loop._ready)
 
 
 class Loop(asyncio.SelectorEventLoop):

@@ -9,10 +9,9 @@ import os
 import select
 import selectors
 import socket
-import ssl
 import weakref
 import zlib
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from . import calls, threads, tls
@@ -21,7 +20,9 @@ from .frames import patch
 from .http1 import REQUEST_LINE, Http
 from .resp import Redis
 
-_numbers = itertools.count(1000)
+FIRST_DESCRIPTOR = 1000
+
+_numbers = itertools.count(FIRST_DESCRIPTOR)
 _sockets: weakref.WeakValueDictionary[int, Socket] = weakref.WeakValueDictionary()
 _hosts: dict[str, str] = {}
 """The names behind the addresses that `gethostbyname` made up."""
@@ -216,27 +217,32 @@ class Socket(tls.Session):
 
     setsockopt = shutdown = bind = do_handshake = _ignore
 
-    def __getattr__(self, name: str) -> Any:
-        if not name.startswith("_") and hasattr(ssl.SSLSocket, name):
-            calls.gap(f"socket.{name} is not simulated")
-        raise AttributeError(name)
 
-
-def find(file: Any) -> Socket | None:
+def _find(file: Any) -> Socket | None:
     """Finds the socket for a descriptor, or for an object that has one. Returns None if it is gone."""
     number = file if isinstance(file, int) else file.fileno()
-    if 0 <= number < 1000:
+    if 0 <= number < FIRST_DESCRIPTOR:
         calls.gap("waiting for a file or a pipe is not simulated")
     return _sockets.get(number)
 
 
-def readable(files: Iterable[Any]) -> list[Any]:
-    return [file for file in files if (found := find(file)) is None or found.is_readable()]
+def choose(readers: Any, writers: Any, timeout: float | None, is_woken: Callable[[], object] = bool) -> Any:
+    """Does what `select.select` does, but also returns once `is_woken()`."""
+    found = [(file, _find(file)) for file in readers]
+
+    def readable() -> list[Any]:
+        return [file for file, sock in found if sock is None or sock.is_readable()]
+
+    if timeout != 0 and not (writers or readable() or is_woken()):
+        for _, sock in found:
+            if sock:
+                sock.expect_answer()
+        threads.wait(lambda: bool(readable() or is_woken()), timeout)
+    return readable(), list(writers), []
 
 
-def _select(readers: Any, writers: Any, _errors: Any, timeout: float | None = None) -> tuple[Any, Any, Any]:
-    threads.wait(lambda: bool(writers or readable(readers)), timeout)
-    return readable(readers), list(writers), []
+def _select(readers: Any, writers: Any, _errors: Any, timeout: float | None = None) -> Any:
+    return choose(readers, writers, timeout)
 
 
 def _address_of(host: str) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ssl
 from typing import Any
 
+from . import calls
 from .frames import patch
 
 HELLO = b"\x16"
@@ -33,6 +34,17 @@ class Session:
 
     def pending(self) -> int:
         return 0
+
+    def get_channel_binding(self, kind: str = "tls-unique") -> None:
+        return None
+
+    def shared_ciphers(self) -> None:
+        return None
+
+    def __getattr__(self, name: str) -> Any:
+        if not name.startswith("_") and hasattr(ssl.SSLSocket, name):
+            calls.gap(f"socket.{name} is not simulated")
+        raise AttributeError(name)
 
 
 class BufferedSession(Session):
