@@ -47,7 +47,7 @@ pub(super) fn sum(value: i64, increment: i64) -> Result<i64, Reply> {
         .ok_or_else(|| Reply::error("increment or decrement would overflow"))
 }
 
-/// `DEL key [key ...]`: returns how many existed.
+/// `DEL key [key ...]` and `UNLINK key [key ...]`: return how many existed.
 pub(super) fn del(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     count(call, |key| {
         let existed = database.contains(key);

@@ -1,14 +1,18 @@
-//! The commands for counters in a hash, which locks with several holds are made of.
+//! The commands for hashes. Fields stay in the order in which they came, as in Redis's small hashes; in large ones
+//! Redis has no defined order.
 
 use super::bytes::{Bytes, Key};
 use super::commands::{Answer, Call};
 use super::database::Database;
 use super::generic::sum;
-use super::integer::integer;
+use super::integer::{integer, parse_integer};
 use super::reply::Reply;
 use super::value::Value;
 
-fn hash(database: &mut Database<'_>, key: &Key) -> Result<Vec<(Bytes, i64)>, Reply> {
+type Fields = Vec<(Bytes, Bytes)>;
+
+/// A missing key is an empty hash.
+fn hash(database: &mut Database<'_>, key: &Key) -> Result<Fields, Reply> {
     match database.lookup(key) {
         None => Ok(Vec::new()),
         Some(Value::Hash(fields)) => Ok(fields),
@@ -16,32 +20,104 @@ fn hash(database: &mut Database<'_>, key: &Key) -> Result<Vec<(Bytes, i64)>, Rep
     }
 }
 
-fn number(database: &mut Database<'_>, call: &Call<'_>) -> Result<Option<i64>, Reply> {
-    let fields = hash(database, &call.arguments[1])?;
-    Ok(fields.iter().find(|(field, _)| *field == call.arguments[2]).map(|(_, number)| *number))
+fn value_of(fields: &Fields, field: &Bytes) -> Option<Bytes> {
+    fields.iter().find(|(known, _)| known == field).map(|(_, value)| value.clone())
+}
+
+fn named_value(database: &mut Database<'_>, call: &Call<'_>) -> Result<Option<Bytes>, Reply> {
+    Ok(value_of(&hash(database, &call.arguments[1])?, &call.arguments[2]))
+}
+
+/// Writes fields, each followed by its value, and returns how many are new. The deadline stays.
+fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> Answer {
+    let mut fields = hash(database, key)?;
+    let before = fields.len();
+    for [field, value] in pairs.as_chunks().0 {
+        match fields.iter_mut().find(|(known, _)| known == field) {
+            Some((_, old)) => *old = value.clone(),
+            None => fields.push((field.clone(), value.clone())),
+        }
+    }
+    let added = fields.len() - before;
+    database.store(key, Value::Hash(fields));
+    Ok(Reply::count(added))
+}
+
+/// `HSET key field value [field value ...]`
+pub(super) fn hset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    put(database, &call.arguments[1], call.pairs_from(2)?)
+}
+
+/// `HMSET key field value [field value ...]`
+pub(super) fn hmset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    hset(database, call).map(|_| Reply::ok())
+}
+
+/// `HSETNX key field value`
+pub(super) fn hsetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    if named_value(database, call)?.is_some() {
+        Ok(Reply::Integer(0))
+    } else {
+        hset(database, call)
+    }
+}
+
+/// `HINCRBY key field increment`: a missing field counts as 0.
+pub(super) fn hincrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let increment = integer(&call.arguments[3])?;
+    let number = named_value(database, call)?.map_or(Some(0), |value| parse_integer(&value));
+    let sum = sum(number.ok_or_else(|| Reply::error("hash value is not an integer"))?, increment)?;
+    put(database, &call.arguments[1], &[call.arguments[2].clone(), sum.into()])?;
+    Ok(Reply::Integer(sum))
+}
+
+/// `HDEL key field [field ...]`: the key goes with its last field.
+pub(super) fn hdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let key = &call.arguments[1];
+    let mut fields = hash(database, key)?;
+    let before = fields.len();
+    fields.retain(|(field, _)| !call.arguments[2..].contains(field));
+    let removed = before - fields.len();
+    if fields.is_empty() {
+        database.remove(key);
+    } else if removed > 0 {
+        database.store(key, Value::Hash(fields));
+    }
+    Ok(Reply::count(removed))
 }
 
 /// `HGET key field`
 pub(super) fn hget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
-    Ok(Reply::Bulk(number(database, call)?.map(Bytes::from)))
+    Ok(Reply::Bulk(named_value(database, call)?))
+}
+
+/// `HMGET key field [field ...]`
+pub(super) fn hmget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let fields = hash(database, &call.arguments[1])?;
+    let values = call.arguments[2..].iter().map(|field| Reply::Bulk(value_of(&fields, field)));
+    Ok(Reply::Array(values.collect()))
 }
 
 /// `HEXISTS key field`
 pub(super) fn hexists(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
-    Ok(Reply::Integer(number(database, call)?.is_some().into()))
+    Ok(Reply::Integer(named_value(database, call)?.is_some().into()))
 }
 
-/// `HINCRBY key field increment`: a missing field counts as 0. The deadline stays.
-pub(super) fn hincrby(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
-    let [key, field] = [&call.arguments[1], &call.arguments[2]];
-    let increment = integer(&call.arguments[3])?;
-    let mut fields = hash(database, key)?;
-    let nth = fields.iter().position(|(known, _)| known == field).unwrap_or_else(|| {
-        fields.push((field.clone(), 0));
-        fields.len() - 1
-    });
-    let sum = sum(fields[nth].1, increment)?;
-    fields[nth].1 = sum;
-    database.store(key, Value::Hash(fields));
-    Ok(Reply::Integer(sum))
+/// `HLEN key`
+pub(super) fn hlen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    Ok(Reply::count(hash(database, &call.arguments[1])?.len()))
+}
+
+/// `HGETALL key`, `HKEYS key` and `HVALS key`
+pub(super) fn list(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let mut items = Vec::new();
+    for (field, value) in hash(database, &call.arguments[1])? {
+        if call.name != "hvals" {
+            items.push(Reply::bulk(field));
+        }
+        if call.name != "hkeys" {
+            items.push(Reply::bulk(value));
+        }
+    }
+    Ok(Reply::Array(items))
 }

@@ -16,6 +16,8 @@ pub(super) enum Keys {
     FirstTwo,
     All,
     AllButLast,
+    /// Each is followed by its value.
+    EveryOther,
 }
 
 impl Keys {
@@ -27,6 +29,7 @@ impl Keys {
             Self::FirstTwo => (3, 1),
             Self::All => (words, 1),
             Self::AllButLast => (words - 1, 1),
+            Self::EveryOther => (words, 2),
         };
         (1..end).step_by(step)
     }

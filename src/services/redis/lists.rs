@@ -71,13 +71,9 @@ fn push(database: &mut Database<'_>, call: &Call<'_>, end: End) -> Answer {
     let key = &call.arguments[1];
     let mut items = list(database, key)?.unwrap_or_default();
     call.arguments[2..].iter().for_each(|item| end.push(&mut items, item.clone()));
-    let length = count(&items);
+    let length = Reply::count(items.len());
     keep(database, key, items);
     Ok(length)
-}
-
-fn count(items: &[Bytes]) -> Reply {
-    Reply::Integer(i64::try_from(items.len()).unwrap_or(i64::MAX))
 }
 
 /// `LPOP key [count]`
@@ -117,7 +113,7 @@ fn how_many(argument: &Bytes) -> Result<usize, Reply> {
 
 /// `LLEN key`
 pub(super) fn llen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
-    Ok(count(&list(database, &call.arguments[1])?.unwrap_or_default()))
+    Ok(Reply::count(list(database, &call.arguments[1])?.map_or(0, |items| items.len())))
 }
 
 /// `LRANGE key start stop`: both are included, and count from the right if they are negative.
@@ -156,7 +152,7 @@ pub(super) fn lrem(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     if removed > 0 {
         keep(database, key, items);
     }
-    Ok(Reply::Integer(i64::try_from(removed).unwrap_or(i64::MAX)))
+    Ok(Reply::count(removed))
 }
 
 /// `LMOVE source destination LEFT | RIGHT LEFT | RIGHT`
@@ -223,6 +219,15 @@ pub(super) fn blmove(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let plain = [&["LMOVE".into()], &call.arguments[1..5]].concat();
     database.propagate_as(Effect::verbatim(&plain));
     let moved = lmove(database, call)?;
+    Ok(if moved == Reply::NIL { Reply::NoArray } else { moved })
+}
+
+/// `BRPOPLPUSH source destination timeout`
+pub(super) fn brpoplpush(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    timeout_ms(&call.arguments[3])?;
+    let plain = [&["RPOPLPUSH".into()], &call.arguments[1..3]].concat();
+    database.propagate_as(Effect::verbatim(&plain));
+    let moved = rpoplpush(database, call)?;
     Ok(if moved == Reply::NIL { Reply::NoArray } else { moved })
 }
 

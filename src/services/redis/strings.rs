@@ -6,6 +6,7 @@ use super::database::Database;
 use super::effect::Effect;
 use super::lifetime::{Form, lifetime_ms};
 use super::reply::Reply;
+use super::resp::MAX_BULK;
 
 /// What to do with the key's deadline.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -220,4 +221,45 @@ pub(super) fn getex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
         (None, _) => {}
     }
     Ok(Reply::bulk(value))
+}
+
+/// `MGET key [key ...]`: a key of another type counts as missing.
+pub(super) fn mget(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let values = call.arguments[1..].iter().map(|key| database.string(key).unwrap_or(None));
+    Ok(Reply::Array(values.map(Reply::Bulk).collect()))
+}
+
+/// `MSET key value [key value ...]`
+pub(super) fn mset(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    for [key, value] in call.pairs_from(1)?.as_chunks().0 {
+        database.lookup(key);
+        database.store(key, value.clone());
+        database.persist(key);
+    }
+    Ok(Reply::ok())
+}
+
+/// `MSETNX key value [key value ...]`: all or none.
+pub(super) fn msetnx(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    if call.pairs_from(1)?.iter().step_by(2).any(|key| database.contains(key)) {
+        return Ok(Reply::Integer(0));
+    }
+    mset(database, call).map(|_| Reply::Integer(1))
+}
+
+/// `STRLEN key`
+pub(super) fn strlen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    Ok(Reply::count(database.string(&call.arguments[1])?.map_or(0, |value| value.len())))
+}
+
+/// `APPEND key value`: the deadline stays.
+pub(super) fn append(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let [key, end] = [&call.arguments[1], &call.arguments[2]];
+    let start = database.string(key)?.unwrap_or_default();
+    let length = start.len() + end.len();
+    if length > MAX_BULK {
+        return Err(Reply::too_much("append makes a string of over 1 MB"));
+    }
+    database.store(key, Bytes::from([&start[..], end].concat()));
+    Ok(Reply::count(length))
 }

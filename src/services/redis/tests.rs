@@ -129,7 +129,7 @@ fn dates_are_refused_where_there_is_none() {
 #[test]
 fn what_is_not_modelled_is_refused_and_what_is_unknown_is_unknown() {
     let mut server = Server::default();
-    assert_eq!(server.ask("HSET a b 1"), "(error) ERR 'hset' is not modelled by Faultline");
+    assert_eq!(server.ask("ZADD a 1 b"), "(error) ERR 'zadd' is not modelled by Faultline");
     assert_eq!(server.ask("SELECT 1"), "(error) ERR 'select' is not modelled by Faultline");
     assert_eq!(
         server.ask("SETT a"),
@@ -138,23 +138,6 @@ fn what_is_not_modelled_is_refused_and_what_is_unknown_is_unknown() {
     assert_eq!(server.ask(""), "(error) ERR unknown command '', with args beginning with: ");
     let script = Request::new(["EVAL", "return cjson.encode({})", "0"]);
     assert!(server.request(&script).contains("'cjson.encode' is not modelled by Faultline"));
-}
-
-#[test]
-fn a_script_that_never_ends_or_grows_is_ended() {
-    let mut server = Server::default();
-    for (script, why) in [
-        ("while true do end", "5,000,000 steps"),
-        ("while true do pcall(redis.call) end", "5,000,000 steps"),
-        ("local s = 'x' while true do s = s .. s end", "32 MB"),
-        ("return (('x'):rep(1e6):gsub('x', ('y'):rep(1e6)))", "too long"),
-        ("local function f() return 1 + f() end return f()", "stack overflow"),
-        ("local t = {} t[1] = t return t", "nested 10 deep"),
-        ("for i = 1, 2000 do redis.call('incr', 'n') end", "over 1,000 commands"),
-    ] {
-        let reply = server.request(&Request::new(["EVAL", script, "0"]));
-        assert!(reply.contains("(error) ERR ") && reply.contains(why), "{script}: {reply}");
-    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Clients that wait for an element of a list: `BLPOP`, `BRPOP` and `BLMOVE` on lists that are not there.
+//! Clients that wait for an element of a list: `BLPOP`, `BRPOP`, `BLMOVE` and `BRPOPLPUSH` on lists that are not there.
 //!
 //! Whoever has waited longest for a list is served first. A client that is served by `BLMOVE` can fill
 //! another list. Those who wait for that one are served when the first has no elements or clients left.
@@ -127,10 +127,14 @@ pub(super) fn would_wait(request: &Request, reply: &Reply) -> bool {
     *reply == Reply::NoArray && !keys(request).is_empty()
 }
 
-/// The reply for a client that may not wait. `BLMOVE` has another nil then than after waiting in vain.
+/// The reply for a client that may not wait. A move has another nil then than after waiting in vain.
 pub(super) fn without_waiting(request: &Request, reply: Reply) -> Reply {
-    let is_move = matches!(request.arguments(), [name, ..] if name.eq_ignore_ascii_case(b"BLMOVE"));
-    if is_move && reply == Reply::NoArray { Reply::NIL } else { reply }
+    if is_move(request) && reply == Reply::NoArray { Reply::NIL } else { reply }
+}
+
+fn is_move(request: &Request) -> bool {
+    let name = request.arguments().first().map(|name| name.to_ascii_uppercase());
+    matches!(name.as_deref(), Some(b"BLMOVE" | b"BRPOPLPUSH"))
 }
 
 /// The lists that a request would wait for; none if it never waits.
@@ -138,7 +142,7 @@ fn keys(request: &Request) -> &[Bytes] {
     let [name, operands @ ..] = request.arguments() else { return &[] };
     match name.to_ascii_uppercase().as_slice() {
         b"BLPOP" | b"BRPOP" => operands.split_last().map_or(&[], |(_, keys)| keys),
-        b"BLMOVE" => operands.get(..1).unwrap_or_default(),
+        b"BLMOVE" | b"BRPOPLPUSH" => operands.get(..1).unwrap_or_default(),
         _ => &[],
     }
 }
@@ -151,7 +155,7 @@ fn for_list(request: &Request, key: &Key) -> Request {
             let [from, to] = [from, to].map(|end| Bytes::from(end.to_ascii_lowercase()));
             Request::new([name, source, destination, &from, &to, timeout])
         }
-        [name, .., timeout] => Request::new([name, key, timeout]),
+        [name, .., timeout] if !is_move(request) => Request::new([name, key, timeout]),
         _ => request.clone(),
     }
 }

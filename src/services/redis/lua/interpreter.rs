@@ -3,72 +3,86 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use omnilua::{
-    Function, Lua, LuaString, LuaVersion, Result, Sandbox, SandboxConfig, Table, Value, Variadic,
-};
+use omnilua::{Function, Lua, LuaString, LuaVersion, Result, Table, Value, Variadic};
 
 use super::super::bytes::Bytes;
 use super::super::reply::{Reply, one_line};
 use super::super::sha1::sha1_hex;
-use super::{Next, Task, whole};
+use super::meter::{Meter, exceeds};
+use super::{Next, Task, size, whole};
 
-/// So that a script which never ends is ended.
-const MOST_STEPS: u64 = 5_000_000;
-const MOST_BYTES: usize = 32 * 1024 * 1024;
+const PRICES: &str = include_str!("prices.lua");
+const PRELUDE: &str = include_str!("prelude.lua");
+
+/// The name under which the registry keeps `string.format` as it was before `prices.lua`.
+const FORMAT: &str = "format";
+
 /// How deeply the tables of a result may be nested.
 const DEEPEST: usize = 10;
 
+/// The replies that a script has had, the next one last.
+type Replies = Rc<RefCell<Vec<Reply>>>;
+
 /// Runs a script from its start to the first command that has no reply yet.
 pub(super) fn run(task: &Task) -> Next {
-    interpret(task).unwrap_or_else(|error| Next::Ends(Reply::error(error.to_string())))
+    let run = || {
+        let lua = Lua::try_new_versioned(LuaVersion::V51)?;
+        let (meter, _probes) = Meter::install(&lua, &task.text)?;
+        let ended = interpret(&lua, &meter, task);
+        meter.stopped_for().map_or_else(|| ended.map(Next::Ends), Ok)
+    };
+    run().unwrap_or_else(|error| {
+        Next::Ends(Reply::error(format!("Faultline cannot run this script: {error}")))
+    })
 }
 
-fn interpret(task: &Task) -> Result<Next> {
-    let lua = Lua::try_new_versioned(LuaVersion::V51)?;
-    let limits = lua.install_sandbox(SandboxConfig {
-        instruction_limit: Some(MOST_STEPS),
-        memory_limit_bytes: Some(MOST_BYTES),
-        check_interval: 10,         // a string can double at every step
-        remove_globals: Vec::new(), // the prelude shows a script only what Redis has
-    })?;
+fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task) -> Result<Reply> {
+    meter.pass(lua, task.text.len())?;
     let script = match lua.load(&task.text[..]).set_name("@user_script").into_function() {
         Ok(script) => script,
         Err(error) => {
-            let text = format!("Error compiling script (new function): {error}");
-            return Ok(Next::Ends(Reply::error(text)));
+            return Ok(Reply::error(format!("Error compiling script (new function): {error}")));
         }
     };
-    let talk = Rc::new(RefCell::new(Talk { replies: task.replies.clone(), asked: None }));
-    talk.borrow_mut().replies.reverse();
-    let hash = lua.create_function(|_, text: LuaString| Ok(sha1_hex(&text.as_bytes()?)))?;
-    let prelude = lua.load(PRELUDE).set_name("=redis").into_function()?;
-    let start: Function =
-        prelude.call((caller(&lua, &talk, true)?, caller(&lua, &talk, false)?, hash))?;
-    let ended = start.call::<_, (bool, Value)>((
-        script,
-        texts(&lua, &task.keys)?,
-        texts(&lua, &task.arguments)?,
-    ));
-    // Even if the script has caught what ended it.
-    if let Some(command) = talk.borrow_mut().asked.take() {
-        return Ok(Next::Asks(command));
+    set_prices(lua, meter)?;
+    let start = prelude(lua, meter, task)?;
+    meter.begin(lua)?;
+    let [keys, arguments] = [&task.keys, &task.arguments].map(|all| {
+        let all = super::texts(all);
+        meter.pass(lua, size(&all)).and_then(|()| value(lua, &all))
+    });
+    match start.call((script, keys?, arguments?))? {
+        (false, Value::Table(problem)) => located(task, &problem),
+        (_, result) => reply(lua, meter, &result, DEEPEST),
     }
-    if limits.tripped().is_some() {
-        return Ok(Next::Ends(too_much(&limits)));
-    }
-    Ok(Next::Ends(match ended? {
-        (false, Value::Table(problem)) => located(task, &problem)?,
-        (_, value) => reply(&value, DEEPEST)?,
-    }))
 }
 
-const PRELUDE: &str = include_str!("prelude.lua");
+/// Puts prices on the library.
+fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
+    let string: Table = lua.globals().raw_get("string")?;
+    lua.set_named_registry_value(FORMAT, string.raw_get::<_, Function>("format")?)?;
+    let [spending, reserving] = [meter; 2].map(Rc::clone);
+    let spend = lua.create_function(move |lua, steps: f64| spending.spend(lua, steps as u64))?;
+    let reserve = lua.create_function(move |lua, bytes: f64| reserving.reserve(lua, bytes))?;
+    let exceed = stopper(lua, meter, exceeds)?;
+    lua.load(PRICES).set_name("=redis").into_function()?.call((spend, reserve, exceed))
+}
 
-fn too_much(limits: &Sandbox) -> Reply {
-    let used = limits.instructions_used();
-    let what =
-        if used.is_some_and(|used| used >= MOST_STEPS) { "5,000,000 steps" } else { "32 MB" };
-    Reply::error(format!("this script takes more than {what}, the most that Faultline gives it"))
+/// Prepares the globals, and returns the function that runs a script among them.
+fn prelude(lua: &Lua, meter: &Rc<Meter>, task: &Task) -> Result<Function> {
+    let replies = Rc::new(RefCell::new(task.replies.iter().rev().cloned().collect()));
+    let [call, pcall] = [true, false].map(|raises| caller(lua, meter, &replies, raises));
+    let hash = lua.create_function(|_, text: LuaString| Ok(sha1_hex(&text.as_bytes()?)))?;
+    let given = vec![call?, pcall?, hash, stopper(lua, meter, Reply::not_modelled)?];
+    lua.load(PRELUDE).set_name("=redis").into_function()?.call(Variadic::from(given))
+}
+
+/// A function that ends the script with a gap.
+fn stopper(lua: &Lua, meter: &Rc<Meter>, gap: fn(&str) -> Reply) -> Result<Function> {
+    let meter = Rc::clone(meter);
+    lua.create_function(move |lua, what: LuaString| {
+        meter.stop::<()>(lua, Next::Ends(gap(&String::from_utf8_lossy(&what.as_bytes()?))))
+    })
 }
 
 /// An error with the script's hash and the line, as `locate` in the prelude has found them.
@@ -80,62 +94,47 @@ fn located(task: &Task, problem: &Table) -> Result<Reply> {
     Ok(Reply::Error(one_line(&[&text.as_bytes()?[..], place.as_bytes()].concat())))
 }
 
-/// What a script and the server have said to each other.
-struct Talk {
-    /// The next one last.
-    replies: Vec<Reply>,
-    /// The first command without a reply.
-    asked: Option<Vec<Bytes>>,
-}
-
-impl Talk {
-    fn answer(&mut self, command: Vec<Bytes>) -> Option<Reply> {
-        let reply = self.replies.pop();
-        if reply.is_none() {
-            self.asked.get_or_insert(command);
-        }
-        reply
-    }
-}
-
 /// `redis.call`, which raises errors, or `redis.pcall`.
-fn caller(lua: &Lua, talk: &Rc<RefCell<Talk>>, raises: bool) -> Result<Function> {
-    let talk = Rc::clone(talk);
+fn caller(lua: &Lua, meter: &Rc<Meter>, replies: &Replies, raises: bool) -> Result<Function> {
+    let (meter, replies) = (Rc::clone(meter), Rc::clone(replies));
     lua.create_function(move |lua, words: Variadic<Value>| {
-        let answer = match command(lua, &words) {
-            Ok(command) => talk.borrow_mut().answer(command),
-            Err(why) => Some(Reply::error(why)),
+        let words = words.iter().map(|value| word(lua, &meter, value));
+        let answer = match words.collect::<Result<Option<Vec<_>>>>()? {
+            None => Reply::error("Lua redis lib command arguments must be strings or integers"),
+            Some(command) if command.is_empty() => {
+                Reply::error("Please specify at least one argument for this redis lib call")
+            }
+            Some(command) => {
+                let Some(reply) = replies.borrow_mut().pop() else {
+                    return meter.stop(lua, Next::Asks(command));
+                };
+                meter.replay(lua)?;
+                reply
+            }
         };
-        let raise = |what: Value| lua.globals().raw_get::<_, Function>("error")?.call(what);
-        match answer {
-            Some(error @ Reply::Error(_)) if raises => raise(value(lua, &error)?),
-            Some(reply) => value(lua, &reply),
-            None => raise(Value::Nil), // the run ends here
+        meter.pass(lua, size(&answer))?;
+        let value = value(lua, &answer)?;
+        if raises && answer.is_error() {
+            return lua.globals().raw_get::<_, Function>("error")?.call(value);
         }
+        Ok(value)
     })
 }
 
-fn command(lua: &Lua, words: &[Value]) -> std::result::Result<Vec<Bytes>, &'static str> {
-    /// Redis keeps all digits of a number.
-    fn digits(lua: &Lua, number: f64) -> Result<String> {
-        let string: Table = lua.globals().raw_get("string")?;
-        string.raw_get::<_, Function>("format")?.call(("%.17g", number))
-    }
-    let word = |word: &Value| match word {
-        Value::String(text) => text.as_bytes().ok().map(Bytes::from),
-        Value::Integer(number) => Some(Bytes::from(*number)),
-        Value::Number(number) => digits(lua, *number).ok().map(Bytes::from),
-        _ => None,
+/// A word of a command; `None` if the value cannot be one.
+fn word(lua: &Lua, meter: &Meter, value: &Value) -> Result<Option<Bytes>> {
+    let word: Bytes = match value {
+        Value::String(text) => text.as_bytes()?.into(),
+        Value::Integer(number) => (*number).into(),
+        // Redis keeps all digits of a number.
+        Value::Number(number) => {
+            let format: Function = lua.named_registry_value(FORMAT)?;
+            format.call::<_, String>(("%.17g", *number))?.into()
+        }
+        _ => return Ok(None),
     };
-    if words.is_empty() {
-        return Err("Please specify at least one argument for this redis lib call");
-    }
-    let words = words.iter().map(word).collect::<Option<_>>();
-    words.ok_or("Lua redis lib command arguments must be strings or integers")
-}
-
-fn texts(lua: &Lua, all: &[Bytes]) -> Result<Value> {
-    value(lua, &Reply::Array(all.iter().cloned().map(Reply::bulk).collect()))
+    meter.pass(lua, word.len())?;
+    Ok(Some(word))
 }
 
 fn value(lua: &Lua, reply: &Reply) -> Result<Value> {
@@ -160,9 +159,15 @@ fn value(lua: &Lua, reply: &Reply) -> Result<Value> {
     })
 }
 
-fn reply(value: &Value, depth: usize) -> Result<Reply> {
+/// Converts a script's result. A table that it holds several times is paid for each time.
+fn reply(lua: &Lua, meter: &Meter, value: &Value, depth: usize) -> Result<Reply> {
+    let bytes = |text: &LuaString| {
+        let bytes = text.as_bytes()?;
+        meter.pass(lua, bytes.len()).map(|()| bytes)
+    };
+    meter.pass(lua, 0)?;
     Ok(match value {
-        Value::String(text) => Reply::bulk(text.as_bytes()?),
+        Value::String(text) => Reply::bulk(bytes(text)?),
         Value::Boolean(true) => Reply::Integer(1),
         Value::Integer(number) => Reply::Integer(*number),
         Value::Number(number) => Reply::Integer(whole(*number)),
@@ -170,17 +175,18 @@ fn reply(value: &Value, depth: usize) -> Result<Reply> {
             for (name, make) in [("err", Reply::Error as fn(Bytes) -> Reply), ("ok", Reply::Status)]
             {
                 if let Value::String(text) = table.raw_get::<_, Value>(name)? {
-                    return Ok(make(one_line(&text.as_bytes()?)));
+                    return Ok(make(one_line(&bytes(&text)?)));
                 }
             }
             let Some(depth) = depth.checked_sub(1) else {
-                return Ok(Reply::error("the tables of a result may be nested 10 deep"));
+                let gap = exceeds(&format!("returns tables nested over {DEEPEST} deep"));
+                return meter.stop(lua, Next::Ends(gap));
             };
             let mut items = Vec::new();
             for at in 1_i64.. {
                 match table.raw_get::<_, Value>(at)? {
                     Value::Nil => break,
-                    item => items.push(reply(&item, depth)?),
+                    item => items.push(reply(lua, meter, &item, depth)?),
                 }
             }
             Reply::Array(items)

@@ -4,6 +4,9 @@
 //! interpreter needs no access to the keys. A browser loads it only for those who bring a program.
 
 mod interpreter;
+mod meter;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -15,8 +18,8 @@ use super::database::Database;
 use super::reply::Reply;
 use super::resp::parse_reply;
 
-/// As each command begins the script anew, their time grows with the square of their number.
-const MOST_COMMANDS: usize = 1_000;
+/// Of all replies that a script gets. They are copied for each run.
+const MOST_REPLY_BYTES: usize = 1 << 20;
 
 /// A script and the replies that it has had.
 struct Task {
@@ -53,18 +56,22 @@ pub(super) fn run(
     keys: &[Bytes],
     arguments: &[Bytes],
 ) -> Answer {
+    refuse_flags(text)?;
     let (keys, arguments) = (keys.to_vec(), arguments.to_vec());
     let mut task = Task { text: text.clone(), keys, arguments, replies: Vec::new() };
+    let mut reply_bytes = 0;
+    // Every run costs steps, so the meter ends this loop.
     loop {
         match task.next() {
-            Next::Asks(_) if task.replies.len() == MOST_COMMANDS => {
-                return Err(Reply::too_much("this script calls over 1,000 commands"));
-            }
             Next::Asks(command) => {
                 let answer = commands::run_in_script(database, &command);
                 let reply = answer.unwrap_or_else(|error| error);
                 if reply.gap().is_some() {
                     return Err(reply);
+                }
+                reply_bytes = size(&reply).saturating_add(reply_bytes);
+                if reply_bytes > MOST_REPLY_BYTES {
+                    return Err(Reply::too_much("this script reads over 1 MB"));
                 }
                 task.replies.push(reply);
             }
@@ -74,15 +81,27 @@ pub(super) fn run(
     }
 }
 
+/// About as many bytes as a reply takes on the wire.
+fn size(reply: &Reply) -> usize {
+    match reply {
+        Reply::Array(items) => items.iter().map(size).fold(8, usize::saturating_add),
+        Reply::Bulk(Some(text)) | Reply::Status(text) | Reply::Error(text) => 8 + text.len(),
+        _ => 8,
+    }
+}
+
 /// Why a text is no Lua.
 pub(super) fn compile(text: &Bytes) -> Result<(), Reply> {
-    const COMPILE: &str = "local script, why = loadstring(ARGV[1], '@user_script')
-        return script and 1 or { err = 'ERR Error compiling script (new function): ' .. why }";
-    let (keys, arguments, replies) = (Vec::new(), vec![text.clone()], Vec::new());
-    match (Task { text: COMPILE.into(), keys, arguments, replies }).next() {
+    refuse_flags(text)?;
+    let text = [b"do return end ", &text[..]].concat().into();
+    match (Task { text, keys: Vec::new(), arguments: Vec::new(), replies: Vec::new() }).next() {
         Next::Ends(error @ Reply::Error(_)) => Err(error),
         _ => Ok(()),
     }
+}
+
+fn refuse_flags(text: &Bytes) -> Result<(), Reply> {
+    if text.starts_with(b"#!") { Err(Reply::not_modelled("#! in a script")) } else { Ok(()) }
 }
 
 /// Lua 5.1 has no integers, so a number passes through a double: it loses digits beyond 2^53, and beyond 64 bits it
@@ -106,10 +125,17 @@ impl Task {
             return self.find_next(&request);
         }
         KNOWN.with_borrow_mut(|known| {
+            if let Some(next) = known.get(&request) {
+                return next.clone();
+            }
             if known.len() >= MOST_KNOWN {
                 known.clear();
             }
-            known.entry(request).or_insert_with_key(|request| self.find_next(request)).clone()
+            let next = self.find_next(&request);
+            if next.clone().write().len() <= LONGEST {
+                known.insert(request, next.clone());
+            }
+            next
         })
     }
 
@@ -121,9 +147,8 @@ impl Task {
     #[cfg(target_arch = "wasm32")]
     fn find_next(&self, request: &[u8]) -> Next {
         let answer = INTERPRETER.get().and_then(|interpreter| Next::read(&interpreter(request)?));
-        answer.unwrap_or_else(|| {
-            Next::Ends(Reply::error("the browser stopped this script for Faultline"))
-        })
+        let stopped = || Reply::too_much("this script exhausts the browser");
+        answer.unwrap_or_else(|| Next::Ends(stopped()))
     }
 
     fn write(&self) -> Vec<u8> {

@@ -1,0 +1,106 @@
+//! What a script cannot do: hide a gap, or take time and memory without end.
+
+use super::super::{Calendar, Keyspace, Reply, Request};
+
+fn eval(script: &str) -> Reply {
+    Keyspace::default().execute(&mut Calendar::default(), &Request::new(["EVAL", script, "0"]))
+}
+
+#[track_caller]
+fn assert_gaps(why: &str, scripts: &[&str]) {
+    for script in scripts {
+        let reply = eval(script);
+        assert!(reply.gap().is_some_and(|gap| gap.contains(why)), "{script}: {reply}");
+    }
+}
+
+#[test]
+fn no_script_can_catch_a_gap() {
+    assert_gaps("'zadd'", &["redis.pcall('zadd', 'z', 1, 'a')", "pcall(redis.call, 'zadd', 'z')"]);
+    assert_gaps("'cjson.encode'", &["pcall(function() return cjson.encode({}) end)"]);
+    assert_gaps("'math.random'", &["xpcall(function() math.random() end, function() end)"]);
+    assert_gaps("'redis.setresp'", &["if redis.setresp then return 3 end"]);
+    assert_gaps("'loadstring'", &["pcall(function() return loadstring('') end)"]);
+    assert_gaps("'#! in a script'", &["#!lua\nreturn 1"]);
+}
+
+#[test]
+fn ordinary_errors_are_no_gaps() {
+    for script in ["return foo", "error('no')", "redis.call('get')", "return (", "('x'):rep()"] {
+        let reply = eval(script);
+        assert!(reply.is_error() && reply.gap().is_none(), "{script}: {reply}");
+    }
+}
+
+#[test]
+fn instructions_count_and_cost_more_with_long_strings() {
+    let scripts = [
+        "while true do pcall(function() while true do end end) end",
+        "local s = ('a'):rep(1e6) while true do s:upper() end",
+        "local s = (' '):rep(1e6) .. '1' local n = 0 for i = 1, 1e4 do n = i end return s + n",
+    ];
+    assert_gaps("5,000,000 steps", &scripts);
+}
+
+#[test]
+fn the_work_of_the_library_counts() {
+    let scripts = [
+        "return ('a'):rep(40):find(('a*'):rep(40) .. 'b')",
+        "while true do pcall(string.find, 'aaab', 'a*a*b[') end",
+        "return (''):rep(2 ^ 30)",
+        "table.insert({}, -2 ^ 30, 1)",
+        "local t = {} for i = 1, 5000 do t[i] = -i end while true do table.sort(t) end",
+        "local s, t = ('x'):rep(1e6), {} for i = 1, 1e4 do t[i] = s end return #table.concat(t)",
+    ];
+    assert_gaps("5,000,000 steps", &scripts);
+    assert_gaps("a pattern", &["return ('('):rep(1e5):find('%b()')"]);
+}
+
+#[test]
+fn every_run_for_a_command_counts() {
+    assert_gaps("5,000,000 steps", &["while not redis.call('get', 'a') do end"]);
+    let reads = "redis.call('set', 'a', ('x'):rep(4e5)) return redis.call('mget', 'a', 'a', 'a')";
+    assert_gaps("reads over 1 MB", &[reads]);
+}
+
+#[test]
+fn a_result_counts_each_time_that_it_holds_a_table() {
+    assert_gaps("10 deep", &["local t = {} for i = 1, 10 do t[i] = t end return t"]);
+    let shared = "local t = {} for i = 1, 9 do t = { t, t, t, t, t, t, t, t, t, t } end return t";
+    assert_gaps("5,000,000 steps", &[shared]);
+}
+
+#[test]
+fn memory_is_refused_before_it_is_taken() {
+    let chain = format!("local s = ('x'):rep(1e6) return #({})", ["s"; 190].join(" .. "));
+    let scripts = [
+        "local s = 'x' while true do s = s .. s end",
+        &chain,
+        "return ('x'):rep(2 ^ 40)",
+        "local s, t = ('x'):rep(1e5), {} for i = 1, 100 do t[i] = s end return #table.concat(t)",
+        "local s = ('x'):rep(1e5) return #s:gsub('.', function() return s end)",
+        "local s = ('x'):rep(1e5) return #s:gsub('.', { x = s })",
+        "local s = ('x'):rep(1e5) return #s:gsub('.', s)",
+        "local s = ('x'):rep(1e5) return #s:gsub('.+', ('%0'):rep(1e4))",
+    ];
+    assert_gaps("KB of memory", &scripts);
+}
+
+#[test]
+fn the_stack_is_bounded() {
+    let recursions = [
+        "local function f() return 1 + f() end return f()",
+        "return setmetatable({}, { __index = function(t, key) return t[key] end })[1]",
+    ];
+    assert_gaps("stack overflow", &recursions);
+    assert_gaps("250 values", &["local function f(...) f(1, 2, 3, ...) end f()"]);
+}
+
+#[test]
+fn a_busy_script_of_ordinary_size_runs() {
+    let script = "local names = {}
+        for i = 1, 200 do table.insert(names, string.format('order:%d', i)) end
+        for i = 1, 10 do redis.call('set', names[i], i) end
+        return { #table.concat(names, ','), redis.call('del', unpack(names)) }";
+    assert_eq!(eval(script), Reply::Array(vec![Reply::Integer(1891), Reply::Integer(10)]));
+}

@@ -1,0 +1,53 @@
+//! The commands for sets, in which programs note what they have done.
+
+use super::bytes::{Bytes, Key};
+use super::commands::{Answer, Call};
+use super::database::Database;
+use super::reply::Reply;
+use super::value::Value;
+
+/// A missing key is an empty set.
+fn set(database: &mut Database<'_>, key: &Key) -> Result<Vec<Bytes>, Reply> {
+    match database.lookup(key) {
+        None => Ok(Vec::new()),
+        Some(Value::Set(members)) => Ok(members),
+        Some(_) => Err(Reply::wrong_type()),
+    }
+}
+
+/// `SADD key member [member ...]` and `SREM key member [member ...]`: return how many came or went. The key goes with its
+/// last member.
+pub(super) fn change(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let key = &call.arguments[1];
+    let mut members = set(database, key)?;
+    let before = members.len();
+    for member in &call.arguments[2..] {
+        match (call.name, members.binary_search(member)) {
+            ("sadd", Err(place)) => members.insert(place, member.clone()),
+            ("srem", Ok(place)) => drop(members.remove(place)),
+            _ => {}
+        }
+    }
+    let changed = members.len().abs_diff(before);
+    if members.is_empty() {
+        database.remove(key);
+    } else if changed > 0 {
+        database.store(key, Value::Set(members));
+    }
+    Ok(Reply::count(changed))
+}
+
+/// `SISMEMBER key member`
+pub(super) fn sismember(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    Ok(Reply::Integer(set(database, &call.arguments[1])?.contains(&call.arguments[2]).into()))
+}
+
+/// `SCARD key`
+pub(super) fn scard(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    Ok(Reply::count(set(database, &call.arguments[1])?.len()))
+}
+
+/// `SMEMBERS key`. Redis promises no order, and clients make a set of the reply.
+pub(super) fn smembers(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    Ok(Reply::Array(set(database, &call.arguments[1])?.into_iter().map(Reply::bulk).collect()))
+}
