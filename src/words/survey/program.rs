@@ -51,6 +51,11 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         program.versions().into_iter().collect(),
     );
     if survey.answer().is_none_or(|answer| answer.outcome != Outcome::Holds) {
+        let later = Text::new(
+            "Resets, errors 5xx and a second order are tried in full only once every law holds.",
+            "连接重置、5xx 错误和第二个订单，要等所有不变量都成立之后才会全部尝试。",
+        );
+        notes.push(later.say(lang).to_owned());
         return notes;
     }
     if let Some(met) = &survey.coverage {
