@@ -3,9 +3,10 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use crate::python::classes::{class_behind, docstring};
+use crate::python::classes::{Class, class_behind, docstring};
 use crate::python::modules::{self, BUILTINS, PROGRAM};
 use crate::python::names::{is_special, words};
+use crate::python::scopes::Variables;
 use crate::python::value::{Body, Function, Marker, Object, Value};
 use crate::python::{Interpreter, Run, Stop, hints, methods};
 
@@ -52,6 +53,16 @@ impl<'p> Interpreter<'p> {
             (_, "__class__") => Some(self.type_of(of)?),
             (Value::Object(object), _) => return self.attribute_of_object(of, object, name),
             (Value::Class(class), "__name__") => Some(Value::str(class.name)),
+            (Value::Class(class), "__qualname__") if class.is_at_top => Some(Value::str(class.name)),
+            (Value::Class(class), "__bases__") if self.file() != PROGRAM => {
+                // Bases that other bases bring along are left out.
+                let all = &class.ancestors;
+                let is_direct = |base: &&Rc<Class<'p>>| all.iter().filter(|it| it.is(base)).count() == 1;
+                Some(self.tuple(all.iter().filter(is_direct).cloned().map(Value::Class).collect())?)
+            }
+            (Value::Class(class), "__dict__") if self.file() != PROGRAM => {
+                Some(self.copy_of(&class.attributes)?)
+            }
             (Value::Class(class), _) => return self.bind_to(of, class.find(name)),
             (Value::Super(it), _) => {
                 let lineage = class_behind(&it.1).into_iter().flat_map(|class| class.lineage());
@@ -82,8 +93,8 @@ impl<'p> Interpreter<'p> {
         if let Some(own) = object.attributes.get(name) {
             return Ok(Some(own));
         }
-        if name == "__dict__" {
-            return self.copy_of_attributes(object);
+        if name == "__dict__" && has_exact_dict(object) {
+            return self.copy_of(&object.attributes).map(Some);
         }
         let found = match self.bind_to(of, object.class.find(name)) {
             Ok(None) if is_special(name) => return Ok(None),
@@ -98,22 +109,14 @@ impl<'p> Interpreter<'p> {
         self.nested(|run| run.call(&fallback, vec![name], vec![])).map(Some)
     }
 
-    /// `__dict__`, which cannot be changed here.
-    fn copy_of_attributes(&mut self, object: &Object<'p>) -> Run<'p, Option<Value<'p>>> {
-        let all = object.attributes.all();
-        let is_exact = object.class.is_fully_known()
-            && !object.class.is_exception()
-            && !object.class.ancestors.is_empty()
-            && all.iter().all(|(name, _)| !name.starts_with("__"));
-        if !is_exact && self.file() == PROGRAM {
-            return Ok(None);
-        }
-        let copy =
-            self.dict(all.into_iter().map(|(name, it)| (Value::str(&name), it)).collect())?;
+    /// Makes a `__dict__`, which cannot be changed here.
+    fn copy_of(&mut self, attributes: &Variables<'p>) -> Run<'p> {
+        let pairs = attributes.all().into_iter().map(|(name, it)| (Value::str(&name), it));
+        let copy = self.dict(pairs.collect())?;
         if let Value::Dict(table) = &copy {
             table.is_copy.set(true);
         }
-        Ok(Some(copy))
+        Ok(copy)
     }
 
     fn attribute_of_function(
@@ -126,6 +129,7 @@ impl<'p> Interpreter<'p> {
         }
         Ok(match (name, function.body) {
             ("__name__", _) => Some(Value::str(function.name)),
+            ("__dict__", _) if self.file() != PROGRAM => Some(self.copy_of(&function.attributes)?),
             _ if function.env.file != PROGRAM => None,
             ("__qualname__", _) if function.env.is_module() => Some(Value::str(function.name)),
             ("__module__", _) => Some(Value::str(modules::name_of(PROGRAM))),
@@ -166,6 +170,9 @@ impl<'p> Interpreter<'p> {
         value: Value<'p>,
     ) -> Run<'p, ()> {
         let by_us = self.file() != PROGRAM;
+        if !by_us {
+            self.check_frozen(of, &name)?;
+        }
         let is_plain = by_us || !is_special(&name) || DESCRIPTIVE.contains(&&*name);
         let variables = match of {
             Value::Object(object) => match object.class.find(&name) {
@@ -202,6 +209,12 @@ impl<'p> Interpreter<'p> {
             Some(variables) => self.set_in(variables, name, value),
             None => self.unsupported(format!("setting {}.{name}", owner(of))),
         }
+    }
+
+    /// Lets a frozen dataclass refuse that the program changes an attribute.
+    fn check_frozen(&mut self, of: &Value<'p>, name: &str) -> Run<'p, ()> {
+        let Some(refuse) = self.special(of, "__frozen__")? else { return Ok(()) };
+        self.call_unasked(&refuse, vec![Value::str(name)]).map(|_| ())
     }
 
     /// Turns what a class has into an attribute of its object, or of the class itself.
@@ -244,6 +257,14 @@ impl<'p> Interpreter<'p> {
         let method = self.special(of, name)?;
         method.map(|method| self.call_unasked(&method, arguments.to_vec())).transpose()
     }
+}
+
+/// Whether its attributes are those that CPython has in its `__dict__`, by the same names.
+fn has_exact_dict(object: &Object) -> bool {
+    object.class.file == PROGRAM
+        && object.class.is_fully_known()
+        && !object.class.is_exception()
+        && object.attributes.all().iter().all(|(name, _)| !name.starts_with("__"))
 }
 
 /// Whether one of our modules defines it, so that its private names are not those of the real library.

@@ -31,6 +31,7 @@ mod names;
 mod nesting;
 mod numbers;
 mod operators;
+pub(crate) mod pasted;
 mod program;
 mod repr;
 mod scopes;

@@ -204,7 +204,7 @@ def filter(function, items, /):
 
 
 def vars(of, /):
-    if not hasattr(of, "__dict__") or isinstance(of, BaseException):
+    if callable(of) or not hasattr(of, "__dict__"):
         _refuse("vars() of this value")
     return of.__dict__
 
