@@ -36,6 +36,11 @@ pub(crate) fn postgres() -> Option<PathBuf> {
     debian.chain(on_path("initdb")).find(|initdb| initdb.with_file_name("postgres").is_file())
 }
 
+/// Takes the Python that `FAULTLINE_PYTHON` names. It has the versions of redis-py and requests that ours follow.
+pub(crate) fn python_with_libraries() -> Option<PathBuf> {
+    env::var_os("FAULTLINE_PYTHON").map(PathBuf::from)
+}
+
 pub(crate) fn redis() -> Option<PathBuf> {
     on_path("redis-server")
 }

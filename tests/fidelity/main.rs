@@ -10,6 +10,7 @@ mod installed;
 mod etcd;
 #[cfg(target_os = "linux")]
 mod files;
+mod libraries;
 mod memcached;
 mod redis;
 #[cfg(target_os = "linux")]
@@ -51,6 +52,9 @@ fn main() -> ExitCode {
             files::a_lock_files_life_is_as_linux_has_it,
             files::paths_that_are_not_modelled_are_refused,
             files::a_process_that_ends_has_nothing_open,
+        },
+        needing! { [redis, python_with_libraries]:
+            libraries::snippets_print_and_send_what_they_do_with_the_real_libraries,
         },
         needing! { [memcached]:
             memcached::random_requests_are_answered_as_memcached_answers,

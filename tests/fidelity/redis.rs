@@ -22,7 +22,7 @@ pub(crate) mod channels;
 mod corner_cases;
 pub(crate) mod python_lock;
 mod random_requests;
-mod real_server;
+pub(crate) mod real_server;
 pub(crate) mod replicas;
 pub(crate) mod stream;
 mod told;

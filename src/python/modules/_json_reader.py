@@ -32,7 +32,14 @@ def _value(text: str, at: int, depth: int) -> tuple:
         return _string(text, at)
     if first in ("[", "{"):
         return _several(text, _skip(text, at + 1), "]" if first == "[" else "}", depth + 1)
-    for word, value in (("true", True), ("false", False), ("null", None), ("NaN", "nan"), ("Infinity", "inf"), ("-Infinity", "-inf")):
+    for word, value in (
+        ("true", True),
+        ("false", False),
+        ("null", None),
+        ("NaN", "nan"),
+        ("Infinity", "inf"),
+        ("-Infinity", "-inf"),
+    ):
         if text[at : at + len(word)] == word:
             return float(value) if isinstance(value, str) else value, at + len(word)
     return _number(text, at)
@@ -84,7 +91,9 @@ def _string(text: str, start: int) -> tuple:
     while True:
         plain = text[at:].partition('"')[0].partition("\\")[0]
         if plain and min(plain) < " ":
-            raise JSONDecodeError("Invalid control character at", text, at + [letter < " " for letter in plain].index(True))
+            raise JSONDecodeError(
+                "Invalid control character at", text, at + [letter < " " for letter in plain].index(True)
+            )
         found, at = found + plain, at + len(plain)
         if text[at:] in ("", "\\"):
             raise JSONDecodeError("Unterminated string starting at", text, start)

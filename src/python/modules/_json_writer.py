@@ -9,11 +9,14 @@ _PLAIN = "abcdefghijklmnopqrstuvwxyz0123456789-_:. ABCDEFGHIJKLMNOPQRSTUVWXYZ!#$
 
 
 class Writer:
-    def __init__(self, ensure_ascii: bool, allow_nan: bool, indent: Any, separators: Any, default: Any, sort_keys: bool) -> None:
+    def __init__(
+        self, ensure_ascii: bool, allow_nan: bool, indent: Any, separators: Any, default: Any, sort_keys: bool
+    ) -> None:
         self.ensure_ascii = ensure_ascii
         self.allow_nan = allow_nan
         self.indent = indent if indent is None or isinstance(indent, str) else " " * indent
-        self.comma, self.colon = (", " if indent is None else ",", ": ") if separators is None else separators
+        self.comma: str = (", " if indent is None else ",") if separators is None else separators[0]
+        self.colon: str = ": " if separators is None else separators[1]
         self.default = default
         self.sort_keys = sort_keys
 

@@ -8,7 +8,9 @@ _AS_IT_IS = (
     " GET DEL EVAL EXISTS INCRBY DECRBY INCR DECR TTL PTTL GETSET GETDEL GETEX MGET UNLINK TYPE LPUSH RPUSH LPOP RPOP"
     " LLEN LRANGE LREM RPOPLPUSH HSET HSETNX HGET HMGET HDEL HLEN HINCRBY SADD SREM SISMEMBER SCARD "
 )
-_YES_OR_NO = " SETNX SETEX PSETEX EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST MSET MSETNX HEXISTS HMSET PING WATCH UNWATCH "
+_YES_OR_NO = (
+    " SETNX SETEX PSETEX EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST MSET MSETNX HEXISTS HMSET PING WATCH UNWATCH "
+)
 
 
 def check(name: Any) -> None:
@@ -113,16 +115,22 @@ class Commands:
     def msetnx(self, mapping: Any) -> Any:
         return self.execute_command("MSETNX", *_flat(mapping))
 
-    def getex(self, name: Any, ex: Any = None, px: Any = None, exat: Any = None, pxat: Any = None, persist: bool = False) -> Any:
+    def getex(
+        self, name: Any, ex: Any = None, px: Any = None, exat: Any = None, pxat: Any = None, persist: bool = False
+    ) -> Any:
         return self.execute_command("GETEX", name, *_expiry(ex, px, exat, pxat, persist, "persist"))
 
     def mget(self, keys: Any, *args: Any) -> Any:
         return self.execute_command("MGET", *(_listed(keys, args) or gap("mget() of no keys")))
 
-    def expire(self, name: Any, time: Any, nx: bool = False, xx: bool = False, gt: bool = False, lt: bool = False) -> Any:
+    def expire(
+        self, name: Any, time: Any, nx: bool = False, xx: bool = False, gt: bool = False, lt: bool = False
+    ) -> Any:
         return self.execute_command("EXPIRE", name, _whole(time, 1), *_conditions(nx, xx, gt, lt))
 
-    def pexpire(self, name: Any, time: Any, nx: bool = False, xx: bool = False, gt: bool = False, lt: bool = False) -> Any:
+    def pexpire(
+        self, name: Any, time: Any, nx: bool = False, xx: bool = False, gt: bool = False, lt: bool = False
+    ) -> Any:
         return self.execute_command("PEXPIRE", name, _whole(time, 1000), *_conditions(nx, xx, gt, lt))
 
     def expireat(self, name: Any, when: Any) -> Any:

@@ -36,14 +36,14 @@ class ConnectionPool:
         self._db = int(db or 0)
         self._timeout = None if socket_timeout is None else float(socket_timeout)
         self._decodes = decode_responses
-        self._retries = 1 if retry_on_timeout or retry_on_error else 0
-        self._retried = (ConnectionError, TimeoutError)
-        self._backoff = None
         self._scripts: dict = {}
+        more_errors = (*(retry_on_error or ()), TimeoutError) if retry_on_timeout else tuple(retry_on_error or ())
+        self._retries = 1 if more_errors else 0
+        self._retried: tuple = (ConnectionError, TimeoutError)
+        self._backoff = None
         if retry is not None:
             self._retries, self._retried, self._backoff = retry._retries, retry._supported_errors, retry._backoff
-        if retry_on_timeout or retry_on_error:
-            self._retried = (*self._retried, *(retry_on_error or ()), *([TimeoutError] if retry_on_timeout else []))  # type: ignore[assignment]
+        self._retried += more_errors
 
     @classmethod
     def from_url(cls, url: str, **options: Any) -> "ConnectionPool":
@@ -58,7 +58,7 @@ class ConnectionPool:
 
     # Sends commands as one message. An error of Redis is returned in its place; a lost connection is raised.
     def _exchange(self, channel: int, commands: list, first: tuple = ()) -> list:
-        items = [["redis", channel, self._address, self._db, *[encode(word) for word in words]] for words in commands]
+        items: list = [["redis", channel, self._address, self._db, *[encode(word) for word in words]] for words in commands]
         if self._timeout is not None:
             items.append(["timeout", channel, self._timeout])
         event = call("wait", *first, *items)
@@ -77,16 +77,17 @@ class ConnectionPool:
             return reply
         return _from_reply(reply[1]) if reply and reply[0] is False else [self._decode(one) for one in reply]
 
-    # Raises `error` unless the command is to be sent again. Returns the failures so far, which an endless retry
-    # stops counting, so that it comes back to the same state.
+    # Raises `error` unless the command is to be sent again. Returns the number of failures so far.
     def _forgive(self, error: Exception, failures: int) -> int:
         if not isinstance(error, self._retried) or 0 <= self._retries <= failures:
             raise error
-        if self._backoff is not None and self._backoff.compute(failures + 1) > 0:
-            sleep(self._backoff.compute(failures + 1))
-        if self._retries < 0:
-            return 0 if self._backoff is None or self._backoff.compute(1) == self._backoff.compute(64) else min(failures + 1, 64)
-        return failures + 1
+        if self._backoff is None:
+            return failures + 1
+        pause = self._backoff.compute(failures + 1)
+        if pause > 0:
+            sleep(pause)
+        # An endless retry stops counting once its pause stops growing, so that it comes back to the same state.
+        return failures if self._retries < 0 and self._backoff.compute(failures + 2) == pause else failures + 1
 
 
 def _changes_nothing(name: str, value: Any) -> bool:

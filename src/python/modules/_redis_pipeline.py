@@ -6,9 +6,9 @@ from _redis_exceptions import ConnectionError, ExecAbortError, RedisError, Respo
 from _world import CHANNEL, WATCHING, gap, kind
 from redis import Redis
 
-# The pipeline that used the channel WATCHING last. Programs drop pipelines without reset(), so the next one takes the
-# channel over. A module's variables are no part of a program's state; all that matters is noted in the pipelines.
-_last: list = []
+# The pipeline that has the channel WATCHING, if any. Programs drop pipelines without reset(), so the next one takes the
+# channel over.
+_watcher: list = []
 
 
 class Pipeline(Redis):
@@ -66,7 +66,7 @@ class Pipeline(Redis):
                 replies = self._commit(commands)
             else:
                 replies = self._send(commands) if commands else []
-            results = []
+            results: list = []
             for (words, get), reply in zip(queued, replies):
                 if not isinstance(reply, RedisError):
                     reply = _redis_commands.result(words[0], reply, get)
@@ -111,8 +111,8 @@ class Pipeline(Redis):
             gap("WATCH in two pipelines at once")
         if not (self.watching or commands[0][0] == "WATCH"):
             return self.connection_pool._exchange(CHANNEL, commands)
-        other = _last.pop() if _last else self
-        _last.append(self)
+        other = _watcher.pop() if _watcher else self
+        _watcher.append(self)
         if other is self or not other.watching:
             return self.connection_pool._exchange(WATCHING, commands)
         other._is_ousted = True
@@ -128,6 +128,8 @@ class Pipeline(Redis):
             finally:
                 self.watching = False
         self.explicit_transaction = False
+        if self in _watcher:
+            _watcher.clear()
 
     close = reset
 

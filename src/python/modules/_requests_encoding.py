@@ -57,7 +57,9 @@ def _form(fields: Any) -> str:
             if isinstance(value, (list, tuple, dict, set)) or kind(value) in ("range", "generator"):
                 gap(f"a {kind(value)} in a form or query")
             if value is not None:
-                parts = [_quote(part if isinstance(part, bytes) else str(part), _UNRESERVED + " ") for part in (name, value)]
+                parts = [
+                    _quote(part if isinstance(part, bytes) else str(part), _UNRESERVED + " ") for part in (name, value)
+                ]
                 pairs.append("=".join(parts).replace(" ", "+"))
     return "&".join(pairs)
 
@@ -108,13 +110,22 @@ def headers(given: CaseInsensitiveDict) -> list:
     words = []
     for name, value in given.items():
         if not isinstance(value, (str, bytes)):
-            raise InvalidHeader(f"Header part ({value!r}) from {(name, value)} must be of type str or bytes, not {type(value)}")
+            raise InvalidHeader(
+                f"Header part ({value!r}) from {(name, value)} must be of type str or bytes, not {type(value)}"
+            )
         text = value.decode() if isinstance(value, bytes) else value
         if not isinstance(name, str) or not name or name.strip(_UNRESERVED) or len(text.encode()) != len(text):
             gap(f"the header {name!r}: {value!r}")
         if text != text.lstrip() or "\r" in text or "\n" in text:
-            raise InvalidHeader(f"Invalid leading whitespace, reserved character(s), or return character(s) in header value: {value!r}")
-        if not name.lower().startswith("accept") and name.lower() not in ("user-agent", "connection", "host", "content-length"):
+            raise InvalidHeader(
+                f"Invalid leading whitespace, reserved character(s), or return character(s) in header value: {value!r}"
+            )
+        if not name.lower().startswith("accept") and name.lower() not in (
+            "user-agent",
+            "connection",
+            "host",
+            "content-length",
+        ):
             words += [name, text]
     return words
 

@@ -16,6 +16,10 @@ def digest(name: str, data: bytes) -> bytes:
     return _digest(name, data)  # type: ignore[name-defined]  # noqa: F821
 
 
+def math(name: str, x: float) -> float:
+    return _math(name, x)  # type: ignore[name-defined]  # noqa: F821
+
+
 def sleep(seconds: float) -> None:
     call("wait", ["sleep", CHANNEL, float(seconds)])
 

@@ -4,8 +4,14 @@ from _world import CHANNEL, call
 
 
 class BankError(Exception): ...
+
+
 class Declined(BankError): ...
+
+
 class StaleToken(BankError): ...
+
+
 class Unavailable(BankError): ...
 
 

@@ -27,7 +27,7 @@ class _Hash:
 
 
 def new(name: str, data: Any = b"", *, usedforsecurity: bool = True) -> _Hash:
-    if name.lower() not in ("md5", "sha1", "sha256"):
+    if name.lower() not in ("md5", "sha1", "sha256", "sha512"):
         _world.gap(f"the hash function {name}")
     return _Hash(name.lower(), data)
 
@@ -42,3 +42,7 @@ def sha1(string: Any = b"", *, usedforsecurity: bool = True) -> _Hash:
 
 def sha256(string: Any = b"", *, usedforsecurity: bool = True) -> _Hash:
     return _Hash("sha256", string)
+
+
+def sha512(string: Any = b"", *, usedforsecurity: bool = True) -> _Hash:
+    return _Hash("sha512", string)

@@ -3,9 +3,6 @@ from typing import Any
 
 from _world import kind
 
-# In bytes, for each function that hashlib has here.
-_BLOCK = 64
-
 
 class HMAC:
     def __init__(self, key: bytes, msg: Any = None, digestmod: Any = "") -> None:
@@ -14,13 +11,15 @@ class HMAC:
         if not digestmod:
             raise TypeError("Missing required parameter 'digestmod'.")
         self._name = digestmod if isinstance(digestmod, str) else digestmod().name
-        self._key = hashlib.new(self._name, key).digest() if len(key) > _BLOCK else key
+        block = 128 if self._name.lower() == "sha512" else 64
+        key = hashlib.new(self._name, key).digest() if len(key) > block else key
+        self._key = key + b"\0" * (block - len(key))
         self._inner = self._keyed(0x36)
         if msg is not None:
             self.update(msg)
 
     def _keyed(self, pad: int) -> Any:
-        return hashlib.new(self._name, bytes([byte ^ pad for byte in self._key] + [pad] * (_BLOCK - len(self._key))))
+        return hashlib.new(self._name, bytes([byte ^ pad for byte in self._key]))
 
     def update(self, msg: bytes) -> None:
         self._inner.update(msg)

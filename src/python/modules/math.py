@@ -38,6 +38,26 @@ def pow(x: float, y: float, /) -> float:
     return float(x) ** float(_real(y))
 
 
+def sqrt(x: float, /) -> float:
+    return _in_domain("sqrt", x, _real(x) >= 0)
+
+
+def exp(x: float, /) -> float:
+    if 709.782712893384 < _real(x) < inf:
+        raise OverflowError("math range error")
+    return _world.math("exp", float(x))
+
+
+def log(x: float, base: float | None = None, /) -> float:
+    return _in_domain("log", x, _real(x) > 0) / (1 if base is None else log(base))
+
+
+def _in_domain(name: str, x: float, is_inside: bool) -> float:
+    if not is_inside and not isnan(x):
+        raise ValueError("math domain error")
+    return _world.math(name, float(x))
+
+
 def isnan(x: float, /) -> bool:
     return _real(x) != x
 

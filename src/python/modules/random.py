@@ -16,7 +16,7 @@ def _below(count: int) -> int:
     return min(int(random() * count), count - 1)
 
 
-def randrange(start: int, stop: int | None = None, step: int = 1) -> int:
+def randrange(start: int, stop: Any = None, step: int = 1) -> int:
     if stop is None and step == 1:
         start, stop = 0, start
     if not (isinstance(start, int) and isinstance(stop, int) and isinstance(step, int) and step > 0):
@@ -57,7 +57,4 @@ def shuffle(x: list) -> None:
 def getrandbits(k: int, /) -> int:
     if k < 0:
         raise ValueError("number of bits must be non-negative")
-    if k > 62:
-        _world.gap("an integer of more than 62 random bits")
-    digits = _world.unique(16)
-    return (int(digits[:8], 16) % 2**30 * 2**32 + int(digits[8:], 16)) % 2**k
+    return int("0" + _world.unique((k + 3) // 4), 16) >> (-k % 4)

@@ -101,7 +101,9 @@ class Redis(_redis_commands.Commands):
 
         return _redis_pipeline.Pipeline(self.connection_pool, transaction)
 
-    def transaction(self, func: Any, *watches: Any, value_from_callable: bool = False, watch_delay: float | None = None) -> Any:
+    def transaction(
+        self, func: Any, *watches: Any, value_from_callable: bool = False, watch_delay: float | None = None
+    ) -> Any:
         with self.pipeline() as pipe:
             while True:
                 try:

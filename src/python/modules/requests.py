@@ -44,7 +44,9 @@ class Response:
     @property
     def headers(self) -> Any:
         content_type = "text/html" if self.status_code == 502 else "application/json"
-        return _requests_encoding.CaseInsensitiveDict({"Content-Type": content_type, "Content-Length": str(len(self.content))})
+        return _requests_encoding.CaseInsensitiveDict(
+            {"Content-Type": content_type, "Content-Length": str(len(self.content))}
+        )
 
     @property
     def reason(self) -> str:
@@ -95,13 +97,20 @@ class Response:
 
 class Session:
     def __init__(self) -> None:
-        usual = {"User-Agent": "python-requests/2.34.2", "Accept-Encoding": "gzip, deflate", "Accept": "*/*", "Connection": "keep-alive"}
+        usual = {
+            "User-Agent": "python-requests/2.34.2",
+            "Accept-Encoding": "gzip, deflate",
+            "Accept": "*/*",
+            "Connection": "keep-alive",
+        }
         self.headers = _requests_encoding.CaseInsensitiveDict(usual)
         self.params: Any = {}
         self.auth: Any = None
         self.hooks: dict = {"response": []}
 
-    def request(self, method: str, url: Any, params: Any = None, data: Any = None, headers: Any = None, **options: Any) -> Response:
+    def request(
+        self, method: str, url: Any, params: Any = None, data: Any = None, headers: Any = None, **options: Any
+    ) -> Response:
         if self.hooks != {"response": []}:
             _world.gap("Session.hooks")
         merged = _requests_encoding.CaseInsensitiveDict(self.headers)

@@ -28,7 +28,7 @@ def randbits(k: int) -> int:
 def randbelow(exclusive_upper_bound: int) -> int:
     if exclusive_upper_bound <= 0:
         raise ValueError("Upper bound must be positive.")
-    return randbits(62) % exclusive_upper_bound
+    return randbits(120) % exclusive_upper_bound
 
 
 def choice(seq: Any) -> Any:

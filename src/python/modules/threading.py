@@ -24,7 +24,9 @@ class Lock:
 
     def release(self) -> None:
         if self._holds == 0:
-            raise RuntimeError("cannot release un-acquired lock" if isinstance(self, RLock) else "release unlocked lock")
+            raise RuntimeError(
+                "cannot release un-acquired lock" if isinstance(self, RLock) else "release unlocked lock"
+            )
         self._holds -= 1
 
     def locked(self) -> bool:

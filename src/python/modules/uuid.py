@@ -17,7 +17,11 @@ class UUID:
         return bytes.fromhex(self.hex)
 
     @property
-    def version(self) -> int | None:
+    def int(self) -> Any:
+        return int(self.hex, 16)
+
+    @property
+    def version(self) -> Any:
         return int(self.hex[12], 16) if self.hex[16] in "89ab" else None
 
     def __str__(self) -> str:
@@ -30,9 +34,8 @@ class UUID:
     def __eq__(self, other: object) -> bool:
         return isinstance(other, UUID) and self.hex == other.hex
 
-    def __hash__(self) -> int:
-        _world.gap("a UUID as a key of a dict or in a set")
-        return 0
+    def __hash__(self) -> Any:
+        return hash(self.hex)
 
     def __lt__(self, other: "UUID") -> bool:
         if not isinstance(other, UUID):
