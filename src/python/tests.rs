@@ -1,5 +1,9 @@
 //! Programs, and what the world hears from them.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod exactness;
+mod limits;
+
 use super::{Data, Ending, Paused, Reply, run};
 
 const ORDER: Reply = Reply::Value(Data::Int(42));
@@ -17,6 +21,21 @@ fn raises(text: &str) -> (u32, String) {
     }
 }
 
+fn gap_of(paused: &Paused) -> Option<String> {
+    let call = paused.call.as_ref().filter(|call| call.name == "gap")?;
+    let Data::Str(what) = &call.arguments[0] else { panic!("{call:?}") };
+    Some(what.clone())
+}
+
+fn gap(text: &str) -> (u32, String) {
+    let paused = after(text, &[]);
+    (paused.line, gap_of(&paused).unwrap_or_else(|| panic!("{text}: {paused:?}")))
+}
+
+fn list(name: &str, numbers: &[i64]) -> Data {
+    Data::List([Data::Str(name.into())].into_iter().chain(numbers.iter().copied().map(Data::Int)).collect())
+}
+
 #[test]
 fn it_prints_what_cpython_prints() {
     for (program, printed) in [
@@ -31,42 +50,38 @@ fn it_prints_what_cpython_prints() {
 
 #[test]
 fn a_program_pauses_at_each_call_with_its_line() {
-    let text = "import redis\nr = redis.Redis()\ndef pay(order):\n    r.set('a', order, nx=True)\n    r.get('a')\n";
+    let text = "import os\ndef pay(order):\n    first = os.getpid()\n    os.getpid()\n";
     let first = after(text, &[]);
-    let words = ["SET", "a", "42", "NX"].map(|word| Data::Str(word.into()));
-    let call = first.call.unwrap();
-    assert_eq!((first.line, &*call.name, &call.arguments[..]), (4, "redis", &words[..]));
-    let second = after(text, &[Data::Str("OK".into())]);
-    assert_eq!((second.line, second.ended), (5, None));
-    let third = after(text, &[Data::Str("OK".into()), Data::None]);
+    assert_eq!((first.line, &*first.call.unwrap().name), (3, "pid"));
+    let second = after(text, &[Data::Int(7)]);
+    assert_eq!((second.line, second.ended), (4, None));
+    assert_eq!(second.variables, [("first".into(), "7".into()), ("order".into(), "42".into())]);
+    let third = after(text, &[Data::Int(7), Data::Int(7)]);
     assert_eq!((third.line, third.ended), (0, Some(Ending::Returned(Data::None))));
 }
 
 #[test]
-fn an_endless_loop_ends_with_its_line() {
-    let endless = [
-        "def pay(order):\n    while True:\n        pass\n",
-        "def pay(order):\n    while True:\n        try: order += 1\n        except: pass\n        finally: continue\n",
-        "def pay(order):\n    n = range(100000)\n    return [0 for a in n for b in n]\n",
-    ];
-    for text in endless {
-        let (line, error) = raises(text);
-        assert!(
-            error.starts_with("EndlessLoop") && (2..=5).contains(&line),
-            "line {line}: {error}"
-        );
-    }
+fn a_call_lists_the_lines_that_ran_since_the_last_reply() {
+    let text = "def pay(order):\n 'Pays.'\n if _host('a'):\n  return 1\n return 2\n\
+                if __name__ == '__main__':\n pay(1)\n";
+    let arguments = |replies: &[Data]| after(text, replies).call.unwrap().arguments;
+    assert_eq!(arguments(&[]), [list("ran", &[1, 3]), list("lines", &[1, 3, 4, 5])]);
+    assert_eq!(arguments(&[Data::Bool(false)]), [list("ran", &[5])]);
 }
 
 #[test]
-fn a_loop_that_ends_runs_or_learns_its_limit() {
-    let list = "def pay(order):\n a = []\n for i in range(20000): a.append(i)\n for i in range(20000): a[i] += 1\n print(a.pop())";
-    assert_eq!(after(list, &[]).printed, "20000\n");
-    let (line, error) = raises("def pay(order):\n d = {}\n for i in range(2000): d[i] = i");
-    assert!(
-        line == 3 && error.starts_with("TooMuchWork: a program may look at 1600000 items"),
-        "{error}"
-    );
+fn a_gap_is_told_with_its_line_and_a_remedy() {
+    for (text, line, start, remedy) in [
+        ("import bank\ndef pay(order):\n bank.chrage(order)", 3, "bank.chrage is not", "bank.charge("),
+        ("\nimport asyncio", 2, "the module asyncio is not", "--python"),
+        ("import psycopg2", 1, "the module psycopg2 is not", "no database"),
+        ("import time\ntime.time(1)", 2, "time.time() with so many arguments", "--python"),
+        ("\nasync def pay(order): pass", 2, "calling the async function pay()", "--python"),
+        ("class A:\n def __bool__(self):\n  return _host('a')\nif A(): pass", 3, "using a server", "--python"),
+    ] {
+        let (at, what) = gap(text);
+        assert!(at == line && what.starts_with(start) && what.contains(remedy), "line {at}: {what}");
+    }
 }
 
 #[test]
@@ -77,30 +92,10 @@ fn a_mistake_is_told_with_its_line() {
             3,
             "NameError: name 'tiem' is not defined",
         ),
-        (
-            "import bank\ndef pay(order):\n    bank.chrage(order)\n",
-            3,
-            "AttributeError: module 'bank' has no attribute 'chrage': there are bank.is_paid(order) and bank.charge(order, key=None, token=None)",
-        ),
-        (
-            "import datetime\n",
-            1,
-            "ModuleNotFoundError: 'datetime' is not simulated: use time.time(), and seconds as numbers",
-        ),
         ("def pay（order）:\n    pass\n", 1, "SyntaxError: type '(' instead of '（'"),
         ("def pay(order):\n    print(“a”)\n", 2, "SyntaxError: type '\"' instead of '“'"),
-        (
-            "def pay(order):\n\u{3000}\u{3000}print('全角：，')\n",
-            2,
-            "SyntaxError: type ' ' instead of '\u{3000}'",
-        ),
         ("x = 1\ndef pay(order)\n    pass\n", 2, "SyntaxError: Expected `:`, found newline"),
         ("x = 1\n", 0, "NameError: define a function pay(order)"),
-        (
-            "def pay(order):\n    return pay(order)\n",
-            2,
-            "RecursionError: maximum recursion depth exceeded",
-        ),
         (
             "done = 0\ndef pay(order):\n    done += 1\n",
             3,
@@ -119,14 +114,7 @@ fn a_mistake_is_told_with_its_line() {
 #[test]
 fn a_break_does_not_leave_the_loop_of_a_caller() {
     let text = "def stop():\n    break\ndef pay(order):\n    for one in 'ab':\n        stop()\n";
-    assert_eq!(raises(text), (5, "SyntaxError: 'break' or 'continue' outside loop".into()));
-}
-
-#[test]
-fn what_python_calls_by_itself_cannot_wait() {
-    let class = "class Order:\n    def __bool__(self):\n        return _host('a')\n";
-    let (line, error) = raises(&format!("{class}def pay(order):\n    if Order(): pass\n"));
-    assert!(line == 3 && error.starts_with("NotImplementedError"), "line {line}: {error}");
+    assert_eq!(raises(text), (2, "SyntaxError: 'break' or 'continue' outside loop".into()));
 }
 
 /// Both wait for the same reply, at the same line, but will not go on alike.
@@ -144,6 +132,15 @@ fn states_differ_if_only_rust_knows_what_comes_next() {
         "return {h('a'): h('b')}",
         "return f\"{h('a')}{h('b')}\"",
         "return h('a') + h('b')",
+        "return sum(asked())",
+        "return [*zip(asked(), asked())]",
+        "a, b = asked()",
+        "return f'{1 if h(\"a\") else 2}' f'{h(\"b\")}'",
+        "return dict(**{'a': h('a')}, b=h('b'))",
+        "rest = each() if h('a') else asked()\nh('b')",
+        "rest = iter('ab')\nif h('a'): next(rest)\nh('b')",
+        "rest = (i for i in 'ab')\nif h('a'): next(rest)\nh('b')",
+        "pay.seen = h('a')\nh('b')",
         "return max(h('a'), h('b'))",
     ] {
         let text = format!(
@@ -156,7 +153,7 @@ fn states_differ_if_only_rust_knows_what_comes_next() {
             body.replace('\n', "\n ")
         );
         let states = [&no, &yes].map(|reply| after(&text, std::slice::from_ref(reply)));
-        assert!(states.iter().all(|paused| paused.line > 0), "{text}\n{states:?}");
+        assert!(states.iter().all(|paused| paused.line > 0 && gap_of(paused).is_none()), "{text}\n{states:?}");
         assert_ne!(states[0].state, states[1].state, "{text}");
     }
 }
@@ -169,69 +166,4 @@ fn states_are_equal_if_nothing_is_left_of_the_difference() {
     let twice = after(text, &[no.clone(), none.clone(), no, none]);
     assert_eq!(once.state, twice.state);
     assert_eq!(once.state, after(text, &[]).state);
-}
-
-/// What a stranger could send. Each ends with its line, and the stack holds.
-#[test]
-fn nothing_crashes_or_hangs_who_opens_it() {
-    for (body, line, error) in [
-        ("a = []\na.append(a)\nraise ValueError(str(a), a == [a])", 4, "ValueError: ('[[...]]', "),
-        ("a = []\na.append(a)\nb = []\nb.append(b)\na == b", 6, "RecursionError"),
-        ("a = ()\nfor i in range(90000): a = (a,)\nraise KeyError(1)", 4, "KeyError: 1"),
-        ("a = []\nfor i in range(90000): a = [a]\nstr(a)", 4, "RecursionError"),
-        (
-            "a = b = []\nfor i in range(90000):\n  c = []\n  b.append(c)\n  b = c\n_host('x', a)",
-            0,
-            "",
-        ),
-        ("f = lambda: 0\nfor i in range(50000): f = lambda f=f: f\n1 / 0", 4, "ZeroDivisionError"),
-        ("a = 'a'\nwhile True: a += a", 3, "MemoryError"),
-        ("a = 'a' * 10 ** 12", 2, "MemoryError"),
-        ("a = [0]\nwhile True: a += a", 3, "MemoryError"),
-        ("a = [0]\nfor i in range(40): a = [a, a]\nstr(a)", 4, "EndlessLoop"),
-        ("a = {}\nfor i in range(99999): a[i] = i", 3, "TooMuchWork"),
-        ("'%99999999999d' % 1", 2, ""),
-        ("f'{1:9999999999}'", 2, ""),
-        ("10 ** 10 ** 10", 2, "OverflowError"),
-        ("-9223372036854775807 // 1 - 1\n(-9223372036854775807 - 1) // -1", 3, "OverflowError"),
-        ("(-9223372036854775807 - 1) % -1", 2, "OverflowError"),
-        ("1 << 99", 2, "OverflowError"),
-        ("'ab'.find('é'), 'é'.partition('é'), 'é'[0], ''.join(5)", 2, "TypeError"),
-        ("__import__('os')", 2, "NameError"),
-        ("open('/etc/passwd')", 2, "NotImplementedError"),
-        ("eval('1')", 2, "NameError"),
-    ] {
-        let text = format!("def pay(order):\n {}\n", body.replace('\n', "\n "));
-        let paused = after(&text, &[]);
-        match paused.ended {
-            Some(Ending::Raised { error: found, line: at }) => {
-                assert!(
-                    at == line && found.starts_with(error) && !error.is_empty(),
-                    "{text}: {at} {found}"
-                );
-            }
-            other => assert!(error.is_empty(), "{text}: {other:?}"),
-        }
-    }
-}
-
-#[test]
-fn a_program_nested_too_deeply_is_refused() {
-    for (open, close) in [
-        ("(", ")"),
-        ("[", "]"),
-        ("-", ""),
-        ("not ", ""),
-        ("1 + ", ""),
-        ("a.", ""),
-        ("lambda: ", ""),
-        ("1 if 1 else ", ""),
-    ] {
-        let text =
-            format!("def pay(order):\n  return {}1{}\n", open.repeat(20_000), close.repeat(20_000));
-        let (line, error) = raises(&text);
-        assert!(line == 2 && error.contains("nested"), "{open}: line {line}: {error}");
-    }
-    let text: String = (0..5_000).map(|depth| " ".repeat(depth) + "if 1:\n").collect();
-    assert!(raises(&text).1.contains("nested"));
 }
