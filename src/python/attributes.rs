@@ -16,7 +16,7 @@ const DESCRIPTIVE: &[&str] =
 
 /// Attributes that some of CPython's exceptions have, and ours lack.
 const OF_EXCEPTIONS: &[&str] = words! {
-    add_note characters_written code encoding end end_lineno end_offset filename filename2 lineno msg name obj object
+    add_note args characters_written code encoding end end_lineno end_offset filename filename2 lineno msg name obj object
     offset path print_file_and_line reason start text value
 };
 

@@ -16,7 +16,16 @@ pub(super) fn with_python_exponent(text: String) -> String {
 }
 
 pub(super) fn float(number: f64) -> String {
-    if number.is_nan() { "nan".into() } else { with_python_exponent(format!("{number:?}")) }
+    let shortest = format!("{number:?}");
+    let Some((_, rest)) = shortest.split_once('.') else {
+        return with_python_exponent(shortest.to_lowercase());
+    };
+    // Of two shortest forms that are equally near, Rust takes the larger and Python the even one.
+    let even = match rest.find('e') {
+        Some(digits) => format!("{number:.digits$e}"),
+        None => format!("{number:.*}", rest.len()),
+    };
+    with_python_exponent(if even.parse() == Ok(number) { even } else { shortest })
 }
 
 /// Writes letters in quotes. None if we cannot tell whether CPython prints one of them or escapes it.

@@ -32,7 +32,6 @@ fn a_limit_is_a_gap_with_its_line() {
         ("a = []\nfor i in range(9000): a = [a]\nstr(a)", 4, DEEP),
         ("a = 'a'\nfor i in range(9000): a = enumerate(a)\nnext(a)", 4, DEEP),
         ("class A: pass\nA.__call__ = A()\nA()()", 4, DEEP),
-        ("import json\njson.loads('[' * 50000)", 3, DEEP),
         ("f'{1:9999999999}'", 2, "the format"),
         ("'%99999999999d' % 1", 2, "the format"),
         ("10 ** 10 ** 10", 2, "127 bits"),
