@@ -19,12 +19,14 @@ pub(super) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
     let head = String::from_utf8_lossy(&bytes);
     let comments = head.lines().take(2).filter(|line| line.trim_start().starts_with('#'));
     let mut declared = comments.filter_map(|line| {
-        let name = line.split_once("coding")?.1.strip_prefix([':', '='])?.split_whitespace().next()?;
+        let name =
+            line.split_once("coding")?.1.strip_prefix([':', '='])?.split_whitespace().next()?;
         let name = name.to_ascii_lowercase().replace("cp936", "gbk").replace("latin-1", "latin1");
         encoding_rs::Encoding::for_label(name.as_bytes())
     });
     let encoding = declared.next().filter(|_| str::from_utf8(&bytes).is_err());
-    let text = encoding.and_then(|it| it.decode_without_bom_handling_and_without_replacement(&bytes));
+    let text =
+        encoding.and_then(|it| it.decode_without_bom_handling_and_without_replacement(&bytes));
     text.map(|text| text.into_owned().into_bytes()).unwrap_or(bytes)
 }
 

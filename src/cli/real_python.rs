@@ -34,7 +34,8 @@ static PYTHON: OnceLock<Arc<Recorded>> = OnceLock::new();
 impl RealPython for Recorded {
     fn run(&self, replies: &[Reply]) -> Paused {
         let paused = self.python.run(replies);
-        if let Some(recording) = &mut *self.recording.lock().unwrap_or_else(PoisonError::into_inner) {
+        if let Some(recording) = &mut *self.recording.lock().unwrap_or_else(PoisonError::into_inner)
+        {
             recording.add(replies, &paused);
         }
         paused
@@ -55,9 +56,11 @@ impl PythonOption {
     /// Starts the real Python for the program in `file`, if it was asked for.
     pub(super) fn start(&self, file: &str, program: Option<&Program>) -> Result<(), String> {
         let Some(path) = &self.python else { return Ok(()) };
-        let source = program.ok_or_else(|| format!("--python: {file} has no program in Python"))?.source();
+        let source =
+            program.ok_or_else(|| format!("--python: {file} has no program in Python"))?.source();
         let python = CPython::start(path, Some(Path::new(file)).filter(|it| it.is_file()), source)?;
-        let python = PYTHON.get_or_init(|| Arc::new(Recorded { python, recording: Mutex::default() }));
+        let python =
+            PYTHON.get_or_init(|| Arc::new(Recorded { python, recording: Mutex::default() }));
         use_real_python(source, Arc::clone(python) as _);
         Ok(())
     }
@@ -65,10 +68,16 @@ impl PythonOption {
 
 /// Adds to a script the calls that its program makes in the real Python: in its run, and in those that `why` compares it with.
 pub(super) fn recorded(mut script: Script) -> Script {
-    let (Some(python), Some(program)) = (PYTHON.get(), script.setup.settings.program().cloned()) else {
+    let (Some(python), Some(program)) = (PYTHON.get(), script.setup.settings.program().cloned())
+    else {
         return script;
     };
-    let exchange = |new| std::mem::replace(&mut *python.recording.lock().unwrap_or_else(PoisonError::into_inner), new);
+    let exchange = |new| {
+        std::mem::replace(
+            &mut *python.recording.lock().unwrap_or_else(PoisonError::into_inner),
+            new,
+        )
+    };
     script.setup.settings.bring(Program::anew(program.source()));
     exchange(Some(Recording::new(python.versions())));
     let run = script.play().timeline;

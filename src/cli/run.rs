@@ -46,7 +46,8 @@ pub(super) struct Show {
 
 impl Run {
     pub(super) fn play(&self) -> Result<Show, String> {
-        let (script, as_written) = Source::read_for(&self.script, &self.python)?.with(&self.changes)?;
+        let (script, as_written) =
+            Source::read_for(&self.script, &self.python)?.with(&self.changes)?;
         let mut performance = script.play();
         if !as_written {
             performance.unmet.clear();

@@ -114,7 +114,9 @@ impl Past<'_> {
             Action::Delay(at, _) => Some(Blow::Late(at.from, at.to)),
             Action::Duplicate(at) => Some(Blow::Duplicate(at.from, at.to)),
             Action::Cut(from, to) => Some(Blow::Cut(from, to)),
-            Action::Crash { node, .. } | Action::CrashSending { node, .. } => Some(Blow::Crash(node)),
+            Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
+                Some(Blow::Crash(node))
+            }
             Action::Pause(node) => Some(Blow::Pause(node)),
             Action::Jump(node, _) | Action::Skew(node, _) => Some(Blow::Clock(node)),
             _ => None,
@@ -145,7 +147,8 @@ impl Past<'_> {
     fn unanswered(&self) -> Option<(u32, String)> {
         (1..=self.end).find_map(|step| {
             let name = self.run.record(step)?.fired.as_ref()?.name.clone();
-            let is_failure = ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
+            let is_failure =
+                ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
             Some((self.line_of(step).filter(|_| is_failure)?, name))
         })
     }
@@ -164,16 +167,26 @@ impl Past<'_> {
     fn standstill(&self) -> Option<Flaw> {
         let ended = self.steps("expires").chain(self.steps("deletes")).max();
         let granted = self.steps("grants").next_back().filter(|step| Some(*step) > ended);
-        let worker_steps = (1..=self.end).rev().filter_map(|step| Some((step, self.line_of(step)?)));
+        let worker_steps =
+            (1..=self.end).rev().filter_map(|step| Some((step, self.line_of(step)?)));
         // The last step of a worker that has sent a request and set no timer.
         let mut calls = self.steps("calls-bank").chain(self.steps("calls-redis"));
         let hangs = calls.find(|step| {
             let node = self.run.index().node(*step);
-            let is_last = worker_steps.clone().all(|(later, _)| later <= *step || self.run.index().node(later) != node);
+            let is_last = worker_steps
+                .clone()
+                .all(|(later, _)| later <= *step || self.run.index().node(later) != node);
             let has_crashed = node.is_some_and(|node| self.faults().contains(&Blow::Crash(node)));
             is_last && !has_crashed && *step + 2 < self.end
         });
-        let line = |step| self.run.index().events_between(step, step).iter().rev().find_map(|it| it.1.number("line"));
+        let line = |step| {
+            self.run
+                .index()
+                .events_between(step, step)
+                .iter()
+                .rev()
+                .find_map(|it| it.1.number("line"))
+        };
         (hangs.and_then(line).map(|line| Flaw::Hangs(line as u32)))
             .or_else(|| granted.and_then(|step| self.caller(step)).map(Flaw::EndlessLock))
             .or_else(|| last_exception(self.run).map(Flaw::Raises))

@@ -24,8 +24,14 @@ pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
     let failure = fails_undisturbed(run.look().setup());
     match failure {
         None => Ok(run),
-        Some(Failure { law, raised: Some(Raised { line, error }) }) if law == Law::EVERY_LINE_IS_SIMULATED => {
-            Err(Trouble { line: line as usize, column: 1, what: cannot_tell(lang, &Raised { line: 0, error }) })
+        Some(Failure { law, raised: Some(Raised { line, error }) })
+            if law == Law::EVERY_LINE_IS_SIMULATED =>
+        {
+            Err(Trouble {
+                line: line as usize,
+                column: 1,
+                what: cannot_tell(lang, &Raised { line: 0, error }),
+            })
         }
         Some(Failure { raised: Some(Raised { line, error }), .. }) => {
             Err(Trouble { line: line as usize, column: 1, what: error })

@@ -21,10 +21,12 @@ pub(crate) fn cannot_tell(lang: Lang, gap: &Raised) -> String {
 /// Says what it takes to break a law, what the program does wrong, and the cure. Nothing if the run is not of a program.
 pub(crate) fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
     let Some(found) = diagnose(run, law) else { return Vec::new() };
-    let takes = fill(Text::new("It takes {}.", "触发条件：{}。").say(lang), &[takes(lang, run, &found)]);
+    let takes =
+        fill(Text::new("It takes {}.", "触发条件：{}。").say(lang), &[takes(lang, run, &found)]);
     let (flaw, cure) = flaw(lang, &found);
     let cure = fill(Text::new("Cure: {}", "修复：{}").say(lang), &[cure.say(lang)]);
-    let what: Vec<String> = [unanswered(lang, &found), lock(lang, &found), Some(flaw)].into_iter().flatten().collect();
+    let what: Vec<String> =
+        [unanswered(lang, &found), lock(lang, &found), Some(flaw)].into_iter().flatten().collect();
     vec![takes, what.join(Text::new(" ", "").say(lang)), cure]
 }
 
@@ -35,15 +37,28 @@ pub(crate) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     let outlasts = found.lock == LockFate::Expired && !matches!(found.flaw, Flaw::EndlessLock(_));
     let blow = |blow: &Blow| {
         let (words, one, other) = match *blow {
-            Blow::Lost(from, to) => (Text::new("one lost message ({} → {})", "丢失一条消息（{} → {}）"), from, to),
-            Blow::Late(from, to) => (Text::new("one late message ({} → {})", "一条消息迟到（{} → {}）"), from, to),
-            Blow::Duplicate(from, to) => (Text::new("one duplicated message ({} → {})", "一条消息重复（{} → {}）"), from, to),
-            Blow::Cut(from, to) => (Text::new("one cut link ({} → {})", "一条链路中断（{} → {}）"), from, to),
+            Blow::Lost(from, to) => {
+                (Text::new("one lost message ({} → {})", "丢失一条消息（{} → {}）"), from, to)
+            }
+            Blow::Late(from, to) => {
+                (Text::new("one late message ({} → {})", "一条消息迟到（{} → {}）"), from, to)
+            }
+            Blow::Duplicate(from, to) => {
+                (Text::new("one duplicated message ({} → {})", "一条消息重复（{} → {}）"), from, to)
+            }
+            Blow::Cut(from, to) => {
+                (Text::new("one cut link ({} → {})", "一条链路中断（{} → {}）"), from, to)
+            }
             Blow::Crash(node) => (Text::new("one crash of {0}", "{0} 崩溃一次"), node, node),
             Blow::Clock(node) => (Text::new("a wrong clock at {0}", "{0} 的时钟不准"), node, node),
-            Blow::Pause(node) if outlasts => {
-                (Text::new("a pause of {0} that is longer than the lease", "{0} 暂停，且时间超过租约"), node, node)
-            }
+            Blow::Pause(node) if outlasts => (
+                Text::new(
+                    "a pause of {0} that is longer than the lease",
+                    "{0} 暂停，且时间超过租约",
+                ),
+                node,
+                node,
+            ),
             Blow::Pause(node) => (Text::new("one pause of {0}", "{0} 暂停一次"), node, node),
         };
         fill(words.say(lang), &[name(one), name(other)])
@@ -59,9 +74,15 @@ fn unanswered(lang: Lang, found: &Diagnosis) -> Option<String> {
     let words = if timer.starts_with("reset") {
         Text::new("The connection of line {} is reset.", "第 {} 行的连接被重置。")
     } else if timer.starts_with("server-error") {
-        Text::new("Line {} gets an error 5xx, which says nothing about the charge.", "第 {} 行收到 5xx 错误，无法得知是否已扣款。")
+        Text::new(
+            "Line {} gets an error 5xx, which says nothing about the charge.",
+            "第 {} 行收到 5xx 错误，无法得知是否已扣款。",
+        )
     } else {
-        Text::new("Line {} times out, though its request may still take effect.", "第 {} 行超时，但请求仍可能生效。")
+        Text::new(
+            "Line {} times out, though its request may still take effect.",
+            "第 {} 行超时，但请求仍可能生效。",
+        )
     };
     Some(fill(words.say(lang), &[line.to_string()]))
 }
@@ -69,12 +90,24 @@ fn unanswered(lang: Lang, found: &Diagnosis) -> Option<String> {
 fn lock(lang: Lang, found: &Diagnosis) -> Option<String> {
     let words = match found.lock {
         _ if !matches!(found.flaw, Flaw::NoKey(_) | Flaw::OtherKey(_)) => return None,
-        LockFate::NeverTaken => Text::new("No lock in Redis keeps the workers apart.", "Redis 里没有锁把 worker 隔开。"),
-        LockFate::Held => Text::new("The lock is held all the time, and does not prevent it.", "锁一直被持有，却没能阻止重复扣款。"),
+        LockFate::NeverTaken => {
+            Text::new("No lock in Redis keeps the workers apart.", "Redis 里没有锁把 worker 隔开。")
+        }
+        LockFate::Held => Text::new(
+            "The lock is held all the time, and does not prevent it.",
+            "锁一直被持有，却没能阻止重复扣款。",
+        ),
         LockFate::Expired => Text::new("The lock expires meanwhile.", "锁在此期间过期。"),
-        LockFate::Released => Text::new("The lock is released before the second charge.", "锁在第二次扣款之前已被释放。"),
-        LockFate::Stolen => Text::new("A worker deletes the lock of another.", "一个 worker 删除了别人的锁。"),
-        LockFate::Forgotten => Text::new("Redis forgets the lock in its crash.", "Redis 崩溃后丢失了锁。"),
+        LockFate::Released => Text::new(
+            "The lock is released before the second charge.",
+            "锁在第二次扣款之前已被释放。",
+        ),
+        LockFate::Stolen => {
+            Text::new("A worker deletes the lock of another.", "一个 worker 删除了别人的锁。")
+        }
+        LockFate::Forgotten => {
+            Text::new("Redis forgets the lock in its crash.", "Redis 崩溃后丢失了锁。")
+        }
     };
     Some(words.say(lang).to_owned())
 }
@@ -84,7 +117,10 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
     let (line, words, cure) = match &found.flaw {
         Flaw::NoKey(line) => (
             line,
-            Text::new("Line {0} charges without an idempotency key.", "第 {0} 行扣款时没有幂等键。"),
+            Text::new(
+                "Line {0} charges without an idempotency key.",
+                "第 {0} 行扣款时没有幂等键。",
+            ),
             Text::new(
                 "give every charge of an order the same key, as key=f\"order-{order}\" or in the header Idempotency-Key. No lock alone is enough.",
                 "同一个订单的每次扣款都带同一个幂等键，写在 key=f\"order-{order}\" 或 Idempotency-Key 请求头里。只靠锁是不够的。",
@@ -92,7 +128,10 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
         ),
         Flaw::OtherKey(line) => (
             line,
-            Text::new("Line {0} charges again with another idempotency key.", "第 {0} 行再次扣款时换了一个幂等键。"),
+            Text::new(
+                "Line {0} charges again with another idempotency key.",
+                "第 {0} 行再次扣款时换了一个幂等键。",
+            ),
             Text::new(
                 "make the key from the order alone, not from an attempt, a clock, a process or chance.",
                 "幂等键只由订单决定，不要包含重试次数、时间、进程号或随机数。",
@@ -100,12 +139,21 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
         ),
         Flaw::SharedByOrders(line) => (
             line,
-            Text::new("After line {0}, pay takes one order for paid because the other one is.", "第 {0} 行之后，pay 因为另一个订单已付款，就把这个订单也当成已付款。"),
-            Text::new("put the order’s number into every key and marker.", "每个幂等键和标记里都要带上订单号。"),
+            Text::new(
+                "After line {0}, pay takes one order for paid because the other one is.",
+                "第 {0} 行之后，pay 因为另一个订单已付款，就把这个订单也当成已付款。",
+            ),
+            Text::new(
+                "put the order’s number into every key and marker.",
+                "每个幂等键和标记里都要带上订单号。",
+            ),
         ),
         Flaw::ReturnsUnpaid(line) => (
             line,
-            Text::new("After line {0}, pay returns although the order is not charged.", "第 {0} 行之后，订单还没扣款，pay 就正常返回了。"),
+            Text::new(
+                "After line {0}, pay returns although the order is not charged.",
+                "第 {0} 行之后，订单还没扣款，pay 就正常返回了。",
+            ),
             Text::new(
                 "return False or raise unless the bank has confirmed the charge, and mark an order as done only after that.",
                 "银行没有确认扣款时，返回 False 或抛出异常；确认之后再把订单标记为完成。",
@@ -113,7 +161,10 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
         ),
         Flaw::EndlessLock(line) => (
             line,
-            Text::new("The key that line {0} sets is never free again.", "第 {0} 行写入的键再也不会被释放。"),
+            Text::new(
+                "The key that line {0} sets is never free again.",
+                "第 {0} 行写入的键再也不会被释放。",
+            ),
             Text::new(
                 "set the key and its expiry in one command, as set(name, token, nx=True, ex=30).",
                 "用一条命令同时写入键和过期时间，例如 set(name, token, nx=True, ex=30)。",
@@ -127,7 +178,10 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
         Flaw::Raises(Raised { line, .. }) => (
             line,
             Text::new("Line {0} raises {1}", "第 {0} 行抛出 {1}"),
-            Text::new("make sure that a later try can get past this line.", "保证之后的重试能通过这一行。"),
+            Text::new(
+                "make sure that a later try can get past this line.",
+                "保证之后的重试能通过这一行。",
+            ),
         ),
         Flaw::NeverDone(line) => (
             line,

@@ -7,5 +7,6 @@ mod json_fields;
 mod linearizable;
 #[cfg(target_os = "linux")]
 mod process;
+mod python;
 mod sql;
 mod workers;

@@ -229,7 +229,8 @@ impl ExploreReport {
         let widest = |cell: fn(&LawReport) -> &str| self.laws.iter().map(|it| cell(it).len()).max();
         let [laws, verdicts] =
             [widest(|it| it.law), widest(|it| it.verdict)].map(Option::unwrap_or_default);
-        let mut lines = [std::slice::from_ref(&self.summary), &self.advice, &[String::new()]].concat();
+        let mut lines =
+            [std::slice::from_ref(&self.summary), &self.advice, &[String::new()]].concat();
         for LawReport { law, verdict, faults } in &self.laws {
             lines.push(format!("  {law:laws$}  {verdict:verdicts$}  {faults}"));
         }

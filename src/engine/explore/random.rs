@@ -57,7 +57,8 @@ impl RandomRuns {
 
     /// Prepares `runs` runs within the timed bounds of `question`, from where [`explore`](super::explore) would begin.
     pub fn new(from: &Timeline, question: &Question, runs: u64, seed: u64) -> RandomRuns {
-        let (task, threads) = (Task::new(from, &question.minding_gaps(from)), question.threads.max(1));
+        let (task, threads) =
+            (Task::new(from, &question.minding_gaps(from)), question.threads.max(1));
         let most_bytes = MOST_BYTES.min(question.limits.bytes / threads as u64) as usize;
         let thread = |_| Thread { memo: Memo::new(&task), steps: 0, found: None };
         let threads = (0..threads).map(thread).collect();

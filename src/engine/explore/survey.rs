@@ -184,6 +184,11 @@ impl Survey {
             let script = finding.found().and_then(|it| it.small_script(&from, it.laws[0], "").ok());
             finding.run = script.map(|script| script.play().timeline);
             finding.gap = finding.run.as_ref().and_then(gap);
+            // A run that does not end may well leave its order open.
+            let is_of_the_end = finding.part.question.laws.iter().any(|law| law.is_of_the_end);
+            if is_of_the_end && cut_off.endless > 0 && finding.answer.outcome == Outcome::Holds {
+                finding.answer.outcome = Outcome::Unfinished(Why::Depth);
+            }
             self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
         }
         if let Some(found) = finding.found() {
@@ -198,12 +203,17 @@ impl Survey {
 
     /// Plans them once, when a program has survived every question that was asked.
     fn plan_other_worlds(&mut self) {
-        let survives = |it: &Finding| it.part.purpose == Purpose::Asked && it.answer.outcome == Outcome::Holds;
-        let is_next = self.planned.iter().all(|it| it.purpose != Purpose::Asked) && self.findings.iter().all(survives);
+        let survives =
+            |it: &Finding| it.part.purpose == Purpose::Asked && it.answer.outcome == Outcome::Holds;
+        let is_next = self.planned.iter().all(|it| it.purpose != Purpose::Asked)
+            && self.findings.iter().all(survives);
         let is_timed = matches!(self.question.bounds.way, Way::Timed { .. });
         let Some(met) = self.coverage.as_ref().filter(|_| is_next && is_timed) else { return };
-        let asked: Vec<Question> = self.findings.iter().map(|it| it.part.question.clone()).collect();
-        for (setup, question) in worlds::others(self.from.setup(), &asked, met, &self.chosen).into_iter().rev() {
+        let asked: Vec<Question> =
+            self.findings.iter().map(|it| it.part.question.clone()).collect();
+        for (setup, question) in
+            worlds::others(self.from.setup(), &asked, met, &self.chosen).into_iter().rev()
+        {
             let from = at_the_start(&setup, question.bounds.way).into();
             self.planned.push_front(Part { purpose: Purpose::World, question, from });
         }
@@ -265,7 +275,10 @@ impl Survey {
     /// Lists the findings that break a law, the first found first.
     pub(crate) fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
-        all.filter(|(it, _)| it.gap.is_none() && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)))
+        all.filter(|(it, _)| {
+            it.gap.is_none()
+                && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
+        })
     }
 
     /// Returns the breach of the most serious law, and that law.
@@ -305,7 +318,8 @@ fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
     let alone = |fault| {
         let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
         let Question { laws, bounds, .. } = &mut part.question;
-        (*laws, bounds.way, bounds.faults) = (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
+        (*laws, bounds.way, bounds.faults) =
+            (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
         limit_to_cheap(&mut part.question);
         part
     };

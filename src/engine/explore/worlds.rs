@@ -12,20 +12,33 @@ use crate::protocols::program::Coverage;
 const UNANSWERED: [Fault; 2] = [Fault::Drop, Fault::Delay];
 
 /// Lists the setups with their questions. `asked` are those that were answered in `setup`.
-pub(super) fn others(setup: &Setup, asked: &[Question], met: &Coverage, chosen: &Chosen) -> Vec<(Setup, Question)> {
+pub(super) fn others(
+    setup: &Setup,
+    asked: &[Question],
+    met: &Coverage,
+    chosen: &Chosen,
+) -> Vec<(Setup, Question)> {
     let changed = setup.settings.changed();
     let with = |name: &str, value: &str| {
-        let is_chosen = chosen.settings.iter().any(|it| it == name) || changed.iter().any(|it| it.name == name);
+        let is_chosen =
+            chosen.settings.iter().any(|it| it == name) || changed.iter().any(|it| it.name == name);
         let mut setup = setup.clone();
         (!is_chosen && setup.settings.set(name, value).is_ok()).then_some(setup)
     };
     let mut all = Vec::new();
     let mut ask = |setup: Option<Setup>, bounds: &dyn Fn(&Bounds) -> Option<Bounds>| {
-        let questions = asked.iter().filter_map(|it| Some(Question { bounds: bounds(&it.bounds)?, ..it.clone() }));
+        let questions = asked
+            .iter()
+            .filter_map(|it| Some(Question { bounds: bounds(&it.bounds)?, ..it.clone() }));
         all.extend(questions.filter_map(|question| Some((setup.clone()?, question))));
     };
     ask(with(ORDERS.name, "2"), &|bounds| {
-        Some(Bounds { way: Way::Timed { faults: 0 }, faults: Faults::NONE, any_time: true, ..bounds.clone() })
+        Some(Bounds {
+            way: Way::Timed { faults: 0 },
+            faults: Faults::NONE,
+            any_time: true,
+            ..bounds.clone()
+        })
     });
     // The module `bank` raises the same for every status.
     let symptoms = &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }];

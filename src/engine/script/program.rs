@@ -37,7 +37,10 @@ impl Brought<'_> {
         // However the file was saved, its lines are the same.
         let text = self.text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         // A fence that it has not opened is that of the whole script.
-        let unfenced = text.trim_end().rsplit_once('\n').filter(|(rest, last)| is_fence(last) && !rest.lines().any(is_fence));
+        let unfenced = text
+            .trim_end()
+            .rsplit_once('\n')
+            .filter(|(rest, last)| is_fence(last) && !rest.lines().any(is_fence));
         setup.settings.bring(Program::of(unfenced.map_or(&text, |(rest, _)| rest)));
         Ok(())
     }

@@ -29,7 +29,10 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
     let setup = run.setup();
     let text = setup.settings.program().map_or(recipes::ALL[0].text, |program| program.source());
     let recorded = setup.settings.program().and_then(|program| program.versions());
-    let has_met_gap = run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some_and(|at| at as usize <= run.position());
+    let has_met_gap = run
+        .index()
+        .broken_at(Law::EVERY_LINE_IS_SIMULATED)
+        .is_some_and(|at| at as usize <= run.position());
     let gap = gap(&run).filter(|_| has_met_gap);
     let ran = own::line_that_ran(&run);
     let raised = own::exception(&run);

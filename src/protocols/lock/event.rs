@@ -248,5 +248,10 @@ pub(crate) static MEETS_GAP: Verb = Verb {
     name: "cannot-tell",
     label: Text::new("not simulated", "无法模拟"),
     numbers: &["line"],
-    says: |_| Text::new("{who} meets something in line {line} that is not simulated", "{who}在第 {line} 行遇到了无法模拟的操作"),
+    says: |_| {
+        Text::new(
+            "{who} meets something in line {line} that is not simulated",
+            "{who}在第 {line} 行遇到了无法模拟的操作",
+        )
+    },
 };

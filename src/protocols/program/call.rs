@@ -36,7 +36,11 @@ pub enum Call {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Start {
     /// Commands that travel together.
-    Redis { address: String, db: u8, requests: Vec<redis::Request> },
+    Redis {
+        address: String,
+        db: u8,
+        requests: Vec<redis::Request>,
+    },
     Bank(BankRequest),
     /// A request that does not reach the bank's books, and its status.
     Elsewhere(u16),
@@ -93,7 +97,9 @@ impl Event<'_> {
             Event::Redis(replies) => ("redis", replies.iter().map(data).collect()),
             Event::Http(status, body) => ("http", vec![Data::Int(status.into()), Data::Str(body)]),
             Event::Bank(value) => ("bank", vec![value]),
-            Event::Refused(class, why) => ("refused", vec![Data::Str(class.into()), Data::Str(why)]),
+            Event::Refused(class, why) => {
+                ("refused", vec![Data::Str(class.into()), Data::Str(why)])
+            }
         };
         let head = [Data::Int(channel.into()), Data::Str(kind.into())];
         Reply::Value(Data::List(head.into_iter().chain(details).collect()))
@@ -143,7 +149,8 @@ fn starts(items: &[Data]) -> Result<Vec<(Channel, Start)>, String> {
             return Err(format!("a worker can wait for at most {CHANNELS} things at once"));
         };
         let channel = *channel as Channel;
-        let latest = starts.iter_mut().rfind(|it| it.0 == channel && !matches!(it.1, Start::Timeout(_)));
+        let latest =
+            starts.iter_mut().rfind(|it| it.0 == channel && !matches!(it.1, Start::Timeout(_)));
         match (start(name, arguments)?, latest) {
             (Start::Redis { requests: more, .. }, Some((_, Start::Redis { requests, .. }))) => {
                 requests.extend(more);
@@ -168,7 +175,8 @@ fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
         }
         ("http", [Data::Str(method), Data::Str(url), body, headers @ ..]) => {
             let text = |data| bytes_of(data).map(String::from_utf8_lossy).unwrap_or_default();
-            let headers = headers.chunks_exact(2).map(|it| (text(&it[0]).into(), text(&it[1]).into()));
+            let headers =
+                headers.chunks_exact(2).map(|it| (text(&it[0]).into(), text(&it[1]).into()));
             http::route(method, url, headers.collect(), bytes_of(body).unwrap_or_default())
         }
         ("is_paid", [order, token]) => bank(order, token, None),

@@ -1,6 +1,6 @@
 //! What a program did in the runs of a search. That every law holds says nothing of a line that never ran.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::call::{Api, Start};
 use super::{Call, Ending, Next};
@@ -11,8 +11,8 @@ pub(crate) struct Coverage {
     /// The first lines of all statements.
     lines: BTreeSet<u32>,
     ran: BTreeSet<u32>,
-    /// The line and the class of each exception that left `pay`.
-    pub raised: BTreeSet<(u32, String)>,
+    /// The classes of the exceptions that left `pay`, with their lines.
+    pub raised: BTreeMap<String, BTreeSet<u32>>,
     pub uses_http: bool,
     pub uses_random: bool,
 }
@@ -36,7 +36,11 @@ impl Lines {
                 Some(Data::Str(name)) if name == "lines" => &mut lines.all,
                 _ => break,
             };
-            into.extend(list.iter().filter_map(|it| if let Data::Int(line) = it { Some(*line as u32) } else { None }));
+            into.extend(
+                list.iter().filter_map(|it| {
+                    if let Data::Int(line) = it { Some(*line as u32) } else { None }
+                }),
+            );
             arguments.pop();
         }
         lines
@@ -49,7 +53,7 @@ impl Coverage {
         self.ran.extend(&lines.ran);
         if let Some(Ending::Raised { error, line }) = &next.ended {
             let class = error.split(':').next().unwrap_or_default();
-            self.raised.insert((*line, class.into()));
+            self.raised.entry(class.into()).or_default().insert(*line);
         }
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));

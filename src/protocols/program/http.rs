@@ -14,8 +14,20 @@ const ORDERS: &[&str] = &["order", "orders"];
 
 /// Words in the host or path of a service that moves no money.
 const BYSTANDERS: &[&str] = &[
-    "alert", "analytics", "audit", "event", "hook", "logs", "mail", "metric", "notif", "receipt", "sendgrid",
-    "slack", "sms", "twilio",
+    "alert",
+    "analytics",
+    "audit",
+    "event",
+    "hook",
+    "logs",
+    "mail",
+    "metric",
+    "notif",
+    "receipt",
+    "sendgrid",
+    "slack",
+    "sms",
+    "twilio",
 ];
 
 const KEY_HEADERS: &[&str] = &["idempotencykey", "xidempotencykey", "paypalrequestid"];
@@ -48,7 +60,8 @@ impl Fields {
     }
 
     fn get(&self, names: &[&str]) -> Option<&str> {
-        let found = self.0.iter().find(|(name, value)| names.contains(&&**name) && !value.is_empty());
+        let found =
+            self.0.iter().find(|(name, value)| names.contains(&&**name) && !value.is_empty());
         found.map(|(_, value)| &**value)
     }
 }
@@ -94,14 +107,23 @@ pub(super) fn route(
     let noun = path.iter().rposition(|it| is_among(ORDERS, it) || is_among(CHARGES, it));
     let after_noun = |names| path.windows(2).find(|it| is_among(names, &it[0])).map(|it| &*it[1]);
     let mut api = if is_stripe { Api::Stripe } else { Api::Http };
-    let mut order = fields.get(ORDER_FIELDS).or(after_noun(ORDERS).filter(|it| !CHARGES.contains(it)));
+    let mut order =
+        fields.get(ORDER_FIELDS).or(after_noun(ORDERS).filter(|it| !CHARGES.contains(it)));
     let charge = match method {
         "POST" | "PUT" if is_notice && !is_stripe => return Ok(Start::Elsewhere(200)),
         "POST" if charges && !names_bystander(&host) => {
             let is_intent = path.last().is_some_and(|it| it == "paymentintents");
-            let is = |name, value: &str| fields.get(&[name]).is_some_and(|it| it.eq_ignore_ascii_case(value));
-            if is_intent && !is("confirm", "true") || is("capture", "false") || is("capturemethod", "manual") {
-                return Err("a payment in two steps is not simulated: confirm and capture it at once".into());
+            let is = |name, value: &str| {
+                fields.get(&[name]).is_some_and(|it| it.eq_ignore_ascii_case(value))
+            };
+            if is_intent && !is("confirm", "true")
+                || is("capture", "false")
+                || is("capturemethod", "manual")
+            {
+                return Err(
+                    "a payment in two steps is not simulated: confirm and capture it at once"
+                        .into(),
+                );
             }
             let amount = fields.get(&["amount"]).map(|it| it.parse::<f64>().unwrap_or(0.0));
             if amount.is_some_and(|amount| amount.is_nan() || amount <= 0.0) {
@@ -129,7 +151,9 @@ pub(super) fn route(
 /// Reads `42`, `order-42` or `ORD00042`.
 fn order_in(name: &str) -> Result<PaymentId, String> {
     let number = name.trim_matches(|c: char| !c.is_ascii_digit()).parse();
-    number.map(PaymentId).map_err(|_| format!("the bank knows orders by their number, and '{name}' has none or several"))
+    number.map(PaymentId).map_err(|_| {
+        format!("the bank knows orders by their number, and '{name}' has none or several")
+    })
 }
 
 #[cfg(test)]

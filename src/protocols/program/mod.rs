@@ -209,7 +209,9 @@ impl Program {
     }
 
     fn real_python(&self) -> Option<&dyn RealPython> {
-        REAL.get().filter(|(source, _)| source == self.source().trim_end()).map(|(_, python)| &**python)
+        REAL.get()
+            .filter(|(source, _)| source == self.source().trim_end())
+            .map(|(_, python)| &**python)
     }
 
     /// Names the real Python that runs the program, or whose calls were recorded.

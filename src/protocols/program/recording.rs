@@ -51,16 +51,20 @@ impl Recording {
         let deflated = STANDARD_NO_PAD.decode(lines.replace(['#', ' ', '\n'], "")).ok()?;
         let json = decompress_to_vec_with_limit(&deflated, MOST_BYTES).ok()?;
         let (of, steps): (u64, _) = serde_json::from_str(str::from_utf8(&json).ok()?).ok()?;
-        (of == xxh3_64(source.trim_end().as_bytes())).then(|| Recording { versions: versions.into(), steps })
+        (of == xxh3_64(source.trim_end().as_bytes()))
+            .then(|| Recording { versions: versions.into(), steps })
     }
 
     /// Writes `source` with this recording below it.
     pub(crate) fn below(&self, source: &str) -> String {
         let source = source.trim_end();
-        let json = serde_json::to_vec(&(xxh3_64(source.as_bytes()), &self.steps)).unwrap_or_default();
+        let json =
+            serde_json::to_vec(&(xxh3_64(source.as_bytes()), &self.steps)).unwrap_or_default();
         let letters = STANDARD_NO_PAD.encode(compress_to_vec(&json, 9));
         let lines = letters.as_bytes().chunks(LINE).map(String::from_utf8_lossy);
-        lines.fold(format!("{source}\n{HEAD}{}\n", self.versions), |text, line| text + "# " + &line + "\n")
+        lines.fold(format!("{source}\n{HEAD}{}\n", self.versions), |text, line| {
+            text + "# " + &line + "\n"
+        })
     }
 
     pub(super) fn run(&self, replies: &[Reply]) -> Paused {

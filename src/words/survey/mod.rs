@@ -34,8 +34,9 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
             let breach = breach(lang, finding, law);
             // The other worlds of a program are not searched after a breach.
             let is_program = finding.run.is_some();
-            let is_safe =
-                first.answer.outcome == Outcome::Holds && first.part.question.laws[0] != law && !is_program;
+            let is_safe = first.answer.outcome == Outcome::Holds
+                && first.part.question.laws[0] != law
+                && !is_program;
             match (law.is_of_the_end, is_safe) {
                 (true, true) => say(BUT, &[&safe, &breach]),
                 (true, false) => say(ALONE, &[&breach]),
@@ -146,7 +147,12 @@ fn with(lang: Lang, finding: &Finding) -> String {
     let when = match purpose {
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
         Purpose::World => {
-            let world = from.setup().settings.changed().into_iter().map(|it| format!("{}={}", it.name, it.value));
+            let world = from
+                .setup()
+                .settings
+                .changed()
+                .into_iter()
+                .map(|it| format!("{}={}", it.name, it.value));
             let world = world.collect::<Vec<_>>().join(sep(lang));
             return fill(Text::new("{} and {}", "设置 {1} 时，{0}").say(lang), &[takes, world]);
         }
@@ -248,7 +254,10 @@ pub(crate) fn counted_runs(lang: Lang, runs: u64) -> String {
 /// Says what came of random runs: the last of them has broken `law`, or none has broken any.
 pub(crate) fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
     if law == Some(Law::EVERY_LINE_IS_SIMULATED) {
-        let words = Text::new("Cannot tell: random run {} meets a line that is not simulated.", "无法判断：第 {} 次随机运行遇到了无法模拟的行。");
+        let words = Text::new(
+            "Cannot tell: random run {} meets a line that is not simulated.",
+            "无法判断：第 {} 次随机运行遇到了无法模拟的行。",
+        );
         return fill(words.say(lang), &[with_commas(runs)]);
     }
     let Some(law) = law else {

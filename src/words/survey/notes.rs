@@ -15,7 +15,8 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     let mut notes = mistakes(lang, survey);
     notes.extend(super::program::notes(lang, survey));
     let held = survey.findings.iter().filter(|it| it.answer.outcome == Outcome::Holds);
-    let held = held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)));
+    let held =
+        held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)));
     notes.extend(cut_off(lang, held.map(|it| it.cut_off).collect()));
     notes.extend(faults(lang, bounds));
     if survey

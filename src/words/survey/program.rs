@@ -1,5 +1,7 @@
 //! The notes about somebody's own program: what to change, or what “holds” does not cover.
 
+use std::collections::BTreeSet;
+
 use crate::engine::diagnosis::diagnose;
 use crate::engine::explore::{Fault, Finding, Outcome, Purpose, Survey};
 use crate::ledger::Law;
@@ -14,7 +16,9 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
     let Some(run) = &finding.run else { return Vec::new() };
     let mut notes = advice(lang, run, law);
     let alone = survey.findings.iter().filter(|it| it.part.question.laws == [law]);
-    let alone = alone.filter_map(|it| if let Purpose::Alone(fault) = it.part.purpose { Some((fault, it)) } else { None });
+    let alone = alone.filter_map(|it| {
+        if let Purpose::Alone(fault) = it.part.purpose { Some((fault, it)) } else { None }
+    });
     let (mut enough, mut harmless): (Vec<String>, Vec<Fault>) = Default::default();
     for (fault, it) in alone {
         match it.run.as_ref().filter(|_| it.gap.is_none()) {
@@ -29,7 +33,10 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
     }
     if !harmless.is_empty() {
         let kinds: Vec<&str> = harmless.into_iter().map(|it| kind(lang, it)).collect();
-        let words = Text::new("One fault of these kinds is not enough: {}.", "只出一次以下故障不会触发：{}。");
+        let words = Text::new(
+            "One fault of these kinds is not enough: {}.",
+            "只出一次以下故障不会触发：{}。",
+        );
         notes.push(fill(words.say(lang), &[kinds.join(sep(lang))]));
     }
     notes
@@ -59,20 +66,37 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         return notes;
     }
     if let Some(met) = &survey.coverage {
-        let stretch = |(first, last): (u32, u32)| if first == last { first.to_string() } else { format!("{first}–{last}") };
+        let stretch = |(first, last): (u32, u32)| {
+            if first == last { first.to_string() } else { format!("{first}–{last}") }
+        };
         note(
-            Text::new("Lines that never ran, so nothing is known of them: {}.", "从未执行、因此没有检验到的行：{}。"),
+            Text::new(
+                "Lines that never ran, so nothing is known of them: {}.",
+                "从未执行、因此没有检验到的行：{}。",
+            ),
             met.never_ran().into_iter().map(stretch).collect(),
         );
-        let raised = |(line, class): &(u32, String)| {
-            fill(Text::new("{} in line {}", "{}（第 {} 行）").say(lang), &[class, &line.to_string()])
+        let raised = |(class, lines): (&String, &BTreeSet<u32>)| {
+            let lines: Vec<String> = lines.iter().map(u32::to_string).collect();
+            let words = if lines.len() == 1 {
+                Text::new("{} (line {})", "{}（第 {} 行）")
+            } else {
+                Text::new("{} (lines {})", "{}（第 {} 行）")
+            };
+            fill(words.say(lang), &[class, &lines.join(sep(lang))])
         };
-        note(Text::new("Exceptions that left pay: {}.", "从 pay 抛出的异常：{}。"), met.raised.iter().map(raised).collect());
+        note(
+            Text::new("Exceptions that left pay: {}.", "从 pay 抛出的异常：{}。"),
+            met.raised.iter().map(raised).collect(),
+        );
     }
     let own = setup.settings.changed();
     let worlds = survey.findings.iter().filter(|it| it.part.purpose == Purpose::World);
-    let settings = worlds.flat_map(|it| it.part.from.setup().settings.changed()).filter(|it| !own.contains(it));
-    let mut settings: Vec<String> = settings.map(|it| format!("{}={}", it.name, it.value)).collect();
+    let settings = worlds
+        .flat_map(|it| it.part.from.setup().settings.changed())
+        .filter(|it| !own.contains(it));
+    let mut settings: Vec<String> =
+        settings.map(|it| format!("{}={}", it.name, it.value)).collect();
     settings.dedup();
     note(
         Text::new(

@@ -50,9 +50,17 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
     }
     if let Some((finding, gap)) = survey.first_gap() {
         if law != Law::EVERY_LINE_IS_SIMULATED {
-            return Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None };
+            return Row {
+                law,
+                standing: Standing::Undecided,
+                faults: String::new(),
+                shown_by: None,
+            };
         }
-        let faults = fill(Text::new("line {}, {}", "第 {} 行，{}").say(lang), &[gap.line.to_string(), with(lang, finding)]);
+        let faults = fill(
+            Text::new("line {}, {}", "第 {} 行，{}").say(lang),
+            &[gap.line.to_string(), with(lang, finding)],
+        );
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
     let judged = survey.findings.iter().rfind(|it| {

@@ -31,12 +31,16 @@ pub(super) struct Machine {
     /// Counts down from the start of the run if the program may read the time of day, or else from its first look at
     /// the monotonic clock. Worlds then differ by when something happens, so all other programs go without.
     clock: Option<Countdown>,
-    knows_time_of_day: bool,
+    pub knows_time_of_day: bool,
 }
 
 impl Machine {
     pub(super) fn new(knows_time_of_day: bool) -> Machine {
-        Machine { clock: knows_time_of_day.then_some(STARTED), knows_time_of_day, ..Machine::default() }
+        Machine {
+            clock: knows_time_of_day.then_some(STARTED),
+            knows_time_of_day,
+            ..Machine::default()
+        }
     }
 }
 

@@ -1,9 +1,9 @@
 //! A gateway that outlasts any lease, since nobody knows how long that of a program is.
 //!
-//! It begins like every other. After that it goes on, with ever longer waits, while workers turn the order down of their
-//! own accord. If they say nothing, it waits for them. If their requests go unanswered, it gives up.
+//! It begins like every other. After that it goes on, with ever longer waits, for as long as a worker has a reason to wait:
+//! its program turns the order down of its own accord, or asks for a key that will expire.
 
-use super::wire::{Busy, Failed};
+use super::wire::{Busy, Failed, Reminder, Waiting};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Score, Settlement};
 use crate::protocols::Glance;
@@ -12,22 +12,19 @@ use crate::protocols::card::Card;
 use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
 use crate::rule;
 
-/// With waits that double from 10 s on, the last request comes after a week.
+/// With waits that double from 10 s on, it gives up after two weeks.
 const LAST_ASK: u8 = MOST_ASKS + 16;
+
+/// The same for a worker that polls and reads the time of day, which may or may not end its wait: after 12 minutes.
+const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;
 
 pub(super) struct Patient(pub Gateway);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Asking {
     times: u8,
-    /// The latest failure, until every worker has been asked again.
-    failure: Option<Failure>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Failure {
-    had_trouble: bool,
-    asked_since: u8,
+    /// The number of requests after which it gives up, if that is more than [`MOST_ASKS`].
+    until: u8,
 }
 
 type Context<'a, 'w> = Cx<'a, 'w, Patient>;
@@ -48,15 +45,23 @@ impl Actor for Patient {
         Asking::default()
     }
 
-    fn on_message(&self, asking: &mut Asking, _: NodeId, message: &Message, cx: &mut Context) -> Rule {
+    fn on_message(
+        &self,
+        asking: &mut Asking,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
         if message.get::<Submit>().is_some() {
             rule!(self.on_submit(asking, cx))
         } else if *cx.disk() != Settlement::Open {
             Rule("ignore")
         } else if (self.0.errand.answer)(message).is_some() {
             rule!(self.on_answer(asking, cx))
-        } else if let Some(Failed { had_trouble, .. }) = message.get() {
-            rule!(self.on_failure(asking, *had_trouble, cx))
+        } else if let Some(Failed { had_trouble: false, .. }) = message.get() {
+            rule!(self.go_on_asking(asking, LAST_ASK))
+        } else if let Some(Waiting { for_expiry }) = message.get() {
+            rule!(self.go_on_asking(asking, if *for_expiry { LAST_ASK } else { LAST_ASK_BY_CLOCK }))
         } else if message.get::<Busy>().is_some() && asking.times == 1 {
             rule!(self.ask(asking, cx))
         } else {
@@ -69,8 +74,9 @@ impl Actor for Patient {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        let asked = node.memory.filter(|_| *node.disk == Settlement::Open).map(|it| it.times);
-        self.0.glance_at(asked, LAST_ASK, *node.disk)
+        let asked = node.memory.filter(|_| *node.disk == Settlement::Open);
+        let most = asked.map_or(0, |it| it.until).max(MOST_ASKS);
+        self.0.glance_at(asked.map(|it| it.times), most, *node.disk)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
@@ -98,35 +104,34 @@ impl Patient {
         cx.happens(self.0.errand.acknowledges.of([self.0.payment.into()]));
     }
 
-    /// Notes why the order is not paid. Only the last failures decide whether it goes on.
-    fn on_failure(&self, asking: &mut Asking, had_trouble: bool, cx: &mut Context) {
-        asking.failure = Some(Failure { had_trouble, asked_since: 0 });
-        if !cx.is_set(AskAgain(self.0.payment)) {
-            self.wait(asking.times, cx);
+    /// Allows another request to every worker.
+    fn go_on_asking(&self, asking: &mut Asking, last: u8) {
+        let until = (asking.times + self.0.asks.len() as u8).min(last);
+        if until > MOST_ASKS {
+            asking.until = asking.until.max(until);
         }
     }
 
-    /// Asks the next worker, gives up, or waits for those that are at work.
+    /// Nobody has answered: asks the next one, or gives up.
     fn on_ask_again(&self, asking: &mut Asking, cx: &mut Context) {
-        match (asking.times, asking.failure) {
-            (..MOST_ASKS, _) | (..LAST_ASK, Some(Failure { had_trouble: false, .. })) => self.ask(asking, cx),
-            (_, None) => {}
-            (_, Some(_)) => {
-                *asking = Asking::default();
-                cx.save(Settlement::GivenUp);
-                cx.happens(self.0.errand.gives_up.of([self.0.payment.into()]));
-            }
+        if asking.times < asking.until.max(MOST_ASKS) {
+            return self.ask(asking, cx);
         }
+        *asking = Asking::default();
+        cx.save(Settlement::GivenUp);
+        cx.happens(self.0.errand.gives_up.of([self.0.payment.into()]));
     }
 
-    /// Asks the next worker.
+    /// Asks the next worker. From the last usual round on, one that is busy says whether it is worth waiting.
     fn ask(&self, asking: &mut Asking, cx: &mut Context) {
         let Gateway { asks, errand, payment, .. } = &self.0;
         let next = asks[usize::from(asking.times) % asks.len()];
         asking.times += 1;
-        let older = asking.failure.map(|it| Failure { asked_since: it.asked_since + 1, ..it });
-        asking.failure = older.filter(|it| usize::from(it.asked_since) <= asks.len());
-        cx.send_message(next, (errand.request)(*payment));
+        if asking.times + asks.len() as u8 > MOST_ASKS {
+            cx.send(next, Reminder(*payment));
+        } else {
+            cx.send_message(next, (errand.request)(*payment));
+        }
         self.wait(asking.times, cx);
         cx.happens(errand.asks.of([(*payment).into(), next.into()]));
     }

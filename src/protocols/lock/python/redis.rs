@@ -122,16 +122,19 @@ impl Redis {
             self.expire(memory, &key, cx);
         }
         let Command { tag, db, order, .. } = *command;
-        let mut replied = Replied { tag, replies: Vec::new(), continues: false, lock: None };
+        let mut replied =
+            Replied { tag, replies: Vec::new(), continues: false, expires: false, lock: None };
         let known = memory.sessions.remove(&(from, tag.channel));
-        let Some(mut session) = (if command.continues { known } else { Some(Session::default()) }) else {
+        let Some(mut session) = (if command.continues { known } else { Some(Session::default()) })
+        else {
             return cx.send(from, replied);
         };
         let wanted = command.requests.iter().find_map(lock_wanted).map(|key| key_in(db, &key));
         let wanted = wanted.filter(|key| !has(&memory.keyspace, key));
         for request in &command.requests {
             let mut deadlines = Expiries { cx, due: &mut Vec::new() };
-            let (reply, effects) = session.perform(db, &mut memory.keyspace, &mut deadlines, request);
+            let (reply, effects) =
+                session.perform(db, &mut memory.keyspace, &mut deadlines, request);
             self.append(memory, &effects, cx);
             replied.replies.push(reply);
         }
@@ -139,6 +142,8 @@ impl Redis {
             memory.has_gap = true;
             return gap::tell(command.line, what, cx);
         }
+        let mut words = command.requests.iter().flat_map(Request::arguments);
+        replied.expires = words.any(|word| cx.is_set(Timer::Expiry(key_in(db, word))));
         replied.continues = !session.is_idle();
         if replied.continues {
             memory.sessions.insert((from, tag.channel), session);

@@ -34,12 +34,18 @@ pub(crate) const NO_ANSWER: Switch = Switch {
         choice(
             "time-out",
             Text::new("Its own time-out", "自己的超时"),
-            Text::new("It waits as long as it has asked to, or for ever.", "按程序设定的超时等待；没有设定就一直等。"),
+            Text::new(
+                "It waits as long as it has asked to, or for ever.",
+                "按程序设定的超时等待；没有设定就一直等。",
+            ),
         ),
         choice(
             "reset",
             Text::new("A connection reset", "连接被重置"),
-            Text::new("After a second, the connection to Redis or the bank is reset.", "一秒后，到 Redis 或银行的连接被重置。"),
+            Text::new(
+                "After a second, the connection to Redis or the bank is reset.",
+                "一秒后，到 Redis 或银行的连接被重置。",
+            ),
         ),
         status("500"),
         status("502"),
@@ -51,11 +57,26 @@ pub(crate) const NO_ANSWER: Switch = Switch {
 pub(crate) const CHANCE: Switch = Switch {
     name: "chance",
     title: Text::new("Random numbers", "随机数"),
-    gloss: Text::new("What the module random returns. No two draws are the same.", "random 模块返回什么。每次的值都不相同。"),
+    gloss: Text::new(
+        "What the module random returns. No two draws are the same.",
+        "random 模块返回什么。每次的值都不相同。",
+    ),
     values: &[
-        choice("mixed", Text::new("Any", "任意"), Text::new("From the whole range.", "取自整个范围。")),
-        choice("low", Text::new("Low", "偏小"), Text::new("From the lowest thousandth of the range.", "取自范围最小的千分之一。")),
-        choice("high", Text::new("High", "偏大"), Text::new("From the highest thousandth of the range.", "取自范围最大的千分之一。")),
+        choice(
+            "mixed",
+            Text::new("Any", "任意"),
+            Text::new("From the whole range.", "取自整个范围。"),
+        ),
+        choice(
+            "low",
+            Text::new("Low", "偏小"),
+            Text::new("From the lowest thousandth of the range.", "取自范围最小的千分之一。"),
+        ),
+        choice(
+            "high",
+            Text::new("High", "偏大"),
+            Text::new("From the highest thousandth of the range.", "取自范围最大的千分之一。"),
+        ),
     ],
 };
 
