@@ -9,6 +9,8 @@
 #[cfg(unix)]
 mod engine;
 #[cfg(unix)]
+mod histories;
+#[cfg(unix)]
 mod launch;
 #[cfg(unix)]
 mod pool;

@@ -47,10 +47,6 @@ impl Pool {
         Some(process)
     }
 
-    pub(super) fn has_checkpoint(&self, state: u128) -> bool {
-        matches!(self.processes.get(&state), Some((Waiting::Checkpoint(_), _)))
-    }
-
     pub(super) fn clear(&mut self) {
         self.processes.clear();
     }

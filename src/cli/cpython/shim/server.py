@@ -17,7 +17,8 @@ from .worker import Worker
 
 IMPORT_SECONDS = 120.0
 
-ENVIRONMENT = {"HOME": "/nonexistent", "TZ": "UTC", "PYTHON_DOTENV_DISABLED": "1"}
+# Without `no_proxy`, libraries would ask macOS for its proxies.
+ENVIRONMENT = {"HOME": "/nonexistent", "TZ": "UTC", "no_proxy": "*", "PYTHON_DOTENV_DISABLED": "1"}
 
 
 def serve(text: str, file: str | None) -> None:
