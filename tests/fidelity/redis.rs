@@ -98,6 +98,9 @@ impl Comparison {
                     .into_iter()
                     .all(|left| u64::try_from(*left).is_ok_and(|left| range.contains(&left)))
             }
+            (_, Reply::Array(modelled), Reply::Array(real)) if is_unordered(request) => {
+                modelled.len() == real.len() && real.iter().all(|member| modelled.contains(member))
+            }
             _ => modelled.to_resp() == real_bytes,
         };
         if agree {
@@ -137,11 +140,12 @@ impl Comparison {
         }
         loop {
             let request = random_request(rng, &self.remaining_ms(), unix_ms());
-            // What a transaction says of the time left cannot be compared to the millisecond, and the model has no `SCRIPT`
+            // What a transaction says of the time left or of a set cannot be compared exactly, and the model has no `SCRIPT`
             // there.
             let is_script =
                 request.arguments().first().is_some_and(|it| it.eq_ignore_ascii_case(b"SCRIPT"));
-            if !is_in_transaction || ttl_unit_ms(&request).is_none() && !is_script {
+            let is_exact = ttl_unit_ms(&request).is_none() && !is_unordered(&request);
+            if !is_in_transaction || is_exact && !is_script {
                 return request;
             }
         }
@@ -150,7 +154,7 @@ impl Comparison {
     /// Compares everything that can be known about the keys.
     fn ask_for_everything(&mut self) -> Result<(), String> {
         for key in KEYS {
-            for command in ["GET", "PTTL", "TYPE"] {
+            for command in ["GET", "PTTL", "TYPE", "SMEMBERS"] {
                 self.ask(&Request::new([command, key]))?;
             }
             self.ask(&Request::new(["LRANGE", key, "0", "-1"]))?;
@@ -195,6 +199,11 @@ fn ttl_unit_ms(request: &Request) -> Option<u64> {
     }
 }
 
+/// Whether Redis lists the items of its reply in any order.
+fn is_unordered(request: &Request) -> bool {
+    request.arguments().first().is_some_and(|name| name.eq_ignore_ascii_case(b"SMEMBERS"))
+}
+
 fn unix_ms() -> u64 {
     let since_1970 = SystemTime::now().duration_since(UNIX_EPOCH).expect("it is after 1970");
     u64::try_from(since_1970.as_millis()).expect("it is before the year 584 million")
@@ -217,7 +226,7 @@ pub(crate) fn random_requests_are_answered_as_redis_answers() {
             request.arguments().first().map(|name| name.to_ascii_uppercase()).unwrap_or_default();
         *answered.entry(String::from_utf8_lossy(&name).into_owned()).or_default() += 1;
     }
-    assert!(answered.len() >= 47, "every command was asked: {answered:?}");
+    assert!(answered.len() >= 68, "every command was asked: {answered:?}");
 }
 
 pub(crate) fn corner_cases_are_answered_as_redis_answers() {

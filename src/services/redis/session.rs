@@ -2,6 +2,9 @@
 //!
 //! What a session cannot answer as every Redis since 7.0 would is a gap: see [`Reply::gap`].
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
 use super::Keyspace;
 use super::bytes::{Bytes, Key};
 use super::commands;

@@ -23,6 +23,7 @@ fn random_request(rng: &mut Pcg64Mcg) -> Request {
     let (item, ends) = (pick(&["1", "2", "3"]), ["LEFT", "RIGHT"]);
     match pick(&["pop", "pop", "pop", "move", "move", "push", "push", "push", "more", "set"]) {
         "pop" => Request::new([pick(&["BRPOP", "blpop"]), one, other, "0"]),
+        "move" if item == "1" => Request::new(["BRPOPLPUSH", one, other, "0"]),
         "move" => Request::new(["BLMOVE", one, other, pick(&ends), pick(&ends), "0"]),
         "push" => Request::new([pick(&["LPUSH", "RPUSH"]), one, item]),
         "more" => Request::new([pick(&["LPUSH", "RPUSH"]), one, item, "4", "5"]),

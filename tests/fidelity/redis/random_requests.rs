@@ -108,7 +108,7 @@ impl Generator<'_> {
 
     fn command(&mut self) -> Vec<Bytes> {
         let (key, value) = (self.key(), self.value());
-        match self.rng.random_range(0..47) {
+        match self.rng.random_range(0..60) {
             0..4 => self.set(),
             4 => words(&["GET", key]),
             5 => self.keys_of("DEL"),
@@ -137,7 +137,41 @@ impl Generator<'_> {
             33 => words(&["HEXISTS", key, self.pick(&FIELDS)]),
             34 => words(&["HINCRBY", key, self.pick(&FIELDS), value]),
             35 => words(&["PUBLISH", key, value]),
+            36..40 => self.several_strings(),
+            40..45 => self.hash(),
+            45..49 => self.set_of_members(),
             _ => self.list(),
+        }
+    }
+
+    fn several_strings(&mut self) -> Vec<Bytes> {
+        let (key, value) = (self.key(), self.value());
+        match self.pick(&["UNLINK", "MGET", "MSET", "MSETNX", "STRLEN", "APPEND"]) {
+            name @ ("UNLINK" | "MGET") => self.keys_of(name),
+            "STRLEN" => words(&["STRLEN", key]),
+            "APPEND" => words(&["APPEND", key, value]),
+            name => words(&[name, key, value, self.key(), self.value()]),
+        }
+    }
+
+    fn hash(&mut self) -> Vec<Bytes> {
+        let (key, value) = (self.key(), self.value());
+        let [field, other] = [0; 2].map(|_| self.pick(&FIELDS));
+        match self.rng.random_range(0..5) {
+            0 => words(&[self.pick(&["HSET", "HSETNX"]), key, field, value]),
+            1 => words(&[self.pick(&["HSET", "HMSET"]), key, field, value, other, self.value()]),
+            2 => words(&[self.pick(&["HDEL", "HMGET"]), key, field, other]),
+            _ => words(&[self.pick(&["HGETALL", "HKEYS", "HVALS", "HLEN"]), key]),
+        }
+    }
+
+    fn set_of_members(&mut self) -> Vec<Bytes> {
+        let key = self.key();
+        let [member, other] = [0; 2].map(|_| self.pick(&["1", "10", "2", "7f3a"]));
+        match self.pick(&["SADD", "SADD", "SREM", "SISMEMBER", "SCARD", "SMEMBERS"]) {
+            name @ ("SADD" | "SREM") => words(&[name, key, member, other]),
+            "SISMEMBER" => words(&["SISMEMBER", key, member]),
+            name => words(&[name, key]),
         }
     }
 
@@ -147,7 +181,7 @@ impl Generator<'_> {
         let [from, to] = [0; 2].map(|_| self.pick(&["LEFT", "RIGHT", "left", "Right", "up"]));
         let count = self.pick(&["0", "1", "2", "-1", "-2", "100", "x", "-9223372036854775808"]);
         let timeout = self.pick(&["0.001", "0.001", "1e-3", "-1", "soon", "1e300", ""]);
-        match self.rng.random_range(0..16) {
+        match self.rng.random_range(0..17) {
             0..3 => words(&["LPUSH", key, value]),
             3 => words(&["LPUSH", key, value, other, value]),
             4 => words(&["RPUSH", key, value]),
@@ -160,6 +194,7 @@ impl Generator<'_> {
             12 => words(&["LMOVE", key, other, from, to]),
             13 => words(&["RPOPLPUSH", key, other]),
             14 => words(&[self.pick(&["BLPOP", "BRPOP"]), key, other, timeout]),
+            15 => words(&["BRPOPLPUSH", key, other, timeout]),
             _ => words(&["BLMOVE", key, other, from, to, timeout]),
         }
     }

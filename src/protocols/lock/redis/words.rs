@@ -109,9 +109,9 @@ pub const NOTES: Notes = Notes {
             "Redis 的 AOF 文件从不重写，也没有 RDB 快照。",
         ),
         Text::new(
-            "This Redis has strings, lists, counters in hashes, channels, and scripts in Lua. It has no WATCH, no \
+            "This Redis has strings, lists, hashes, sets, channels, and scripts in Lua. It has no sorted sets, no \
              eviction, and no access control.",
-            "这个 Redis 只有字符串、列表、哈希计数、发布订阅和 Lua 脚本；没有 WATCH、淘汰策略和访问控制。",
+            "这个 Redis 只有字符串、列表、哈希、集合、发布订阅和 Lua 脚本；没有有序集合、淘汰策略和访问控制。",
         ),
         Text::new(
             "Real Redis keeps a key until the end of the millisecond in which it expires. Here it is gone at \

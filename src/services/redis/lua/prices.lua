@@ -1,4 +1,4 @@
--- Charges before they begin for the functions of Lua's library that can do more work than a script holds memory.
+-- Charges in advance for those functions of Lua's library whose work is not bounded by the memory that a script holds.
 -- The steps are those of `meter.rs`.
 local spend, reserve, exceed = ...
 local find, gsub = string.find, string.gsub
@@ -16,13 +16,18 @@ local function number(value, default)
   return math.abs(tonumber(value) or default or 0)
 end
 
---- The length of all elements of a list.
-local function total(list, first, last)
-  local sum = 0
-  for at = tonumber(first) or 1, tonumber(last) or #list do
+--- With holes, a list can be far longer than its memory.
+local function size(list)
+  return type(list) == "table" and #list or 0
+end
+
+--- The length of a list's elements, each with a separator.
+local function total(list, separator, first, last)
+  local sum, between = 0, length(separator)
+  for at = math.modf(tonumber(first) or 1), tonumber(last) or #list do
     local value = rawget(list, at)
     if value == nil then break end
-    sum = sum + length(value)
+    sum = sum + length(value) + between
   end
   return sum
 end
@@ -63,20 +68,20 @@ priced(string, "rep", function(text, times)
 end)
 priced(string, "format", function(...)
   -- `%q` writes up to four letters for one.
-  reserve(4 * total({ ... }, 1, select("#", ...)))
+  reserve(4 * total({ ... }))
 end)
-priced(table, "concat", function(list, separator, first, last)
-  if type(list) == "table" then reserve(total(list, first, last) + length(separator) * number(last, #list)) end
+priced(table, "concat", function(list, ...)
+  if type(list) == "table" then reserve(total(list, ...)) end
 end)
 priced(table, "sort", function(list)
   if type(list) == "table" then spend((#list + total(list) / 256) * math.log(#list + 1) * 4) end
 end)
-priced(table, "insert", function(_, place, ...)
-  if select("#", ...) > 0 then spend(number(place)) end
+priced(table, "insert", function(list, place, ...)
+  if select("#", ...) > 0 then spend(size(list) + number(place)) end
 end)
-priced(_G, "unpack", function(list, first, last)
-  if type(list) == "table" then spend(number(first) + number(last, #list)) end
-end)
+priced(table, "remove", function(list, place) spend(place and size(list) or 0) end)
+priced(table, "foreachi", function(list) spend(size(list) * 20) end)
+priced(_G, "unpack", function(list, first, last) spend(number(first) + number(last, size(list))) end)
 
 local gmatch = string.gmatch
 function string.gmatch(text, pattern)
