@@ -1,6 +1,6 @@
 // Somebody's own worker in Python: from pasting it to the fault that charges twice, and to a link.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
 
@@ -26,7 +26,7 @@ test("a pasted lock runs line by line, and the search finds what breaks it", asy
   await assertAccessible(page, "the editor");
   await code(page).fill("import bank\n\ndef pay(order):\n    bank.chrage(order)\n");
   await button(page, "Watch it run").click();
-  await page.getByText("module 'bank' has no attribute 'chrage'").waitFor();
+  await page.locator("#program-trouble").getByText("chrage").waitFor();
   await code(page).fill("import bank\n\ndef pay(order):\n    if not bank.is_paid(order):\n        bank.charge(order)\n");
   await button(page, "Watch it run").click();
   await ran(page).getByText("bank.charge(order)").waitFor();
@@ -69,5 +69,43 @@ test("a link brings the program along", async () => {
   await other.goto(link);
   await started(other);
   await other.locator(".listing").getByText('with client.lock(f"lock:order:{order}", timeout=30):').waitFor();
+  await close();
+});
+
+const files = (folder) =>
+  readdirSync(`${root}/tests/data/workers/${folder}`)
+    .filter((name) => /\.py(\.txt)?$/i.test(name) && !name.includes("gbk"))
+    .map((name) => [name, readFileSync(`${root}/tests/data/workers/${folder}/${name}`, "utf8")]);
+
+test("a program past a limit names its line, and pasted code runs", async () => {
+  const { page, close } = await site.open({ first: true });
+  await openEditor(page);
+  for (const [name, program] of [...files("limits"), ...files("pasted")]) {
+    await code(page).fill(program);
+    await button(page, "Watch it run").click();
+    await page.waitForFunction(() => document.querySelector("#program-trouble .trouble") || !document.querySelector(".own-code"));
+    if (await page.locator(".own-code").count()) {
+      assert.doesNotMatch(name, /txt$/);
+      assert.match(await page.locator("#program-trouble").innerText(), /Line \d+: Cannot tell/, name);
+    }
+    await page.reload();
+    await started(page);
+    await openEditor(page);
+  }
+  await close();
+});
+
+test("the answer names the cure, and a gap is no verdict", async () => {
+  const { page, close } = await site.open({ first: true });
+  await openEditor(page);
+  await code(page).fill(readFileSync(`${root}/tests/data/workers/judged/key-from-random.py`, "utf8"));
+  await page.locator(".own-code").getByRole("button", { name: "Find a way to break it" }).click();
+  await page.locator(".lab").getByText("Cure: make the key from the order alone").waitFor({ timeout: 60_000 });
+  await button(page, "Edit the program").click();
+  await code(page).fill(
+    "import bank\n\ndef pay(order):\n    try:\n        bank.charge(order, key=order)\n    except Exception:\n        import sentry_sdk\n        raise\n",
+  );
+  await page.locator(".own-code").getByRole("button", { name: "Find a way to break it" }).click();
+  await page.locator(".lab").getByText("Cannot tell: line 7").waitFor({ timeout: 60_000 });
   await close();
 });
