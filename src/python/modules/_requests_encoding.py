@@ -110,13 +110,15 @@ def headers(given: CaseInsensitiveDict) -> list:
     words = []
     for name, value in given.items():
         if not isinstance(value, (str, bytes)):
+            named = "uuid.UUID" if kind(value) == "UUID" else kind(value)
             raise InvalidHeader(
-                f"Header part ({value!r}) from {(name, value)} must be of type str or bytes, not {type(value)}"
+                f"Header part ({value!r}) from {(name, value)} must be of type str or bytes, not <class '{named}'>"
             )
         text = value.decode() if isinstance(value, bytes) else value
         if not isinstance(name, str) or not name or name.strip(_UNRESERVED) or len(text.encode()) != len(text):
             gap(f"the header {name!r}: {value!r}")
         if text != text.lstrip() or "\r" in text or "\n" in text:
+            named = "uuid.UUID" if kind(value) == "UUID" else kind(value)
             raise InvalidHeader(
                 f"Invalid leading whitespace, reserved character(s), or return character(s) in header value: {value!r}"
             )

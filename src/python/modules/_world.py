@@ -1,4 +1,4 @@
-# The calls that leave the program. Only this module names the interpreter's own functions.
+# The calls that leave the program. The other modules reach the interpreter's own functions through it.
 from typing import Any, NoReturn
 
 call = _host  # type: ignore[name-defined]  # noqa: F821
@@ -9,7 +9,7 @@ WATCHING = 1
 
 
 def gap(what: str) -> NoReturn:  # type: ignore[misc]
-    call("gap", what + " is not simulated; --python runs it with the real library")
+    call("gap", what + " is not simulated; --python runs the program with your own Python")
 
 
 def digest(name: str, data: bytes) -> bytes:
@@ -32,4 +32,4 @@ def unique(digits: int) -> str:
 
 
 def kind(value: Any) -> str:
-    return "NoneType" if value is None else type(value).__name__
+    return type(value).__name__

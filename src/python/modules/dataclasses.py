@@ -87,7 +87,7 @@ def _own_fields(cls: Any) -> dict:
             setattr(cls, name, one.default)
         if isinstance(one.default, (list, dict, set)):
             raise ValueError(
-                f"mutable default {type(one.default)} for field {name} is not allowed: use default_factory"
+                f"mutable default <class '{_world.kind(one.default)}'> for field {name} is not allowed: use default_factory"
             )
         fields[name] = one
     return fields

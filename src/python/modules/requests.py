@@ -106,6 +106,7 @@ class Session:
         self.headers = _requests_encoding.CaseInsensitiveDict(usual)
         self.params: Any = {}
         self.auth: Any = None
+        self.verify: Any = True
         self.hooks: dict = {"response": []}
 
     def request(
@@ -169,7 +170,7 @@ def request(
         if value is None:
             del chosen[name]
     body, content_type = _requests_encoding.body(data, json)
-    if content_type and chosen.get("Content-Type") is None:
+    if content_type and "Content-Type" not in chosen:
         chosen["Content-Type"] = content_type
     if auth:
         chosen["Authorization"] = _requests_encoding.basic_auth(auth)

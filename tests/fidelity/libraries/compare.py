@@ -52,7 +52,7 @@ def differences(port: int, title: str, source: str) -> list[str]:
             if found[0].startswith("a gap")
             else list(difflib.unified_diff(expected, found, "real", "ours", n=1, lineterm=""))
         )
-    start, *statements = source.split("\n! ")
+    start, *statements = ("\n" + source).split("\n! ")
     ends = {one: transcript(ours.run, port, title, f"{start}\n{one}") for one in statements}
     return [f"no gap in {one}: {end}" for one, end in ends.items() if not "".join(end).startswith("a gap")]
 

@@ -15,9 +15,6 @@ from world import Connection, World, read_reply
 
 GREETINGS = (b"HELLO", b"CLIENT", b"AUTH", b"SELECT", b"SCRIPT")
 
-# By their SHA-1, as the server keeps them too.
-SCRIPTS: dict[bytes, bytes] = {}
-
 
 class Socket(io.RawIOBase):
     def __init__(self, world: World, timeout: float | None) -> None:
@@ -64,9 +61,9 @@ class RedisSocket(Socket):
             if words[0] == b"SELECT":
                 self.db = int(words[1])
             elif words[:2] == [b"SCRIPT", b"LOAD"]:
-                SCRIPTS[reply] = words[2]
+                self.world.scripts[reply] = words[2]
             elif words[0] not in GREETINGS and not raw.startswith(b"-NOSCRIPT"):
-                commands.append([b"EVAL", SCRIPTS.get(words[1], b""), *words[2:]] if words[0] == b"EVALSHA" else words)
+                commands.append([b"EVAL", self.world.scripts.get(words[1], b""), *words[2:]] if words[0] == b"EVALSHA" else words)
         return self.world.redis(self.address, self.db, commands, self.timeout) if commands else None
 
     def getpeername(self) -> tuple[str, int]:
@@ -103,7 +100,7 @@ def run(source: str, world: World) -> str:
         mock.patch.object(redis.Connection, "_connect", lambda client: RedisSocket(world, client)),
         mock.patch.object(urllib3.connection.HTTPConnection, "_new_conn", lambda _: HttpSocket(world, None)),
         mock.patch.multiple(time, sleep=world.sleep, time=lambda: world.clock, monotonic=lambda: world.clock),
-        mock.patch.multiple(random, random=lambda: 0.0, uniform=lambda least, _: least),
+        mock.patch.multiple(random, random=lambda: 0.0, uniform=lambda least, _: float(least)),
         mock.patch("redis.retry.sleep", world.sleep),
         contextlib.redirect_stdout(io.StringIO()) as printed,
     ):

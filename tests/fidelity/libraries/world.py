@@ -44,9 +44,11 @@ class World:
         self.port, self.source, self.faults = port, source, faults
         self.log: list[str] = []
         self.messages = 0
+        self.scripts: dict[bytes, bytes] = {}
         self.clock = 1_700_000_000.25
         first = Connection(port)
         first.ask(b"FLUSHALL")
+        first.ask(b"SCRIPT", b"FLUSH")
         first.close()
 
     def sleep(self, seconds: float) -> None:
