@@ -24,10 +24,10 @@ macro_rules! texts {
 }
 
 const TEXTS: &[(&str, &str)] = texts! {
-    "builtins" "_calendar" "_json_reader" "_json_writer" "_redis_commands" "_redis_connection" "_redis_exceptions"
-    "_redis_lock" "_redis_pipeline" "_redis_retry" "_redis_url" "_requests_encoding" "_requests_exceptions" "_world"
-    "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac" "json" "logging" "math" "os"
-    "random" "redis" "requests" "secrets" "socket" "string" "threading" "time" "uuid"
+    "builtins" "_calendar" "_json_reader" "_json_writer" "_redis_commands" "_redis_connection" "_redis_url"
+    "_requests_encoding" "_world" "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac"
+    "json" "logging" "math" "os" "random" "redis" "redis.backoff" "redis.client" "redis.exceptions" "redis.lock"
+    "redis.retry" "requests" "requests.exceptions" "secrets" "socket" "string" "threading" "time" "uuid"
 };
 
 /// Only for annotations, which are not looked at.

@@ -1,8 +1,8 @@
 # The commands of a Redis client or pipeline: the words that they send, and what their replies become.
 from typing import Any
 
-from _redis_exceptions import DataError
 from _world import gap
+from redis.exceptions import DataError
 
 _AS_IT_IS = (
     " GET DEL EVAL EXISTS INCRBY DECRBY INCR DECR TTL PTTL GETSET GETDEL GETEX MGET UNLINK TYPE LPUSH RPUSH LPOP RPOP"
@@ -31,18 +31,27 @@ def result(name: str, reply: Any, get: bool) -> Any:
     return float(reply) if name == "INCRBYFLOAT" else reply
 
 
-# Turns a timedelta or a datetime into units of which `per_second` make a second. Redis judges other values.
+# Turns a timedelta into units of which `per_second` make a second. Redis judges other values.
 def _whole(time: Any, per_second: int) -> Any:
     if isinstance(time, (int, float, str, bytes)):
         return time
     import datetime
 
-    if isinstance(time, datetime.datetime):
-        time = datetime.timedelta(seconds=time.timestamp())
     if not isinstance(time, datetime.timedelta):
         return time
     units = abs(time) // datetime.timedelta(seconds=1 / per_second)
     return -units if time.days < 0 else units
+
+
+# Turns a datetime into units since 1970, of which `per_second` make a second.
+def _moment(when: Any, per_second: int) -> Any:
+    if isinstance(when, (int, float, str, bytes)):
+        return when
+    import datetime
+
+    if not isinstance(when, datetime.datetime):
+        return when
+    return _whole(datetime.timedelta(seconds=when.timestamp()), per_second)
 
 
 def _expiry(ex: Any, px: Any, exat: Any, pxat: Any, flag: bool, name_of_flag: str) -> list:
@@ -54,9 +63,9 @@ def _expiry(ex: Any, px: Any, exat: Any, pxat: Any, flag: bool, name_of_flag: st
             raise DataError(name + " must be datetime.timedelta, int, or a digit string")
         return [name.upper(), int(time) if isinstance(time, str) else time]
     if exat is not None:
-        return ["EXAT", _whole(exat, 1)]
+        return ["EXAT", _moment(exat, 1)]
     if pxat is not None:
-        return ["PXAT", _whole(pxat, 1000)]
+        return ["PXAT", _moment(pxat, 1000)]
     return [name_of_flag.upper()] if flag else []
 
 
@@ -134,10 +143,10 @@ class Commands:
         return self.execute_command("PEXPIRE", name, _whole(time, 1000), *_conditions(nx, xx, gt, lt))
 
     def expireat(self, name: Any, when: Any) -> Any:
-        return self.execute_command("EXPIREAT", name, _whole(when, 1))
+        return self.execute_command("EXPIREAT", name, _moment(when, 1))
 
     def pexpireat(self, name: Any, when: Any) -> Any:
-        return self.execute_command("PEXPIREAT", name, _whole(when, 1000))
+        return self.execute_command("PEXPIREAT", name, _moment(when, 1000))
 
     def lpop(self, name: Any, count: Any = None) -> Any:
         return self.execute_command("LPOP", name, *([] if count is None else [count]))

@@ -1,8 +1,8 @@
 # The settings of a connection to Redis, and one exchange on it.
 from typing import Any
 
-from _redis_exceptions import ConnectionError, DataError, TimeoutError, _from_reply
 from _world import call, gap, kind, sleep
+from redis.exceptions import ConnectionError, DataError, TimeoutError, _from_reply
 
 # These only shape how a connection is opened and kept open, which never fails here.
 _ABOUT_CONNECTING = (
@@ -58,7 +58,9 @@ class ConnectionPool:
 
     # Sends commands as one message. An error of Redis is returned in its place; a lost connection is raised.
     def _exchange(self, channel: int, commands: list, first: tuple = ()) -> list:
-        items: list = [["redis", channel, self._address, self._db, *[encode(word) for word in words]] for words in commands]
+        items: list = [
+            ["redis", channel, self._address, self._db, *[encode(word) for word in words]] for words in commands
+        ]
         if self._timeout is not None:
             items.append(["timeout", channel, self._timeout])
         event = call("wait", *first, *items)

@@ -2,8 +2,8 @@
 import json
 from typing import Any
 
-from _requests_exceptions import InvalidHeader, InvalidJSONError, MissingSchema
 from _world import gap, kind
+from requests.exceptions import InvalidHeader, InvalidJSONError, MissingSchema  # type: ignore[import-untyped]
 
 _UNRESERVED = "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-._~"
 _IN_URL = _UNRESERVED + "/?=&!$'()*+,;:@%"

@@ -1,14 +1,10 @@
-# Follows redis-py 8.2.1. Its other parts are the modules whose names begin with `_redis`.
+# Follows redis-py 8.2.1. Its other parts are in redis.*.py and _redis_*.py.
 from typing import Any
 
 import _redis_commands
-import _redis_exceptions as exceptions
-import _redis_lock as lock
-import _redis_retry as retry
 import _world
+import redis.exceptions as exceptions
 from _redis_connection import ConnectionPool
-
-backoff = retry
 
 AuthenticationError = exceptions.AuthenticationError
 BusyLoadingError = exceptions.BusyLoadingError
@@ -85,7 +81,9 @@ class Redis(_redis_commands.Commands):
         thread_local: bool = True,
         raise_on_release_error: bool = True,
     ) -> Any:
-        return (lock_class or lock.Lock)(
+        from redis.lock import Lock
+
+        return (lock_class or Lock)(
             self,
             name,
             timeout=timeout,
@@ -97,9 +95,9 @@ class Redis(_redis_commands.Commands):
         )
 
     def pipeline(self, transaction: bool = True) -> Any:
-        import _redis_pipeline
+        from redis.client import Pipeline
 
-        return _redis_pipeline.Pipeline(self.connection_pool, transaction)
+        return Pipeline(self.connection_pool, transaction)
 
     def transaction(
         self, func: Any, *watches: Any, value_from_callable: bool = False, watch_delay: float | None = None

@@ -1,10 +1,10 @@
-# Follows requests 2.34. Its other parts are the modules whose names begin with `_requests`.
+# Follows requests 2.34. Its other parts are in requests.exceptions.py and _requests_encoding.py.
 import json as _json
 from typing import Any
 
 import _requests_encoding
-import _requests_exceptions as exceptions
 import _world
+import requests.exceptions as exceptions  # type: ignore[import-untyped]
 
 ConnectionError = exceptions.ConnectionError
 ConnectTimeout = exceptions.ConnectTimeout

@@ -63,7 +63,9 @@ class RedisSocket(Socket):
             elif words[:2] == [b"SCRIPT", b"LOAD"]:
                 self.world.scripts[reply] = words[2]
             elif words[0] not in GREETINGS and not raw.startswith(b"-NOSCRIPT"):
-                commands.append([b"EVAL", self.world.scripts.get(words[1], b""), *words[2:]] if words[0] == b"EVALSHA" else words)
+                commands.append(
+                    [b"EVAL", self.world.scripts.get(words[1], b""), *words[2:]] if words[0] == b"EVALSHA" else words
+                )
         return self.world.redis(self.address, self.db, commands, self.timeout) if commands else None
 
     def getpeername(self) -> tuple[str, int]:

@@ -1,4 +1,3 @@
-# requests.exceptions
 import json
 from typing import Any
 

@@ -1,9 +1,8 @@
-# redis.lock
 from typing import Any
 
-from _redis_connection import encode
-from _redis_exceptions import LockError, LockNotOwnedError
 import _world
+from _redis_connection import encode
+from redis.exceptions import LockError, LockNotOwnedError
 
 _RELEASE = """if redis.call("get", KEYS[1]) == ARGV[1] then
     return redis.call("del", KEYS[1])

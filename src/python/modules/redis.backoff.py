@@ -1,14 +1,4 @@
-# redis.retry and redis.backoff. Jitter takes its least value.
-from typing import Any
-
-from _redis_exceptions import ConnectionError, TimeoutError
-
-
-class Retry:
-    def __init__(self, backoff: Any, retries: int, supported_errors: tuple = (ConnectionError, TimeoutError)) -> None:
-        self._backoff = backoff
-        self._retries = retries
-        self._supported_errors = supported_errors
+# Jitter takes its least value.
 
 
 class ConstantBackoff:

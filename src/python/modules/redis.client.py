@@ -2,9 +2,16 @@
 from typing import Any
 
 import _redis_commands
-from _redis_exceptions import ConnectionError, ExecAbortError, RedisError, ResponseError, TimeoutError, WatchError
 from _world import CHANNEL, WATCHING, gap, kind
 from redis import Redis
+from redis.exceptions import (
+    ConnectionError,
+    ExecAbortError,
+    RedisError,
+    ResponseError,
+    TimeoutError,
+    WatchError,
+)
 
 # The pipeline that has the channel WATCHING, if any. Programs drop pipelines without reset(), so the next one takes the
 # channel over.

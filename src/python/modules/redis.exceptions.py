@@ -1,4 +1,3 @@
-# redis.exceptions
 from typing import Any
 
 
