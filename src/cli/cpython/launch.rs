@@ -138,7 +138,7 @@ struct Greeting {
 pub(super) fn launch(python: &Path, file: Option<&Path>, text: &str) -> Result<Launched, String> {
     let installation = Installation::find(python)?;
     start(&installation, file, text).map_err(|failure| {
-        format!("'{}' could not import the program's libraries: {}", python.display(), failure.what)
+        format!("'{}' could not be prepared: {}", python.display(), failure.what)
     })
 }
 

@@ -4,7 +4,7 @@
 //! the calls that our own interpreter makes. One process imports the libraries; every worker is a fork of it.
 //!
 //! What is not explored: threads switch only when they wait, and in one order; sets of strings have the same order
-//! in every worker; and what a library draws by chance while it is imported is the same in every worker.
+//! in every worker; and what an installed library draws by chance while it is imported is the same in every worker.
 
 #[cfg(unix)]
 mod engine;

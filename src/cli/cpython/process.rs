@@ -61,7 +61,7 @@ impl Failure {
         let what = if let Some(cause) = first.strip_prefix("Fatal Python error: ") {
             format!("Python crashed: {cause}")
         } else if first.starts_with("Stack") {
-            "the program runs for more than 2 s without a call to the outside; is this loop endless?".into()
+            "the program runs for more than 2 s without a call to Redis or the bank; is it stuck here?".into()
         } else if first.starts_with("Current thread") || first.starts_with("Thread") {
             "a library opens its own socket in C, which is not simulated".into()
         } else {

@@ -24,4 +24,7 @@ def main() -> None:
     package.server.serve(setup["text"], setup["file"])
 
 
-main()
+try:
+    main()
+except BaseException as error:  # noqa: BLE001 - Standard error leads nowhere.
+    os.write(getattr(sys.modules.get("_faultline.link"), "DESCRIPTOR", 0), f"Fatal Python error: {error!r}".encode())

@@ -123,9 +123,14 @@ def _report(name: str | None, arguments: tuple[object, ...], place: Place, ended
             "trail": _trail,
             "seconds": _processor_time() - _started,
             "can_fork": can_fork(),
-            "imported": [name for name in imported if name.partition(".")[0] not in frames.own_packages],
+            "imported": [name for name in imported if _is_library(name)],
         }
     )
+
+
+def _is_library(name: str) -> bool:
+    file = getattr(sys.modules.get(name), "__dict__", {}).get("__file__")
+    return isinstance(file, str) and not frames.is_own(file) and name != "worker"
 
 
 def _wait_for_replies() -> None:

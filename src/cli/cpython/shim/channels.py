@@ -27,6 +27,7 @@ class Channel:
         self._is_closed = False
         self._deadline: float | None = None
         self._place = Place()
+        self._line = 0  # outlasts the place, whose frame keeps variables alive
 
     def has_request(self) -> bool:
         return self._is_asking or bool(self._requests)
@@ -54,6 +55,7 @@ class Channel:
     def _changed(self) -> None:
         if not self._place.line:
             self._place = frames.here()
+            self._line = self._place.line
         _changed[self] = None
 
     def _free(self) -> None:
@@ -115,6 +117,8 @@ def exchange(waiting_at: Place) -> None:
         if channel._is_closed:
             items.append(["close", channel._number])
             channel._free()
+    if not place.line and not Orders.take:
+        place = Place(next((channel._line for channel in _open.values() if channel._line), 0))
     _changed.clear()
     _closed.clear()
     take, ended, Orders.ended = Orders.take, Orders.ended, None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import uuid
 from collections.abc import Callable, Iterator
@@ -15,8 +16,7 @@ PROGRAM = "<program>"
 LONGEST_SHOWN = 40
 """Letters of a variable's value."""
 
-own_packages: set[str] = {"worker"}
-"""The program, and the modules beside it. Everything else is a library."""
+_STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
 
 
 class Place(NamedTuple):
@@ -70,9 +70,18 @@ def stack() -> Iterator[FrameType]:
         frame = frame.f_back
 
 
+def is_installed(file: str) -> bool:
+    return "/site-packages/" in file or "/dist-packages/" in file
+
+
+def is_own(file: str) -> bool:
+    """Tells whether a file is the program or another module of the user, which each worker loads for itself."""
+    return file == PROGRAM or (file.startswith("/") and not file.startswith(_STANDARD_LIBRARY) and not is_installed(file))
+
+
 def is_importing_library() -> bool:
     for frame in stack():
-        if package_of(frame) in own_packages:
+        if is_own(frame.f_code.co_filename):
             return False
         if frame.f_code.co_name == "<module>" and "__file__" in frame.f_globals:
             return True

@@ -15,7 +15,8 @@ import socket
 import sys
 import threading
 import uuid
-from types import FrameType, FunctionType
+from importlib.machinery import SourceFileLoader
+from types import FrameType, FunctionType, ModuleType
 from typing import Any
 
 from . import calls, chance, frames, threads
@@ -60,29 +61,30 @@ def _thread_id(caller: FrameType, thread: threading.Thread | None = None) -> int
     return _address("thread", number) if number and _looks(caller) else number
 
 
-def program_id(thing: object) -> int:
+def _id(thing: object) -> int:
     """Replaces `id` in the program. It keeps the object alive, so that a replay reuses no address by chance."""
     if id(thing) not in _ids:
         _ids[id(thing)] = (_address("object", len(_ids)), thing)
     return _ids[id(thing)][0]
 
 
-def program_hash(thing: object) -> int:
+def _hash(thing: Any) -> int:
     """Replaces `hash` in the program. As in CPython, only numbers have the same hash in every process."""
     real, method = hash(thing), type(thing).__hash__
-    if isinstance(thing, tuple):
-        return hash(tuple(_Hashed(program_hash(item)) for item in thing))
+    for kind in (tuple, frozenset):
+        if method is kind.__hash__:
+            return hash(kind(_Hashed(_hash(item)) for item in thing))
     if isinstance(thing, (numbers.Number, uuid.UUID, range)):
         return real
-    if isinstance(method, FunctionType) and method.__code__.co_filename == frames.PROGRAM:
+    if isinstance(method, FunctionType) and method.__globals__.get("hash") is _hash:
         return real
     if thing is None or method is object.__hash__:
-        return real if thing is None and sys.version_info >= (3, 12) else program_id(thing) >> 4
+        return real if thing is None and sys.version_info >= (3, 12) else _id(thing) >> 4
     return _number(_ask_once("unique"), real) - 2**63
 
 
 class _Hashed:
-    """An item of a tuple, with a given hash."""
+    """An item of a collection, with a given hash."""
 
     def __init__(self, value: int) -> None:
         self._value = value
@@ -91,7 +93,19 @@ class _Hashed:
         return self._value
 
 
+def equip(module: ModuleType) -> None:
+    """Gives one of the user's modules our `id` and `hash`. Libraries keep the real ones, which are faster."""
+    patch(module, id=_id, hash=_hash)
+
+
+def _load(loader: SourceFileLoader, module: ModuleType, real: Any = SourceFileLoader.exec_module) -> None:
+    if frames.is_own(loader.path):
+        equip(module)
+    real(loader, module)
+
+
 def install() -> None:
+    patch(SourceFileLoader, exec_module=_load)
     system, machine = os.uname(), platform.uname()
     hostname, thread_id = Builtin(_hostname), Builtin(_thread_id)
     ident = property(lambda thread: _thread_id(sys._getframe(1), thread))
@@ -105,6 +119,9 @@ def install() -> None:
 
     patch(os, getpid=Builtin(_pid), getppid=lambda: 1, uname=Builtin(os_uname))
     patch(platform, node=hostname, uname=Builtin(platform_uname))
+    # These two would start a process.
+    patch(platform, platform=lambda *_, **__: f"{machine.system}-{machine.release}-{machine.machine}")
+    patch(platform.uname_result, processor=machine.machine)
     patch(socket, gethostname=hostname, getfqdn=Builtin(lambda caller, name="": name or _hostname(caller)))
     patch(uuid, getnode=Builtin(lambda caller: _number(_hostname(caller)) >> 16), _generate_time_safe=None)
     patch(uuid, _load_system_functions=lambda: None)

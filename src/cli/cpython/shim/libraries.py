@@ -6,11 +6,10 @@ import ast
 import contextlib
 import functools
 import importlib
-import os
+import importlib.util
 import platform
 import sys
 from collections.abc import Iterable, Iterator
-from importlib.machinery import PathFinder
 from pathlib import Path
 
 from . import frames
@@ -18,11 +17,10 @@ from .frames import patch
 
 
 def prepare(text: str, folder: str | None) -> str:
-    """Imports the libraries that the program and the modules beside it name. Returns their versions."""
+    """Imports the libraries that the program and the user's other modules name. Returns their versions."""
     if folder:
-        frames.own_packages.update(_packages_in(folder))
         sys.path.insert(0, folder)
-    names = list(_libraries_of(text, folder, set()))
+    names = list(_libraries_of(text, set()))
     import_all(names)
     packages = dict.fromkeys(name.partition(".")[0] for name in names)
     versions = [f"{package} {version}" for package in packages if (version := _version(package))]
@@ -50,28 +48,28 @@ def _cache_versions(metadata: object) -> None:
         cached("redis")
 
 
-def _packages_in(folder: str) -> Iterator[str]:
-    with contextlib.suppress(OSError):
-        for entry in os.listdir(folder):
-            name = entry.removesuffix(".py")
-            if name.isidentifier() and name not in sys.modules and (spec := PathFinder.find_spec(name, [folder])):
-                # A folder without `__init__.py` gives way to a library of the same name.
-                if spec.origin or not PathFinder.find_spec(name):
-                    yield name
-
-
-def _libraries_of(text: str | bytes, folder: str | None, seen: set[str]) -> Iterator[str]:
+def _libraries_of(text: str | bytes, seen: set[str]) -> Iterator[str]:
     for name in _imports(text):
         if name in seen:
             continue
         seen.add(name)
-        if name.partition(".")[0] not in frames.own_packages:
+        package, *inner = name.split(".")
+        place = _place_of(package)
+        if not frames.is_own(place):
             yield name
-        elif folder:
-            path = Path(folder, *name.split("."))
-            for file in (path.with_suffix(".py"), path / "__init__.py"):
-                if file.is_file():
-                    yield from _libraries_of(file.read_bytes(), folder, seen)
+            continue
+        path = Path(place, *inner)
+        for file in (path, path.with_suffix(".py"), path / "__init__.py"):
+            if file.suffix == ".py" and file.is_file():
+                yield from _libraries_of(file.read_bytes(), seen)
+
+
+def _place_of(package: str) -> str:
+    """Finds the folder or the file of a top-level module, without importing it."""
+    with contextlib.suppress(BaseException):
+        if spec := importlib.util.find_spec(package):
+            return next(iter(spec.submodule_search_locations or ()), spec.origin or "")
+    return ""
 
 
 def _imports(text: str | bytes) -> Iterator[str]:
@@ -90,7 +88,7 @@ def _imports(text: str | bytes) -> Iterator[str]:
 def _version(package: str) -> str | None:
     """Finds the version of an imported library. The standard library has none."""
     attributes = getattr(sys.modules.get(package), "__dict__", {})
-    if (attributes.get("__file__") or "").startswith(os.path.dirname(os.__file__)) and "-packages" not in attributes["__file__"]:
+    if not frames.is_installed(attributes.get("__file__") or ""):
         return None
     versions = (attributes.get(name) for name in ("__version__", "VERSION"))
     return next((version for version in versions if isinstance(version, str)), None)

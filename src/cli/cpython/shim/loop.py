@@ -58,7 +58,7 @@ class Loop(asyncio.SelectorEventLoop):
 
     def time(self) -> float:
         caller = sys._getframe(1)
-        if frames.package_of(caller) in frames.own_packages:
+        if frames.is_own(caller.f_code.co_filename):
             self._has_deadlines = True
         return clocks.monotonic.read(caller)
 
@@ -119,9 +119,9 @@ class Loop(asyncio.SelectorEventLoop):
 
 def _is_programs_deadline() -> bool:
     """Tells whether the nearest caller outside of asyncio and anyio is the program."""
-    packages = (frames.package_of(frame) for frame in frames.stack())
     passing = ("_faultline", "asyncio", "anyio", "async_timeout", "contextlib")
-    return next((package for package in packages if package not in passing), "") in frames.own_packages
+    files = (frame.f_code.co_filename for frame in frames.stack() if frames.package_of(frame) not in passing)
+    return frames.is_own(next(files, ""))
 
 
 def _line_of_task() -> int:

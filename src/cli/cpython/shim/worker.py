@@ -11,7 +11,7 @@ from typing import Any, NoReturn
 
 from . import calls, identity, link, source, threads
 from .channels import Orders
-from .frames import Place, patch
+from .frames import Place
 
 LONGEST_ERROR = 500
 """Letters."""
@@ -22,7 +22,8 @@ class Worker:
         self._module = types.ModuleType("worker")
         self._loop: asyncio.AbstractEventLoop | None = None
         self._program: source.Compiled | Exception
-        patch(self._module, id=identity.program_id, hash=identity.program_hash, __file__=file or "worker.py")
+        self._module.__file__ = file or "worker.py"
+        identity.equip(self._module)
         try:
             self._program = source.compile_program(text)
         except Exception as error:  # noqa: BLE001 - It is reported with the first order.
