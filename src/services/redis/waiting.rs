@@ -1,4 +1,4 @@
-//! Clients that wait for an element of a list: `BLPOP`, `BRPOP` and `BLMOVE` on lists that are not there.
+//! Clients that wait for an element of a list: `BLPOP`, `BRPOP`, `BLMOVE` and `BRPOPLPUSH` on lists that are not there.
 //!
 //! Whoever has waited longest for a list is served first. A client that is served by `BLMOVE` can fill
 //! another list. Those who wait for that one are served when the first has no elements or clients left.
@@ -43,7 +43,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
     ) -> Served<C> {
         let (reply, effects) = keyspace.perform(deadlines, request);
         let mut served = Served { replies: Vec::new(), effects: vec![effects] };
-        if reply == Reply::NoArray && !keys(request).is_empty() {
+        if would_wait(request, &reply) {
             self.clients.push((client, request.clone()));
         } else {
             served.replies.push((client, reply));
@@ -62,10 +62,7 @@ impl<C: Clone + PartialEq> Waiting<C> {
         let (mut replies, mut effects, mut filled) = (Vec::new(), Effects::default(), Vec::new());
         for request in requests {
             let (reply, done) = keyspace.perform(deadlines, request);
-            // `BLMOVE` has another nil for a client that may not wait than for one that has waited in vain.
-            let is_move =
-                matches!(request.arguments(), [name, ..] if name.eq_ignore_ascii_case(b"BLMOVE"));
-            replies.push(if is_move && reply == Reply::NoArray { Reply::NIL } else { reply });
+            replies.push(without_waiting(request, reply));
             effects.0.extend(done.0);
             self.find_filled(keyspace, &mut filled);
         }
@@ -125,12 +122,27 @@ pub fn patience_ms(request: &Request) -> Option<u64> {
     timeout_ms(timeout).ok().filter(|ms| *ms > 0)
 }
 
+/// Whether a client waits in place of getting this reply from the keyspace.
+pub(super) fn would_wait(request: &Request, reply: &Reply) -> bool {
+    *reply == Reply::NoArray && !keys(request).is_empty()
+}
+
+/// The reply for a client that may not wait. A move has another nil then than after waiting in vain.
+pub(super) fn without_waiting(request: &Request, reply: Reply) -> Reply {
+    if is_move(request) && reply == Reply::NoArray { Reply::NIL } else { reply }
+}
+
+fn is_move(request: &Request) -> bool {
+    let name = request.arguments().first().map(|name| name.to_ascii_uppercase());
+    matches!(name.as_deref(), Some(b"BLMOVE" | b"BRPOPLPUSH"))
+}
+
 /// The lists that a request would wait for; none if it never waits.
 fn keys(request: &Request) -> &[Bytes] {
     let [name, operands @ ..] = request.arguments() else { return &[] };
     match name.to_ascii_uppercase().as_slice() {
         b"BLPOP" | b"BRPOP" => operands.split_last().map_or(&[], |(_, keys)| keys),
-        b"BLMOVE" => operands.get(..1).unwrap_or_default(),
+        b"BLMOVE" | b"BRPOPLPUSH" => operands.get(..1).unwrap_or_default(),
         _ => &[],
     }
 }
@@ -143,7 +155,7 @@ fn for_list(request: &Request, key: &Key) -> Request {
             let [from, to] = [from, to].map(|end| Bytes::from(end.to_ascii_lowercase()));
             Request::new([name, source, destination, &from, &to, timeout])
         }
-        [name, .., timeout] => Request::new([name, key, timeout]),
+        [name, .., timeout] if !is_move(request) => Request::new([name, key, timeout]),
         _ => request.clone(),
     }
 }

@@ -1,0 +1,143 @@
+//! A gateway that outlasts any lease, since nobody knows how long that of a program is.
+//!
+//! It begins like every other. After that it goes on, with ever longer waits, for as long as a worker has a reason to wait:
+//! its program turns the order down of its own accord, or asks for a key that will expire.
+
+use super::wire::{Busy, Failed, Reminder, Waiting};
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::{Score, Settlement};
+use crate::protocols::Glance;
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::Card;
+use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
+use crate::rule;
+
+/// With waits that double from 10 s on, it gives up after two weeks.
+const LAST_ASK: u8 = MOST_ASKS + 16;
+
+/// The same for a worker that polls and reads the time of day, which may or may not end its wait: after 12 minutes.
+const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;
+
+pub(super) struct Patient(pub Gateway);
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Asking {
+    times: u8,
+    /// The number of requests after which it gives up, if that is more than [`MOST_ASKS`].
+    until: u8,
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, Patient>;
+
+impl Actor for Patient {
+    type Memory = Asking;
+    type Disk = Settlement;
+    type Timer = AskAgain;
+
+    fn new_disk(&self) -> Settlement {
+        Settlement::NotSubmitted
+    }
+
+    fn boot(&self, cx: &mut Context) -> Asking {
+        if *cx.disk() == Settlement::Open {
+            self.wait(0, cx);
+        }
+        Asking::default()
+    }
+
+    fn on_message(
+        &self,
+        asking: &mut Asking,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        if message.get::<Submit>().is_some() {
+            rule!(self.on_submit(asking, cx))
+        } else if *cx.disk() != Settlement::Open {
+            Rule("ignore")
+        } else if (self.0.errand.answer)(message).is_some() {
+            rule!(self.on_answer(asking, cx))
+        } else if let Some(Failed { had_trouble: false, .. }) = message.get() {
+            rule!(self.go_on_asking(asking, LAST_ASK))
+        } else if let Some(Waiting { for_expiry }) = message.get() {
+            rule!(self.go_on_asking(asking, if *for_expiry { LAST_ASK } else { LAST_ASK_BY_CLOCK }))
+        } else if message.get::<Busy>().is_some() && asking.times == 1 {
+            rule!(self.ask(asking, cx))
+        } else {
+            Rule("ignore")
+        }
+    }
+
+    fn on_timer(&self, asking: &mut Asking, _: AskAgain, cx: &mut Context) -> Rule {
+        rule!(self.on_ask_again(asking, cx))
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let asked = node.memory.filter(|_| *node.disk == Settlement::Open);
+        let most = asked.map_or(0, |it| it.until).max(MOST_ASKS);
+        self.0.glance_at(asked.map(|it| it.times), most, *node.disk)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        self.0.card_at(*node.disk)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        score.books.payment(self.0.payment, self.0.amount).settlement = *node.disk;
+    }
+}
+
+impl Patient {
+    /// Writes down what the customer wants, and asks for it.
+    fn on_submit(&self, asking: &mut Asking, cx: &mut Context) {
+        cx.save(Settlement::Open);
+        cx.happens(self.0.errand.submits.of([self.0.payment.into()]));
+        self.ask(asking, cx);
+    }
+
+    /// Tells the customer.
+    fn on_answer(&self, asking: &mut Asking, cx: &mut Context) {
+        *asking = Asking::default();
+        cx.cancel_timer(AskAgain(self.0.payment));
+        cx.save(Settlement::Acknowledged);
+        cx.happens(self.0.errand.acknowledges.of([self.0.payment.into()]));
+    }
+
+    /// Allows another request to every worker.
+    fn go_on_asking(&self, asking: &mut Asking, last: u8) {
+        let until = (asking.times + self.0.asks.len() as u8).min(last);
+        if until > MOST_ASKS {
+            asking.until = asking.until.max(until);
+        }
+    }
+
+    /// Nobody has answered: asks the next one, or gives up.
+    fn on_ask_again(&self, asking: &mut Asking, cx: &mut Context) {
+        if asking.times < asking.until.max(MOST_ASKS) {
+            return self.ask(asking, cx);
+        }
+        *asking = Asking::default();
+        cx.save(Settlement::GivenUp);
+        cx.happens(self.0.errand.gives_up.of([self.0.payment.into()]));
+    }
+
+    /// Asks the next worker. From the last usual round on, one that is busy says whether it is worth waiting.
+    fn ask(&self, asking: &mut Asking, cx: &mut Context) {
+        let Gateway { asks, errand, payment, .. } = &self.0;
+        let next = asks[usize::from(asking.times) % asks.len()];
+        asking.times += 1;
+        if asking.times + asks.len() as u8 > MOST_ASKS {
+            cx.send(next, Reminder(*payment));
+        } else {
+            cx.send_message(next, (errand.request)(*payment));
+        }
+        self.wait(asking.times, cx);
+        cx.happens(errand.asks.of([(*payment).into(), next.into()]));
+    }
+
+    fn wait(&self, times: u8, cx: &mut Context) {
+        let time = Span::us(self.0.patience.as_us() << times.saturating_sub(MOST_ASKS));
+        cx.set_timer(AskAgain(self.0.payment), time.min(Span::LONGEST));
+    }
+}
