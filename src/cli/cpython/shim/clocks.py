@@ -20,8 +20,8 @@ from .frames import Builtin, patch
 TICK = 1e-6
 """Seconds between two readings with no wait between them."""
 
-_MEASURING = {"aiohttp", "anyio", "asyncio", "http", "httpcore", "httpx", "logging", "loguru", "redis", "requests"}
-_MEASURING |= {"stripe", "structlog", "urllib3"}
+_MEASURING = {"aiohttp", "anyio", "async_timeout", "asyncio", "http", "httpcore", "httpx", "logging", "loguru"}
+_MEASURING |= {"redis", "requests", "stripe", "structlog", "urllib3"}
 
 # Parts of these libraries that do decide by the clock.
 _DECIDING = ("redis.auth", "redis.multidb", "stripe._webhook", "stripe.webhook")

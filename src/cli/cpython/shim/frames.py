@@ -76,7 +76,8 @@ def is_installed(file: str) -> bool:
 
 def is_own(file: str) -> bool:
     """Tells whether a file is the program or another module of the user, which each worker loads for itself."""
-    return file == PROGRAM or (file.startswith("/") and not file.startswith(_STANDARD_LIBRARY) and not is_installed(file))
+    is_library = not file.startswith("/") or file.startswith(_STANDARD_LIBRARY) or is_installed(file)
+    return file == PROGRAM or not is_library
 
 
 def is_importing_library() -> bool:

@@ -5,7 +5,7 @@ Past a limit, `faulthandler` writes the stack to Faultline and the process ends.
 
 from __future__ import annotations
 
-import _signal  # type: ignore[import-not-found]
+import _signal
 import contextlib
 import faulthandler
 import os

@@ -26,11 +26,11 @@ class Numbered:
         return self._number
 
 
-class Future(Numbered, asyncio.Future):  # type: ignore[type-arg]
+class Future(Numbered, asyncio.Future):
     pass
 
 
-class Task(Numbered, asyncio.Task):  # type: ignore[type-arg]
+class Task(Numbered, asyncio.Task):
     line = 0
     """The line of the program that started it."""
 
@@ -53,23 +53,26 @@ class Loop(asyncio.SelectorEventLoop):
 
     def __init__(self, selector: object = None) -> None:
         self._timers: dict[int, Channel] = {}
-        self._has_deadlines = False
+        self._has_deadlines = False  # whether the program itself has read the loop's time
         super().__init__(Selector(self))
 
     def time(self) -> float:
         caller = sys._getframe(1)
-        if frames.is_own(caller.f_code.co_filename):
-            self._has_deadlines = True
-        return clocks.monotonic.read(caller)
+        self._has_deadlines |= frames.is_own(caller.f_code.co_filename)
+        if frames.module_of(caller) == "asyncio.base_events":
+            return clocks.monotonic.estimate
+        return clocks.monotonic.exact() if self._needs_clock() else clocks.monotonic.read(caller)
 
-    def call_later(self, delay: float, callback: Any, *arguments: Any, context: Any = None) -> asyncio.TimerHandle:  # type: ignore[override]
-        return self._start_timer(delay, callback, arguments, context)
+    def call_later(self, delay: float, callback: Any, *arguments: Any, **options: Any) -> Any:  # type: ignore[override]
+        return self._start_timer(delay, callback, arguments, options.get("context"))
 
-    def call_at(self, when: float, callback: Any, *arguments: Any, context: Any = None) -> asyncio.TimerHandle:  # type: ignore[override]
-        # A library has just computed `when` from the estimate. The program may have done so long ago.
-        is_old = self._has_deadlines and _is_programs_deadline()
-        now = clocks.monotonic.exact() if is_old else clocks.monotonic.estimate
-        return self._start_timer(when - now, callback, arguments, context)
+    def call_at(self, when: float, callback: Any, *arguments: Any, **options: Any) -> Any:  # type: ignore[override]
+        now = clocks.monotonic.exact() if self._needs_clock() else clocks.monotonic.estimate
+        return self._start_timer(when - now, callback, arguments, options.get("context"))
+
+    def _needs_clock(self) -> bool:
+        """Tells whether a deadline may be an old one. Libraries use theirs at once, so the estimate cancels out."""
+        return self._has_deadlines and _is_called_by_program()
 
     def _start_timer(self, seconds: float, callback: Any, arguments: Any, context: Any) -> asyncio.TimerHandle:
         if self.is_closed():
@@ -100,14 +103,14 @@ class Loop(asyncio.SelectorEventLoop):
     def create_future(self) -> Any:
         return Future(loop=self)
 
-    def create_task(self, coro: Any, **options: Any) -> Any:  # type: ignore[override]
+    def create_task(self, coro: Any, **options: Any) -> Any:
         if self.get_task_factory() or self.is_closed():
             return super().create_task(coro, **options)
         task = Task(coro, loop=self, **options)
         task.line = frames.here().line
         return task
 
-    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:  # type: ignore[override]
+    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
         return socket.getaddrinfo(host, port, **options)
 
     def _ignore(self, *_: object) -> Any:
@@ -117,7 +120,7 @@ class Loop(asyncio.SelectorEventLoop):
     _make_self_pipe = _close_self_pipe = _write_to_self = add_signal_handler = _ignore  # type: ignore[assignment]
 
 
-def _is_programs_deadline() -> bool:
+def _is_called_by_program() -> bool:
     """Tells whether the nearest caller outside of asyncio and anyio is the program."""
     passing = ("_faultline", "asyncio", "anyio", "async_timeout", "contextlib")
     files = (frame.f_code.co_filename for frame in frames.stack() if frames.package_of(frame) not in passing)

@@ -248,7 +248,8 @@ def _select(readers: Any, writers: Any, _errors: Any, timeout: float | None = No
 def _address_of(host: str) -> str:
     if host.replace(".", "").isdigit():
         return host
-    address = "127.0.0.1" if host == "localhost" else "10.{}.{}.{}".format(*zlib.crc32(host.encode()).to_bytes(4, "big"))
+    made_up = "10.{}.{}.{}".format(*zlib.crc32(host.encode()).to_bytes(4, "big"))
+    address = "127.0.0.1" if host == "localhost" else made_up
     _hosts[address] = host
     return address
 
