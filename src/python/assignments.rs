@@ -114,7 +114,9 @@ impl<'p> Interpreter<'p> {
             Target::Name(name) if env.is_local(name) => run.unbound(name, true),
             Target::Name(name) => run.fail("NameError", format!("name '{name}' is not defined")),
             Target::Attribute(Value::Object(object), name)
-                if object.class.is_fully_known() && object.class.find("__frozen__").is_none() && object.attributes.remove(name) =>
+                if object.class.is_fully_known()
+                    && object.class.find("__frozen__").is_none()
+                    && object.attributes.remove(name) =>
             {
                 Ok(())
             }

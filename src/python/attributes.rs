@@ -46,18 +46,21 @@ impl<'p> Interpreter<'p> {
     }
 
     fn find_attribute(&mut self, of: &Value<'p>, name: &str) -> Run<'p, Option<Value<'p>>> {
-        if name.starts_with('_') && !is_special(name) && self.file() == PROGRAM && is_ours(of) {
+        if name.starts_with('_') && self.file() == PROGRAM && is_hidden(of, name) {
             return Ok(None);
         }
         Ok(match (of, name) {
             (_, "__class__") => Some(self.type_of(of)?),
             (Value::Object(object), _) => return self.attribute_of_object(of, object, name),
             (Value::Class(class), "__name__") => Some(Value::str(class.name)),
-            (Value::Class(class), "__qualname__") if class.is_at_top => Some(Value::str(class.name)),
+            (Value::Class(class), "__qualname__") if class.is_at_top => {
+                Some(Value::str(class.name))
+            }
             (Value::Class(class), "__bases__") if self.file() != PROGRAM => {
                 // Bases that other bases bring along are left out.
                 let all = &class.ancestors;
-                let is_direct = |base: &&Rc<Class<'p>>| all.iter().filter(|it| it.is(base)).count() == 1;
+                let is_direct =
+                    |base: &&Rc<Class<'p>>| all.iter().filter(|it| it.is(base)).count() == 1;
                 Some(self.tuple(all.iter().filter(is_direct).cloned().map(Value::Class).collect())?)
             }
             (Value::Class(class), "__dict__") if self.file() != PROGRAM => {
@@ -267,11 +270,14 @@ fn has_exact_dict(object: &Object) -> bool {
         && object.attributes.all().iter().all(|(name, _)| !name.starts_with("__"))
 }
 
-/// Whether one of our modules defines it, so that its private names are not those of the real library.
-fn is_ours(value: &Value) -> bool {
-    match class_behind(value) {
+/// Whether a name that starts with `_` is one of our own making, which means something else in CPython or nothing.
+fn is_hidden(of: &Value, name: &str) -> bool {
+    match class_behind(of) {
+        _ if is_special(name) => {
+            matches!(name, "__annotations__" | "__dataclass_fields__" | "__frozen__")
+        }
         Some(class) => class.file > BUILTINS && !class.is_exception(),
-        None => matches!(value, Value::Module(_)),
+        None => matches!(of, Value::Module(_)),
     }
 }
 

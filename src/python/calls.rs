@@ -4,12 +4,12 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use ruff_python_ast::{Decorator, Parameters, StmtFunctionDef};
-use ruff_text_size::Ranged;
+use ruff_text_size::{Ranged, TextRange};
 
 use crate::python::generators::Code;
 use crate::python::modules::{self, PROGRAM};
 use crate::python::names::Names;
-use crate::python::scopes::{Env, Kind, Scope, Variables};
+use crate::python::scopes::{Env, Kind, MOST_NAMES, Scope, Variables};
 use crate::python::value::{Body, Function, Value};
 use crate::python::{Interpreter, Run, Stop};
 
@@ -116,6 +116,9 @@ impl<'p> Interpreter<'p> {
             let known = self.names.entry((function.env.file, function.offset));
             Rc::clone(known.or_insert_with(|| Rc::new(Names::of(function))))
         });
+        if names.local.len() + names.global.len() + names.nonlocal.len() > MOST_NAMES {
+            return self.unsupported(format!("a function with over {MOST_NAMES} names"));
+        }
         self.spend(STEPS_OF_A_CALL + names.local.len())?;
         let env = Scope::inside(&function.env, Kind::Function(Rc::clone(names)));
         self.bind(function, arguments, named, &env.variables)?;
@@ -140,10 +143,7 @@ impl<'p> Interpreter<'p> {
     fn async_call(&mut self, function: &Function<'p>) -> Run<'p> {
         // If it is `pay`, no line of the program is under way.
         if self.at.is_empty() {
-            self.at.push((
-                function.env.file,
-                ruff_text_size::TextRange::empty(function.offset.into()),
-            ));
+            self.at.push((function.env.file, TextRange::empty(function.offset.into())));
         }
         self.unsupported(format!("calling the async function {}()", function.name))
     }

@@ -3,7 +3,7 @@
 use ruff_python_ast::{ExceptHandler, Expr, StmtRaise, StmtTry};
 
 use crate::python::generators::Resumable;
-use crate::python::modules::BUILTINS;
+use crate::python::modules::{self, BUILTINS};
 use crate::python::scopes::Env;
 use crate::python::value::Value;
 use crate::python::{Interpreter, Run, Stop};
@@ -20,7 +20,7 @@ impl<'p> Interpreter<'p> {
         // A module of ours has met a value that it does not expect. The real one might take it.
         let is_misfit = matches!(class, "TypeError" | "AttributeError" | "NameError");
         if is_misfit && self.file() > BUILTINS {
-            let module = crate::python::modules::name_of(self.file());
+            let module = modules::name_of(self.file());
             return self.unsupported(format!("this use of {module} ({})", text.as_ref()));
         }
         let text = self.str(text)?;

@@ -219,6 +219,7 @@ impl<'p> Interpreter<'p> {
     pub(super) fn percent(&mut self, pattern: &str, given: &Value<'p>) -> Run<'p> {
         let values =
             if let Value::Tuple(values) = given { values } else { std::slice::from_ref(given) };
+        self.spend(pattern.len() / 4)?;
         let (mut text, mut rest, mut values) = (String::new(), pattern, values.iter());
         while let Some((before, after)) = rest.split_once('%') {
             text += before;
@@ -282,6 +283,7 @@ impl<'p> Interpreter<'p> {
         named: &Named<'p>,
     ) -> Run<'p> {
         let (mut text, mut rest) = (String::new(), pattern);
+        self.spend(pattern.len() / 4)?;
         let (mut counted, mut has_numbers) = (0, false);
         while let Some(at) = rest.find(['{', '}']) {
             text += &rest[..at];

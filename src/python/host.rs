@@ -72,7 +72,10 @@ impl<'p> Interpreter<'p> {
     /// Fails only if there is no end yet.
     fn ending(&mut self, result: Run<'p>) -> Run<'p, Ending> {
         match result {
-            Ok(value) => Ok(Ending::Returned(self.export(&value)?)),
+            Ok(value) => {
+                self.spend_on_export(&value)?;
+                Ok(Ending::Returned(self.export(&value)?))
+            }
             Err(Stop::Raise(error)) => {
                 let line = if let Value::Object(it) = &error { it.line.get() } else { 0 };
                 let name = error.type_name();
@@ -80,6 +83,8 @@ impl<'p> Interpreter<'p> {
                     Ok(text) if !text.is_empty() => format!("{name}: {text}"),
                     _ => name.to_string(),
                 };
+                // A gap in `__str__` may have stopped a generator on its way.
+                self.resuming.clear();
                 Ok(Ending::Raised { error, line })
             }
             Err(stop) => Err(stop),
@@ -96,6 +101,7 @@ impl<'p> Interpreter<'p> {
                 "using a server, a clock or chance inside a method such as __eq__ or __str__";
             return self.unsupported(what);
         }
+        arguments.iter().try_for_each(|value| self.spend_on_export(value))?;
         self.spend_on_call()?;
         match self.replies.split_first() {
             Some((Reply::Value(value), rest)) => {
@@ -123,6 +129,22 @@ impl<'p> Interpreter<'p> {
         })
     }
 
+    /// Counts a value that leaves the program, also in a replay: the world has kept a copy.
+    fn spend_on_export(&mut self, value: &Value<'p>) -> Run<'p, ()> {
+        let size = |value: &Value| match value {
+            Value::Str(text) => text.len(),
+            Value::Bytes(bytes) => bytes.len(),
+            _ => 0,
+        };
+        let total =
+            |items: &[Value]| items.iter().map(size).fold(items.len(), usize::saturating_add);
+        self.spend_on_text(match value {
+            Value::Tuple(items) => total(items),
+            Value::List(items) => total(&items.borrow()),
+            _ => size(value),
+        })
+    }
+
     /// Lists inside lists do not leave the program: nobody asks for them, and they could be endless.
     fn export(&mut self, value: &Value<'p>) -> Run<'p, Data> {
         if !matches!(value, Value::Tuple(_) | Value::List(_)) {
@@ -141,14 +163,8 @@ impl<'p> Interpreter<'p> {
                 Err(_) => return self.unsupported("sending a whole number beyond 63 bits"),
             },
             Value::Float(number) => Data::float(*number),
-            Value::Str(text) => {
-                self.spend_on_text(text.len())?;
-                Data::Str(text.to_string())
-            }
-            Value::Bytes(bytes) => {
-                self.spend_on_text(bytes.len())?;
-                Data::Bytes(bytes.to_vec())
-            }
+            Value::Str(text) => Data::Str(text.to_string()),
+            Value::Bytes(bytes) => Data::Bytes(bytes.to_vec()),
             other => Data::Str(format!("<{}>", other.type_name())),
         })
     }
@@ -194,7 +210,12 @@ impl<'p> Interpreter<'p> {
     fn brief(&mut self, value: &Value<'p>) -> Option<String> {
         let text = match value {
             Value::None | Value::Bool(_) | Value::Int(_) | Value::Float(_) => self.repr(value),
-            Value::Str(_) | Value::Bytes(_) => self.repr(value),
+            Value::Str(text) => {
+                self.repr(&Value::str(&String::from_iter(text.chars().take(LONGEST_SHOWN))))
+            }
+            Value::Bytes(bytes) => {
+                self.repr(&Value::Bytes(bytes.iter().copied().take(LONGEST_SHOWN).collect()))
+            }
             Value::Tuple(_) | Value::List(_) | Value::Set(_) | Value::Dict(_) => {
                 return Some(format!("{} of {}", value.type_name(), self.len(value).ok()?));
             }

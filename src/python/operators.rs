@@ -1,5 +1,7 @@
 //! Unary and binary operators, truth and length.
 
+use std::rc::Rc;
+
 use ruff_python_ast::{Operator, UnaryOp};
 
 use crate::python::value::{Marker, Value};
@@ -107,7 +109,7 @@ impl<'p> Interpreter<'p> {
         let mut sides = vec![(left, op.dunder(), right), (right, reflected, left)];
         if let (Value::Object(a), Value::Object(b)) = (left, right) {
             let mut below = b.class.lineage().take_while(|class| !a.class.is(class));
-            if std::rc::Rc::ptr_eq(&a.class, &b.class) {
+            if Rc::ptr_eq(&a.class, &b.class) {
                 sides.pop();
             } else if b.class.is(&a.class) && below.any(|class| class.attributes.has(reflected)) {
                 sides.reverse();

@@ -9,7 +9,7 @@ use crate::python::value::{Marker, Value};
 use crate::python::{Interpreter, Run, builtins};
 
 /// In one scope or object. They are searched one by one.
-const MOST_NAMES: usize = 500;
+pub(super) const MOST_NAMES: usize = 500;
 
 pub(super) type Env<'p> = Rc<Scope<'p>>;
 

@@ -306,6 +306,7 @@ impl<'p> Interpreter<'p> {
     }
 
     fn encode(&mut self, text: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
+        self.spend_on_text(text.len())?;
         match encoding(arguments) {
             Some((Encoding::Utf8, _)) => self.bytes(text.as_bytes()).map(Some),
             Some(_) if text.is_ascii() => self.bytes(text.as_bytes()).map(Some),

@@ -33,7 +33,12 @@ fn gap(text: &str) -> (u32, String) {
 }
 
 fn list(name: &str, numbers: &[i64]) -> Data {
-    Data::List([Data::Str(name.into())].into_iter().chain(numbers.iter().copied().map(Data::Int)).collect())
+    Data::List(
+        [Data::Str(name.into())]
+            .into_iter()
+            .chain(numbers.iter().copied().map(Data::Int))
+            .collect(),
+    )
 }
 
 #[test]
@@ -72,15 +77,28 @@ fn a_call_lists_the_lines_that_ran_since_the_last_reply() {
 #[test]
 fn a_gap_is_told_with_its_line_and_a_remedy() {
     for (text, line, start, remedy) in [
-        ("import bank\ndef pay(order):\n bank.chrage(order)", 3, "bank.chrage is not", "bank.charge("),
+        (
+            "import bank\ndef pay(order):\n bank.chrage(order)",
+            3,
+            "bank.chrage is not",
+            "bank.charge(",
+        ),
         ("\nimport asyncio", 2, "the module asyncio is not", "--python"),
         ("import psycopg2", 1, "the module psycopg2 is not", "no database"),
         ("import time\ntime.time(1)", 2, "time.time() with so many arguments", "--python"),
         ("\nasync def pay(order): pass", 2, "calling the async function pay()", "--python"),
-        ("class A:\n def __bool__(self):\n  return _host('a')\nif A(): pass", 3, "using a server", "--python"),
+        (
+            "class A:\n def __bool__(self):\n  return _host('a')\nif A(): pass",
+            3,
+            "using a server",
+            "--python",
+        ),
     ] {
         let (at, what) = gap(text);
-        assert!(at == line && what.starts_with(start) && what.contains(remedy), "line {at}: {what}");
+        assert!(
+            at == line && what.starts_with(start) && what.contains(remedy),
+            "line {at}: {what}"
+        );
     }
 }
 
@@ -153,7 +171,10 @@ fn states_differ_if_only_rust_knows_what_comes_next() {
             body.replace('\n', "\n ")
         );
         let states = [&no, &yes].map(|reply| after(&text, std::slice::from_ref(reply)));
-        assert!(states.iter().all(|paused| paused.line > 0 && gap_of(paused).is_none()), "{text}\n{states:?}");
+        assert!(
+            states.iter().all(|paused| paused.line > 0 && gap_of(paused).is_none()),
+            "{text}\n{states:?}"
+        );
         assert_ne!(states[0].state, states[1].state, "{text}");
     }
 }

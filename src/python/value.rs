@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use ruff_python_ast::{Expr, Parameters, Stmt};
 
+use crate::python::builtins;
 use crate::python::classes::Class;
 use crate::python::generators::Generator;
 use crate::python::iteration::{Cursor, Range};
@@ -165,7 +166,7 @@ impl<'p> Value<'p> {
             Value::Range(_) => "range",
             Value::Function(_) => "function",
             Value::Method(_) => "method",
-            Value::Native(name) if crate::python::builtins::is_type(name) => "type",
+            Value::Native(name) if builtins::is_type(name) => "type",
             Value::Native(_) | Value::NativeMethod(_) => "builtin_function_or_method",
             Value::Property(..) => "property",
             Value::StaticMethod(_) => "staticmethod",

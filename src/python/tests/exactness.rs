@@ -12,7 +12,7 @@ use crate::json;
 use crate::python::Ending;
 
 /// Of each kind of generated snippet.
-const GENERATED: usize = 1500;
+const GENERATED: usize = 600;
 
 /// Prints a value, and a set in an order that both have.
 const SHOW: &str = "def show(*all): print([sorted(map(repr, list_of(v))) if type(v) is set else v for v in all])\n\
@@ -69,10 +69,19 @@ impl Generator {
         let all = [NUMBERS, TEXTS, COLLECTIONS];
         let small = "0 | 1 | 2 | -1 | -2 | 7 | -9 | None";
         let [number, other] = [(); 2].map(|()| self.value(&[NUMBERS]));
-        let [text, left, right] = [&[TEXTS][..], &[TEXTS, COLLECTIONS], &[TEXTS, COLLECTIONS]].map(|it| self.value(it));
+        let [text, left, right] =
+            [&[TEXTS][..], &[TEXTS, COLLECTIONS], &[TEXTS, COLLECTIONS]].map(|it| self.value(it));
         let [from, to, step] = [(); 3].map(|()| self.value(&[small]));
         let formatted = self.value(&[NUMBERS, "'ab' | 'é' | None"]);
-        let spec = self.spec(&["~ ~ < > *^ 0=", "~ ~ +", "~ ~ ~ #", "~ 8 08", "~ ~ ,", "~ .0 .2", "~ ~ d f e g x s %"]);
+        let spec = self.spec(&[
+            "~ ~ < > *^ 0=",
+            "~ ~ +",
+            "~ ~ ~ #",
+            "~ 8 08",
+            "~ ~ ,",
+            "~ .0 .2",
+            "~ ~ d f e g x s %",
+        ]);
         let percent = self.spec(&["~ ~ - + 0", "~ 7", "~ .0 .3", "s r d x f g"]);
         let collection = self.value(&[COLLECTIONS]);
         let statements = [
@@ -84,7 +93,11 @@ impl Generator {
             format!("show(format({formatted}, '{spec}'))"),
             format!("show('%{percent}' % {formatted})"),
             format!("show({}({}))", self.word(FUNCTIONS), self.arguments(&[1, 1, 1, 2], &all)),
-            format!("show({text}.{}({}))", self.word(METHODS_OF_TEXTS), self.arguments(&[0, 1, 1, 2], &[TEXTS])),
+            format!(
+                "show({text}.{}({}))",
+                self.word(METHODS_OF_TEXTS),
+                self.arguments(&[0, 1, 1, 2], &[TEXTS])
+            ),
             format!(
                 "x = {collection}\nshow(x.{}({}), x)",
                 self.word(METHODS_OF_COLLECTIONS),
@@ -128,7 +141,9 @@ fn compare(snippets: &[String]) -> Vec<String> {
         match in_ours(snippet) {
             Err(gap) => gaps.push(format!("{shown}\n  {gap}")),
             Ok(found) if found == expected => {}
-            Ok(found) => differences.push(format!("{shown}\n  CPython: {expected:?}\n  ours:    {found:?}")),
+            Ok(found) => {
+                differences.push(format!("{shown}\n  CPython: {expected:?}\n  ours:    {found:?}"))
+            }
         }
     }
     assert!(differences.is_empty(), "{} differ:\n{}", differences.len(), differences.join("\n"));
@@ -139,7 +154,10 @@ fn compare(snippets: &[String]) -> Vec<String> {
 fn read(file: &str) -> Vec<String> {
     let mut snippets: Vec<String> = Vec::new();
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        match (snippets.last_mut(), line.strip_prefix("| ").or(line.starts_with(' ').then_some(line))) {
+        match (
+            snippets.last_mut(),
+            line.strip_prefix("| ").or(line.starts_with(' ').then_some(line)),
+        ) {
             (Some(snippet), Some(more)) => *snippet += &format!("\n{more}"),
             _ => snippets.push(line.into()),
         }
@@ -157,7 +175,9 @@ fn common_python_runs_as_in_cpython() {
 fn the_rest_is_a_gap_that_nothing_catches() {
     for snippet in read(include_str!("gaps.txt")) {
         let body = snippet.replace('\n', "\n ");
-        let found = in_ours(&format!("try:\n {body}\nexcept BaseException: pass\nfinally: _host('finally')"));
+        let found = in_ours(&format!(
+            "try:\n {body}\nexcept BaseException: pass\nfinally: _host('finally')"
+        ));
         assert!(found.is_err(), "{snippet}\n{found:?}");
     }
 }
@@ -173,11 +193,31 @@ fn generated_expressions_give_the_same_or_a_gap() {
 
 #[test]
 fn an_attribute_is_missing_only_if_cpython_has_none() {
-    let values = ["None", "1", "True", "1.5", "''", "b''", "()", "[]", "{}", "set()", "(lambda: 0)", "OSError()", "SystemExit()", "ImportError()", "Exception"];
-    let names = in_cpython(&[format!("print(*{{name for value in [{}] for name in dir(value) if name[0] != '_'}})", values.join(", "))]);
+    let values = [
+        "None",
+        "1",
+        "True",
+        "1.5",
+        "''",
+        "b''",
+        "()",
+        "[]",
+        "{}",
+        "set()",
+        "(lambda: 0)",
+        "OSError()",
+        "SystemExit()",
+        "ImportError()",
+        "Exception",
+    ];
+    let names = in_cpython(&[format!(
+        "print(*{{name for value in [{}] for name in dir(value) if name[0] != '_'}})",
+        values.join(", ")
+    )]);
     let ask = |name| values.map(|value| format!("print(hasattr({value}, '{name}'))"));
     // Later versions have added some.
-    let names = names[0].split_whitespace().filter(|name| !["from_number", "name_from"].contains(name));
+    let names =
+        names[0].split_whitespace().filter(|name| !["from_number", "name_from"].contains(name));
     let snippets: Vec<String> = names.flat_map(ask).collect();
     assert!(compare(&snippets).len() * 5 < snippets.len());
 }

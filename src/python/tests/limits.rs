@@ -38,7 +38,10 @@ fn a_limit_is_a_gap_with_its_line() {
         ("(-2 ** 126 * 2) // -1", 2, "127 bits"),
     ] {
         let (at, what) = gap(&paying(body));
-        assert!(at.abs_diff(line) <= 2 * u32::from(body.contains("finally")) && what.contains(limit), "{body}\nline {at}: {what}");
+        assert!(
+            at.abs_diff(line) <= 2 * u32::from(body.contains("finally")) && what.contains(limit),
+            "{body}\nline {at}: {what}"
+        );
     }
 }
 
@@ -64,8 +67,10 @@ fn a_loop_that_counts_its_calls_has_room_and_then_ends() {
     let text = "import redis, time\nr = redis.Redis()\ndef pay(order):\n tries = 0\n \
                 while not r.set('lock', order, nx=True, ex=30):\n  tries += 1\n  time.sleep(0.1)\n";
     let event = |rest: &[Data]| Data::List([&[Data::Int(0)], rest].concat());
-    let turn = [event(&[Data::Str("redis".into()), Data::None]), event(&[Data::Str("timeout".into())])];
-    let after_calls = |calls| after(text, &turn.iter().cycle().take(calls).cloned().collect::<Vec<_>>());
+    let turn =
+        [event(&[Data::Str("redis".into()), Data::None]), event(&[Data::Str("timeout".into())])];
+    let after_calls =
+        |calls| after(text, &turn.iter().cycle().take(calls).cloned().collect::<Vec<_>>());
     assert_eq!(after_calls(400).call.unwrap().name, "wait");
     let stopped = after_calls(2000);
     assert!(gap_of(&stopped).unwrap().contains("never comes back to the same state"));
@@ -74,8 +79,18 @@ fn a_loop_that_counts_its_calls_has_room_and_then_ends() {
 
 #[test]
 fn a_program_nested_too_deeply_is_refused() {
-    for (open, close) in [("(", ")"), ("[", "]"), ("-", ""), ("not ", ""), ("1 + ", ""), ("a.", ""), ("lambda: ", ""), ("1 if 1 else ", "")] {
-        let (line, what) = gap(&paying(&format!("return {}1{}", open.repeat(20_000), close.repeat(20_000))));
+    for (open, close) in [
+        ("(", ")"),
+        ("[", "]"),
+        ("-", ""),
+        ("not ", ""),
+        ("1 + ", ""),
+        ("a.", ""),
+        ("lambda: ", ""),
+        ("1 if 1 else ", ""),
+    ] {
+        let (line, what) =
+            gap(&paying(&format!("return {}1{}", open.repeat(20_000), close.repeat(20_000))));
         assert!(line == 2 && what.contains("nested"), "{open}: line {line}: {what}");
     }
     let text: String = (0..5_000).map(|depth| " ".repeat(depth) + "if 1:\n").collect();
