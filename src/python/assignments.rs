@@ -94,6 +94,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `target += value`
+    #[inline(never)]
     pub(super) fn change(&mut self, it: &'p StmtAugAssign, env: &Env<'p>) -> Run<'p, ()> {
         let target = self.locate(&it.target, env)?;
         let old = match &target {

@@ -128,6 +128,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Calls a type. None if there is no case for these arguments.
+    #[inline(never)]
     fn construct(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
         Ok(Some(match (name, arguments) {
             ("str", []) => Value::str(""),
@@ -190,6 +191,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Calls a function. None if there is no case for these arguments.
+    #[inline(never)]
     fn apply(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
         Ok(Some(match (name, arguments) {
             ("isinstance", [one, class]) => Value::Bool(self.is_instance(one, class)?),
@@ -240,6 +242,7 @@ impl<'p> Interpreter<'p> {
         }))
     }
 
+    #[inline(never)]
     fn apply_to_numbers(
         &mut self,
         name: &str,
@@ -271,6 +274,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Calls a function that only our modules know.
+    #[inline(never)]
     fn serve_module(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
         match (name, arguments) {
             ("_host", [Value::Str(name), arguments @ ..]) => self.host(name, arguments).map(Some),
@@ -294,6 +298,7 @@ impl<'p> Interpreter<'p> {
         }
     }
 
+    #[inline(never)]
     fn print(&mut self, arguments: &[Value<'p>], named: Named<'p>) -> Run<'p> {
         let (mut between, mut end) = (Rc::from(" "), Rc::from("\n"));
         for (name, value) in named {

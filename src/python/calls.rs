@@ -16,9 +16,10 @@ use crate::python::{Interpreter, Run, Stop};
 pub(super) type Named<'p> = Vec<(Rc<str>, Value<'p>)>;
 
 /// For a call, besides its parameters.
-const STEPS_OF_A_CALL: usize = 4;
+const STEPS_OF_A_CALL: usize = 3;
 
 impl<'p> Interpreter<'p> {
+    #[inline(never)]
     pub(super) fn define_function(
         &mut self,
         it: &'p StmtFunctionDef,
@@ -128,7 +129,7 @@ impl<'p> Interpreter<'p> {
             Body::Block(body) if names.yields => {
                 self.generator(Code::Block(body), function.offset, env, vec![])
             }
-            Body::Block(body) => match self.block(body, &env) {
+            Body::Block(body) => match self.nested(|run| run.block(body, &env)) {
                 Ok(()) => Ok(Value::None),
                 Err(Stop::Return(value)) => Ok(value),
                 Err(stop) => Err(stop),
@@ -148,6 +149,7 @@ impl<'p> Interpreter<'p> {
         self.unsupported(format!("calling the async function {}()", function.name))
     }
 
+    #[inline(never)]
     fn bind(
         &mut self,
         function: &Function<'p>,
@@ -199,6 +201,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Fails for arguments that do not fit. A function of our modules may take fewer than the real one.
+    #[inline(never)]
     fn misfit(&mut self, function: &Function<'p>, why: &str, with: &str) -> Run<'p, ()> {
         let name = function.name;
         if function.env.file == PROGRAM {

@@ -87,6 +87,7 @@ pub(super) fn docstring(body: &[Stmt]) -> Option<&str> {
 }
 
 impl<'p> Interpreter<'p> {
+    #[inline(never)]
     pub(super) fn define_class(&mut self, it: &'p StmtClassDef, env: &Env<'p>) -> Run<'p, ()> {
         let decorators = self.decorators(&it.decorator_list, env)?;
         let ancestors = self.ancestors(it, env)?;
@@ -176,6 +177,7 @@ impl<'p> Interpreter<'p> {
         self.keep(4, Value::Object(Rc::new(object)))
     }
 
+    #[inline(never)]
     pub(super) fn make(
         &mut self,
         class: &Rc<Class<'p>>,
@@ -203,6 +205,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `super()`
+    #[inline(never)]
     pub(super) fn implicit_super(&mut self, env: &Env<'p>) -> Run<'p> {
         let class = env.outwards().find_map(|scope| scope.variables.get("__class__"));
         let first = if let Kind::Function(names) = &env.kind { names.first } else { None };

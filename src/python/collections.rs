@@ -14,6 +14,7 @@ use crate::python::{Interpreter, Run};
 const MOVES_OF_A_STEP: usize = 32;
 
 impl<'p> Interpreter<'p> {
+    #[inline(never)]
     pub(super) fn method_of_list(
         &mut self,
         of: &Value<'p>,
@@ -89,6 +90,7 @@ impl<'p> Interpreter<'p> {
         Ok(found)
     }
 
+    #[inline(never)]
     pub(super) fn sort_list(&mut self, list: &List<'p>, named: Named<'p>) -> Run<'p> {
         let (mut key, mut reverse) = (Value::None, false);
         for (name, value) in named {
@@ -103,6 +105,7 @@ impl<'p> Interpreter<'p> {
         Ok(Value::None)
     }
 
+    #[inline(never)]
     pub(super) fn method_of_dict(
         &mut self,
         table: &Rc<Table<'p>>,
@@ -172,6 +175,7 @@ impl<'p> Interpreter<'p> {
         Ok(Value::None)
     }
 
+    #[inline(never)]
     pub(super) fn method_of_set(
         &mut self,
         table: &Rc<Table<'p>>,

@@ -53,6 +53,7 @@ impl<'p> Interpreter<'p> {
         Stop::Raise(error)
     }
 
+    #[inline(never)]
     pub(super) fn raise(&mut self, it: &'p StmtRaise, env: &Env<'p>) -> Run<'p, ()> {
         let Some(error) = &it.exc else {
             return match self.handling.last() {
@@ -80,6 +81,7 @@ impl<'p> Interpreter<'p> {
         }
     }
 
+    #[inline(never)]
     pub(super) fn attempt(&mut self, it: &'p StmtTry, env: &Env<'p>) -> Run<'p, ()> {
         let result = self.before_finally(it, env).guarded();
         if it.finalbody.is_empty() || result.as_ref().is_err_and(|stop| !stop.runs_cleanup()) {

@@ -2,7 +2,8 @@
 
 use ruff_python_ast::{
     BoolOp, ConversionFlag, Expr, ExprBoolOp, ExprCall, ExprCompare, ExprDict, ExprFString,
-    ExprSubscript, FStringPart, InterpolatedStringElement, InterpolatedStringElements, Number,
+    ExprSubscript, FStringPart, InterpolatedStringElement, InterpolatedStringElements, Keyword,
+    Number,
 };
 use ruff_text_size::Ranged;
 
@@ -96,6 +97,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Computes an expression that makes a new value.
+    #[inline(never)]
     fn build(&mut self, expression: &'p Expr, env: &Env<'p>) -> Run<'p> {
         match expression {
             Expr::EllipsisLiteral(_) => Ok(Value::Marker(Marker::Ellipsis)),
@@ -130,6 +132,7 @@ impl<'p> Interpreter<'p> {
         }
     }
 
+    #[inline(never)]
     fn eval_logic(&mut self, it: &'p ExprBoolOp, env: &Env<'p>) -> Run<'p> {
         let Some((last, others)) = it.values.split_last() else { return Ok(Value::None) };
         for part in others {
@@ -141,6 +144,7 @@ impl<'p> Interpreter<'p> {
         self.eval(last, env)
     }
 
+    #[inline(never)]
     fn eval_comparison(&mut self, it: &'p ExprCompare, env: &Env<'p>) -> Run<'p> {
         let mut left = self.eval_and_hold(&it.left, env)?;
         let mut result = Value::Bool(true);
@@ -155,6 +159,7 @@ impl<'p> Interpreter<'p> {
         Ok(result)
     }
 
+    #[inline(never)]
     fn eval_subscript(&mut self, it: &'p ExprSubscript, env: &Env<'p>) -> Run<'p> {
         let of = self.eval_and_hold(&it.value, env)?;
         let Expr::Slice(slice) = &*it.slice else {
@@ -173,6 +178,7 @@ impl<'p> Interpreter<'p> {
         self.slice(&of, bounds)
     }
 
+    #[inline(never)]
     fn eval_dict(&mut self, it: &'p ExprDict, env: &Env<'p>) -> Run<'p> {
         let mut pairs = Vec::new();
         for item in &it.items {
@@ -207,8 +213,14 @@ impl<'p> Interpreter<'p> {
             return self.implicit_super(env);
         }
         let arguments = self.eval_all(&it.arguments.args, env)?;
+        let named = self.eval_named(&it.arguments.keywords, env)?;
+        self.call(&function, arguments, named)
+    }
+
+    #[inline(never)]
+    fn eval_named(&mut self, keywords: &'p [Keyword], env: &Env<'p>) -> Run<'p, Named<'p>> {
         let mut named = Named::new();
-        for keyword in &it.arguments.keywords {
+        for keyword in keywords {
             let more = match &keyword.arg {
                 Some(name) => vec![(Value::str(name), self.eval_and_hold(&keyword.value, env)?)],
                 None => self.eval_pairs(&keyword.value, env)?,
@@ -225,9 +237,10 @@ impl<'p> Interpreter<'p> {
                 named.push((name, value));
             }
         }
-        self.call(&function, arguments, named)
+        Ok(named)
     }
 
+    #[inline(never)]
     fn eval_f_string(&mut self, it: &'p ExprFString, env: &Env<'p>) -> Run<'p> {
         let mut text = String::new();
         for part in it.value.iter() {

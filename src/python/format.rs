@@ -216,6 +216,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `pattern % given`
+    #[inline(never)]
     pub(super) fn percent(&mut self, pattern: &str, given: &Value<'p>) -> Run<'p> {
         let values =
             if let Value::Tuple(values) = given { values } else { std::slice::from_ref(given) };
@@ -276,6 +277,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `pattern.format(*values, **named)`
+    #[inline(never)]
     pub(super) fn braces(
         &mut self,
         pattern: &str,

@@ -108,6 +108,7 @@ impl<'p> Interpreter<'p> {
         self.resuming.pop()?.as_int().map(|part| part as usize)
     }
 
+    #[inline(never)]
     pub(super) fn yield_one(&mut self, value: Option<&'p Expr>, env: &Env<'p>) -> Run<'p, ()> {
         match self.resuming.pop() {
             None => Err(suspend(self.eval_or_none(value, env)?, Value::None)),
@@ -117,6 +118,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `yield from`
+    #[inline(never)]
     pub(super) fn yield_all(&mut self, values: &'p Expr, env: &Env<'p>) -> Run<'p, ()> {
         let iterator = match self.resuming.pop() {
             Some(iterator) => iterator,
@@ -203,6 +205,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Closes the generator of a `for` that was left early, as CPython does if nothing else refers to it.
+    #[inline(never)]
     pub(super) fn leave_loop(
         &mut self,
         iterator: &Value<'p>,

@@ -26,9 +26,10 @@ const BYTES_OF_A_STEP: usize = 16;
 /// For a value that contains others, besides its items.
 const STEPS_OF_AN_OBJECT: usize = 4;
 
-/// Statements, expressions and values inside each other, through all functions under way. Each takes up to 2 KB of
-/// the stack, and a browser's tab has 1 MB.
-const DEEPEST: usize = 400;
+/// Statements, expressions and values inside each other, through all functions under way. A browser's worker may
+/// have as little as 500 KB of stack. V8 gives a function room for all that is inlined into it, so the cases of the
+/// functions that recurse are `#[inline(never)]`.
+const DEEPEST: usize = 250;
 
 /// In bytes: what is left of the stack when it grows, and by how much. In a browser it does not grow.
 const LEAST_STACK: usize = 256 * 1024;

@@ -115,6 +115,7 @@ impl<'p> Interpreter<'p> {
         )
     }
 
+    #[inline(never)]
     fn other_method(
         &mut self,
         of: &Value<'p>,

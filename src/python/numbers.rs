@@ -219,9 +219,7 @@ impl<'p> Interpreter<'p> {
     /// `round(number, digits)`
     pub(super) fn round(&mut self, arguments: &[Value<'p>]) -> Run<'p> {
         match arguments {
-            [whole @ (Value::Int(_) | Value::Bool(_)), rest @ ..]
-                if matches!(rest, [] | [Value::None | Value::Int(0..)]) =>
-            {
+            [whole] | [whole, Value::None | Value::Int(0..)] if whole.as_int().is_some() => {
                 self.int(whole)
             }
             [Value::Float(number)] | [Value::Float(number), Value::None] => {

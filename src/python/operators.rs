@@ -27,6 +27,7 @@ fn if_implemented(result: Option<Value>) -> Option<Value> {
 }
 
 impl<'p> Interpreter<'p> {
+    #[inline(never)]
     pub(super) fn unary(&mut self, op: UnaryOp, value: &Value<'p>) -> Run<'p> {
         let method = match (op, value, value.as_int()) {
             (UnaryOp::Not, ..) => return Ok(Value::Bool(!self.truth(value)?)),

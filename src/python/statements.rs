@@ -72,6 +72,7 @@ impl<'p> Interpreter<'p> {
         self.truth(&value)
     }
 
+    #[inline(never)]
     fn branch(&mut self, it: &'p StmtIf, env: &Env<'p>) -> Run<'p, ()> {
         let resumed = self.resumed_at();
         let others = it.elif_else_clauses.iter().map(|clause| (clause.test.as_ref(), &clause.body));
@@ -90,6 +91,7 @@ impl<'p> Interpreter<'p> {
         Ok(())
     }
 
+    #[inline(never)]
     fn repeat(&mut self, it: &'p StmtWhile, env: &Env<'p>) -> Run<'p, ()> {
         const BODY: usize = 0;
         const ELSE: usize = 1;
@@ -104,6 +106,7 @@ impl<'p> Interpreter<'p> {
         self.block(&it.orelse, env).resume_at(ELSE)
     }
 
+    #[inline(never)]
     fn for_each(&mut self, it: &'p StmtFor, env: &Env<'p>) -> Run<'p, ()> {
         let (iterator, is_resumed) = match self.resuming.pop() {
             Some(iterator) => (iterator, true),
@@ -180,6 +183,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Computes a context manager, and returns its `__enter__` and `__exit__`.
+    #[inline(never)]
     fn manager(&mut self, manager: &'p Expr, env: &Env<'p>) -> Run<'p, (Value<'p>, Value<'p>)> {
         let manager = self.eval(manager, env)?;
         let methods = self.special(&manager, "__enter__")?.zip(self.special(&manager, "__exit__")?);
@@ -190,6 +194,7 @@ impl<'p> Interpreter<'p> {
         })
     }
 
+    #[inline(never)]
     fn assert(&mut self, it: &'p StmtAssert, env: &Env<'p>) -> Run<'p, ()> {
         if self.holds(&it.test, env)? {
             return Ok(());
@@ -198,6 +203,7 @@ impl<'p> Interpreter<'p> {
         self.fail_with("AssertionError", message.into_iter().collect())
     }
 
+    #[inline(never)]
     fn import_modules(&mut self, it: &'p StmtImport, env: &Env<'p>) -> Run<'p, ()> {
         it.names.iter().try_for_each(|alias| {
             let path = alias.name.as_str();
@@ -212,6 +218,7 @@ impl<'p> Interpreter<'p> {
         })
     }
 
+    #[inline(never)]
     fn import_names(&mut self, it: &'p StmtImportFrom, env: &Env<'p>) -> Run<'p, ()> {
         let (Some(path), 0) = (&it.module, it.level) else {
             return self.gap("a program is one file here; paste the code that this line imports");

@@ -194,6 +194,7 @@ fn encoding<'v>(arguments: &'v [Value]) -> Option<(Encoding, &'v str)> {
 
 impl<'p> Interpreter<'p> {
     /// None if there is no case for these arguments.
+    #[inline(never)]
     pub(super) fn method_of_text(
         &mut self,
         of: &Value<'p>,

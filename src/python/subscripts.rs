@@ -128,6 +128,7 @@ impl<'p> Interpreter<'p> {
     }
 
     /// `of[from:to:step]`
+    #[inline(never)]
     pub(super) fn slice(&mut self, of: &Value<'p>, [from, to, step]: [Option<i128>; 3]) -> Run<'p> {
         let step = step.unwrap_or(1);
         match of {

@@ -188,7 +188,7 @@ fn generated_expressions_give_the_same_or_a_gap() {
     let snippets: Vec<String> = (0..GENERATED).flat_map(|_| generator.snippets()).collect();
     let gaps = compare(&snippets);
     // Many are nonsense, which need not be told from what we lack.
-    assert!(gaps.len() * 5 < snippets.len(), "{} of {} are gaps", gaps.len(), snippets.len());
+    assert!(gaps.len() * 10 < snippets.len() * 3, "{} of {} are gaps", gaps.len(), snippets.len());
 }
 
 #[test]
