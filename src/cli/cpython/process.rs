@@ -32,7 +32,7 @@ pub(super) struct Report {
     pub(super) trail_before: u32,
     /// A checksum of all its calls.
     pub(super) trail: u32,
-    /// Processor time since the last message.
+    /// Time since the last message.
     pub(super) seconds: f64,
     /// False while it has several threads.
     pub(super) can_fork: bool,

@@ -21,7 +21,7 @@ LARGEST_CALL = 1 << 20
 """Letters of a call's `repr`."""
 
 _ADDRESS = re.compile(r"(?: |\+|%20)at(?: |\+|%20)0x[0-9a-f]{8,}")
-_processor_time = time.process_time
+_real_time = time.perf_counter
 
 
 class Refused(BaseException):
@@ -62,7 +62,7 @@ _started = 0.0
 def begin() -> None:
     """Starts to run the program, in a fork of the first process."""
     global is_running, _known_modules, _started
-    is_running, _known_modules, _started = True, len(sys.modules), _processor_time()
+    is_running, _known_modules, _started = True, len(sys.modules), _real_time()
 
 
 def call(name: str, *arguments: object, place: Place | None = None, ended: object = None) -> Any:
@@ -121,7 +121,7 @@ def _report(name: str | None, arguments: tuple[object, ...], place: Place, ended
             "replies": _count,
             "trail_before": before,
             "trail": _trail,
-            "seconds": _processor_time() - _started,
+            "seconds": _real_time() - _started,
             "can_fork": can_fork(),
             "imported": [name for name in imported if _is_library(name)],
         }
@@ -141,4 +141,4 @@ def _wait_for_replies() -> None:
             link.fork(message["Fork"])
         else:
             _replies.extend(message["Replies"])
-    _started = _processor_time()
+    _started = _real_time()
