@@ -53,9 +53,11 @@ class Channel:
                 self._free()
 
     def _changed(self) -> None:
+        global _last_line
         if not self._place.line:
-            self._place = frames.here()
-            self._line = self._place.line
+            # A library may wait outside of any line, as a decorator does between two tries.
+            self._place = place if (place := frames.here()).line else Place(_last_line)
+            self._line = _last_line = self._place.line
         _changed[self] = None
 
     def _free(self) -> None:
@@ -104,6 +106,7 @@ class Orders:
 _open: dict[int, Channel] = {}
 _changed: dict[Channel, None] = {}  # a set that keeps its order
 _closed: list[int] = []
+_last_line = 0
 
 
 def exchange(waiting_at: Place) -> None:

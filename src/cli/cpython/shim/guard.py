@@ -35,7 +35,7 @@ _MEANINGS = {
 _REFUSED = {event: meaning for meaning, events in _MEANINGS.items() for event in events.split()}
 
 _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
-_OF_THIS_COMPUTER = ("/dev/", "/proc/", "/sys/", "/etc/hostname", "/etc/machine-id")
+_OF_THIS_COMPUTER = ("/dev/random", "/dev/urandom", "/dev/tty", "/proc/", "/sys/", "/etc/hostname", "/etc/machine-id")
 
 
 class DriverFinder:
@@ -64,9 +64,9 @@ def _check_open(file: Any, flags: int) -> None:
         return
     if flags & _WRITING:
         calls.gap(f"writing to the file {path} is not simulated")
-    if os.path.basename(path).partition(".env")[:2] == ("", ".env"):
+    if path.endswith(".env") or os.path.basename(path).startswith(".env."):
         calls.gap(f"{path} is not read, as it may hold real keys")
-    if path.startswith(_OF_THIS_COMPUTER) and not path.startswith("/dev/shm/") and not frames.is_importing_library():
+    if path.startswith(_OF_THIS_COMPUTER) and not frames.is_importing_library():
         calls.gap(f"reading {path} is not simulated")
 
 

@@ -23,7 +23,7 @@ from . import calls, chance, frames, threads
 from .frames import Builtin, patch
 
 # These only compare such values within one process, or log them.
-_INDIFFERENT = {"anyio", "asyncio", "concurrent", "logging", "loguru", "multiprocessing", "platform", "redis"}
+_INDIFFERENT = {"anyio", "asyncio", "concurrent", "logging", "loguru", "platform", "redis"}
 _INDIFFERENT |= {"stripe", "structlog", "threading", "urllib3"}
 
 _ids: dict[int, tuple[int, object]] = {}
@@ -59,6 +59,10 @@ def _hostname(caller: FrameType) -> str:
 def _thread_id(caller: FrameType, thread: threading.Thread | None = None) -> int | None:
     number = threads.running.number if thread is None else vars(thread).get("_faultline_number")
     return _address("thread", number) if number and _looks(caller) else number
+
+
+def _raw_thread_id(caller: FrameType, real: Any = _thread.get_ident) -> int | None:
+    return _thread_id(caller) if frames.is_own(caller.f_code.co_filename) else int(real())
 
 
 def _id(thing: object) -> int:
@@ -127,4 +131,4 @@ def install() -> None:
     patch(uuid, _load_system_functions=lambda: None)
     patch(threading, get_ident=thread_id, get_native_id=thread_id)
     patch(threading.Thread, ident=ident, native_id=ident)
-    patch(_thread, get_native_id=thread_id)
+    patch(_thread, get_native_id=thread_id, get_ident=Builtin(_raw_thread_id))

@@ -12,12 +12,25 @@ import sys
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from . import frames
+from . import calls, frames, limits
 from .frames import patch
+
+
+class ImportAllowance:
+    """Restarts the time limit for each new module, so that a large library is not taken for an endless loop."""
+
+    def __init__(self) -> None:
+        self._seen: set[str] = set()
+
+    def find_spec(self, name: str, path: object = None, target: object = None) -> None:
+        if calls.is_running and name not in self._seen:
+            self._seen.add(name)
+            limits.start_timers()
 
 
 def prepare(text: str, folder: str | None) -> str:
     """Imports the libraries that the program and the user's other modules name. Returns their versions."""
+    sys.meta_path.insert(0, ImportAllowance())
     if folder:
         sys.path.insert(0, folder)
     names = list(_libraries_of(text, set()))

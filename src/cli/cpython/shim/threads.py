@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import _thread
 import itertools
-import operator
 import queue
 import sys
 import threading
@@ -189,8 +188,8 @@ class Lock:
 
 
 def _sleep(_caller: object, seconds: float) -> None:
-    if not isinstance(seconds, float):
-        seconds = operator.index(seconds)
+    if not isinstance(seconds, (int, float)):
+        raise TypeError(f"'{type(seconds).__name__}' object cannot be interpreted as an integer")
     if not seconds >= 0:
         raise ValueError("sleep length must be non-negative")
     wait(_never, max(seconds, channels.SHORTEST_TIMER), "sleep")
