@@ -6,7 +6,7 @@ use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{Expr, Parameters, Stmt};
 use ruff_text_size::{Ranged, TextSize};
 
-use crate::python::{gaps, hints, nesting};
+use crate::python::{gaps, hints, nesting, pasted};
 
 pub(super) struct Program {
     pub text: String,
@@ -27,7 +27,7 @@ pub(super) struct Unreadable {
 
 impl Program {
     pub(super) fn new(text: &str) -> Program {
-        let clean = text.to_string();
+        let clean = pasted::clean(text);
         let line_ends = clean.match_indices('\n').map(|(at, _)| at as u32).collect();
         Program { text: text.into(), line_ends, body: read(&clean), clean }
     }
