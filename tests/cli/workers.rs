@@ -47,11 +47,11 @@ fn one_fault_breaks_what_articles_pass_on_but_not_the_cures() {
 #[test]
 fn a_program_that_pays_nobody_is_refused_with_its_line() {
     for (program, why) in [
-        ("busy-wait", "line 6: EndlessLoop"),
-        ("endless", "line 4: EndlessLoop"),
+        ("busy-wait", "line 6: this loop waits for time to pass"),
+        ("endless", "line 5: the program has used up its"),
         ("syntax", "line 3: SyntaxError"),
-        ("typo", "line 9: AttributeError"),
-        ("receipt", "line 7: ValueError"),
+        ("typo", "line 9: bank.chrage is not simulated"),
+        ("receipt", "line 7: the format 'zz'"),
         ("denied", "pay(order) returns False, though the bank has charged"),
     ] {
         let output = explore(&format!("tests/data/workers/bad-{program}.py"));

@@ -32,6 +32,19 @@ fn hash(replies: &[Reply]) -> u64 {
     xxh3_64(&serde_json::to_vec(replies).unwrap_or_default())
 }
 
+/// Empties the headers of a request that may hold a secret. The bank does not read them, and scripts are passed on.
+fn drop_credentials(item: &mut Data) {
+    let Data::List(item) = item else { return };
+    let [Data::Str(kind), _, _, _, _, headers @ ..] = &mut item[..] else { return };
+    for header in headers.chunks_exact_mut(2).filter(|_| kind == "http") {
+        let is_secret =
+            |name: &str| ["auth", "api", "cookie", "secret"].iter().any(|it| name.contains(it));
+        if matches!(&header[0], Data::Str(name) if is_secret(&name.to_ascii_lowercase())) {
+            header[1] = Data::Str(String::new());
+        }
+    }
+}
+
 impl Recording {
     pub(crate) fn new(versions: String) -> Recording {
         Recording { versions, steps: Vec::new() }
@@ -40,7 +53,9 @@ impl Recording {
     pub(crate) fn add(&mut self, replies: &[Reply], paused: &Paused) {
         let hash = hash(replies);
         if self.steps.iter().all(|(known, _)| *known != hash) {
-            self.steps.push((hash, Paused { state: 0, printed: String::new(), ..paused.clone() }));
+            let mut paused = Paused { state: 0, printed: String::new(), ..paused.clone() };
+            paused.call.iter_mut().flat_map(|call| &mut call.arguments).for_each(drop_credentials);
+            self.steps.push((hash, paused));
         }
     }
 
@@ -81,6 +96,27 @@ impl Recording {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn credentials_are_not_recorded() {
+        let request = |secret: &str| {
+            let words = [
+                "http",
+                "0",
+                "POST",
+                "/charges",
+                "",
+                "Authorization",
+                secret,
+                "Idempotency-Key",
+                "k",
+            ];
+            Data::List(words.map(|word| Data::Str(word.into())).into())
+        };
+        let mut sent = request("Bearer 123");
+        drop_credentials(&mut sent);
+        assert_eq!(sent, request(""));
+    }
 
     #[test]
     fn a_recording_answers_for_its_own_source_and_replies() {

@@ -52,8 +52,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     };
     note(
         Text::new(
-            "It ran in {}. Threads switch only when they wait, in one order.",
-            "运行于 {}。线程只在等待时切换，且只有一种顺序。",
+            "It ran in {}. Threads switch only when they wait, in one order. Sets have the same order in every worker.",
+            "运行于 {}。线程只在等待时切换，且只有一种顺序；集合在每个 worker 里的顺序都相同。",
         ),
         program.versions().into_iter().collect(),
     );
