@@ -1,6 +1,7 @@
 //! `--python`: runs a program in the user's own CPython, and records its calls for the script that a search prints.
 
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use clap::Args;
@@ -11,7 +12,7 @@ use crate::engine::why::why;
 use crate::ledger::Verdict;
 use crate::protocols::program::recording::Recording;
 use crate::protocols::program::{Program, RealPython, use_real_python};
-use crate::python::{Paused, Reply};
+use crate::python::{Call, Data, Paused, Reply};
 
 #[derive(Args)]
 pub(super) struct PythonOption {
@@ -25,15 +26,54 @@ pub(super) struct PythonOption {
 
 struct Recorded {
     python: CPython,
+    /// Pythons whose sets have other orders. They must make the same first calls.
+    witnesses: Vec<CPython>,
+    calls: AtomicUsize,
     /// While a run is being recorded.
     recording: Mutex<Option<Recording>>,
+}
+
+/// The run without faults comes first, and is shorter than this.
+const MOST_WITNESSED: usize = 300;
+const WITNESSES: u8 = 4;
+
+const DEPENDS_ON_SETS: &str =
+    "this call depends on the order of a set, which differs from process to process; use sorted()";
+
+/// Drops the lists of the lines that ran.
+fn without_lines(mut call: Call) -> Call {
+    let is_of_lines =
+        |item: &[Data]| matches!(item, [Data::Str(name), ..] if name == "ran" || name == "lines");
+    call.arguments.retain(|it| !matches!(it, Data::List(item) if is_of_lines(item)));
+    call
+}
+
+/// Tells whether a program looks as if it made a set: `set(…)`, `smembers`, `{a, b}` or `{a for …}`.
+fn may_make_sets(source: &str) -> bool {
+    let is_set =
+        |inside: &str| !inside.contains(':') && (inside.contains(',') || inside.contains(" for "));
+    let calls_set = source
+        .match_indices("set(")
+        .any(|(at, _)| source[..at].ends_with([' ', '(', '=', '[', 'n']));
+    calls_set
+        || source.contains("smembers")
+        || source.split('{').skip(1).any(|rest| is_set(rest.split('}').next().unwrap_or_default()))
 }
 
 static PYTHON: OnceLock<Arc<Recorded>> = OnceLock::new();
 
 impl RealPython for Recorded {
     fn run(&self, replies: &[Reply]) -> Paused {
-        let paused = self.python.run(replies);
+        let mut paused = self.python.run(replies);
+        let is_witnessed = self.calls.fetch_add(1, Ordering::Relaxed) < MOST_WITNESSED;
+        let request = |paused: &Paused| paused.call.clone().map(without_lines);
+        if is_witnessed
+            && self.witnesses.iter().any(|it| request(&it.run(replies)) != request(&paused))
+        {
+            let gap =
+                Call { name: "gap".into(), arguments: vec![Data::Str(DEPENDS_ON_SETS.into())] };
+            paused = Paused { call: Some(gap), ended: None, ..paused };
+        }
         if let Some(recording) = &mut *self.recording.lock().unwrap_or_else(PoisonError::into_inner)
         {
             recording.add(replies, &paused);
@@ -58,9 +98,17 @@ impl PythonOption {
         let Some(path) = &self.python else { return Ok(()) };
         let source =
             program.ok_or_else(|| format!("--python: {file} has no program in Python"))?.source();
-        let python = CPython::start(path, Some(Path::new(file)).filter(|it| it.is_file()), source)?;
-        let python =
-            PYTHON.get_or_init(|| Arc::new(Recorded { python, recording: Mutex::default() }));
+        let start = |seed| {
+            CPython::start(path, Some(Path::new(file)).filter(|it| it.is_file()), source, seed)
+        };
+        let python = start(0)?;
+        let witnesses = (1..=WITNESSES)
+            .filter(|_| may_make_sets(source))
+            .map(start)
+            .collect::<Result<_, _>>()?;
+        let recorded =
+            Recorded { python, witnesses, calls: AtomicUsize::new(0), recording: Mutex::default() };
+        let python = PYTHON.get_or_init(|| Arc::new(recorded));
         use_real_python(source, Arc::clone(python) as _);
         Ok(())
     }

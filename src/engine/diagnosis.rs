@@ -55,6 +55,8 @@ pub(crate) enum Flaw {
     EndlessLock(u32),
     /// The call in this line has no time-out.
     Hangs(u32),
+    /// The bank refuses this line's key, as it came with other terms before.
+    KeyReused(u32),
     Raises(Raised),
     /// `pay` goes on from this line, again and again, and the order stays open.
     NeverDone(u32),
@@ -165,6 +167,14 @@ impl Past<'_> {
     }
 
     fn standstill(&self) -> Option<Flaw> {
+        let refuses_key = |step: &usize| {
+            self.run
+                .record(*step)
+                .is_some_and(|it| it.sent.iter().any(|it| it.text.starts_with("4xx key")))
+        };
+        if let Some(step) = (1..=self.end).find(refuses_key) {
+            return self.caller(step).map(Flaw::KeyReused);
+        }
         let ended = self.steps("expires").chain(self.steps("deletes")).max();
         let granted = self.steps("grants").next_back().filter(|step| Some(*step) > ended);
         let worker_steps =

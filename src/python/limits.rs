@@ -16,7 +16,7 @@ use crate::python::{Interpreter, Run};
 const MOST_STEPS: usize = 3_000_000;
 
 /// In all the runs that led to a call: each call before it took a run of its own.
-const MOST_REPLAYED: usize = 42_000_000;
+const MOST_REPLAYED: usize = 25_000_000;
 
 /// Bytes of a text, or items of a list.
 const LONGEST: usize = 1_000_000;

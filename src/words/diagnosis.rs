@@ -63,9 +63,20 @@ pub(crate) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
         };
         fill(words.say(lang), &[name(one), name(other)])
     };
+    let symptom = match found.unanswered.as_ref().map(|(_, timer)| &**timer) {
+        Some(timer) if timer.starts_with("reset") => {
+            Text::new("{}, seen as a connection reset", "{}，表现为连接被重置")
+        }
+        Some(timer) if timer.starts_with("server-error") => {
+            Text::new("{}, seen as an error 5xx", "{}，表现为 5xx 错误")
+        }
+        _ => Text::new("{}", "{}"),
+    };
     match &found.faults[..] {
         [] => Text::new("no fault at all", "不需要任何故障").say(lang).to_owned(),
-        faults => list(lang, &faults.iter().map(blow).collect::<Vec<_>>()),
+        faults => {
+            fill(symptom.say(lang), &[list(lang, &faults.iter().map(blow).collect::<Vec<_>>())])
+        }
     }
 }
 
@@ -89,7 +100,11 @@ fn unanswered(lang: Lang, found: &Diagnosis) -> Option<String> {
 
 fn lock(lang: Lang, found: &Diagnosis) -> Option<String> {
     let words = match found.lock {
-        _ if !matches!(found.flaw, Flaw::NoKey(_) | Flaw::OtherKey(_)) => return None,
+        LockFate::Forgotten => Text::new(
+            "Redis forgets its keys in the crash; the setting persistence decides that.",
+            "Redis 崩溃后丢失了键；这取决于 persistence 设置。",
+        ),
+        _ if !matches!(found.flaw, Flaw::NoKey(_)) => return None,
         LockFate::NeverTaken => {
             Text::new("No lock in Redis keeps the workers apart.", "Redis 里没有锁把 worker 隔开。")
         }
@@ -104,9 +119,6 @@ fn lock(lang: Lang, found: &Diagnosis) -> Option<String> {
         ),
         LockFate::Stolen => {
             Text::new("A worker deletes the lock of another.", "一个 worker 删除了别人的锁。")
-        }
-        LockFate::Forgotten => {
-            Text::new("Redis forgets the lock in its crash.", "Redis 崩溃后丢失了锁。")
         }
     };
     Some(words.say(lang).to_owned())
@@ -174,6 +186,17 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
             line,
             Text::new("Line {0} waits for ever.", "第 {0} 行会一直等下去。"),
             Text::new("give the call a time-out.", "给这个调用加上超时。"),
+        ),
+        Flaw::KeyReused(line) => (
+            line,
+            Text::new(
+                "The bank refuses line {0}: its key was used before, for another request.",
+                "银行拒绝了第 {0} 行的请求：这个幂等键之前用在了另一个请求上。",
+            ),
+            Text::new(
+                "send the same body whenever an order is tried again, without times or random values, and give each order its own key.",
+                "同一个订单重试时发送完全相同的请求体，不要带时间或随机值；每个订单使用自己的幂等键。",
+            ),
         ),
         Flaw::Raises(Raised { line, .. }) => (
             line,

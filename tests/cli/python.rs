@@ -128,7 +128,7 @@ fn the_answer_says_what_it_takes_and_which_cure_fits() {
     let of_file = |name: &str| run(&["explore", &format!("{WORKERS}/{name}.py")]);
     for (output, sentences) in [
         (explore("slow.py", slow), ["It takes no fault at all.", "Line 6 charges without"]),
-        (explore("one-key.py", one_key), ["orders=2", "put the order’s number into every key"]),
+        (explore("one-key.py", one_key), ["orders=3", "put the order’s number into every key"]),
         (
             of_file("judged/gap-in-except-clause"),
             ["one lost message (bank → worker-a)", "from the order alone"],

@@ -32,13 +32,15 @@ pub(in crate::cli) struct CPython {
 
 impl CPython {
     /// Starts `python`, a path or a name on `PATH`, for the program `text`. Modules beside `file` can be imported.
+    /// `hash_seed` decides the order of sets.
     pub(in crate::cli) fn start(
         python: &Path,
         file: Option<&Path>,
         text: &str,
+        hash_seed: u8,
     ) -> Result<CPython, String> {
         let Launched { origin, door, janitor, versions, open_files } =
-            launch(python, file, &pasted::clean(text))?;
+            launch(python, file, &pasted::clean(text), hash_seed)?;
         Ok(CPython {
             histories: Mutex::default(),
             pool: Mutex::new(Pool::new(MOST_PROCESSES.min(open_files / 2))),

@@ -57,6 +57,7 @@ struct Installation {
     executable: String,
     /// Where `pip install --user` puts libraries.
     user_base: String,
+    hash_seed: u8,
 }
 
 impl Installation {
@@ -77,7 +78,11 @@ impl Installation {
             let version: (u32, u32) = (major.parse().ok()?, minor.parse().ok()?);
             Some((
                 version,
-                Installation { executable: executable.into(), user_base: user_base.into() },
+                Installation {
+                    executable: executable.into(),
+                    user_base: user_base.into(),
+                    hash_seed: 0,
+                },
             ))
         };
         match read() {
@@ -95,7 +100,7 @@ impl Installation {
         command.envs(KEPT.iter().filter_map(|name| Some((name, env::var_os(name)?))));
         command.envs([
             ("PYTHONUSERBASE", &*self.user_base),
-            ("PYTHONHASHSEED", "0"),
+            ("PYTHONHASHSEED", &self.hash_seed.to_string()),
             ("TZ", "UTC"),
         ]);
         // Ctrl+C goes to the terminal's group. The search must be able to finish its step after that.
@@ -135,8 +140,13 @@ struct Greeting {
     open_files: usize,
 }
 
-pub(super) fn launch(python: &Path, file: Option<&Path>, text: &str) -> Result<Launched, String> {
-    let installation = Installation::find(python)?;
+pub(super) fn launch(
+    python: &Path,
+    file: Option<&Path>,
+    text: &str,
+    hash_seed: u8,
+) -> Result<Launched, String> {
+    let installation = Installation { hash_seed, ..Installation::find(python)? };
     start(&installation, file, text).map_err(|failure| {
         format!("'{}' could not be prepared: {}", python.display(), failure.what)
     })

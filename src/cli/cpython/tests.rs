@@ -50,7 +50,7 @@ struct Worker {
 impl Worker {
     fn new(text: &str) -> Worker {
         let python = env::var_os("FAULTLINE_PYTHON").map_or("python3".into(), PathBuf::from);
-        Worker { python: CPython::start(&python, None, text).unwrap(), replies: Vec::new() }
+        Worker { python: CPython::start(&python, None, text, 0).unwrap(), replies: Vec::new() }
     }
 
     fn with_libraries(text: &str) -> Option<Worker> {
@@ -244,7 +244,7 @@ fn a_program_that_does_not_repeat_itself_is_a_gap() {
 
 #[test]
 fn what_cannot_start_says_why() {
-    let error = CPython::start(Path::new("/nonexistent/python"), None, "").err().unwrap();
+    let error = CPython::start(Path::new("/nonexistent/python"), None, "", 0).err().unwrap();
     assert!(error.starts_with("there is no '/nonexistent/python'"), "{error}");
 
     let paused = Worker::new("\nimport nonexistent").python.run(&[Reply::Value(data!(42))]);

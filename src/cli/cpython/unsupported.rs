@@ -14,6 +14,7 @@ impl CPython {
         _python: &Path,
         _file: Option<&Path>,
         _text: &str,
+        _hash_seed: u8,
     ) -> Result<CPython, String> {
         Err(NO_FORK.into())
     }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use super::workloads::Mistake;
 use super::{
     Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question, Team,
-    Way, at_the_start, explore, explore_past_gaps, worlds,
+    Way, explore, explore_past_gaps, worlds,
 };
 use crate::checker::Why;
 use crate::engine::program::{Raised, gap};
@@ -25,6 +25,9 @@ use crate::protocols::program::{Coverage, Language, Program};
 
 /// The most states of a search that nobody asked for: with time, and without.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
+
+const UNTRIED_CHARGE: &str = "this may charge, and it never ran; the program reads a clock or draws random values, of which \
+    the search tries only some. Make the line run, or remove it";
 
 /// The parts of a question that the user has chosen. A survey keeps to them, and chooses the others.
 #[derive(Clone, Debug, Default)]
@@ -199,6 +202,18 @@ impl Survey {
         }
         self.findings.push(finding);
         self.plan_other_worlds();
+        self.doubt_untried_charge();
+    }
+
+    /// Withholds “holds” from a program with a charge that only luck has kept from running.
+    fn doubt_untried_charge(&mut self) {
+        let holds =
+            self.planned.is_empty() && self.answer().is_some_and(|it| it.outcome == Outcome::Holds);
+        let program = program_of(&self.from).filter(|_| holds);
+        let line = self.coverage.as_ref().zip(program).and_then(|(met, it)| met.untried_charge(it));
+        if let (Some(line), Some(first)) = (line, self.findings.first_mut()) {
+            first.gap = Some(Raised { line, error: UNTRIED_CHARGE.into() });
+        }
     }
 
     /// Plans them once, when a program has survived every question that was asked.
@@ -211,10 +226,10 @@ impl Survey {
         let Some(met) = self.coverage.as_ref().filter(|_| is_next && is_timed) else { return };
         let asked: Vec<Question> =
             self.findings.iter().map(|it| it.part.question.clone()).collect();
-        for (setup, question) in
-            worlds::others(self.from.setup(), &asked, met, &self.chosen).into_iter().rev()
+        for (from, question) in
+            worlds::others(&self.from, &asked, met, &self.chosen).into_iter().rev()
         {
-            let from = at_the_start(&setup, question.bounds.way).into();
+            let from = from.into();
             self.planned.push_front(Part { purpose: Purpose::World, question, from });
         }
     }

@@ -3,54 +3,81 @@
 //! The kernel only loses and delays messages. What a program sees of that is a setting, and so are its luck and the
 //! number of orders. Each is tried alone, and only if the program could notice it.
 
-use super::{Bounds, Chosen, Fault, Faults, Question, Way};
+use super::{Bounds, Chosen, Fault, Faults, Question, Way, after_script, at_the_start};
 use crate::catalog::Setup;
+use crate::engine::{Script, Timeline};
+use crate::kernel::Span;
+use crate::protocols::Role;
 use crate::protocols::lock::python::settings::{CHANCE, NO_ANSWER, ORDERS};
 use crate::protocols::program::Coverage;
 
-/// The faults that leave a request unanswered, before or after it has taken effect.
-const UNANSWERED: [Fault; 2] = [Fault::Drop, Fault::Delay];
+/// The time in which two orders overtake each other by a pause.
+const OVERLAP: Span = Span::s(3);
 
-/// Lists the setups with their questions. `asked` are those that were answered in `setup`.
+/// Lists the starts of the other worlds with their questions. `asked` are those that were answered from `from`.
 pub(super) fn others(
-    setup: &Setup,
+    from: &Timeline,
     asked: &[Question],
     met: &Coverage,
     chosen: &Chosen,
-) -> Vec<(Setup, Question)> {
-    let changed = setup.settings.changed();
+) -> Vec<(Timeline, Question)> {
+    let changed = from.setup().settings.changed();
     let with = |name: &str, value: &str| {
         let is_chosen =
             chosen.settings.iter().any(|it| it == name) || changed.iter().any(|it| it.name == name);
-        let mut setup = setup.clone();
+        let mut setup = from.setup().clone();
         (!is_chosen && setup.settings.set(name, value).is_ok()).then_some(setup)
     };
+    let start = |setup: Setup| at_the_start(&setup, Way::Timed { faults: 0 });
     let mut all = Vec::new();
-    let mut ask = |setup: Option<Setup>, bounds: &dyn Fn(&Bounds) -> Option<Bounds>| {
-        let questions = asked
-            .iter()
-            .filter_map(|it| Some(Question { bounds: bounds(&it.bounds)?, ..it.clone() }));
-        all.extend(questions.filter_map(|question| Some((setup.clone()?, question))));
+    let mut ask = |start: &dyn Fn() -> Option<Timeline>,
+                   bounds: &dyn Fn(&Bounds) -> Option<Bounds>| {
+        let question = |it: &Question| Some(Question { bounds: bounds(&it.bounds)?, ..it.clone() });
+        all.extend(asked.iter().filter_map(question).filter_map(|it| Some((start()?, it))));
     };
-    ask(with(ORDERS.name, "2"), &|bounds| {
-        Some(Bounds {
-            way: Way::Timed { faults: 0 },
-            faults: Faults::NONE,
-            any_time: true,
-            ..bounds.clone()
-        })
+    ask(&|| with(ORDERS.name, "3").map(start), &|bounds| {
+        Some(Bounds { any_time: true, ..faultless(bounds) })
+    });
+    ask(&|| with(ORDERS.name, "2").map(start), &|bounds| {
+        let pauses = only(bounds, &[Fault::Pause])?;
+        Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..pauses })
     });
     // The module `bank` raises the same for every status.
-    let symptoms = &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }];
-    for symptom in symptoms {
-        ask(with(NO_ANSWER.name, symptom.name), &|bounds| {
-            let keep = |kept: Faults, fault| kept.with(fault, bounds.faults.of(fault));
-            let faults = UNANSWERED.into_iter().fold(Faults::NONE, keep);
-            (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
+    for symptom in &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }] {
+        ask(&|| with(NO_ANSWER.name, symptom.name).map(start), &|bounds| {
+            only(bounds, &[Fault::Drop, Fault::Delay])
         });
     }
     for luck in CHANCE.values[1..].iter().filter(|_| met.uses_random) {
-        ask(with(CHANCE.name, luck.name), &|bounds| Some(bounds.clone()));
+        ask(&|| with(CHANCE.name, luck.name).map(start), &|bounds| Some(bounds.clone()));
+    }
+    // While a server is down, connections to it are refused. Once it is back, the order must be paid.
+    let (world, first) = (from.world(), &asked[0].bounds);
+    for server in [Role::Bank, Role::Server].into_iter().flat_map(|role| world.nodes_as(role)) {
+        if first.faults.of(Fault::Crash) > 0 && first.may_suffer(server) {
+            let name = &world.names()[server.index()];
+            ask(&|| after_outage(&with(NO_ANSWER.name, "reset")?, name), &|bounds| {
+                Some(faultless(bounds))
+            });
+        }
     }
     all
+}
+
+fn faultless(bounds: &Bounds) -> Bounds {
+    Bounds { way: Way::Timed { faults: 0 }, faults: Faults::NONE, ..bounds.clone() }
+}
+
+/// Keeps only these kinds of faults. `None` if none of them is allowed.
+fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
+    let faults =
+        kinds.iter().fold(Faults::NONE, |kept, kind| kept.with(*kind, bounds.faults.of(*kind)));
+    (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
+}
+
+fn after_outage(setup: &Setup, server: &str) -> Option<Timeline> {
+    let script = format!(
+        "run lock/python\nat 0s submit order 42\nat 0s crash {server} 60s\nplay until 61s\n"
+    );
+    after_script(&Script::parse_in(&script, setup).ok()?, Way::Timed { faults: 0 }).ok()
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::call::{Api, Start};
-use super::{Call, Ending, Next};
+use super::{Call, Ending, Next, Program};
 use crate::python::Data;
 
 #[derive(Clone, Debug, Default)]
@@ -15,6 +15,8 @@ pub(crate) struct Coverage {
     pub raised: BTreeMap<String, BTreeSet<u32>>,
     pub uses_http: bool,
     pub uses_random: bool,
+    /// Whether it has read a clock or drawn any random value. A search tries only some of their values.
+    is_sampled: bool,
 }
 
 /// The lines that an engine reports with a call.
@@ -58,6 +60,18 @@ impl Coverage {
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
         self.uses_random |= next.place.call == Call::Random;
+        self.is_sampled |=
+            matches!(next.place.call, Call::Random | Call::Unique | Call::Now | Call::Monotonic);
+    }
+
+    /// Finds a line that looks like a charge and never ran, if another time or random value could lead there.
+    pub(crate) fn untried_charge(&self, program: &Program) -> Option<u32> {
+        let charges = |line: &u32| {
+            let code = program.line(*line).to_ascii_lowercase();
+            !code.starts_with("def ")
+                && ["charge(", ".post(", ".create("].iter().any(|call| code.contains(call))
+        };
+        self.lines.difference(&self.ran).copied().filter(|_| self.is_sampled).find(charges)
     }
 
     /// Lists the statements that never ran, as the first and last line of each stretch.

@@ -92,6 +92,7 @@ pub(crate) trait RealPython: Send + Sync {
 static REAL: OnceLock<(String, Arc<dyn RealPython>)> = OnceLock::new();
 
 /// Has `python` run this source from now on.
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
     let _ = REAL.set((source.trim_end().into(), python));
 }

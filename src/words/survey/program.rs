@@ -34,8 +34,8 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
     if !harmless.is_empty() {
         let kinds: Vec<&str> = harmless.into_iter().map(|it| kind(lang, it)).collect();
         let words = Text::new(
-            "One fault of these kinds is not enough: {}.",
-            "只出一次以下故障不会触发：{}。",
+            "Within the bounds, one fault of these kinds is not enough: {}.",
+            "在搜索范围内，只出一次以下故障不会触发：{}。",
         );
         notes.push(fill(words.say(lang), &[kinds.join(sep(lang))]));
     }
@@ -52,8 +52,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     };
     note(
         Text::new(
-            "It ran in {}. Threads switch only when they wait, in one order. Sets have the same order in every worker.",
-            "运行于 {}。线程只在等待时切换，且只有一种顺序；集合在每个 worker 里的顺序都相同。",
+            "It ran in {}. Threads switch only when they wait, in one order.",
+            "运行于 {}。线程只在等待时切换，且只有一种顺序。",
         ),
         program.versions().into_iter().collect(),
     );
@@ -97,11 +97,12 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         .filter(|it| !own.contains(it));
     let mut settings: Vec<String> =
         settings.map(|it| format!("{}={}", it.name, it.value)).collect();
+    settings.sort();
     settings.dedup();
     note(
         Text::new(
-            "Also tried, one at a time: {}. The second order met no fault; resets and errors 5xx followed lost and late messages.",
-            "还分别尝试了：{}。第二个订单没有遇到故障；连接重置和 5xx 错误发生在消息丢失或迟到之后。",
+            "Also tried, one at a time: {}. More orders met only pauses. Resets and errors 5xx followed lost and late messages, resets also a minute’s outage of a server.",
+            "还分别尝试了：{}。多个订单时只尝试了暂停。连接重置和 5xx 错误发生在消息丢失或迟到之后，连接重置也发生在服务中断的一分钟里。",
         ),
         settings,
     );

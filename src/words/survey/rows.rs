@@ -49,7 +49,7 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
     if let Some((finding, gap)) = survey.first_gap() {
-        if law != Law::EVERY_LINE_IS_SIMULATED {
+        if law != Law::EVERY_LINE_IS_SIMULATED || finding.found().is_none() {
             return Row {
                 law,
                 standing: Standing::Undecided,

@@ -10,8 +10,8 @@ use crate::protocols::connection::Starts;
 /// never be where it was.
 const MOST_DRAWN: u32 = 64;
 
-/// What `time.time()` says when a run begins: some day in 2027.
-const BEGINNING: f64 = 1.8e9;
+/// What `time.time()` says when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
+const BEGINNING: f64 = 1_798_761_595.0;
 
 /// The seconds by which each worker's clock is ahead of the one before it.
 const AHEAD: f64 = 0.013_7;

@@ -3,7 +3,7 @@
 //! It begins like every other. After that it goes on, with ever longer waits, for as long as a worker has a reason to wait:
 //! its program turns the order down of its own accord, or asks for a key that will expire.
 
-use super::wire::{Busy, Failed, Reminder, Waiting};
+use super::wire::{Failed, Reminder, Waiting};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::{Score, Settlement};
 use crate::protocols::Glance;
@@ -62,8 +62,6 @@ impl Actor for Patient {
             rule!(self.go_on_asking(asking, LAST_ASK))
         } else if let Some(Waiting { for_expiry }) = message.get() {
             rule!(self.go_on_asking(asking, if *for_expiry { LAST_ASK } else { LAST_ASK_BY_CLOCK }))
-        } else if message.get::<Busy>().is_some() && asking.times == 1 {
-            rule!(self.ask(asking, cx))
         } else {
             Rule("ignore")
         }

@@ -9,10 +9,10 @@ pub(crate) const ORDERS: Quantity = Quantity {
     name: "orders",
     title: Text::new("Orders", "订单数"),
     gloss: Text::new(
-        "A second order shows keys and markers that are the same for all orders.",
-        "第二个订单可以暴露所有订单共用同一个幂等键或标记的问题。",
+        "More orders show keys and markers that orders share. The second goes to another worker, the third to the first again.",
+        "多个订单可以暴露订单之间共用幂等键或标记的问题。第二个订单派给另一个 worker，第三个又派给第一个。",
     ),
-    range: Range::Count { default: 1, least: 1, most: 2 },
+    range: Range::Count { default: 1, least: 1, most: 3 },
 };
 
 const fn status(name: &'static str) -> Choice {
