@@ -56,7 +56,7 @@ fn cpython_judges_them_alike_and_runs_what_ours_refuses() {
     for file in files_in("real") {
         let output = run(&["explore", &file]);
         assert!(
-            output.status.code() == Some(2) && said(&output).contains("--python"),
+            output.status.code() == Some(2) && said(&output).contains("Cannot tell: line"),
             "{file}: {}",
             said(&output)
         );

@@ -8,8 +8,8 @@ use crate::catalog::Setup;
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::protocols::Role;
-use crate::protocols::lock::python::settings::{CHANCE, NO_ANSWER, ORDERS};
 use crate::protocols::program::Coverage;
+use crate::protocols::program::settings::{CHANCE, NO_ANSWER, ORDERS};
 
 /// The time in which two orders overtake each other by a pause.
 const OVERLAP: Span = Span::s(3);

@@ -8,6 +8,7 @@ mod coverage;
 mod http;
 pub mod recipes;
 pub(crate) mod recording;
+pub(crate) mod settings;
 
 use std::collections::HashMap;
 use std::fmt;

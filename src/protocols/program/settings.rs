@@ -1,8 +1,6 @@
 //! The settings that make the world around a program hostile in other ways. A search tries them by itself.
 
-use super::chance::Chance;
-use super::wire::Alarm;
-use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, Value, choice};
+use crate::protocols::settings::{Choice, Quantity, Range, Switch, choice};
 use crate::text::Text;
 
 pub(crate) const ORDERS: Quantity = Quantity {
@@ -15,12 +13,12 @@ pub(crate) const ORDERS: Quantity = Quantity {
     range: Range::Count { default: 1, least: 1, most: 3 },
 };
 
-const fn status(name: &'static str) -> Choice {
+const fn status(name: &'static str, title: Text) -> Choice {
     let gloss = Text::new(
         "After a second, the bank’s proxy answers with this status. The bank may have charged, or may still do so.",
         "一秒后，银行前面的代理返回这个状态码。银行可能已经扣款，也可能之后才扣。",
     );
-    choice(name, Text::new(name, name), gloss)
+    choice(name, title, gloss)
 }
 
 pub(crate) const NO_ANSWER: Switch = Switch {
@@ -47,10 +45,10 @@ pub(crate) const NO_ANSWER: Switch = Switch {
                 "一秒后，到 Redis 或银行的连接被重置。",
             ),
         ),
-        status("500"),
-        status("502"),
-        status("503"),
-        status("504"),
+        status("500", Text::new("Error 500", "500 错误")),
+        status("502", Text::new("Error 502", "502 错误")),
+        status("503", Text::new("Error 503", "503 错误")),
+        status("504", Text::new("Error 504", "504 错误")),
     ],
 };
 
@@ -79,26 +77,3 @@ pub(crate) const CHANCE: Switch = Switch {
         ),
     ],
 };
-
-fn chosen(settings: &Settings, switch: &Switch) -> &'static str {
-    match settings.get(switch.name) {
-        Some(Value::Choice(choice)) => choice.name,
-        _ => switch.values[0].name,
-    }
-}
-
-/// Returns what comes before the program's own time-out, if anything does.
-pub(super) fn no_answer(settings: &Settings) -> Option<Alarm> {
-    match chosen(settings, &NO_ANSWER) {
-        "reset" => Some(Alarm::Reset),
-        status => status.parse().ok().map(Alarm::ServerError),
-    }
-}
-
-pub(super) fn chance(settings: &Settings) -> Chance {
-    match chosen(settings, &CHANCE) {
-        "low" => Chance { from: 0.0, width: 0.001 },
-        "high" => Chance { from: 0.999, width: 0.001 },
-        _ => Chance { from: 0.0, width: 1.0 },
-    }
-}
