@@ -64,14 +64,17 @@ pub(crate) enum Flaw {
 
 /// Returns `None` unless the run is of a Python program and breaks this law.
 pub(crate) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
-    run.setup().settings.program_in(Language::Python)?;
+    let program = run.setup().settings.program_in(Language::Python)?;
     let end = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
     let past = Past { run, end };
     let lock = past.lock();
     let flaw = if law == Law::AN_ORDER_IS_CHARGED_ONCE {
         past.second_charge()?
     } else if law == Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES {
-        let line = past.line_of(run.index().arrival(end)?.sent as usize).unwrap_or_default();
+        let line = past.line_of(run.index().arrival(end)?.sent as usize);
+        let line = line.or_else(|| {
+            (1..).zip(program.source().lines()).find(|it| it.1.contains("def pay")).map(|it| it.0)
+        })?;
         match past.steps("charges").next() {
             Some(_) => Flaw::SharedByOrders(line),
             None => Flaw::ReturnsUnpaid(line),

@@ -68,7 +68,7 @@ pub(crate) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
             Text::new("{}, seen as a connection reset", "{}，表现为连接被重置")
         }
         Some(timer) if timer.starts_with("server-error") => {
-            Text::new("{}, seen as an error 5xx", "{}，表现为 5xx 错误")
+            Text::new("{}, seen as an HTTP error", "{}，表现为 HTTP 错误")
         }
         _ => Text::new("{}", "{}"),
     };
@@ -86,8 +86,8 @@ fn unanswered(lang: Lang, found: &Diagnosis) -> Option<String> {
         Text::new("The connection of line {} is reset.", "第 {} 行的连接被重置。")
     } else if timer.starts_with("server-error") {
         Text::new(
-            "Line {} gets an error 5xx, which says nothing about the charge.",
-            "第 {} 行收到 5xx 错误，无法得知是否已扣款。",
+            "Line {} gets an HTTP error, which says nothing about the charge.",
+            "第 {} 行收到 HTTP 错误，无法得知是否已扣款。",
         )
     } else {
         Text::new(
@@ -178,8 +178,8 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
                 "第 {0} 行写入的键再也不会被释放。",
             ),
             Text::new(
-                "set the key and its expiry in one command, as set(name, token, nx=True, ex=30).",
-                "用一条命令同时写入键和过期时间，例如 set(name, token, nx=True, ex=30)。",
+                "set the key and its expiry in one command, as set(name, token, nx=True, ex=30). A later set() needs keepttl=True.",
+                "用一条命令同时写入键和过期时间，例如 set(name, token, nx=True, ex=30)；之后再 set() 要加 keepttl=True。",
             ),
         ),
         Flaw::Hangs(line) => (
@@ -210,8 +210,8 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
             line,
             Text::new("No try gets further than line {0}.", "每次尝试都止步于第 {0} 行。"),
             Text::new(
-                "let a later try finish what an earlier one has begun.",
-                "让后来的尝试能接着完成之前没做完的事。",
+                "let a later try succeed, whatever an earlier one has left behind.",
+                "不论之前的尝试留下了什么，都要让后来的尝试能够成功。",
             ),
         ),
     };

@@ -1,8 +1,9 @@
 // Somebody's own worker in Python: from pasting it to the fault that charges twice, and to a link.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, faultline, root, start, started } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -77,35 +78,54 @@ const files = (folder) =>
     .filter((name) => /\.py(\.txt)?$/i.test(name) && !name.includes("gbk"))
     .map((name) => [name, readFileSync(`${root}/tests/data/workers/${folder}/${name}`, "utf8")]);
 
-test("a program past a limit names its line, and pasted code runs", async () => {
-  const { page, close } = await site.open({ first: true });
-  await openEditor(page);
-  for (const [name, program] of [...files("limits"), ...files("pasted")]) {
-    await code(page).fill(program);
-    await button(page, "Watch it run").click();
-    await page.waitForFunction(() => document.querySelector("#program-trouble .trouble") || !document.querySelector(".own-code"));
-    if (await page.locator(".own-code").count()) {
-      assert.doesNotMatch(name, /txt$/);
-      assert.match(await page.locator("#program-trouble").innerText(), /Line \d+: Cannot tell/, name);
-    }
-    await page.reload();
-    await started(page);
-    await openEditor(page);
+/** Opens the page anew, pastes a program, and presses one of the editor's buttons. */
+async function paste(program, press) {
+  const visit = await site.open({ first: true });
+  await openEditor(visit.page);
+  await code(visit.page).fill(program);
+  await visit.page.locator(".own-code").getByRole("button", { name: press }).click({ timeout: 60_000 });
+  return visit;
+}
+
+test("a program past a limit names its line", async () => {
+  // These two are large only if their shared parts are counted again and again.
+  const runs = /shared-tuples|across-a-call/;
+  for (const [name, program] of files("limits")) {
+    const { page, close } = await paste(program, "Watch it run");
+    await (runs.test(name) ? ran(page) : page.locator("#program-trouble").getByText(/Line \d+: Cannot tell/)).waitFor();
+    await close();
   }
-  await close();
+});
+
+test("code from a blog runs like the clean file", async () => {
+  for (const [, program] of files("pasted")) {
+    const { page, close } = await paste(program, "Watch it run");
+    await ran(page).waitFor();
+    await close();
+  }
 });
 
 test("the answer names the cure, and a gap is no verdict", async () => {
+  const gap = "import bank\n\ndef pay(order):\n    try:\n        bank.charge(order, key=order)\n    except Exception:\n        import sentry_sdk\n";
+  for (const [program, answer] of [
+    [readFileSync(`${root}/tests/data/workers/judged/key-from-random.py`, "utf8"), "Cure: make the key from the order alone"],
+    [gap, "Cannot tell: line 7"],
+  ]) {
+    const { page, close } = await paste(program, "Find a way to break it");
+    await page.locator(".lab").getByText(answer).waitFor({ timeout: 60_000 });
+    await close();
+  }
+});
+
+test("what CPython has found plays on the page", async () => {
+  const file = `${root}/tests/data/workers/real/renewing-thread.py`;
+  const found = spawnSync(faultline, ["explore", file, "--python", process.env.FAULTLINE_PYTHON], { encoding: "utf8" });
+  assert.equal(found.status, 1, found.stderr);
   const { page, close } = await site.open({ first: true });
-  await openEditor(page);
-  await code(page).fill(readFileSync(`${root}/tests/data/workers/judged/key-from-random.py`, "utf8"));
-  await page.locator(".own-code").getByRole("button", { name: "Find a way to break it" }).click();
-  await page.locator(".lab").getByText("Cure: make the key from the order alone").waitFor({ timeout: 60_000 });
-  await button(page, "Edit the program").click();
-  await code(page).fill(
-    "import bank\n\ndef pay(order):\n    try:\n        bank.charge(order, key=order)\n    except Exception:\n        import sentry_sdk\n        raise\n",
-  );
-  await page.locator(".own-code").getByRole("button", { name: "Find a way to break it" }).click();
-  await page.locator(".lab").getByText("Cannot tell: line 7").waitFor({ timeout: 60_000 });
+  await button(page, "Script").click();
+  await editorIn(page.locator("dialog[open]")).fill(found.stdout);
+  await page.locator("dialog[open] .primary").click();
+  await page.getByText("These calls were recorded with CPython").waitFor();
+  await page.getByText("Order 42 charged twice").first().waitFor();
   await close();
 });

@@ -150,7 +150,9 @@ pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<Stri
 fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
     let laws = names(&found.laws).join(", ");
     let verb = if let Purpose::Outage { .. } = part.purpose { "blocked" } else { "broken" };
-    script(found, &part.from, &format!("Found by search: {laws} {verb} by {}", found.faults))
+    let is_outage = part.purpose == Purpose::World && part.from.len() > 1;
+    let cause = if is_outage { "an outage".into() } else { found.faults.to_string() };
+    script(found, &part.from, &format!("Found by search: {laws} {verb} by {cause}"))
 }
 
 impl ExploreReport {

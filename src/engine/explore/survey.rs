@@ -26,9 +26,6 @@ use crate::protocols::program::{Coverage, Language, Program};
 /// The most states of a search that nobody asked for: with time, and without.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
 
-const UNTRIED_CHARGE: &str = "this may charge, and it never ran; the program reads a clock or draws random values, of which \
-    the search tries only some. Make the line run, or remove it";
-
 /// The parts of a question that the user has chosen. A survey keeps to them, and chooses the others.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chosen {
@@ -202,17 +199,17 @@ impl Survey {
         }
         self.findings.push(finding);
         self.plan_other_worlds();
-        self.doubt_untried_charge();
+        self.doubt();
     }
 
-    /// Withholds “holds” from a program with a charge that only luck has kept from running.
-    fn doubt_untried_charge(&mut self) {
+    /// Withholds “holds” from a program that may only have been lucky.
+    fn doubt(&mut self) {
         let holds =
             self.planned.is_empty() && self.answer().is_some_and(|it| it.outcome == Outcome::Holds);
         let program = program_of(&self.from).filter(|_| holds);
-        let line = self.coverage.as_ref().zip(program).and_then(|(met, it)| met.untried_charge(it));
-        if let (Some(line), Some(first)) = (line, self.findings.first_mut()) {
-            first.gap = Some(Raised { line, error: UNTRIED_CHARGE.into() });
+        let doubt = self.coverage.as_ref().zip(program).and_then(|(met, it)| met.doubt(it));
+        if let (Some((line, why)), Some(first)) = (doubt, self.findings.first_mut()) {
+            first.gap = Some(Raised { line, error: why.into() });
         }
     }
 

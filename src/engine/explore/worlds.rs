@@ -9,7 +9,7 @@ use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::protocols::Role;
 use crate::protocols::program::Coverage;
-use crate::protocols::program::settings::{CHANCE, NO_ANSWER, ORDERS};
+use crate::protocols::program::settings::{CHANCE, LUCK, NO_ANSWER, ORDERS};
 
 /// The time in which two orders overtake each other by a pause.
 const OVERLAP: Span = Span::s(3);
@@ -43,7 +43,9 @@ pub(super) fn others(
         Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..pauses })
     });
     // The module `bank` raises the same for every status.
-    for symptom in &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }] {
+    let symptoms = &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }];
+    // Nobody charges and then answers 429.
+    for symptom in symptoms.iter().filter(|it| it.name != "429") {
         ask(&|| with(NO_ANSWER.name, symptom.name).map(start), &|bounds| {
             only(bounds, &[Fault::Drop, Fault::Delay])
         });
@@ -51,14 +53,22 @@ pub(super) fn others(
     for luck in CHANCE.values[1..].iter().filter(|_| met.uses_random) {
         ask(&|| with(CHANCE.name, luck.name).map(start), &|bounds| Some(bounds.clone()));
     }
-    // While a server is down, connections to it are refused. Once it is back, the order must be paid.
+    for percent in (5..100).step_by(10).filter(|_| met.uses_random) {
+        // The first question is the one about the money.
+        ask(&|| with(LUCK.name, &percent.to_string()).map(start), &|bounds| {
+            only(bounds, &[Fault::Drop]).filter(|_| *bounds == asked[0].bounds)
+        });
+    }
+    // While a server is down, every request to it fails. Once it is back, the order must be paid.
     let (world, first) = (from.world(), &asked[0].bounds);
-    for server in [Role::Bank, Role::Server].into_iter().flat_map(|role| world.nodes_as(role)) {
-        if first.faults.of(Fault::Crash) > 0 && first.may_suffer(server) {
-            let name = &world.names()[server.index()];
-            ask(&|| after_outage(&with(NO_ANSWER.name, "reset")?, name), &|bounds| {
-                Some(faultless(bounds))
-            });
+    for (role, symptoms) in [(Role::Bank, symptoms), (Role::Server, &symptoms[..1])] {
+        let server = world.nodes_as(role)[0];
+        let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
+        for symptom in symptoms.iter().filter(|_| may_crash) {
+            let outage = || {
+                after_outage(&with(NO_ANSWER.name, symptom.name)?, &world.names()[server.index()])
+            };
+            ask(&outage, &|bounds| Some(faultless(bounds)));
         }
     }
     all

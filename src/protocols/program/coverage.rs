@@ -6,6 +6,11 @@ use super::call::{Api, Start};
 use super::{Call, Ending, Next, Program};
 use crate::python::Data;
 
+const UNTRIED_CHARGE: &str = "this may charge, and it never ran; the program reads a clock or draws random values, of which \
+    the search tries only some. Make the line run, or remove it";
+const RACING_THREADS: &str =
+    "threads charge at the same time, and only one of their orders is tried";
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
     /// The first lines of all statements.
@@ -17,6 +22,8 @@ pub(crate) struct Coverage {
     pub uses_random: bool,
     /// Whether it has read a clock or drawn any random value. A search tries only some of their values.
     is_sampled: bool,
+    /// A line at which it has sent several charges at once.
+    charges_at_once: Option<u32>,
 }
 
 /// The lines that an engine reports with a call.
@@ -59,13 +66,28 @@ impl Coverage {
         }
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
+        let charges = next
+            .place
+            .starts
+            .iter()
+            .filter(|it| matches!(&it.1, Start::Bank(it) if it.charge.is_some()));
+        if charges.count() > 1 {
+            self.charges_at_once = self.charges_at_once.max(Some(next.place.line));
+        }
         self.uses_random |= next.place.call == Call::Random;
         self.is_sampled |=
             matches!(next.place.call, Call::Random | Call::Unique | Call::Now | Call::Monotonic);
     }
 
+    /// Finds a line of which a search that has found nothing proves too little, and the reason.
+    pub(crate) fn doubt(&self, program: &Program) -> Option<(u32, &'static str)> {
+        let racing = self.charges_at_once.filter(|_| program.source().contains("Thread"));
+        (self.untried_charge(program).map(|line| (line, UNTRIED_CHARGE)))
+            .or(racing.map(|line| (line, RACING_THREADS)))
+    }
+
     /// Finds a line that looks like a charge and never ran, if another time or random value could lead there.
-    pub(crate) fn untried_charge(&self, program: &Program) -> Option<u32> {
+    fn untried_charge(&self, program: &Program) -> Option<u32> {
         let charges = |line: &u32| {
             let code = program.line(*line).to_ascii_lowercase();
             !code.starts_with("def ")

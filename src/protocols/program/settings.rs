@@ -49,6 +49,7 @@ pub(crate) const NO_ANSWER: Switch = Switch {
         status("502", Text::new("Error 502", "502 错误")),
         status("503", Text::new("Error 503", "503 错误")),
         status("504", Text::new("Error 504", "504 错误")),
+        status("429", Text::new("Error 429", "429 错误")),
     ],
 };
 
@@ -76,4 +77,14 @@ pub(crate) const CHANCE: Switch = Switch {
             Text::new("From the highest thousandth of the range.", "取自范围最大的千分之一。"),
         ),
     ],
+};
+
+pub(crate) const LUCK: Quantity = Quantity {
+    name: "luck",
+    title: Text::new("Luck of worker-a", "worker-a 的随机数"),
+    gloss: Text::new(
+        "Above 0, its random numbers lie at this percentage of their range.",
+        "大于 0 时，它的随机数落在范围的这个百分位。",
+    ),
+    range: Range::Count { default: 0, least: 0, most: 99 },
 };

@@ -147,9 +147,7 @@ fn with(lang: Lang, finding: &Finding) -> String {
     let when = match purpose {
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
         Purpose::World if from.len() > 1 => {
-            return Text::new("after an outage of a minute", "在一分钟的服务中断之后")
-                .say(lang)
-                .to_owned();
+            return Text::new("after an outage", "在服务中断之后").say(lang).to_owned();
         }
         Purpose::World => {
             let world = from

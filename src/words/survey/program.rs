@@ -31,6 +31,10 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
         let words = Text::new("Each of these is enough, too: {}.", "以下任一故障也足以触发：{}。");
         notes.push(fill(words.say(lang), &[enough.join(Text::new("; ", "；").say(lang))]));
     }
+    // On its way to Redis, a message is late by a cut.
+    if !harmless.contains(&Fault::Cut) {
+        harmless.retain(|it| *it != Fault::Delay);
+    }
     if !harmless.is_empty() {
         let kinds: Vec<&str> = harmless.into_iter().map(|it| kind(lang, it)).collect();
         let words = Text::new(
@@ -101,8 +105,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     settings.dedup();
     note(
         Text::new(
-            "Also tried, one at a time: {}. More orders met only pauses. Resets and errors 5xx followed lost and late messages, resets also a minute’s outage of a server.",
-            "还分别尝试了：{}。多个订单时只尝试了暂停。连接重置和 5xx 错误发生在消息丢失或迟到之后，连接重置也发生在服务中断的一分钟里。",
+            "Also tried, one at a time: {}. More orders met only pauses. Resets and errors followed lost and late messages, and a minute’s outage of a server.",
+            "还分别尝试了：{}。多个订单时只尝试了暂停。连接重置和错误发生在消息丢失、迟到或服务中断一分钟时。",
         ),
         settings,
     );
