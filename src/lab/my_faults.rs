@@ -44,7 +44,7 @@ struct Ending {
 impl Ending {
     /// Tells whether something has happened that must never happen. Two leases by themselves cost nobody money.
     fn is_damaged(&self) -> bool {
-        self.broken.is_some_and(|law| !law.is_of_the_end && law != Law::AT_MOST_ONE_HOLDER)
+        self.broken.is_some_and(|law| !law.costs_only_time() && law != Law::AT_MOST_ONE_HOLDER)
     }
 }
 

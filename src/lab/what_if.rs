@@ -128,7 +128,7 @@ fn tone(ending: &Ending) -> Tone {
     match ending.broken.first() {
         None if ending.expired_late => Tone::Open,
         None => Tone::Good,
-        Some(_) if ending.broken.iter().all(|law| law.is_of_the_end) => Tone::Open,
+        Some(_) if ending.broken.iter().all(|law| law.costs_only_time()) => Tone::Open,
         Some(_) => Tone::Bad,
     }
 }

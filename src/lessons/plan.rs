@@ -27,10 +27,10 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
         Text::new("Two hours", "两小时"),
         &[
             "did-the-charge-go-through",
+            "shipped-twice",
+            "double-spend",
             "the-lock-that-expired",
             "slow-is-not-dead",
-            "the-balance-that-came-back",
-            "the-backup-took-over-too-soon",
         ],
         15,
     ),

@@ -21,6 +21,20 @@ pub struct Verb {
     pub says: fn(Numbers<'_>) -> Text,
 }
 
+/// Declares an arena's verbs: each with its name, its label in both languages, its numbers, and its clause in both.
+macro_rules! verbs {
+    ($($verb:ident $name:literal $label:literal $zh_label:literal [$($number:literal),*] $en:literal $zh:literal;)+) => {
+        pub(super) static VERBS: [&Verb; [$($name),+].len()] = [$(&$verb),+];
+        $(pub(crate) static $verb: Verb = Verb {
+            name: $name,
+            label: Text::new($label, $zh_label),
+            numbers: &[$($number),*],
+            says: |_| Text::new($en, $zh),
+        };)+
+    };
+}
+pub(super) use verbs;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub verb: &'static Verb,

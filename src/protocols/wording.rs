@@ -214,3 +214,16 @@ pub fn bank_timeout() -> TimerWords {
         Text::new("{it} gets no answer from the bank in time", "{it}等待银行答复超时"),
     )
 }
+
+/// Returns the words for a database's `idle_in_transaction_session_timeout`.
+pub(crate) fn idle_in_transaction(session: u32) -> TimerWords {
+    TimerWords::new(
+        "idle-",
+        Text::new("idle time-out", "空闲超时"),
+        Text::new(
+            "At {it} a session has been idle in its transaction for too long",
+            "{it}上有会话在事务中空闲太久",
+        ),
+    )
+    .of(session)
+}

@@ -29,7 +29,7 @@ mod all_of {
         )*};
     }
 
-    all_of!(agree cache commit database deadlock etcd files peers queue redis redisson wallet zookeeper);
+    all_of!(agree cache checkout commit database deadlock etcd files peers queue redis redisson wallet zookeeper);
 }
 
 /// Sleep sets skip orders of events, but no state and no verdict.

@@ -28,6 +28,7 @@ const PROTOCOLS = {
   "queue/jobs-table": { mistake: ["effect", "outside-transaction"], set: [["top-ups", "1"]], law: "a_top_up_is_credited_once" },
   "agree/raft": { mistake: ["reads", "leader-alone"], law: "a_balance_read_is_current" },
   "cache/cached-decision": { mistake: ["decide-on", "cache"], law: "no_account_is_overdrawn" },
+  "checkout/webhooks": { mistake: ["duplicates", "unchecked"], law: "an_order_is_shipped_once" },
 };
 
 const still = { reducedMotion: "reduce" };
@@ -77,6 +78,7 @@ const PROVED = {
   queue: ["queue/redis-reliable", "a_top_up_is_credited_once"],
   agree: ["agree/raft", "a_balance_read_is_current"],
   cache: ["cache/leases", "the_cache_catches_up"],
+  checkout: ["checkout/webhooks", "an_order_is_shipped_once"],
 };
 
 /** Every load is a first visit. */

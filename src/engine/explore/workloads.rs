@@ -52,6 +52,10 @@ const CHARGED_ONCE: Law = Law::AN_ORDER_IS_CHARGED_ONCE;
 const ORDER_SETTLED: Law = Law::EVERY_ORDER_IS_SETTLED;
 const CREDITED_ONCE: Law = Law::A_TOP_UP_IS_CREDITED_ONCE;
 const SURVIVES: Law = Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES;
+const SHIPPED: Law = Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED;
+
+/// Its cures cover for each other, so a mistake shows only once the others are off.
+const FULL_SHOP: &str = "ask-and-reconcile";
 
 const CROSSING_LOCKS: &str = "at 0s submit order 42
 when database grants cut worker-a -> database 2s
@@ -174,6 +178,22 @@ const WORKLOADS: &[Workload] = &[
     shows("leases", "order cache-first", Law::THE_CACHE_CATCHES_UP)
         .with(&["payments 1"])
         .under(&[Pause]),
+    shows("webhooks", "cancel shop-only", SHIPPED).with(&["pays-after 30m"]),
+    shows(FULL_SHOP, "duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)
+        .with(&["complete check-first", "customer closes-tab", "recovery none"])
+        .under(&[Pause]),
+    shows(FULL_SHOP, "early accept-unknown", SHIPPED)
+        .with(&["customer closes-tab", "recovery none"]),
+    shows(FULL_SHOP, "early fail-unknown", SHIPPED)
+        .with(&["recovery none"])
+        .under(&[Crash])
+        .of(&["shop-a"]),
+    shows(FULL_SHOP, "answer first", SHIPPED)
+        .with(&["customer closes-tab", "recovery none"])
+        .under(&[Crash])
+        .of(&["shop-b"]),
+    shows(FULL_SHOP, "cancel shop-only", SHIPPED).with(&["recovery none", "pays-after 30m"]),
+    shows(FULL_SHOP, "recovery none", SHIPPED).under(&[Cut, Cut]),
 ];
 
 /// The mistakes that cost messages or time, but break no law.

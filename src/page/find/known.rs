@@ -57,10 +57,11 @@ pub(super) const ALL: &[Known] = &[
         "这里没有工作流引擎本身。最接近的是把日志写入磁盘的 Saga。",
     ),
     known(
-        &["Stripe", "PayPal", "Adyen", "支付宝", "微信支付"],
-        "commit/card",
-        "No payment provider is here itself. This is a card payment over an API, with idempotency keys.",
-        "这里没有任何支付平台本身。这是一次通过 API 发起的银行卡支付，带幂等键。",
+        &["Stripe", "PayPal", "Adyen", "Alipay", "WeChat Pay", "支付宝", "微信支付"],
+        "checkout/webhooks",
+        "{} is not here itself. This provider notifies by the rules of Stripe and WeChat Pay. For idempotency keys, see the card \
+         payment.",
+        "这里没有 {} 本身。这个支付平台的回调规则取自 Stripe 和微信支付。幂等键请看银行卡支付。",
     ),
     known(
         &["Debezium"],

@@ -114,6 +114,30 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         &["dual write", "transactional outbox", "双写", "本地消息表"],
         &["the-event-nobody-published", "the-event-that-came-late"],
     ),
+    (
+        &[
+            "webhook",
+            "callback",
+            "notification",
+            "Stripe",
+            "Alipay",
+            "WeChat Pay",
+            "回调",
+            "异步通知",
+            "支付宝",
+            "微信支付",
+        ],
+        &[
+            "shipped-twice",
+            "the-status-that-went-back",
+            "paid-and-cancelled",
+            "found-the-next-morning",
+        ],
+    ),
+    (
+        &["lost order", "reconciliation", "reconcile", "掉单", "对账", "查单", "补单"],
+        &["found-the-next-morning", "paid-and-cancelled"],
+    ),
     (&["deadlock", "死锁"], &["two-rows-opposite-order", "each-has-what-the-other-wants"]),
     (
         &["split brain", "network partition", "脑裂", "网络分区"],

@@ -9,7 +9,7 @@ use super::playground::PlayProps;
 use crate::engine::Timeline;
 use crate::engine::cures::{self, Harm};
 use crate::engine::interference::{Interference, Source};
-use crate::ledger::Settlement;
+use crate::ledger::{Law, Verdict};
 use crate::page::play;
 use crate::page::state::{Act, PlayAct};
 use crate::protocols::settings::Setting;
@@ -25,8 +25,10 @@ const MOST_STEPS: usize = 2_000;
 /// Tells whether somebody has interfered, and has seen that all went well.
 fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
     let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position().min(MOST_STEPS));
-    let is_answered =
-        || run.world().books().payments.iter().all(|it| it.settlement != Settlement::Open);
+    let is_answered = || {
+        let is_open = |law: &Law| law.judge(&run.world().score(), false) == Verdict::Undecided;
+        !run.world().laws().iter().any(is_open)
+    };
     run.index().breaks().is_empty()
         && list.iter().any(|it| !it.is_routine())
         && list.iter().all(is_past)

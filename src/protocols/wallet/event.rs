@@ -1,20 +1,7 @@
 //! What the nodes of the arena tell the people who watch.
 
-use crate::protocols::event::Verb;
+use crate::protocols::event::{Verb, verbs};
 use crate::text::Text;
-
-/// Declares verbs: each with its name, its label in both languages, its numbers, and its clause in both.
-macro_rules! verbs {
-    ($($verb:ident $name:literal $label:literal $zh_label:literal [$($number:literal),*] $en:literal $zh:literal;)+) => {
-        pub(super) static VERBS: [&Verb; [$($name),+].len()] = [$(&$verb),+];
-        $(pub(crate) static $verb: Verb = Verb {
-            name: $name,
-            label: Text::new($label, $zh_label),
-            numbers: &[$($number),*],
-            says: |_| Text::new($en, $zh),
-        };)+
-    };
-}
 
 verbs! {
     SUBMITS "submits" "begins" "开始" ["payment"]

@@ -8,12 +8,21 @@ use crate::words::Lang;
 pub fn span(lang: Lang, span: Span) -> String {
     let us = span.as_us();
     let minutes = us / 60_000_000;
+    // From ten minutes on, two whole units are enough.
+    let unit = if minutes >= 120 { 60_000_000 } else { 1_000_000 };
+    let (large, small) = (us / unit / 60 * 60 * unit, us / unit % 60 * unit);
+    if minutes >= 10 && large != us {
+        let parts = [large, small].into_iter().filter(|it| *it > 0);
+        return parts.map(|it| self::span(lang, Span::us(it))).collect::<Vec<_>>().join(" ");
+    }
     let (number, en, zh) = if us == 0 {
         ("0".into(), "s", "秒")
     } else if us < 1_000 {
         (us.to_string(), "µs", "微秒")
     } else if us < 999_950 {
         (decimal(us, 100, 1), "ms", "毫秒")
+    } else if minutes >= 120 {
+        ((minutes / 60).to_string(), "h", "小时")
     } else if minutes >= 2 && us.is_multiple_of(60_000_000) {
         (minutes.to_string(), "min", "分钟")
     } else {

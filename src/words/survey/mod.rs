@@ -37,7 +37,7 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
             let is_safe = first.answer.outcome == Outcome::Holds
                 && first.part.question.laws[0] != law
                 && !is_program;
-            match (law.is_of_the_end, is_safe) {
+            match (law.costs_only_time(), is_safe) {
                 (true, true) => say(BUT, &[&safe, &breach]),
                 (true, false) => say(ALONE, &[&breach]),
                 (false, _) => say(Text::new("Not safe: {}.", "不安全：{}。"), &[&breach]),

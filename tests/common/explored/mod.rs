@@ -3,6 +3,7 @@
 
 pub mod agree;
 pub mod cache;
+pub mod checkout;
 pub mod commit;
 pub mod database;
 pub mod deadlock;
@@ -41,6 +42,7 @@ pub fn cases() -> impl Iterator<Item = &'static Case> {
         agree::CASES,
         cache::CASES,
         wallet::CASES,
+        checkout::CASES,
     ];
     all.into_iter().flatten()
 }

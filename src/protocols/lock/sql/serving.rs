@@ -8,7 +8,7 @@ use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
 use crate::protocols::card::{Card, Item, LockState, Machine};
 use crate::protocols::lock::{JobId, ORDER, cards, record};
-use crate::protocols::wording::{Timed, TimerWords, phrase};
+use crate::protocols::wording::{Timed, TimerWords, idle_in_transaction, phrase};
 use crate::protocols::{Glance, Role, Row};
 use crate::rule;
 use crate::services::sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
@@ -77,15 +77,7 @@ impl Timed for Timer {
                 Text::new("At {it} a session times out waiting for a lock", "{it}上有会话等锁超时"),
             )
             .of(session.0),
-            Timer::Idle(session) => TimerWords::new(
-                "idle-",
-                Text::new("idle time-out", "空闲超时"),
-                Text::new(
-                    "At {it} a session has been idle in its transaction for too long",
-                    "{it}上有会话在事务中空闲太久",
-                ),
-            )
-            .of(session.0),
+            Timer::Idle(session) => idle_in_transaction(session.0),
         }
     }
 }

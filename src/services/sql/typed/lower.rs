@@ -78,6 +78,10 @@ fn filter(table: &Table, conditions: &[Condition]) -> Result<Expr, SqlError> {
     let test = |condition: &Condition| match condition {
         Condition::Is(column, value) => apply(Op::Eq, table, column, value),
         Condition::Less(column, limit) => apply(Op::Lt, table, column, &Value::Integer(*limit)),
+        Condition::In(column, values) => {
+            let is = values.iter().map(|value| apply(Op::Eq, table, column, value));
+            Ok(Expr::Apply(Op::Or, is.collect::<Result<_, _>>()?))
+        }
     };
     Ok(Expr::Apply(Op::And, conditions.iter().map(test).collect::<Result<_, _>>()?))
 }

@@ -43,6 +43,7 @@ pub enum Isolation {
 pub enum Condition {
     Is(&'static str, Value),
     Less(&'static str, i64),
+    In(&'static str, Vec<Value>),
 }
 
 /// All must hold.
@@ -89,6 +90,10 @@ pub enum Statement {
     Delete(&'static str, Where),
 }
 
+fn listed(values: &[Value]) -> String {
+    values.iter().map(Value::to_string).collect::<Vec<_>>().join(", ")
+}
+
 struct Conditions<'a>(&'a Where);
 
 impl fmt::Display for Conditions<'_> {
@@ -98,6 +103,7 @@ impl fmt::Display for Conditions<'_> {
             match condition {
                 Condition::Is(column, value) => write!(f, "{column} = {value}")?,
                 Condition::Less(column, number) => write!(f, "{column} < {number}")?,
+                Condition::In(column, values) => write!(f, "{column} IN ({})", listed(values))?,
             }
         }
         Ok(())
@@ -116,11 +122,7 @@ impl fmt::Display for Statement {
             Statement::SetLockTimeout(ms) => write!(f, "SET lock_timeout = {ms}"),
             Statement::NextValue(sequence) => write!(f, "SELECT nextval('{sequence}')"),
             Statement::Insert(table, values) => {
-                write!(f, "INSERT INTO {table} VALUES (")?;
-                for (nth, value) in values.iter().enumerate() {
-                    write!(f, "{}{value}", if nth == 0 { "" } else { ", " })?;
-                }
-                f.write_str(")")
+                write!(f, "INSERT INTO {table} VALUES ({})", listed(values))
             }
             Statement::Select(table, conditions, locking) => {
                 write!(f, "SELECT * FROM {table}{}", Conditions(conditions))?;
@@ -249,11 +251,7 @@ impl fmt::Display for Reply {
             Reply::Done(tag, None) => f.write_str(tag),
             Reply::Rows(rows) => {
                 write!(f, "SELECT {}", rows.len())?;
-                for row in rows {
-                    let values: Vec<String> = row.iter().map(Value::to_string).collect();
-                    write!(f, " ({})", values.join(", "))?;
-                }
-                Ok(())
+                rows.iter().try_for_each(|row| write!(f, " ({})", listed(row)))
             }
             Reply::Error(error) => write!(f, "ERROR {}: {error}", error.sqlstate()),
         }

@@ -1,0 +1,167 @@
+//! The customer: orders at the shop, pays at the provider, and may come back to the shop.
+
+use super::database::ORDER_42;
+use super::wire::Http;
+use super::{ORDER, PRICE, PROVIDER, SHOPS, event};
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::{Score, Settlement};
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::gateway::Submit;
+use crate::protocols::wording::{Timed, TimerWords, ask_again};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::text::Text;
+
+const PATIENCE: Span = Span::s(10);
+/// How often the customer tries to order, and then how often to pay.
+const MOST_TRIES: u8 = 4;
+
+pub(super) struct Customer {
+    /// The time between getting the provider's link and paying.
+    pub(super) pays_after: Span,
+    pub(super) returns: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Browser {
+    has_link: bool,
+    tries: u8,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Timer {
+    Pay,
+    AskAgain,
+}
+
+impl Timed for Timer {
+    fn words(&self) -> TimerWords {
+        match self {
+            Timer::Pay => TimerWords::new(
+                "pay",
+                Text::new("confirms the payment", "确认支付"),
+                Text::new("Alice presses “Pay” on {it}", "Alice 在 {it}上点了“支付”"),
+            ),
+            Timer::AskAgain => ask_again(ORDER),
+        }
+    }
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, Customer>;
+
+impl Actor for Customer {
+    type Memory = Browser;
+    type Disk = Settlement;
+    type Timer = Timer;
+
+    fn new_disk(&self) -> Settlement {
+        Settlement::NotSubmitted
+    }
+
+    /// Begins again at the shop, if the order is still open.
+    fn boot(&self, cx: &mut Context) -> Browser {
+        if *cx.disk() == Settlement::Open {
+            cx.set_timer(Timer::AskAgain, PATIENCE);
+        }
+        Browser::default()
+    }
+
+    fn on_message(
+        &self,
+        browser: &mut Browser,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        match message.get() {
+            None if message.get::<Submit>().is_some() => rule!(on_submit(browser, cx)),
+            _ if *cx.disk() != Settlement::Open => Rule("ignore"),
+            Some(Http::Link) if !browser.has_link => rule!(self.on_link(browser, cx)),
+            Some(Http::Receipt(is_paid)) => rule!(self.on_receipt(browser, *is_paid, cx)),
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(&self, browser: &mut Browser, _: Timer, cx: &mut Context) -> Rule {
+        rule!(try_next(browser, cx))
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        Glance::of([], slip(node).map(|it| Row::new(it.label, it.value)))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        Card::of([], slip(node).map(Into::into))
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Phone)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        score.books.payment(ORDER, PRICE).settlement = *node.disk;
+        score.under_way |= matches!(node.disk, Settlement::NotSubmitted | Settlement::Open);
+    }
+}
+
+fn slip(node: &Seen<'_, Customer>) -> Option<Slip> {
+    let has_link = node.memory.is_some_and(|it| it.has_link);
+    let (word, stamp) = match node.disk {
+        Settlement::NotSubmitted => return None,
+        Settlement::Open if has_link => (Text::new("paying", "正在支付"), Stamp::Open),
+        Settlement::Open => (Text::new("ordering", "正在下单"), Stamp::Open),
+        Settlement::Acknowledged => (Text::new("has paid", "已付款"), Stamp::Done),
+        Settlement::Declined => (Text::new("too late", "已超时"), Stamp::Refused),
+        Settlement::GivenUp => (Text::new("given up", "已放弃"), Stamp::Refused),
+    };
+    Some(Slip::new(ORDER_42, word, stamp))
+}
+
+/// Orders at the shop.
+fn on_submit(browser: &mut Browser, cx: &mut Context) {
+    cx.save(Settlement::Open);
+    cx.happens(event::SUBMITS.of([]));
+    try_next(browser, cx);
+}
+
+/// Tries to order or to pay, or gives up.
+fn try_next(browser: &mut Browser, cx: &mut Context) {
+    if browser.tries == MOST_TRIES {
+        cx.happens(event::LEAVES.of([]));
+        return end(browser, Settlement::GivenUp, cx);
+    }
+    if browser.has_link {
+        cx.happens(event::PAYS.of([]));
+        cx.send(PROVIDER, Http::Pay);
+    } else {
+        cx.send(SHOPS[usize::from(browser.tries) % SHOPS.len()], Http::Order);
+    }
+    browser.tries += 1;
+    cx.set_timer(Timer::AskAgain, PATIENCE);
+}
+
+fn end(browser: &mut Browser, settlement: Settlement, cx: &mut Context) {
+    *browser = Browser::default();
+    cx.cancel_timer(Timer::Pay);
+    cx.cancel_timer(Timer::AskAgain);
+    cx.save(settlement);
+}
+
+impl Customer {
+    /// Opens the provider's page.
+    fn on_link(&self, browser: &mut Browser, cx: &mut Context) {
+        *browser = Browser { has_link: true, tries: 0 };
+        cx.cancel_timer(Timer::AskAgain);
+        cx.set_timer(Timer::Pay, self.pays_after);
+    }
+
+    /// Sees the result, and follows the provider's redirect to the shop unless the tab is closed.
+    fn on_receipt(&self, browser: &mut Browser, is_paid: bool, cx: &mut Context) {
+        end(browser, if is_paid { Settlement::Acknowledged } else { Settlement::Declined }, cx);
+        if is_paid && self.returns {
+            cx.happens(event::RETURNS.of([]));
+            cx.send(SHOPS[0], Http::Return);
+        }
+    }
+}

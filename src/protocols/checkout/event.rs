@@ -1,0 +1,61 @@
+//! What the nodes of the arena tell the people who watch.
+
+use crate::protocols::event::{Verb, verbs};
+use crate::text::Text;
+
+verbs! {
+    SUBMITS "submits" "orders" "下单" []
+        "{who} begins the checkout" "{who}开始结账";
+    PAYS "pays" "pays" "付款" []
+        "{who} begins to pay 100.00" "{who}发起 100.00 的支付";
+    RETURNS "returns" "returns" "返回商户" []
+        "{who} follows the redirect" "{who}按支付页面的指示跳转";
+    LEAVES "leaves" "leaves" "离开" []
+        "{who} gives up, and leaves" "{who}放弃了，就此离开";
+    CHARGES "charges" "takes 100.00" "收款 100.00" []
+        "{who} takes the money for order 42" "{who}收到了订单 42 的款项";
+    NOTIFIES "notifies" "notifies" "发出回调" ["attempt"]
+        "{who} makes attempt {attempt} of 16" "{who}第 {attempt} 次通知，最多 16 次";
+    GIVES_UP "gives-up" "gives up" "不再通知" []
+        "{who} gives the notification up for good" "{who}彻底放弃了这条回调";
+    CLOSES "closes" "closes" "关单" []
+        "{who} closes the payment, so nobody can pay it" "{who}关闭了交易，之后无法再支付";
+    DECLINES "declines" "declines" "拒绝支付" []
+        "{who} takes no money, as the payment is closed" "交易已关闭，{who}没有收款";
+    REFUNDS "refunds" "refunds" "退款" []
+        "{who} gives the money back" "{who}把钱退了回去";
+    ANSWERS "answers" "200" "200" []
+        "{who} accepts the notification" "{who}确认收到回调";
+    FAILS "fails" "500" "500" []
+        "{who} could not handle the notification" "{who}没能处理这条回调";
+    RECOGNISES "recognises" "seen before" "重复回调" []
+        "{who} finds that this notification was handled before" "{who}发现这条回调已经处理过";
+    SKIPS "refuses" "out of date" "回调已过时" []
+        "{who} leaves the status as it is" "{who}没有改动订单状态";
+    LEARNS "learns" "learns of it" "得知已支付" []
+        "{who} learns from the provider that order 42 is paid" "{who}从支付平台得知订单 42 已支付";
+    MISSES "misses" "no such order" "查无此单" []
+        "{who} finds no order 42" "{who}查不到订单 42";
+    READS "reads" "still unpaid" "仍未支付" []
+        "{who} finds the order still unpaid" "{who}发现订单还是未支付状态";
+    FINDS_PAID "finds-paid" "done already" "已经完成" []
+        "{who} finds the order completed" "{who}发现订单已经完成";
+    FINDS_CANCELLED "finds-cancelled" "cancelled already" "已经取消" []
+        "{who} finds the order cancelled" "{who}发现订单已经取消";
+    KEEPS "keeps" "order is open" "订单落库" []
+        "{who} commits order 42" "{who}提交了订单 42";
+    PROCESSES "processes" "processing" "支付中" []
+        "{who} marks order 42 as processing" "{who}把订单 42 标为支付中";
+    COMPLETES "completes" "paid" "已支付" []
+        "{who} marks order 42 as paid" "{who}把订单 42 标为已支付";
+    CANCELS "cancels" "cancelled" "已取消" []
+        "{who} marks order 42 as cancelled" "{who}把订单 42 标为已取消";
+    NOTES_REFUND "notes-refund" "refunded" "已退款" []
+        "{who} marks order 42 as refunded" "{who}把订单 42 标为已退款";
+    GOES_BACK "goes-back" "status goes back" "状态倒退" []
+        "{who} takes order 42 back to an earlier status" "{who}里订单 42 的状态倒退了";
+    SHIPS "ships" "ships" "发货" ["parcel"]
+        "{who} lets parcel {parcel} leave for order 42" "{who}为订单 42 发出第 {parcel} 个包裹";
+    ROLLS_BACK "rolls-back" "rolls back" "回滚" ["node"]
+        "{who} rolls back the idle transaction of {node}" "{who}回滚了 {node} 空闲的事务";
+}

@@ -1,0 +1,52 @@
+//! Free play with a shop and its provider.
+
+use super::SHOPS;
+use super::order::Trade;
+use super::wire::Http;
+use crate::kernel::NodeId;
+use crate::protocols::playground::{Deed, Playground, Request, Try};
+use crate::protocols::simulation::Simulation;
+use crate::text::Text;
+
+pub(crate) static PLAYGROUND: Playground = Playground {
+    arena: &super::ARENA,
+    first: ("webhooks", Text::new("Webhooks", "支付回调")),
+    requests: &[Request {
+        label: Text::new("Order for 100.00", "下单 100.00"),
+        command: "submit",
+        count: None,
+    }],
+    tries: &[
+        Try {
+            text: Text::new(
+                "Lose the shop’s 200 for “paid”.",
+                "丢弃商户对“已支付”回调的 200 应答。",
+            ),
+            deed: Deed::LoseFrom,
+            targets: |world| senders(world, Http::Answer(Trade::Paid, true)),
+        },
+        Try {
+            text: Text::new("Lose the notification “processing”.", "丢弃“支付中”回调。"),
+            deed: Deed::LoseFrom,
+            targets: |world| senders(world, Http::Notify(Trade::Processing)),
+        },
+        Try {
+            text: Text::new(
+                "Crash the server that handles “paid”.",
+                "让正在处理“已支付”回调的服务器崩溃。",
+            ),
+            deed: Deed::Crash,
+            targets: |world| {
+                let is_busy = |shop: &NodeId| world.node(*shop).is_some_and(|it| it.busy);
+                let is_paid = world.books().payments.iter().any(super::laws::is_paid);
+                SHOPS.into_iter().filter(|shop| is_paid && is_busy(shop)).collect()
+            },
+        },
+    ],
+};
+
+/// Lists the nodes whose message of this kind is under way.
+fn senders(world: &Simulation, message: Http) -> Vec<NodeId> {
+    let flights = world.world().network().flights();
+    flights.filter(|(_, it)| it.message.get() == Some(&message)).map(|(at, _)| at.from).collect()
+}

@@ -1,0 +1,76 @@
+//! Two shops with the same code. The first has nothing but notifications, so each of its mistakes does damage at once. In the
+//! second, one cure often covers for the lack of another.
+
+use super::handler::{Completion, Early, Older, Shop};
+use super::words::{
+    ANSWER, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EXPIRY, OLDER, PAYMENT, PAYS_AFTER,
+    RECOVERY,
+};
+use super::{ARENA, open};
+use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::{Entry, Notes};
+use crate::text::Text;
+
+pub(super) const NOTES: Notes = Notes::NONE;
+
+pub(super) static ENTRIES: &[Entry] = &[
+    Entry {
+        arena: &ARENA,
+        id: "webhooks",
+        gloss: Text::new(
+            "The shop ships whenever a notification says “paid”. It never asks the provider, so it knows only what it is told.",
+            "只要回调说“已支付”，商户就发货。它从不主动查单，回调没说的事就不知道。",
+        ),
+        knobs: Knobs {
+            switches: &[DUPLICATES, OLDER, EARLY, ANSWER, CANCEL, PAYMENT],
+            quantities: &[PAYS_AFTER, EXPIRY],
+        },
+        sources: &["handler.rs", "server.rs"],
+        open: |settings| {
+            let (completion, asks, reconciles) = (Completion::Always, false, false);
+            open(settings, Shop { completion, asks, reconciles, ..shop(settings) }, false)
+        },
+    },
+    Entry {
+        arena: &ARENA,
+        id: "ask-and-reconcile",
+        gloss: Text::new(
+            "Four ways lead to “paid”: the notification, the customer’s return, a query for open orders, and the day’s statement. \
+             Only one of them may ship.",
+            "得知“已支付”有四条路：回调、顾客返回商户页面、主动查单、次日对账。发货的只能有一条。",
+        ),
+        knobs: Knobs {
+            switches: &[
+                DUPLICATES, COMPLETE, OLDER, EARLY, ANSWER, CANCEL, RECOVERY, PAYMENT, CUSTOMER,
+            ],
+            quantities: &[PAYS_AFTER, EXPIRY],
+        },
+        sources: &["handler.rs", "server.rs"],
+        open: |settings| open(settings, shop(settings), settings.is_at(&CUSTOMER, "returns")),
+    },
+];
+
+fn shop(settings: &Settings) -> Shop {
+    Shop {
+        remembers: settings.is_at(&DUPLICATES, "unique-id"),
+        completion: match settings.choice_of(&COMPLETE) {
+            "check-first" => Completion::CheckFirst,
+            _ => Completion::Conditional,
+        },
+        older: match settings.choice_of(&OLDER) {
+            "overwrites" => Older::Overwrites,
+            "ask-provider" => Older::AskProvider,
+            _ => Older::ForwardOnly,
+        },
+        early: match settings.choice_of(&EARLY) {
+            "accept-unknown" => Early::AcceptUnknown,
+            "fail-unknown" => Early::FailUnknown,
+            _ => Early::CommitFirst,
+        },
+        answers_first: settings.is_at(&ANSWER, "first"),
+        closes: settings.is_at(&CANCEL, "close-first"),
+        refunds: !settings.is_at(&CANCEL, "shop-only"),
+        asks: settings.is_at(&RECOVERY, "ask"),
+        reconciles: !settings.is_at(&RECOVERY, "none"),
+    }
+}

@@ -1,0 +1,315 @@
+//! The settings of the arena, what is not modelled, and its terms.
+
+use crate::kernel::Span;
+use crate::protocols::Notes;
+use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
+use crate::text::Text;
+
+pub(super) const DUPLICATES: Switch = Switch {
+    name: "duplicates",
+    title: Text::new("A notification that comes again", "重复的回调"),
+    gloss: Text::new(
+        "The provider repeats a notification until it gets a 2xx.",
+        "没有收到 2xx，支付平台就会重发回调。",
+    ),
+    values: &[
+        choice(
+            "unique-id",
+            Text::new("Store its id", "记录回调 ID"),
+            Text::new(
+                "The id goes under a unique key, in the transaction of the work. A second copy fails there.",
+                "在业务事务里把 ID 写入唯一键。重复的回调会在这里冲突。",
+            ),
+        ),
+        mistake(
+            "unchecked",
+            Text::new("Handle it again", "再处理一遍"),
+            Text::new(
+                "One lost 200 ships a second parcel, unless a conditional UPDATE stops it.",
+                "只要丢一个 200，就会再发一次货，除非有条件更新拦住它。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const COMPLETE: Switch = Switch {
+    name: "complete",
+    title: Text::new("Completing an order", "完成订单"),
+    gloss: Text::new(
+        "The notification and the customer’s return can reach two servers at once. The return has no id to store.",
+        "回调和顾客返回可能同时到达两台服务器，而顾客返回没有 ID 可以去重。",
+    ),
+    values: &[
+        choice(
+            "conditional",
+            Text::new("One conditional UPDATE", "一条条件更新"),
+            Text::new(
+                "Only the server whose UPDATE changes the row ships.",
+                "只有 UPDATE 真正改动了这一行的服务器才发货。",
+            ),
+        ),
+        mistake(
+            "check-first",
+            Text::new("Check, then update", "先查再改"),
+            Text::new(
+                "A server reads “unpaid”, and packs for half a second. Meanwhile the other reads the same, and both ship.",
+                "一台服务器读到“未支付”，花半秒准备发货；这期间另一台也读到“未支付”，于是都发货。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const OLDER: Switch = Switch {
+    name: "older",
+    title: Text::new("An older notification", "过时的回调"),
+    gloss: Text::new("“Processing” can arrive after “paid”.", "“支付中”可能比“已支付”到得更晚。"),
+    values: &[
+        choice(
+            "forward-only",
+            Text::new("Only allowed transitions", "只允许合法的状态流转"),
+            Text::new(
+                "Each UPDATE names the statuses that it may replace.",
+                "每条 UPDATE 都写明可以从哪些状态改过来。",
+            ),
+        ),
+        choice(
+            "ask-provider",
+            Text::new("Ask the provider", "向支付平台查单"),
+            Text::new(
+                "The shop locks the order’s row, and writes the status only if the provider says that it still holds.",
+                "先锁住订单这一行，再查单；交易确实还是这个状态，才写入。",
+            ),
+        ),
+        mistake(
+            "overwrites",
+            Text::new("Copy its status", "照抄回调里的状态"),
+            Text::new("The last notification to arrive decides.", "哪条回调最后到，就以哪条为准。"),
+        ),
+    ],
+};
+
+pub(super) const EARLY: Switch = Switch {
+    name: "early",
+    title: Text::new("A notification before its order", "回调比订单先到"),
+    gloss: Text::new(
+        "A request that commits at its end takes 6 s more, and a quick customer has paid by then.",
+        "如果请求结束时才提交事务，还要再等 6 秒，手快的顾客已经付完款了。",
+    ),
+    values: &[
+        choice(
+            "commit-first",
+            Text::new("Commit the order first", "先提交订单"),
+            Text::new(
+                "Nobody can pay before the order exists. An unknown order gets a 500.",
+                "订单落库之后才能支付。查不到的订单一律返回 500。",
+            ),
+        ),
+        mistake(
+            "accept-unknown",
+            Text::new("Commit last, answer 200", "最后提交，返回 200"),
+            Text::new(
+                "The shop finds no order, and the provider never comes again.",
+                "商户查不到订单，支付平台却不会再通知了。",
+            ),
+        ),
+        mistake(
+            "fail-unknown",
+            Text::new("Commit last, answer 500", "最后提交，返回 500"),
+            Text::new(
+                "The provider comes again, which is half the cure. After a crash before the commit, the order never exists.",
+                "支付平台会重试，这只解决了一半：提交之前一旦崩溃，订单就永远不存在。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const ANSWER: Switch = Switch {
+    name: "answer",
+    title: Text::new("The 200", "何时应答 200"),
+    gloss: Text::new(
+        "After a 200, the provider never sends the notification again.",
+        "收到 200 之后，支付平台不会再发这条回调。",
+    ),
+    values: &[
+        choice(
+            "after-commit",
+            Text::new("Store, then answer", "先落库，再应答"),
+            Text::new("After a crash, the provider tries again.", "商户崩溃后，支付平台会重试。"),
+        ),
+        mistake(
+            "first",
+            Text::new("Answer, then work", "先应答，再处理"),
+            Text::new(
+                "A crash between the two loses the notification.",
+                "两步之间一旦崩溃，回调就丢了。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const CANCEL: Switch = Switch {
+    name: "cancel",
+    title: Text::new("Cancelling an unpaid order", "取消未支付的订单"),
+    gloss: Text::new("The customer may be paying at that very moment.", "顾客可能恰好正在付款。"),
+    values: &[
+        choice(
+            "close-first",
+            Text::new("Close at the provider first", "先关单，再取消"),
+            Text::new(
+                "The provider decides who came first. Money that comes all the same is refunded.",
+                "谁先谁后由支付平台裁定。万一还是收到了钱，就退款。",
+            ),
+        ),
+        choice(
+            "refund-late",
+            Text::new("Only refund", "只退款"),
+            Text::new(
+                "The customer can still pay, and gets the money back.",
+                "顾客仍然可以付款，之后钱会退回。",
+            ),
+        ),
+        mistake(
+            "shop-only",
+            Text::new("Only in the database", "只改数据库"),
+            Text::new(
+                "A late payment finds the order cancelled, and nothing follows. To see it, make the time to pay 30m.",
+                "迟到的支付发现订单已取消，然后就没有下文了。把付款用时设为 30m 就能看到。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const RECOVERY: Switch = Switch {
+    name: "recovery",
+    title: Text::new("A notification that never comes", "回调一直不来"),
+    gloss: Text::new(
+        "The provider gives up after 24 hours. These cures also repair, late, what most other mistakes lose.",
+        "支付平台 24 小时后就不再通知。其他错误造成的掉单，大多也能靠这些办法事后补回。",
+    ),
+    values: &[
+        choice(
+            "ask",
+            Text::new("Ask, and reconcile", "主动查单并对账"),
+            Text::new(
+                "The job asks about an open order after a minute, and before it cancels. It also reconciles.",
+                "定时任务在一分钟后和取消之前各查一次单，另外还会对账。",
+            ),
+        ),
+        choice(
+            "reconcile",
+            Text::new("Only reconcile", "只对账"),
+            Text::new(
+                "The next morning, the job ships or refunds each payment in the statement that has no parcel.",
+                "第二天早上，账单里有、却没有发货的交易，由定时任务补发货或退款。",
+            ),
+        ),
+        mistake(
+            "none",
+            Text::new("Wait for it", "一直等"),
+            Text::new(
+                "The shop learns of the payment when the customer complains.",
+                "直到顾客投诉，商户才知道这笔钱。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const PAYMENT: Switch = Switch {
+    name: "payment",
+    title: Text::new("The payment", "支付过程"),
+    gloss: Text::new("Each new state has its own notification.", "每个新状态都有一条回调。"),
+    values: &[
+        choice(
+            "in-two-steps",
+            Text::new("In two steps", "分两步"),
+            Text::new(
+                "It is processing for 2 s, and then paid.",
+                "先是“支付中”，2 秒后变成“已支付”。",
+            ),
+        ),
+        choice(
+            "at-once",
+            Text::new("At once", "即时完成"),
+            Text::new("There is only “paid”.", "只有“已支付”一条回调。"),
+        ),
+    ],
+};
+
+pub(super) const CUSTOMER: Switch = Switch {
+    name: "customer",
+    title: Text::new("The customer, after paying", "顾客付款之后"),
+    gloss: Text::new("The provider’s page redirects to the shop.", "支付页面会跳转回商户。"),
+    values: &[
+        choice(
+            "returns",
+            Text::new("Returns to the shop", "返回商户页面"),
+            Text::new(
+                "The shop asks the provider, and completes the order.",
+                "商户向支付平台查单，然后完成订单。",
+            ),
+        ),
+        choice(
+            "closes-tab",
+            Text::new("Closes the tab", "直接关掉页面"),
+            Text::new("The shop hears nothing from the browser.", "商户收不到浏览器的任何请求。"),
+        ),
+    ],
+};
+
+pub(super) const PAYS_AFTER: Quantity = Quantity {
+    name: "pays-after",
+    title: Text::new("Time to pay", "付款用时"),
+    gloss: Text::new(
+        "How long the customer stays on the provider’s page.",
+        "顾客在支付页面停留多久才付款。",
+    ),
+    range: Range::Time { default: Span::s(3), least: Span::ms(100), most: Span::s(7200) },
+};
+
+pub(super) const EXPIRY: Quantity = Quantity {
+    name: "expiry",
+    title: Text::new("Order expires after", "订单有效期"),
+    gloss: Text::new(
+        "When the job cancels an order that is still open.",
+        "定时任务在多久之后取消仍未支付的订单。",
+    ),
+    range: Range::Time { default: Span::s(1800), least: Span::s(1), most: Span::s(7200) },
+};
+
+pub(super) const NOTES: Notes = Notes {
+    limits: &[
+        Text::new(
+            "The provider has ids, order and states from Stripe, and retries, queries, closing and the statement from WeChat Pay. \
+             It takes a 200 however late.",
+            "支付平台的回调 ID、乱序和状态取自 Stripe，重试间隔、查单、关单和账单取自微信支付。200 无论多晚到都算数。",
+        ),
+        Text::new(
+            "There is one order, with no signatures and no check of the amount. The job runs each of its rounds once.",
+            "只有一个订单，没有验签，也不核对金额。定时任务的每项工作只运行一次。",
+        ),
+    ],
+    glossary: &[
+        (
+            Text::new("Webhook", "支付回调"),
+            Text::new(
+                "The provider’s request to the shop about a payment, also called a notification or callback. It can come twice, \
+                 late, out of order, or never.",
+                "支付平台把支付结果发给商户的请求，也叫异步通知。它可能重复、迟到、乱序，也可能永远不来。",
+            ),
+        ),
+        (
+            Text::new("Lost order", "掉单"),
+            Text::new(
+                "The customer has paid, and the shop’s order is still unpaid.",
+                "顾客已经付款，商户的订单却还是未支付。",
+            ),
+        ),
+        (
+            Text::new("Reconciliation", "对账"),
+            Text::new(
+                "A daily comparison of the provider’s statement with the shop’s own orders.",
+                "每天把支付平台的账单与商户自己的订单逐笔核对。",
+            ),
+        ),
+    ],
+};
