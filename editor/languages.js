@@ -37,9 +37,9 @@ const sql = simpleMode({
 });
 
 /** The statements whose line is a text for people. */
-const TEXTS = anyOf("title zh en teaser task say note ask choice right");
+const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because");
 /** The statements whose text goes on in indented lines. */
-const PARAGRAPHS = anyOf("say note zh en");
+const PARAGRAPHS = anyOf("say slide try note given because zh en");
 const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay fire crash restart pause resume jump skew cut heal");
 
 /** Reads a token of a script: see docs/scripts.md. */

@@ -48,10 +48,13 @@ pub(super) fn with_truth(
     }
 }
 
-/// Groups are in the order of their size.
-fn comes_before(one: &Choice, other: &Choice) -> bool {
+/// Tells the order of choices: groups by their size, numbers upwards, amounts downwards.
+pub(super) fn comes_before(one: &Choice, other: &Choice) -> bool {
     match (one, other) {
         (Choice::Nodes(one), Choice::Nodes(other)) => (one.len(), one) < (other.len(), other),
+        (Choice::Workers(one), Choice::Workers(other)) => one < other,
+        (Choice::Times(one), Choice::Times(other)) => one < other,
+        (Choice::Money(one), Choice::Money(other)) => one > other,
         _ => false,
     }
 }

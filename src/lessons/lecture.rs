@@ -11,8 +11,9 @@ use super::questions::Answer;
 use super::rehearsal::{Pair, Rehearsal};
 use super::{Lesson, Outcome, Side};
 use crate::engine::Script;
-use crate::engine::script::{Halt, Part};
-use crate::engine::{BranchId, By, Instruction, Timeline};
+use crate::engine::script::{Halt, Lined, Part, Vocabulary};
+use crate::engine::{BranchId, By, Instruction, MoveError, PlayError, Timeline, Until};
+use crate::kernel::Action;
 use crate::words::narrate::{event_sentence, span};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
@@ -31,8 +32,10 @@ pub(super) struct Page {
     pub(super) step: usize,
     /// `None`: the end, which answers the last question.
     part: Option<usize>,
-    /// For the question that is asked here, about the next page.
+    /// For the question that is asked here, which the next page answers.
     pub(super) answer: Option<Answer>,
+    /// The step that the question is about, in the run of the next page.
+    pub(super) judged: usize,
     pub(super) predicted: Option<usize>,
     /// How many of a class are for each choice, by hand and by phone; empty if nobody counted.
     pub(super) votes: [Vec<u32>; 2],
@@ -55,9 +58,11 @@ const AGAIN: Text = Text::new(
     "同样的故障再来一遍，只改一处：“{}”。",
 );
 
+const AT_THE_END: Text = Text::new("At the end of this run", "这次运行结束时");
+
 impl Lecture {
     /// # Errors
-    /// A move of the script is not possible.
+    /// A move of the script is not possible, or the moment of a question never comes.
     pub fn new(lesson: Arc<Lesson>) -> Result<Lecture, Halt> {
         let script = &lesson.script;
         let mut rehearsals = Pair {
@@ -71,7 +76,7 @@ impl Lecture {
         };
         let cure = rehearsals.cure.as_ref().map(stage);
         let stages = Pair { mistake: stage(&rehearsals.mistake), cure };
-        let pages = pages(&script.task.parts, &mut rehearsals);
+        let pages = pages(script, &mut rehearsals)?;
         let mut lecture = Lecture { lesson, stages, rehearsals, pages, at: 0, prologue: false };
         lecture.arrive();
         Ok(lecture)
@@ -104,20 +109,49 @@ impl Lecture {
         task.chain(text.lines()).collect()
     }
 
-    /// What a class should read now: a sentence; before a question, what the question rests on.
+    /// Returns the sentence for the projector, or the premise of the question if that is shown.
     pub fn key(&self, lang: Lang, asks: bool) -> &str {
-        let all = self.text(lang);
-        if let [_, .., last] = all[..]
-            && asks
-        {
-            return last;
+        let part = self.part(self.at).filter(|_| !self.prologue);
+        let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
+        let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
+        match (chosen, &self.text(lang)[..]) {
+            (Some(chosen), _) => chosen.say(lang),
+            (None, [teaser]) if self.prologue => teaser,
+            (None, [_, .., last]) if asks => last,
+            (None, all) => first_sentence(all.first().copied().unwrap_or_default()),
         }
-        first_sentence(all.first().copied().unwrap_or_default())
     }
 
-    /// How the next page begins.
+    /// Returns the projector's sentence for the next page.
     pub fn ahead(&self, lang: Lang) -> &str {
-        first_sentence(self.part(self.number()).map_or("", |part| part.text.say(lang)))
+        self.part(self.number()).map_or("", |part| slide(part, lang))
+    }
+
+    /// Tells whether this page's question gets a screen of its own, after the text.
+    pub(crate) fn asks_apart(&self) -> bool {
+        let Some(part) = self.part(self.at).filter(|_| !self.prologue) else { return false };
+        let before = self.at.checked_sub(1).and_then(|before| self.part(before));
+        let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
+        part.question.as_ref().is_some_and(|it| answers || !it.premise.is_empty())
+    }
+
+    /// Returns the task for the learner's own hand, if this page has one.
+    pub(crate) fn exercise(&self, lang: Lang) -> Option<&str> {
+        let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
+        Some(part.exercise.say(lang))
+    }
+
+    /// Tells whether an action solves that task: the run does the like on its way to the next page.
+    pub(crate) fn is_exercise(&self, action: Action) -> bool {
+        let Some(next) = self.pages.get(self.at + 1).filter(|it| it.side == self.side()) else {
+            return false;
+        };
+        let log = self.rehearsals.get(next.side).timeline().branch().log();
+        let coming = log.get(self.target()..next.step).unwrap_or_default();
+        let is_open = self.exercise(Lang::En).is_some()
+            && self.is_on_its_way()
+            && self.position() <= self.target();
+        is_open && coming.iter().any(|it| are_alike(it.step.action, action))
     }
 
     /// For whoever speaks.
@@ -297,7 +331,7 @@ impl Lecture {
         stage.seek(here);
     }
 
-    /// It is about the moment of the next page.
+    /// Returns this page's question, which the next page answers.
     pub fn question(&self, lang: Lang) -> Option<Asked> {
         self.asked(self.at, lang).filter(|_| !self.prologue)
     }
@@ -312,25 +346,27 @@ impl Lecture {
         let names = self.timeline().world().names();
         let choices = answer.choices.iter().map(|choice| choice_text(lang, &names, choice));
         let text = if question.text.is_empty() {
-            let moment = if page + 2 == self.count() {
-                Text::new("At the end of this run", "这次运行结束时")
-            } else {
-                Text::new("When the run stops next", "运行下一次停下时")
+            let moment = match question.moment.as_ref().map(|it| it.what) {
+                Some(Until::Quiet) => AT_THE_END,
+                Some(_) => Text::new("At the moment below", "在下面这个时刻"),
+                None if page + 2 == self.count() => AT_THE_END,
+                None => Text::new("When the run stops next", "运行下一次停下时"),
             };
             answer.asks(lang, &names, moment.say(lang), about)
         } else {
             question.text.say(lang).to_owned()
         };
-        let moment = if self.lesson.is_own() { self.moment(lang, page + 1) } else { String::new() };
+        let moment = if self.lesson.is_own() { self.moment(lang, page) } else { String::new() };
         Some(Asked { text, moment, choices: choices.collect() })
     }
 
-    /// When the run comes to a page.
+    /// Names the moment that a page's question is about.
     fn moment(&self, lang: Lang, page: usize) -> String {
-        let Some(Page { side, step, .. }) = self.pages.get(page) else { return String::new() };
-        let run = self.rehearsals.get(*side).timeline();
+        let Some(Page { side, .. }) = self.pages.get(page + 1) else { return String::new() };
+        let (run, step) = (self.rehearsals.get(*side).timeline(), &self.pages[page].judged);
         let time = span(lang, run.index().time(*step));
-        if page + 1 == self.count() {
+        let named = self.part(page).and_then(|it| it.question.as_ref()?.moment.as_ref());
+        if named.map_or(page + 2 == self.count(), |it| it.what == Until::Quiet) {
             let text =
                 Text::new("Judged at the end of the run, at {}.", "以运行结束时为准（{}）。");
             return fill(text.say(lang), &[&time]);
@@ -373,6 +409,26 @@ impl Lecture {
     }
 }
 
+/// Returns the sentence that stands for a part.
+pub(super) fn slide(part: &Part, lang: Lang) -> &str {
+    if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
+}
+
+/// Tells whether two faults, or two turns of a scheduler, differ only in details.
+fn are_alike(one: Action, other: Action) -> bool {
+    use Action::{Crash, CrashSending, Cut, Delay, Drop, Duplicate, Fire, Pause};
+    match (one, other) {
+        (Pause(one), Pause(other))
+        | (Crash { node: one, .. } | CrashSending { node: one, .. }, Crash { node: other, .. })
+        | (Fire { node: one, .. }, Fire { node: other, .. }) => one == other,
+        (Drop(one), Drop(other))
+        | (Duplicate(one), Duplicate(other))
+        | (Delay(one, _), Delay(other, _)) => (one.from, one.to) == (other.from, other.to),
+        (Cut(..), _) => one == other,
+        _ => false,
+    }
+}
+
 fn first_sentence(text: &str) -> &str {
     let ends = text.char_indices().zip(text.chars().skip(1).chain([' ']));
     let end = ends.into_iter().find(|((_, c), next)| match c {
@@ -383,13 +439,15 @@ fn first_sentence(text: &str) -> &str {
     end.map_or(text, |((at, c), _)| text[..at + c.len_utf8()].trim_end())
 }
 
-/// A page for each part, and one for the end if a question is about that.
-fn pages(parts: &[Part], rehearsals: &mut Pair<Rehearsal>) -> Vec<Page> {
+/// Makes a page for each part, and one for the end if a question is about that.
+fn pages(script: &Script, rehearsals: &mut Pair<Rehearsal>) -> Result<Vec<Page>, Halt> {
+    let parts = &script.task.parts;
     let page = |part: Option<usize>, side, step| Page {
         side,
         step,
         part,
         answer: None,
+        judged: 0,
         predicted: None,
         votes: Default::default(),
     };
@@ -403,11 +461,33 @@ fn pages(parts: &[Part], rehearsals: &mut Pair<Rehearsal>) -> Vec<Page> {
         pages.push(page(None, last, rehearsals.get(last).timeline().len()));
     }
     for (at, part) in parts.iter().enumerate() {
-        let about = part.question.as_ref().and_then(|question| question.about);
-        if let (Some(about), Some(Page { side, step, .. })) = (about, pages.get(at + 1)) {
-            let answer = Answer::of(about, rehearsals.get_mut(*side), *step);
-            pages[at].answer = Some(answer);
-        }
+        let Some(question) = &part.question else { continue };
+        let Page { side, step, .. } = pages[at + 1];
+        let judged = match &question.moment {
+            None => step,
+            Some(Lined { line, what }) => {
+                rehearsals.get(side).step_at(*what).ok_or_else(|| Halt {
+                    number: part.after,
+                    line: *line,
+                    text: Vocabulary::of(rehearsals.get(side).timeline().setup()).judged(*what),
+                    why: MoveError::Play(PlayError::StandsStill),
+                    instead: Vec::new(),
+                })?
+            }
+        };
+        let answer = |about| {
+            let mut answer = Answer::of(about, rehearsals.get_mut(side), judged);
+            // What the other run would say is the likeliest wrong answer.
+            let other = if side == Side::Cure { Side::Mistake } else { Side::Cure };
+            if rehearsals.cure.is_some() {
+                let other = rehearsals.get_mut(other);
+                let there = question.moment.as_ref().and_then(|it| other.step_at(it.what));
+                let there = there.unwrap_or(other.timeline().len());
+                answer.offer(Answer::of(about, other, there));
+            }
+            answer
+        };
+        (pages[at].judged, pages[at].answer) = (judged, question.about.map(answer));
     }
-    pages
+    Ok(pages)
 }

@@ -14,7 +14,7 @@ pub struct Revealed {
     pub votes: Vec<Votes>,
     /// Empty in a poll.
     pub truth: String,
-    /// The steps that decided it, as sentences; empty if no run decides it.
+    /// The author's reason, or else the steps that decided it; empty if there is neither.
     pub why: String,
 }
 
@@ -128,16 +128,16 @@ impl Lecture {
             count: votes.get(at).copied().unwrap_or_default(),
             right: truths.contains(&at),
         });
+        let reason = self.part(asked_at).and_then(|it| Some(&it.question.as_ref()?.reason));
+        let told = || Some(page.answer.as_ref()?.why(lang, self.rehearsals.get(self.side())));
+        let why =
+            reason.filter(|it| !it.is_empty()).map(|it| it.say(lang).to_owned()).or_else(told);
         Some(Revealed {
             question: format!("{} {}", asked.text, asked.moment).trim_end().to_owned(),
             predicted,
             votes: counted.collect(),
             truth: self.truth(asked_at, &asked, lang),
-            why: page
-                .answer
-                .as_ref()
-                .map(|it| it.why(lang, self.rehearsals.get(self.side())))
-                .unwrap_or_default(),
+            why: why.unwrap_or_default(),
         })
     }
 
