@@ -15,8 +15,7 @@ const plain = (value) =>
     .replace(/url\(.*(#[\w-]+)"?\)/, "url($1)");
 
 /** The diagram with its light colours as attributes: other programs draw var() and light-dark() black. */
-function drawing() {
-  const shown = document.querySelector(".diagram-drawing");
+function drawing(shown = document.querySelector(".diagram-drawing")) {
   const svg = shown.cloneNode(true);
   const copies = svg.querySelectorAll("*");
   shown.style.colorScheme = "light";
@@ -47,7 +46,7 @@ async function png(svg) {
   return canvas.toDataURL();
 }
 
-/** What the open dialog has for it; a run comes with its diagram. */
+/** What the open dialog has for it; a run comes with its diagram, and so does each lesson of a course. */
 async function paper() {
   const style = Object.assign(document.createElement("link"), { rel: "stylesheet", href: beside("handout.css") });
   await new Promise((done) => {
@@ -55,14 +54,14 @@ async function paper() {
     document.head.append(style);
   });
   const sheet = Object.assign(document.createElement("div"), { id: "handout" });
-  sheet.append(...document.querySelector(".handout").cloneNode(true).children);
+  const source = document.querySelector(".handout");
+  sheet.append(...source.cloneNode(true).children);
   document.body.append(sheet);
-  const report = sheet.querySelector("pre");
-  if (report) {
-    const picture = Object.assign(new Image(), { src: address(drawing()), alt: "" });
-    report.before(picture);
-    await picture.decode();
-  }
+  const picture = (shown) => Object.assign(new Image(), { src: address(drawing(shown)), alt: "" });
+  sheet.querySelector("pre")?.before(picture());
+  const copies = sheet.querySelectorAll(".diagram-drawing");
+  source.querySelectorAll(".diagram-drawing").forEach((shown, nth) => copies[nth].closest("article > *").replaceWith(picture(shown)));
+  await Promise.all([...sheet.querySelectorAll("img")].map((it) => it.decode()));
   addEventListener("afterprint", () => (sheet.remove(), style.remove()), { once: true });
   print();
 }

@@ -336,7 +336,7 @@ impl Lecture {
         self.asked(self.at, lang).filter(|_| !self.prologue)
     }
 
-    pub(super) fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {
+    pub(crate) fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {
         let question = self.part(page)?.question.as_ref()?;
         let own = || question.choices.iter().map(|choice| choice.text.say(lang).to_owned());
         let Some((about, answer)) = question.about.zip(self.pages[page].answer.as_ref()) else {

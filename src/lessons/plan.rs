@@ -21,6 +21,47 @@ impl Default for Plan {
 
 const PREFIX: &str = "course-";
 
+/// The number of lessons between two breaks.
+const AT_ONCE: usize = 3;
+
+/// A part of a course that is no lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Slide {
+    Break,
+    Exercise,
+    Tomorrow,
+    Results,
+}
+
+impl Slide {
+    pub(crate) const fn title(self) -> Text {
+        match self {
+            Slide::Break => Text::new("Break", "休息"),
+            Slide::Exercise => Text::new("Your own system", "对照自己的系统"),
+            Slide::Tomorrow => Text::new("One task each for tomorrow", "每人为明天定一个任务"),
+            Slide::Results => Text::new("Results of the class", "全班的答题结果"),
+        }
+    }
+
+    pub(crate) const fn text(self) -> Text {
+        match self {
+            Slide::Break => Text::new("Ten minutes. The next lesson:", "休息十分钟。下一课："),
+            Slide::Exercise => Text::new(
+                "In pairs, for 30 minutes: draw one payment path of your system. For each line below, find the place, or the proof \
+                 that it is safe.",
+                "两人一组，30 分钟：画出你们系统里的一条支付链路。对照下面每一条，找出对应的位置，或者说明为什么不会出问题。",
+            ),
+            Slide::Tomorrow => Text::new(
+                "Write down one thing that you will check or change tomorrow, and tell your neighbour. The lessons are here:",
+                "写下明天要检查或修改的一件事，讲给旁边的人听。课程在这里：",
+            ),
+            Slide::Results => {
+                Text::new("The hardest question comes first.", "最难的题排在最前面。")
+            }
+        }
+    }
+}
+
 /// With a name, the lessons, and minutes for each.
 pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
     (
@@ -96,10 +137,26 @@ impl Plan {
         find(self.lessons.get(self.number(lesson)?)?)
     }
 
+    pub(crate) fn is_link(fragment: &str) -> bool {
+        fragment.starts_with(PREFIX)
+    }
+
+    pub(crate) fn own_lessons(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
+        self.lessons.iter().filter_map(|id| find(id)).filter(|it| it.is_own())
+    }
+
+    pub(crate) fn slides_after(&self, lesson: &Lesson) -> &'static [Slide] {
+        match self.number(lesson) {
+            Some(last) if last == self.lessons.len() => {
+                &[Slide::Exercise, Slide::Tomorrow, Slide::Results]
+            }
+            Some(number) if number % AT_ONCE == 0 => &[Slide::Break],
+            _ => &[],
+        }
+    }
+
     /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
-        /// After so many lessons there is a break.
-        const AT_ONCE: usize = 3;
         let (mut rows, mut now) = (Vec::new(), 0);
         let mut add = |takes: usize, what: &str, place: Option<usize>| {
             rows.push((now, what.to_owned(), place));
@@ -107,16 +164,12 @@ impl Plan {
         };
         for (at, id) in self.lessons.iter().enumerate() {
             if at > 0 && at % AT_ONCE == 0 {
-                add(10, Text::new("Break", "休息").say(lang), None);
+                add(10, Slide::Break.title().say(lang), None);
             }
             add(self.minutes, find(id).map_or("", |lesson| lesson.title(lang)), Some(at));
         }
-        let apply = Text::new(
-            "“Your case: use this, not that”, for one’s own system",
-            "用“该用什么，不该用什么”对照自己的系统",
-        );
-        add(30, apply.say(lang), None);
-        add(5, Text::new("One task each for tomorrow", "每人为明天定一个任务").say(lang), None);
+        add(30, Slide::Exercise.title().say(lang), None);
+        add(5, Slide::Tomorrow.title().say(lang), None);
         add(0, Text::new("End", "结束").say(lang), None);
         rows
     }

@@ -68,7 +68,7 @@ impl Lecture {
         self.votes_at(self.at)
     }
 
-    fn votes_at(&self, page: usize) -> Vec<u32> {
+    pub(crate) fn votes_at(&self, page: usize) -> Vec<u32> {
         let [hands, phones] = &self.pages[page].votes;
         let of = |counts: &[u32], choice| counts.get(choice).copied().unwrap_or_default();
         let choices = 0..hands.len().max(phones.len());
@@ -80,7 +80,7 @@ impl Lecture {
     }
 
     /// The places of the right choices; none in a poll.
-    pub(super) fn truths(&self, page: usize) -> Vec<usize> {
+    pub(crate) fn truths(&self, page: usize) -> Vec<usize> {
         let own = |question: &Question| {
             let choices = question.choices.iter().enumerate();
             choices.filter(|(_, choice)| choice.is_right).map(|(at, _)| at).collect()

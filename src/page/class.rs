@@ -14,7 +14,7 @@ pub struct Class {
     pub closed: bool,
 }
 
-/// How far the trainer is at a part of the lesson, which may answer one question and ask another.
+/// How far a trainer or a learner is at a part of the lesson, which may answer one question and ask another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
     #[default]
@@ -61,6 +61,10 @@ impl Both {
     pub(crate) fn of(say: impl Fn(Lang) -> String) -> Both {
         Both { en: say(Lang::En), zh: say(Lang::Zh) }
     }
+
+    pub(crate) fn say(&self, lang: Lang) -> &str {
+        if lang == Lang::Zh { &self.zh } else { &self.en }
+    }
 }
 
 /// The trainer's screen, for the phones. It always says everything, so a repeated message does no harm, and the server need
@@ -73,6 +77,9 @@ pub struct Shown {
     pub(crate) phase: Phase,
     /// The fragment of an address that opens this part of the lesson.
     pub(crate) link: String,
+    /// The same for the whole course; empty if there is none.
+    #[serde(default)]
+    pub(crate) course: String,
     pub(crate) title: Both,
     pub(crate) text: Both,
     pub(crate) asks: Both,

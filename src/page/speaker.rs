@@ -19,6 +19,10 @@ pub fn prompt(state: &State) -> Vec<String> {
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
     let run = state.run();
     let Some(lecture) = run.lecture() else { return head(NO_LESSON.say(lang)) };
+    if let Some(slide) = state.slide() {
+        let title = slide.title().say(lang);
+        return [head(title), vec![title.to_owned(), slide.text().say(lang).to_owned()]].concat();
+    }
     let lesson = lecture.lesson();
     let mut told = head(lesson.title(lang));
     let mut add = |heading: &str, text: String| {

@@ -18,6 +18,7 @@ pub(super) struct Seen<'r> {
     question: &'r str,
     phase: Phase,
     link: &'r str,
+    course: &'r str,
     title: &'r Both,
     text: &'r Both,
     asks: &'r Both,
@@ -26,6 +27,8 @@ pub(super) struct Seen<'r> {
     why: &'r Both,
     /// What this phone has chosen.
     mine: Option<usize>,
+    /// Its right answers, and all that it has given.
+    score: [usize; 2],
     /// Only when voting is over, so that nobody follows the others.
     counts: Option<Vec<u32>>,
 }
@@ -34,6 +37,8 @@ pub(super) struct Seen<'r> {
 struct Phone {
     asked: Duration,
     choice: Option<usize>,
+    /// Whether it was right, for each question that it has answered.
+    answers: HashMap<String, bool>,
 }
 
 impl Phone {
@@ -57,6 +62,11 @@ impl Room {
         }
         if shown.question != self.shown.question {
             self.phones.values_mut().for_each(|phone| phone.choice = None);
+        }
+        for phone in self.phones.values_mut().filter(|_| !shown.truth.is_empty()) {
+            phone
+                .answers
+                .extend(phone.choice.map(|it| (shown.question.clone(), shown.truth.contains(&it))));
         }
         self.shown = shown;
         self.version += 1;
@@ -101,18 +111,20 @@ impl Room {
 
     /// `None`: no further phone is let in.
     pub(super) fn see(&mut self, device: &str, now: Duration) -> Option<Seen<'_>> {
-        let mine = self.phone(device, now)?.choice;
+        let Phone { choice, answers, .. } = self.phone(device, now)?;
+        let (mine, score) = (*choice, [answers.values().filter(|it| **it).count(), answers.len()]);
         let is_over = matches!(self.shown.phase, Phase::Counted | Phase::Answered);
         let counts = is_over.then(|| {
             let hands = self.shown.hands.iter().copied().chain(std::iter::repeat(0));
             self.votes().into_iter().zip(hands).map(|(votes, hands)| votes + hands).collect()
         });
-        let Shown { question, phase, link, title, text, asks, choices, truth, why, .. } =
+        let Shown { question, phase, link, course, title, text, asks, choices, truth, why, .. } =
             &self.shown;
         Some(Seen {
             question,
             phase: *phase,
             link,
+            course,
             title,
             text,
             asks,
@@ -120,6 +132,7 @@ impl Room {
             truth,
             why,
             mine,
+            score,
             counts,
         })
     }

@@ -11,6 +11,7 @@ use crate::engine::script::View;
 use crate::json;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
+use crate::page::results::Tally;
 use crate::page::state::{State, Tab, Theme};
 use crate::words::Lang;
 
@@ -30,6 +31,9 @@ pub(super) enum Record {
     Draft(String),
     Code(String),
     Sql(String),
+    /// The text of a lesson that the user keeps.
+    Lesson(String),
+    Results(Vec<Tally>),
     Script(usize, String),
     Workspace(Workspace),
     Run(usize, SavedRun),
@@ -52,6 +56,8 @@ impl Record {
             Record::Draft(_) => Part::Draft,
             Record::Code(_) => Part::Code,
             Record::Sql(_) => Part::Sql,
+            Record::Lesson(_) => Part::Lesson,
+            Record::Results(_) => Part::Results,
             Record::Script(at, _) => Part::Script(at),
             Record::Workspace(_) => Part::Workspace,
             Record::Run(at, _) => Part::Run(at),
@@ -154,7 +160,14 @@ impl Session {
             return Err(Unreadable::Text(1));
         }
         let mut lost = json::read(first).map_or(vec![Part::Contents], |it: Contents| it.parts);
-        lost.retain(|part| records.iter().all(|record| record.part() != *part));
+        let lessons =
+            |parts: &mut dyn Iterator<Item = Part>| parts.filter(|it| *it == Part::Lesson).count();
+        let lacks_lesson =
+            lessons(&mut lost.iter().copied()) > lessons(&mut records.iter().map(Record::part));
+        lost.retain(|part| {
+            *part != Part::Lesson && records.iter().all(|record| record.part() != *part)
+        });
+        lost.extend(lacks_lesson.then_some(Part::Lesson));
         Ok(Session { records, lost })
     }
 

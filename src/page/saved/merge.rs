@@ -45,7 +45,12 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                     }
                 }
             }
-            (Record::Preferences(_), Some(at)) if is_unchanged => mine.records[at] = record.clone(),
+            (Record::Lesson(_), _) | (Record::Results(_), None) => {
+                mine.records.push(record.clone())
+            }
+            (Record::Preferences(_) | Record::Results(_), Some(at)) if is_unchanged => {
+                mine.records[at] = record.clone()
+            }
             _ => {}
         }
     }

@@ -81,9 +81,8 @@ impl SavedRun {
 
 impl SavedLesson {
     fn restore(&self, own: Option<&Arc<Lesson>>) -> Option<Lecture> {
-        let lesson = own
-            .or_else(|| lessons::find(&self.id))
-            .filter(|it| !it.script.task.parts.is_empty())?;
+        let lesson =
+            lessons::find(&self.id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
         let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
         for (part, predicted) in (1..).zip(&self.predictions) {
             if let Some(choice) = predicted

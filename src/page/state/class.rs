@@ -1,16 +1,35 @@
 //! The class votes, the votes stand there, the run answers: one press each.
 
-use super::{Dialog, Notice, State};
+use super::{Dialog, Notice, State, course_link};
+use crate::engine::link;
 use crate::json;
-use crate::lessons::Lecture;
+use crate::lessons::plan::Slide;
+use crate::lessons::{self, Lecture};
 use crate::page::class::{Both, Class, Counted, Phase, Report, Shown, Stage};
+use crate::page::results::Tally;
 use crate::words::Lang;
+
+/// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
+const LONGEST_LINK: usize = 48 << 10;
 
 /// The question of a page, among all questions.
 fn question(lecture: &Lecture, page: usize) -> String {
     let lesson = lecture.lesson();
     let name = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
     format!("{name}/{page}")
+}
+
+fn tally(lecture: &Lecture, page: usize) -> Option<Tally> {
+    let at = page.checked_sub(1)?;
+    let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
+    Some(Tally {
+        question: question(lecture, page),
+        title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
+        asks: Both { en: en.text, zh: zh.text },
+        choices: en.choices.into_iter().zip(zh.choices).map(|(en, zh)| Both { en, zh }).collect(),
+        truth: lecture.truths(at),
+        votes: lecture.votes_at(at),
+    })
 }
 
 impl State {
@@ -25,6 +44,7 @@ impl State {
         let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
         Some(match self.stage {
             Stage::Begun if lecture.answer(self.lang).is_some() => Phase::Answered,
+            Stage::Begun if lecture.asks_apart() => Phase::Reading,
             _ if lecture.question(self.lang).is_none() => Phase::Reading,
             Stage::Counted => Phase::Counted,
             Stage::Begun | Stage::Asked => Phase::Open,
@@ -41,7 +61,7 @@ impl State {
             (asks.is_some(), answers.is_some(), it.votes().iter().sum())
         });
         self.stage = match (self.phase(), onward) {
-            (Some(Phase::Answered), true) if asks => Stage::Asked,
+            (Some(Phase::Answered | Phase::Reading), true) if asks => Stage::Asked,
             // Some clickers send two presses for one.
             (Some(Phase::Open), true) if votes == 0 && !is_told => {
                 self.notice = Some(Notice::Asking);
@@ -49,7 +69,7 @@ impl State {
             }
             (Some(Phase::Open), true) => Stage::Counted,
             (Some(Phase::Counted), false) => Stage::Asked,
-            (Some(Phase::Open), false) if answers => Stage::Begun,
+            (Some(Phase::Open), false) if answers || self.asks_apart() => Stage::Begun,
             (_, true) if self.is_at_end() => return self.open_next(),
             _ => return self.turn(onward),
         };
@@ -73,6 +93,23 @@ impl State {
         if let Some(page) = page.filter(|_| counts) {
             let at = self.at;
             self.runs[at].teach(|lecture| lecture.count_phones(page, votes));
+            self.note_votes(at, Some(page));
+        }
+    }
+
+    /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
+    pub(super) fn note_votes(&mut self, run: usize, page: Option<usize>) {
+        let Some(tally) =
+            self.runs[run].lecture().and_then(|it| tally(&it, page.unwrap_or(it.number())))
+        else {
+            return;
+        };
+        let has_votes = tally.votes.iter().any(|it| *it > 0);
+        match self.results.iter_mut().find(|it| it.question == tally.question) {
+            // To come back to a question takes no votes away.
+            _ if !has_votes => {}
+            Some(known) => *known = tally,
+            None => self.results.push(tally),
         }
     }
 
@@ -81,8 +118,15 @@ impl State {
         let phase = self.phase()?;
         let lecture = self.run().lecture()?;
         let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
+        let course =
+            Some(course_link(&self.plan, link::stored)).filter(|it| it.len() < LONGEST_LINK);
         let mut shown = Shown {
             phase,
+            course: if self.plan.lessons.is_empty() {
+                String::new()
+            } else {
+                course.unwrap_or_else(|| self.plan.link())
+            },
             link: lecture.link().unwrap_or_default(),
             title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
             text: Both::of(|lang| lecture.text(lang).join("\n")),
@@ -90,9 +134,28 @@ impl State {
             closed: self.class.as_ref().is_some_and(|class| class.closed),
             ..Shown::default()
         };
+        if let Some(slide) = self.slide() {
+            let title = Both::of(|lang| slide.title().say(lang).to_owned());
+            let advice = |lang| {
+                self.plan.lessons.iter().filter_map(move |id| Some(lessons::find(id)?.advice(lang)))
+            };
+            let text = Both::of(|lang| {
+                advice(lang).filter(|_| slide != Slide::Break).collect::<Vec<_>>().join("\n")
+            });
+            return Some(Shown {
+                phase: Phase::Reading,
+                link: String::new(),
+                title,
+                text,
+                ..shown
+            });
+        }
         match phase {
             Phase::Reading => return Some(shown),
             Phase::Open | Phase::Counted => {
+                if lecture.asks_apart() {
+                    shown.text = Both::of(|lang| lecture.key(lang, true).to_owned());
+                }
                 let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
                 [shown.asks.en, shown.asks.zh] =
                     [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));

@@ -59,6 +59,18 @@ pub(super) fn lesson(
     is_next: bool,
     act: &Callback<Act>,
 ) -> Html {
+    lesson_with(challenge(lang, lesson, act), lang, lesson, is_done, is_next, act)
+}
+
+/// Draws a lesson in a list, with further `tools` below it.
+pub(super) fn lesson_with(
+    tools: Html,
+    lang: Lang,
+    lesson: &'static Arc<Lesson>,
+    is_done: bool,
+    is_next: bool,
+    act: &Callback<Act>,
+) -> Html {
     let ui = Ui::of(lang);
     html! {
         <li>
@@ -69,7 +81,7 @@ pub(super) fn lesson(
                 </span>
                 <small>{ lesson.teaser(lang) }</small>
             </button>
-            { challenge(lang, lesson, act) }
+            { tools }
         </li>
     }
 }

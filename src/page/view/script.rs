@@ -7,13 +7,15 @@ use super::code::{CodeArea, select_line};
 use super::editor::OWN_WORKER;
 use super::on_click;
 use super::outline::Outline;
-use super::snippets::snippets;
+use super::snippets::{self, snippets};
 use super::sql::OWN_SQL;
 use crate::page::notice::Notice;
 use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
-use crate::page::state::{Act, Dialog, OpenRun};
-use crate::words::{Lang, Ui};
+use crate::page::state::{Act, CourseAct, Dialog, OpenRun};
+use crate::words::{Lang, Text, Ui};
+
+const KEEP: Text = Text::new("Keep under Lessons", "保存到课程列表");
 
 #[derive(Properties, PartialEq)]
 pub struct ScriptProps {
@@ -58,6 +60,12 @@ pub fn ScriptPanel(props: &ScriptProps) -> Html {
             }
         })
     };
+    let keep = {
+        let area = area.clone();
+        props.act.filter_reform(move |_: MouseEvent| {
+            Some(Act::Course(CourseAct::Keep(area.cast::<HtmlTextAreaElement>()?.value())))
+        })
+    };
     let reset = {
         let (act, troubles) = (props.act.clone(), troubles.clone());
         Callback::from(move |_: MouseEvent| {
@@ -74,6 +82,8 @@ pub fn ScriptPanel(props: &ScriptProps) -> Html {
         })
     };
     let text = props.draft.clone().unwrap_or_else(|| (*own).clone());
+    let entry = snippets::protocol(&text).unwrap_or(props.run.look().setup().entry);
+    let lines = use_memo(entry.id, |_| snippets::lines(entry));
     let marked: Vec<_> = troubles.iter().map(|it| (it.line, it.what.clone())).collect();
     html! {
         <div class="script">
@@ -91,9 +101,10 @@ pub fn ScriptPanel(props: &ScriptProps) -> Html {
                 }) }
             </ul></div>
             <Outline text={text} lang={props.lang} />
-            { snippets(props.lang, &area, &props.act) }
+            { snippets(props.lang, &lines, &area, &props.act) }
             <div class="buttons-row">
                 <button type="button" class="primary" onclick={apply}>{ ui.script_run }</button>
+                <button type="button" onclick={move |event| _ = keep.emit(event)}>{ KEEP.say(props.lang) }</button>
                 <button type="button" disabled={props.draft.is_none()} onclick={reset}>{ ui.script_reset }</button>
                 <button type="button" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Share)))}>{ ui.share }</button>
                 <button type="button" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Program)))}>{ OWN_WORKER.say(props.lang) }</button>

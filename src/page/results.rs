@@ -1,0 +1,139 @@
+//! What a class has answered, question by question.
+
+use serde::{Deserialize, Serialize};
+
+use super::class::Both;
+use crate::words::narrate::list;
+use crate::words::{Lang, Text};
+
+/// The votes on one question, by hand and by phone.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Tally {
+    /// Tells questions apart.
+    pub(crate) question: String,
+    pub(crate) title: Both,
+    pub(crate) asks: Both,
+    pub(crate) choices: Vec<Both>,
+    /// The places of the right choices; none in a poll.
+    pub(crate) truth: Vec<usize>,
+    pub(crate) votes: Vec<u32>,
+}
+
+pub(crate) const HEADS: [Text; 5] = [
+    Text::new("Lesson", "课程"),
+    Text::new("Question", "问题"),
+    Text::new("Right answer", "正确答案"),
+    Text::new("Votes", "票数"),
+    Text::new("Right, in %", "正确率（%）"),
+];
+
+impl Tally {
+    fn voters(&self) -> u64 {
+        self.votes.iter().map(|it| u64::from(*it)).sum()
+    }
+
+    /// Returns the percentage of right votes. A poll has none.
+    fn right(&self) -> Option<u64> {
+        let right: u64 =
+            self.truth.iter().filter_map(|at| self.votes.get(*at)).map(|it| u64::from(*it)).sum();
+        (100 * right + self.voters() / 2)
+            .checked_div(self.voters())
+            .filter(|_| !self.truth.is_empty())
+    }
+
+    /// Returns its cells under [`HEADS`].
+    pub(crate) fn row(&self, lang: Lang) -> [String; 5] {
+        let truth =
+            self.truth.iter().filter_map(|at| Some(self.choices.get(*at)?.say(lang).to_owned()));
+        [
+            self.title.say(lang).to_owned(),
+            self.asks.say(lang).to_owned(),
+            list(lang, &truth.collect::<Vec<_>>()),
+            self.voters().to_string(),
+            self.right().map(|it| it.to_string()).unwrap_or_default(),
+        ]
+    }
+}
+
+/// Lists the questions with the fewest right votes first, and polls last.
+pub(crate) fn hardest_first(results: &[Tally]) -> Vec<&Tally> {
+    let rank = |it: &Tally| it.right().unwrap_or(u64::MAX);
+    let mut sorted: Vec<&Tally> = Vec::new();
+    for tally in results {
+        sorted.insert(sorted.partition_point(|it| rank(it) <= rank(tally)), tally);
+    }
+    sorted
+}
+
+/// Writes a row for each question, with each choice and its votes at the end. The byte order mark is for Excel.
+pub(crate) fn csv(results: &[Tally], lang: Lang) -> String {
+    let most = results.iter().map(|it| it.choices.len()).max().unwrap_or(0);
+    let mut head: Vec<String> = HEADS.iter().map(|it| it.say(lang).to_owned()).collect();
+    for nth in 1..=most {
+        let pair = [Text::new("Choice", "选项"), HEADS[3]];
+        head.extend(pair.map(|it| format!("{} {nth}", it.say(lang))));
+    }
+    let mut text = String::from('\u{feff}') + &line(&head);
+    for tally in hardest_first(results) {
+        let mut row = tally.row(lang).to_vec();
+        for (choice, votes) in tally.choices.iter().zip(&tally.votes) {
+            row.extend([choice.say(lang).to_owned(), votes.to_string()]);
+        }
+        row.resize(head.len(), String::new());
+        text += &line(&row);
+    }
+    text
+}
+
+/// Writes a line of RFC 4180. A text that a spreadsheet would take for a formula gets an apostrophe before it.
+fn line(cells: &[String]) -> String {
+    let quoted = |cell: &String| {
+        let is_number =
+            cell.trim_start_matches('-').chars().all(|it| it.is_ascii_digit() || it == '.');
+        let is_formula =
+            cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+        format!(
+            "\"{}{}\"",
+            if is_formula && !is_number { "'" } else { "" },
+            cell.replace('"', "\"\"")
+        )
+    };
+    cells.iter().map(quoted).collect::<Vec<_>>().join(",") + "\r\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tally(asks: &str, choices: &[&str], truth: &[usize], votes: &[u32]) -> Tally {
+        let both = |text: &str| Both::of(|_| text.to_owned());
+        let (title, choices) = (both("Mine"), choices.iter().copied().map(both).collect());
+        Tally {
+            title,
+            asks: both(asks),
+            choices,
+            truth: truth.into(),
+            votes: votes.into(),
+            ..Tally::default()
+        }
+    }
+
+    #[test]
+    fn the_hardest_question_comes_first_and_text_stays_text() {
+        let results = [
+            tally("A poll", &["yes"], &[], &[3]),
+            tally("Easy, \"or\" not?", &["-50.00", "20.00"], &[0], &[2, 1]),
+            tally("=1+1", &["@home", "+2 days"], &[1], &[3, 1]),
+        ];
+        let text = csv(&results, Lang::En);
+        let rows: Vec<&str> = text.lines().skip(1).collect();
+        assert_eq!(
+            rows,
+            [
+                r#""Mine","'=1+1","'+2 days","4","25","'@home","3","'+2 days","1""#,
+                r#""Mine","Easy, ""or"" not?","-50.00","3","67","-50.00","2","20.00","1""#,
+                r#""Mine","A poll","","3","","yes","3","","""#,
+            ]
+        );
+    }
+}
