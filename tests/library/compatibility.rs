@@ -10,6 +10,8 @@ use faultline::protocols::actor::{Actor, Cx, Member, Message, Seen, System, scor
 use faultline::protocols::settings::{Knobs, Settings};
 use faultline::protocols::simulation::Simulation;
 use faultline::protocols::{Never, Role};
+use faultline::python::{self, Data, Paused, call};
+use faultline::services::redis::{Bytes, Calendar, Keyspace, Reply, Request, Value, lua};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Holder(NodeId);
@@ -75,4 +77,58 @@ fn outlasting_takes_settings_or_a_setup() {
     assert_eq!(Bounds::outlasting(&setup.settings), Span::s(100));
     assert_eq!(Bounds::outlasting(&setup), Span::s(100));
     assert_eq!(Bounds::outlasting(&Rc::new(setup)), Span::s(100));
+}
+
+fn keyspace_after(lines: &[&str]) -> Keyspace {
+    let (mut keyspace, mut calendar) = (Keyspace::default(), Calendar::default());
+    for line in lines {
+        assert!(!keyspace.execute(&mut calendar, &Request::words(line)).is_error(), "{line}");
+    }
+    keyspace
+}
+
+#[test]
+fn a_value_of_redis_has_three_variants_and_a_hash_holds_numbers() {
+    let keyspace = keyspace_after(&["SET a xy", "RPUSH b x y z", "HINCRBY c owner 4"]);
+    let sizes = keyspace.iter().map(|(_, value)| match value {
+        Value::String(text) => text.len() as i64,
+        Value::List(items) => items.len() as i64,
+        Value::Hash(fields) => fields.iter().map(|(_, number)| number).sum(),
+    });
+    assert_eq!(sizes.collect::<Vec<_>>(), [2, 3, 4]);
+    let counters: Option<&[(Bytes, i64)]> = keyspace.hash(b"c");
+    assert_eq!(counters, Some(&[("owner".into(), 4)][..]));
+}
+
+#[test]
+fn sets_and_hashes_of_texts_have_methods_of_their_own() {
+    let keyspace = keyspace_after(&["HSET h owner a", "SADD s y x"]);
+    assert_eq!(keyspace.fields(b"h"), Some(vec![("owner".into(), "a".into())]));
+    assert_eq!(keyspace.members(b"s"), Some(&["x".into(), "y".into()][..]));
+    assert_eq!((keyspace.hash(b"h"), keyspace.list(b"h"), keyspace.list(b"s")), (None, None, None));
+    assert_eq!(keyspace.iter().count(), keyspace.len());
+    let counters = keyspace_after(&["HSET h owner a n 1", "HDEL h owner"]);
+    assert_eq!(counters, keyspace_after(&["HINCRBY h n 1"]));
+}
+
+#[test]
+fn lua_answers_with_the_next_command_or_the_end() {
+    let next = |replies| {
+        let (script, none) = (Reply::bulk("return redis.call('ping')"), Reply::Array(Vec::new()));
+        let task = Reply::Array(vec![script, none.clone(), none, Reply::Array(replies)]);
+        let interpreter: lua::Interpreter = lua::answer;
+        interpreter(&task.to_resp()).unwrap()
+    };
+    assert_eq!(next(Vec::new()), b"*2\r\n:1\r\n*1\r\n$4\r\nping\r\n");
+    assert_eq!(next(vec![Reply::Integer(7)]), b"*2\r\n:0\r\n:7\r\n");
+}
+
+#[test]
+fn python_reads_what_it_writes_and_runs_an_order() {
+    let replies = [python::Reply::Value(Data::Int(42))];
+    let request = call::write_request("def pay(order): return order + 1", &replies);
+    let (text, replies) = call::read_request(&request).unwrap();
+    let paused = python::run(text, &replies);
+    assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Int(43))));
+    assert_eq!(Paused::read(&paused.write()), Some(paused));
 }

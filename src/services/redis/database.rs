@@ -5,6 +5,7 @@ use litemap::LiteMap;
 use super::bytes::{Bytes, Key};
 use super::deadlines::Deadlines;
 use super::effect::{Effect, Effects};
+use super::entry::Entry;
 use super::reply::Reply;
 use super::value::Value;
 
@@ -23,7 +24,7 @@ pub(super) enum Role {
 
 /// All access goes through here, so that no command sees an expired key.
 pub(super) struct Database<'a> {
-    values: &'a mut LiteMap<Key, Value>,
+    values: &'a mut LiteMap<Key, Entry>,
     deadlines: &'a mut dyn Deadlines,
     role: Role,
     effects: Effects,
@@ -35,7 +36,7 @@ pub(super) struct Database<'a> {
 
 impl<'a> Database<'a> {
     pub(super) fn new(
-        values: &'a mut LiteMap<Key, Value>,
+        values: &'a mut LiteMap<Key, Entry>,
         deadlines: &'a mut dyn Deadlines,
         role: Role,
     ) -> Self {
@@ -57,7 +58,7 @@ impl<'a> Database<'a> {
     }
 
     /// `None` if the key is missing or expired. A master removes an expired key (lazy expiry).
-    pub(super) fn lookup(&mut self, key: &Key) -> Option<Value> {
+    pub(super) fn lookup(&mut self, key: &Key) -> Option<Entry> {
         if self.role != Role::Replay && self.deadlines.remaining_ms(key) == Some(0) {
             if self.role == Role::Replica {
                 return None;
@@ -76,15 +77,15 @@ impl<'a> Database<'a> {
 
     /// The same for commands that work on strings only.
     pub(super) fn string(&mut self, key: &Key) -> Result<Option<Bytes>, Reply> {
-        match self.lookup(key) {
-            None => Ok(None),
+        let Some(entry) = self.lookup(key) else { return Ok(None) };
+        match entry.into_plain() {
             Some(Value::String(value)) => Ok(Some(value)),
-            Some(_) => Err(Reply::wrong_type()),
+            _ => Err(Reply::wrong_type()),
         }
     }
 
     /// Keeps the key's deadline.
-    pub(super) fn store(&mut self, key: &Key, value: impl Into<Value>) {
+    pub(super) fn store(&mut self, key: &Key, value: impl Into<Entry>) {
         self.changed = true;
         self.values.insert(key.clone(), value.into());
     }

@@ -4,20 +4,17 @@
 use super::bytes::{Bytes, Key};
 use super::commands::{Answer, Call};
 use super::database::Database;
+use super::entry::Entry;
 use super::generic::sum;
 use super::integer::{integer, parse_integer};
 use super::reply::Reply;
-use super::value::Value;
 
 type Fields = Vec<(Bytes, Bytes)>;
 
 /// A missing key is an empty hash.
 fn hash(database: &mut Database<'_>, key: &Key) -> Result<Fields, Reply> {
-    match database.lookup(key) {
-        None => Ok(Vec::new()),
-        Some(Value::Hash(fields)) => Ok(fields),
-        Some(_) => Err(Reply::wrong_type()),
-    }
+    let Some(entry) = database.lookup(key) else { return Ok(Vec::new()) };
+    entry.fields().ok_or_else(Reply::wrong_type)
 }
 
 fn value_of(fields: &Fields, field: &Bytes) -> Option<Bytes> {
@@ -39,7 +36,7 @@ fn put(database: &mut Database<'_>, key: &Key, pairs: &[Bytes]) -> Answer {
         }
     }
     let added = fields.len() - before;
-    database.store(key, Value::Hash(fields));
+    database.store(key, Entry::of_fields(fields));
     Ok(Reply::count(added))
 }
 
@@ -81,7 +78,7 @@ pub(super) fn hdel(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     if fields.is_empty() {
         database.remove(key);
     } else if removed > 0 {
-        database.store(key, Value::Hash(fields));
+        database.store(key, Entry::of_fields(fields));
     }
     Ok(Reply::count(removed))
 }

@@ -44,10 +44,10 @@ impl End {
 }
 
 fn list(database: &mut Database<'_>, key: &Key) -> Result<Option<Vec<Bytes>>, Reply> {
-    match database.lookup(key) {
-        None => Ok(None),
+    let Some(entry) = database.lookup(key) else { return Ok(None) };
+    match entry.into_plain() {
         Some(Value::List(items)) => Ok(Some(items)),
-        Some(_) => Err(Reply::wrong_type()),
+        _ => Err(Reply::wrong_type()),
     }
 }
 

@@ -3,16 +3,13 @@
 use super::bytes::{Bytes, Key};
 use super::commands::{Answer, Call};
 use super::database::Database;
+use super::entry::Entry;
 use super::reply::Reply;
-use super::value::Value;
 
 /// A missing key is an empty set.
 fn set(database: &mut Database<'_>, key: &Key) -> Result<Vec<Bytes>, Reply> {
-    match database.lookup(key) {
-        None => Ok(Vec::new()),
-        Some(Value::Set(members)) => Ok(members),
-        Some(_) => Err(Reply::wrong_type()),
-    }
+    let Some(entry) = database.lookup(key) else { return Ok(Vec::new()) };
+    entry.members().map(<[Bytes]>::to_vec).ok_or_else(Reply::wrong_type)
 }
 
 /// `SADD key member [member ...]` and `SREM key member [member ...]`: return how many came or went. The key goes with its
@@ -32,7 +29,7 @@ pub(super) fn change(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     if members.is_empty() {
         database.remove(key);
     } else if changed > 0 {
-        database.store(key, Value::Set(members));
+        database.store(key, Entry::of_members(members));
     }
     Ok(Reply::count(changed))
 }

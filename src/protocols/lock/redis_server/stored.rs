@@ -93,9 +93,9 @@ impl Dated for Stored {
 }
 
 pub(super) fn rows(keyspace: &Keyspace, left: impl Fn(&Key) -> Option<Span>) -> Vec<Row> {
-    let keys = keyspace.iter().map(|(key, value)| {
+    let keys = keyspace.shown().map(|(key, value)| {
         let expires = Text::new("{}, expires in {}", "{}，{}后过期");
-        let value = Phrase::from(value);
+        let value = Phrase::from(value.to_string());
         Row::new(
             key,
             match left(key) {

@@ -1,0 +1,115 @@
+//! A key's content as the keyspace stores it. [`Value`] is public and cannot gain variants, so the other types are
+//! lists with a mark.
+
+use std::fmt;
+use std::hash::{Hash, Hasher};
+
+use super::bytes::Bytes;
+use super::integer::parse_integer;
+use super::value::Value;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Entry {
+    value: Value,
+    meaning: Meaning,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Meaning {
+    Plain,
+    /// A hash with a value that is no integer. The list has each field, followed by its value.
+    Fields,
+    /// A set. The list is sorted.
+    Members,
+}
+
+impl Entry {
+    pub(super) fn of_fields(fields: Vec<(Bytes, Bytes)>) -> Entry {
+        let counters =
+            fields.iter().map(|(field, value)| Some((field.clone(), parse_integer(value)?)));
+        if let Some(counters) = counters.collect() {
+            return Value::Hash(counters).into();
+        }
+        let items = fields.into_iter().flat_map(<[Bytes; 2]>::from).collect();
+        Entry { value: Value::List(items), meaning: Meaning::Fields }
+    }
+
+    pub(super) fn of_members(sorted: Vec<Bytes>) -> Entry {
+        Entry { value: Value::List(sorted), meaning: Meaning::Members }
+    }
+
+    /// Shows a set, or a hash that holds more than counters, as a list.
+    pub(super) fn view(&self) -> &Value {
+        &self.value
+    }
+
+    /// Returns a string, a list, or a hash of counters.
+    pub(super) fn plain(&self) -> Option<&Value> {
+        (self.meaning == Meaning::Plain).then_some(&self.value)
+    }
+
+    pub(super) fn into_plain(self) -> Option<Value> {
+        (self.meaning == Meaning::Plain).then_some(self.value)
+    }
+
+    /// Lists the fields of any hash with their values, the oldest first.
+    pub(super) fn fields(&self) -> Option<Vec<(Bytes, Bytes)>> {
+        match (&self.value, self.meaning) {
+            (Value::Hash(counters), _) => {
+                Some(counters.iter().map(|(field, it)| (field.clone(), (*it).into())).collect())
+            }
+            (Value::List(items), Meaning::Fields) => {
+                Some(items.as_chunks::<2>().0.iter().cloned().map(Into::into).collect())
+            }
+            _ => None,
+        }
+    }
+
+    pub(super) fn members(&self) -> Option<&[Bytes]> {
+        match (&self.value, self.meaning) {
+            (Value::List(members), Meaning::Members) => Some(members),
+            _ => None,
+        }
+    }
+
+    /// Names the type as `TYPE` does.
+    pub(super) fn kind(&self) -> &'static str {
+        match self.meaning {
+            Meaning::Plain => self.value.kind(),
+            Meaning::Fields => "hash",
+            Meaning::Members => "set",
+        }
+    }
+}
+
+/// A plain entry hashes as its value, because links have fingerprints of those.
+impl Hash for Entry {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        // No string has these lengths.
+        match self.meaning {
+            Meaning::Plain => self.value.hash(hasher),
+            Meaning::Fields => (usize::MAX - 2, &self.value).hash(hasher),
+            Meaning::Members => (usize::MAX - 3, &self.value).hash(hasher),
+        }
+    }
+}
+
+impl From<Value> for Entry {
+    fn from(value: Value) -> Self {
+        Entry { value, meaning: Meaning::Plain }
+    }
+}
+
+impl From<Bytes> for Entry {
+    fn from(value: Bytes) -> Self {
+        Value::String(value).into()
+    }
+}
+
+impl fmt::Display for Entry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Some(fields) = self.fields() else { return self.value.fmt(f) };
+        let words = fields.iter().map(|(field, value)| format!("{field}={value}"));
+        f.write_str(&words.collect::<Vec<_>>().join(" "))
+    }
+}
