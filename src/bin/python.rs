@@ -13,16 +13,23 @@ mod interpreter {
     use faultline::page::view::python::{LUA, PYTHON};
     use faultline::python::{call, run};
     use faultline::services::redis::lua;
-    use js_sys::Reflect;
+    use js_sys::{Function, Reflect, Uint8Array};
     use wasm_bindgen::prelude::Closure;
+    use wasm_bindgen::{JsCast, JsValue};
+
+    fn run_lua(task: Vec<u8>, server: Function) -> Option<Vec<u8>> {
+        lua::answer_with(&task, &mut |command| {
+            let reply = server.call1(&JsValue::NULL, &Uint8Array::from(command));
+            Some(reply.ok()?.dyn_into::<Uint8Array>().ok()?.to_vec())
+        })
+    }
 
     pub(super) fn offer() {
         let answer = Closure::<dyn Fn(String) -> Option<String>>::new(|request: String| {
             let (program, replies) = call::read_request(&request)?;
             Some(run(program, &replies).write())
         });
-        let script =
-            Closure::<dyn Fn(Vec<u8>) -> Option<Vec<u8>>>::new(|task: Vec<u8>| lua::answer(&task));
+        let script = Closure::<dyn Fn(Vec<u8>, Function) -> Option<Vec<u8>>>::new(run_lua);
         for (name, function) in [(PYTHON, answer.into_js_value()), (LUA, script.into_js_value())] {
             // The global object takes any name.
             let _ = Reflect::set(&js_sys::global(), &name.into(), &function);

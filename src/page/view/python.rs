@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use js_sys::{Function, Reflect, Uint8Array};
+use wasm_bindgen::closure::ScopedClosure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
@@ -16,6 +17,7 @@ use crate::protocols::program::{self, Language};
 use crate::protocols::wallet;
 use crate::python::call::write_request;
 use crate::python::{Paused, Reply};
+use crate::services::redis::lua;
 
 /// The interpreters' functions, among the global ones.
 pub const PYTHON: &str = "runPython";
@@ -24,10 +26,8 @@ pub const SQL: &str = "readSql";
 
 /// Has programs and scripts run where this page or worker has the interpreters.
 pub fn connect() {
-    program::connect(run, |task| {
-        let answer = function(LUA)?.call1(&JsValue::NULL, &Uint8Array::from(task));
-        Some(answer.ok()?.dyn_into::<Uint8Array>().ok()?.to_vec())
-    });
+    program::connect(run, |task| run_lua(task, &mut |_| None));
+    lua::connect_runner(run_lua);
     wallet::connect(|text, engine| {
         // Of the two engines, the second is MySQL.
         let answer =
@@ -45,6 +45,13 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     let paused = answer.ok().and_then(|answer| Paused::read(&answer.as_string()?));
     // It has limits of its own, so only a browser with a tiny stack gets here.
     Some(paused.unwrap_or_else(|| Paused::dead("MemoryError: the browser stopped this program")))
+}
+
+fn run_lua(task: &[u8], server: &mut lua::Server<'_>) -> Option<Vec<u8>> {
+    let mut ask = |command: Vec<u8>| server(&command);
+    let ask = ScopedClosure::<dyn FnMut(Vec<u8>) -> Option<Vec<u8>>>::borrow_mut_aborting(&mut ask);
+    let answer = function(LUA)?.call2(&JsValue::NULL, &Uint8Array::from(task), ask.as_js_value());
+    Some(answer.ok()?.dyn_into::<Uint8Array>().ok()?.to_vec())
 }
 
 /// `then` gets whether it is there.

@@ -32,6 +32,7 @@ pub(super) struct Database<'a> {
     changed: bool,
     /// How to replicate the command, if not as it came.
     propagated_as: Option<Effect>,
+    weight_read: usize,
 }
 
 impl<'a> Database<'a> {
@@ -41,7 +42,15 @@ impl<'a> Database<'a> {
         role: Role,
     ) -> Self {
         let effects = Effects::default();
-        Self { values, deadlines, role, effects, changed: false, propagated_as: None }
+        Self {
+            values,
+            deadlines,
+            role,
+            effects,
+            changed: false,
+            propagated_as: None,
+            weight_read: 0,
+        }
     }
 
     pub(super) fn role(&self) -> Role {
@@ -68,7 +77,14 @@ impl<'a> Database<'a> {
             }
             self.deadlines.clear(key);
         }
-        self.values.get(key).cloned()
+        let entry = self.values.get(key)?;
+        self.weight_read = self.weight_read.wrapping_add(entry.weight());
+        Some(entry.clone())
+    }
+
+    /// Sums up the [weights](Entry::weight) of all that was looked up. A command copies each value that it works on.
+    pub(super) fn weight_read(&self) -> usize {
+        self.weight_read
     }
 
     pub(super) fn contains(&mut self, key: &Key) -> bool {

@@ -72,6 +72,16 @@ impl Entry {
         }
     }
 
+    /// Estimates the work of copying it, in items of a list.
+    pub(super) fn weight(&self) -> usize {
+        match &self.value {
+            Value::String(text) => text.len() / 256,
+            Value::List(items) => items.len(),
+            // Each number is turned into text and back.
+            Value::Hash(counters) => 8 * counters.len(),
+        }
+    }
+
     /// Names the type as `TYPE` does.
     pub(super) fn kind(&self) -> &'static str {
         match self.meaning {

@@ -9,7 +9,7 @@ use super::super::bytes::Bytes;
 use super::super::reply::{Reply, one_line};
 use super::super::sha1::sha1_hex;
 use super::meter::{Meter, exceeds};
-use super::{Next, Task, size, whole};
+use super::{Ask, Next, Task, size, whole};
 
 const PRICES: &str = include_str!("prices.lua");
 const PRELUDE: &str = include_str!("prelude.lua");
@@ -20,15 +20,26 @@ const FORMAT: &str = "format";
 /// How deeply the tables of a result may be nested.
 const DEEPEST: usize = 10;
 
-/// The replies that a script has had, the next one last.
-type Replies = Rc<RefCell<Vec<Reply>>>;
+/// The source of replies: first those that the script has had, then the server.
+type Replies<'a> = RefCell<&'a mut Ask<'a>>;
 
-/// Runs a script from its start to the first command that has no reply yet.
-pub(super) fn run(task: &Task) -> Next {
+/// Runs a script from its start to its end, or to the first command that gets no reply.
+pub(super) fn run(task: &Task, ask: &mut Ask<'_>) -> Next {
+    let mut earlier = task.replies.iter().cloned();
+    let mut ask = |command: &[Bytes]| earlier.next().or_else(|| ask(command));
+    let replies: Replies<'_> = RefCell::new(&mut ask);
     let run = || {
         let lua = Lua::try_new_versioned(LuaVersion::V51)?;
         let (meter, _probes) = Meter::install(&lua, &task.text)?;
-        let ended = interpret(&lua, &meter, task);
+        let ended = lua.scope(|scope| {
+            let [call, pcall] = [true, false].map(|raises| {
+                let (meter, replies) = (&meter, &replies);
+                scope.create_function(&lua, move |lua, words: Variadic<Value>| {
+                    call(lua, meter, replies, &words, raises)
+                })
+            });
+            interpret(&lua, &meter, task, [call?, pcall?])
+        });
         meter.stopped_for().map_or_else(|| ended.map(Next::Ends), Ok)
     };
     run().unwrap_or_else(|error| {
@@ -36,7 +47,7 @@ pub(super) fn run(task: &Task) -> Next {
     })
 }
 
-fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task) -> Result<Reply> {
+fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task, callers: [Function; 2]) -> Result<Reply> {
     meter.pass(lua, task.text.len())?;
     let script = match lua.load(&task.text[..]).set_name("@user_script").into_function() {
         Ok(script) => script,
@@ -45,7 +56,7 @@ fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task) -> Result<Reply> {
         }
     };
     set_prices(lua, meter)?;
-    let start = prelude(lua, meter, task)?;
+    let start = prelude(lua, meter, callers)?;
     meter.begin(lua)?;
     let [keys, arguments] = [&task.keys, &task.arguments].map(|all| {
         let all = super::texts(all);
@@ -65,15 +76,17 @@ fn set_prices(lua: &Lua, meter: &Rc<Meter>) -> Result<()> {
     let spend = lua.create_function(move |lua, steps: f64| spending.spend(lua, steps as u64))?;
     let reserve = lua.create_function(move |lua, bytes: f64| reserving.reserve(lua, bytes))?;
     let exceed = stopper(lua, meter, exceeds)?;
-    lua.load(PRICES).set_name("=redis").into_function()?.call((spend, reserve, exceed))
+    let compiling = Rc::clone(meter);
+    let compile =
+        lua.create_function(move |lua, text: LuaString| compiling.compile(lua, &text.as_bytes()?))?;
+    let given = Variadic::from(vec![spend, reserve, exceed, compile]);
+    lua.load(PRICES).set_name("=redis").into_function()?.call(given)
 }
 
 /// Prepares the globals, and returns the function that runs a script among them.
-fn prelude(lua: &Lua, meter: &Rc<Meter>, task: &Task) -> Result<Function> {
-    let replies = Rc::new(RefCell::new(task.replies.iter().rev().cloned().collect()));
-    let [call, pcall] = [true, false].map(|raises| caller(lua, meter, &replies, raises));
+fn prelude(lua: &Lua, meter: &Rc<Meter>, [call, pcall]: [Function; 2]) -> Result<Function> {
     let hash = lua.create_function(|_, text: LuaString| Ok(sha1_hex(&text.as_bytes()?)))?;
-    let given = vec![call?, pcall?, hash, stopper(lua, meter, Reply::not_modelled)?];
+    let given = vec![call, pcall, hash, stopper(lua, meter, Reply::not_modelled)?];
     lua.load(PRELUDE).set_name("=redis").into_function()?.call(Variadic::from(given))
 }
 
@@ -94,31 +107,31 @@ fn located(task: &Task, problem: &Table) -> Result<Reply> {
     Ok(Reply::Error(one_line(&[&text.as_bytes()?[..], place.as_bytes()].concat())))
 }
 
-/// `redis.call`, which raises errors, or `redis.pcall`.
-fn caller(lua: &Lua, meter: &Rc<Meter>, replies: &Replies, raises: bool) -> Result<Function> {
-    let (meter, replies) = (Rc::clone(meter), Rc::clone(replies));
-    lua.create_function(move |lua, words: Variadic<Value>| {
-        let words = words.iter().map(|value| word(lua, &meter, value));
-        let answer = match words.collect::<Result<Option<Vec<_>>>>()? {
-            None => Reply::error("Lua redis lib command arguments must be strings or integers"),
-            Some(command) if command.is_empty() => {
-                Reply::error("Please specify at least one argument for this redis lib call")
-            }
-            Some(command) => {
-                let Some(reply) = replies.borrow_mut().pop() else {
-                    return meter.stop(lua, Next::Asks(command));
-                };
-                meter.replay(lua)?;
-                reply
-            }
-        };
-        meter.pass(lua, size(&answer))?;
-        let value = value(lua, &answer)?;
-        if raises && answer.is_error() {
-            return lua.globals().raw_get::<_, Function>("error")?.call(value);
+/// Runs `redis.call`, which raises errors, or `redis.pcall`.
+fn call(
+    lua: &Lua,
+    meter: &Meter,
+    replies: &Replies<'_>,
+    words: &[Value],
+    raises: bool,
+) -> Result<Value> {
+    let words = words.iter().map(|value| word(lua, meter, value));
+    let answer = match words.collect::<Result<Option<Vec<_>>>>()? {
+        None => Reply::error("Lua redis lib command arguments must be strings or integers"),
+        Some(command) if command.is_empty() => {
+            Reply::error("Please specify at least one argument for this redis lib call")
         }
-        Ok(value)
-    })
+        Some(command) => match replies.borrow_mut()(&command) {
+            Some(reply) => reply,
+            None => return meter.stop(lua, Next::Asks(command)),
+        },
+    };
+    meter.pass(lua, size(&answer))?;
+    let value = value(lua, &answer)?;
+    if raises && answer.is_error() {
+        return lua.globals().raw_get::<_, Function>("error")?.call(value);
+    }
+    Ok(value)
 }
 
 /// A word of a command; `None` if the value cannot be one.

@@ -1,7 +1,7 @@
 //! The budget of a script, so that none freezes its caller or takes its memory.
 //!
-//! One instruction can copy or compare a long string, so each costs more the more memory the script holds. That also pays
-//! for most functions of the library; `prices.lua` charges for the others.
+//! One instruction can copy or compare a long string, so each costs more the larger the script's largest value may be. That
+//! also pays for most functions of the library; `prices.lua` charges for the others.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -13,15 +13,15 @@ use omnilua::{
 use super::super::reply::Reply;
 use super::Next;
 
-/// Over all runs of a script: one for each command that it calls, and the last.
 const MOST_STEPS: u64 = 5_000_000;
-/// The cost of a new interpreter.
-const STEPS_TO_START: u64 = 12_000;
-/// The cost of an instruction or a call, and what each KB that the script holds adds to it.
+/// The cost of an instruction or a call, and what each KB of the largest value adds to it.
 const STEPS_PER_INSTRUCTION: f64 = 20.0;
-const STEPS_PER_HELD_KB: f64 = 2.0;
+const STEPS_PER_KB: f64 = 4.0;
 /// The cost of a value that passes between Lua and Redis. Each of its bytes costs one more step.
 const STEPS_PER_VALUE: u64 = 40;
+/// The cost of `load` and `loadstring`, and what each byte of the text adds at least.
+const STEPS_TO_COMPILE: u64 = 500;
+const STEPS_PER_COMPILED_BYTE: u64 = 8;
 const MOST_BYTES: usize = 4 << 20;
 /// The most that one instruction may allocate before the limit on memory is checked again.
 const MOST_BYTES_AT_ONCE: usize = 48 << 20;
@@ -38,23 +38,49 @@ pub(super) struct Probes {
     getlocal: Function,
 }
 
-/// Counts the work of one run of a script, and stops it.
+/// An upper bound on the size of a script's largest value.
+///
+/// While no garbage is collected, no value is larger than the most that the heap grew in one instruction. From half the limit
+/// on memory, garbage is collected, and the bound is all that the script holds.
+struct Heap {
+    kb_at_first: f64,
+    last_kb: Cell<f64>,
+    /// `None` once garbage is collected.
+    largest_growth: Cell<Option<f64>>,
+}
+
+impl Heap {
+    fn new(kb: f64) -> Heap {
+        Heap { kb_at_first: kb, last_kb: Cell::new(kb), largest_growth: Cell::new(Some(0.0)) }
+    }
+
+    fn largest_kb(&self, collectgarbage: &Function, most_bytes: usize) -> Result<f64> {
+        let kb: f64 = collectgarbage.call("count")?;
+        let growth = kb - self.last_kb.replace(kb);
+        if let Some(largest) = self.largest_growth.take() {
+            if kb < (most_bytes / 2 / 1024) as f64 {
+                self.largest_growth.set(Some(largest.max(growth)));
+                return Ok(largest.max(growth));
+            }
+            collectgarbage.call::<_, ()>("restart")?;
+        }
+        Ok((kb - self.kb_at_first).max(0.0))
+    }
+}
+
+/// Counts the work of a script, and stops it.
 pub(super) struct Meter {
     probes: Weak<Probes>,
-    most_bytes: usize,
-    /// The steps of this run that the sandbox does not count.
+    most_bytes: Cell<usize>,
+    /// The steps that the sandbox does not count.
     extra: Cell<u64>,
-    /// The steps of the runs before.
-    earlier: Cell<u64>,
     stopped_for: RefCell<Option<Next>>,
 }
 
 impl Meter {
     /// Limits the interpreter. The meter works for as long as the probes are kept.
     pub(super) fn install(lua: &Lua, text: &[u8]) -> Result<(Rc<Self>, Rc<Probes>)> {
-        // One instruction joins all strings of `a .. b .. c`, and Lua takes at most 200 of them.
-        let joins = text.windows(2).filter(|pair| pair == b"..").count().min(200);
-        let most_bytes = MOST_BYTES.min(MOST_BYTES_AT_ONCE / (joins + 1));
+        let most_bytes = most_bytes(text);
         let debug: Table = lua.globals().raw_get("debug")?;
         let probes = Rc::new(Probes {
             sandbox: limit(lua, MOST_STEPS, most_bytes)?,
@@ -64,9 +90,8 @@ impl Meter {
         });
         let meter = Self {
             probes: Rc::downgrade(&probes),
-            most_bytes,
-            extra: Cell::new(STEPS_TO_START),
-            earlier: Cell::new(0),
+            most_bytes: Cell::new(most_bytes),
+            extra: Cell::new(0),
             stopped_for: RefCell::new(None),
         };
         Ok((Rc::new(meter), probes))
@@ -74,20 +99,21 @@ impl Meter {
 
     /// From now on, charges for each instruction and call.
     pub(super) fn begin(self: &Rc<Self>, lua: &Lua) -> Result<()> {
-        let (meter, kb_at_first) = (Rc::clone(self), lua.gc().count()?);
+        lua.gc().stop()?;
+        let (meter, heap) = (Rc::clone(self), Heap::new(lua.gc().count()?));
         let hook = lua.create_function(move |lua, event: LuaString| {
             // An error in a hook corrupts the interpreter. After `stop`, the next instruction fails by itself.
-            let _ = meter.charge(lua, &event, kb_at_first);
+            let _ = meter.charge(lua, &event, &heap);
             Ok(())
         })?;
         let debug: Table = lua.globals().raw_get("debug")?;
         debug.raw_get::<_, Function>("sethook")?.call((hook, "c", 1))
     }
 
-    fn charge(&self, lua: &Lua, event: &LuaString, kb_at_first: f64) -> Result<()> {
+    fn charge(&self, lua: &Lua, event: &LuaString, heap: &Heap) -> Result<()> {
         let Some(probes) = self.probes.upgrade() else { return Ok(()) };
-        let held_kb = (probes.collectgarbage.call::<_, f64>("count")? - kb_at_first).max(0.0);
-        self.spend(lua, (STEPS_PER_INSTRUCTION + held_kb * STEPS_PER_HELD_KB) as u64)?;
+        let largest_kb = heap.largest_kb(&probes.collectgarbage, self.most_bytes.get())?;
+        self.spend(lua, (STEPS_PER_INSTRUCTION + largest_kb * STEPS_PER_KB) as u64)?;
         if event.as_bytes()? != b"call" {
             return Ok(());
         }
@@ -104,7 +130,7 @@ impl Meter {
 
     pub(super) fn spend(&self, lua: &Lua, steps: u64) -> Result<()> {
         self.extra.set(self.extra.get().saturating_add(steps));
-        if self.steps().saturating_add(self.earlier.get()) > MOST_STEPS {
+        if self.steps() > MOST_STEPS {
             return self.stop(lua, Next::Ends(too_many_steps()));
         }
         Ok(())
@@ -115,17 +141,26 @@ impl Meter {
         self.spend(lua, STEPS_PER_VALUE + bytes as u64)
     }
 
-    /// Charges for the earlier run that ended here, at a command that had no reply then.
-    pub(super) fn replay(&self, lua: &Lua) -> Result<()> {
-        self.earlier.set(self.earlier.get().saturating_add(self.steps()));
-        self.spend(lua, 0)
+    /// Charges for a text that the script compiles, and lowers the limit on memory if the text needs that.
+    pub(super) fn compile(&self, lua: &Lua, text: &[u8]) -> Result<()> {
+        // The compiler walks its list of jumps for each `or` and `elseif`, so its time can grow with the square.
+        let bytes = text.len() as u64;
+        self.spend(lua, STEPS_TO_COMPILE + bytes * (STEPS_PER_COMPILED_BYTE + bytes / 1024))?;
+        let most_bytes = most_bytes(text);
+        if most_bytes < self.most_bytes.get() {
+            self.most_bytes.set(most_bytes);
+            // A new limit makes the sandbox count from zero.
+            self.extra.set(self.steps());
+            limit(lua, MOST_STEPS, most_bytes)?;
+        }
+        Ok(())
     }
 
     /// Ends the run with `next`. Always fails, and no `pcall` can catch that.
     pub(super) fn stop<T>(&self, lua: &Lua, next: Next) -> Result<T> {
         let first = self.stopped_for().unwrap_or(next);
         self.stopped_for.replace(Some(first));
-        limit(lua, 0, self.most_bytes)?;
+        limit(lua, 0, self.most_bytes.get())?;
         Err(LuaError::runtime(format_args!("stopped")).into())
     }
 
@@ -141,7 +176,7 @@ impl Meter {
 
     /// Stops the run unless a string of this length is within the limit.
     pub(super) fn reserve(&self, lua: &Lua, bytes: f64) -> Result<()> {
-        if bytes > self.most_bytes as f64 {
+        if bytes > self.most_bytes.get() as f64 {
             return self.stop(lua, Next::Ends(self.too_much_memory()));
         }
         Ok(())
@@ -153,8 +188,15 @@ impl Meter {
     }
 
     fn too_much_memory(&self) -> Reply {
-        exceeds(&format!("takes over {} KB of memory", self.most_bytes >> 10))
+        exceeds(&format!("takes over {} KB of memory", self.most_bytes.get() >> 10))
     }
+}
+
+/// Finds the limit on memory for a script with this text. One instruction joins all strings of `a .. b .. c`, and Lua takes
+/// at most 200 of them.
+fn most_bytes(text: &[u8]) -> usize {
+    let joins = text.windows(2).filter(|pair| pair == b"..").count().min(200);
+    MOST_BYTES.min(MOST_BYTES_AT_ONCE / (joins + 1))
 }
 
 /// The gap for a script that does `what`.

@@ -1,7 +1,8 @@
 //! Scripts in Lua, whatever they say.
 //!
-//! A script runs from its start, with the replies that its commands have had, up to the next one without a reply. So the
-//! interpreter needs no access to the keys. A browser loads it only for those who bring a program.
+//! The interpreter has no access to the keys: it asks for the reply to each command. A browser loads it only for those who
+//! bring a program. A search runs the same scripts again and again, so the first commands are remembered; where that memory
+//! ends, the script runs once, from its start and with the replies that it has had.
 
 mod interpreter;
 mod meter;
@@ -18,10 +19,26 @@ use super::database::Database;
 use super::reply::Reply;
 use super::resp::parse_reply;
 
-/// Of all replies that a script gets. They are copied for each run.
-const MOST_REPLY_BYTES: usize = 1 << 20;
+/// Of all replies that a script gets.
+const MOST_REPLY_BYTES: usize = 4 << 20;
+/// Of all commands of a script, in the unit of [`Database::weight_read`].
+const MOST_WEIGHT: usize = 300_000_000;
+/// The weight of copying an item, where comparing it with a word of the command weighs 1.
+const WEIGHT_TO_COPY: usize = 16;
+/// An [`Interpreter`] begins the script anew for each command.
+const MOST_RUNS: usize = 1_000;
+
+/// The limits of what is remembered: in bytes, replies, and entries.
+const LONGEST_KNOWN: usize = 4_000;
+const MOST_KNOWN_REPLIES: usize = 32;
+const MOST_KNOWN: usize = 1_000;
+
+thread_local! {
+    static KNOWN: RefCell<HashMap<Vec<u8>, Next>> = RefCell::default();
+}
 
 /// A script and the replies that it has had.
+#[derive(Clone)]
 struct Task {
     text: Bytes,
     keys: Vec<Bytes>,
@@ -39,15 +56,37 @@ enum Next {
 /// Takes a script and the replies that it has had, and returns the command that comes next, or the end. Both are RESP.
 pub type Interpreter = fn(&[u8]) -> Option<Vec<u8>>;
 
+/// A function that answers a command, both in RESP. `None` stops the script.
+pub type Server<'a> = dyn FnMut(&[u8]) -> Option<Vec<u8>> + 'a;
+
+/// An [`Interpreter`] that asks a server for further replies, and so runs a script only once.
+pub type Runner = fn(&[u8], &mut Server<'_>) -> Option<Vec<u8>>;
+
+/// A [`Server`] without the encoding.
+type Ask<'a> = dyn FnMut(&[Bytes]) -> Option<Reply> + 'a;
+
 static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
+static RUNNER: OnceLock<Runner> = OnceLock::new();
 
 /// Where the interpreter is not part of this program.
 pub fn connect(interpreter: Interpreter) {
     let _ = INTERPRETER.set(interpreter);
 }
 
+/// Has `runner` run all scripts in place of the function given to [`connect`].
+pub fn connect_runner(runner: Runner) {
+    let _ = RUNNER.set(runner);
+}
+
+/// Runs a script as an [`Interpreter`].
 pub fn answer(task: &[u8]) -> Option<Vec<u8>> {
-    Some(interpreter::run(&Task::read(task)?).write())
+    answer_with(task, &mut |_| None)
+}
+
+/// Runs a script as a [`Runner`].
+pub fn answer_with(task: &[u8], server: &mut Server<'_>) -> Option<Vec<u8>> {
+    let mut ask = |command: &[Bytes]| read(&server(&texts(command).to_resp())?);
+    Some(interpreter::run(&Task::read(task)?, &mut ask).write())
 }
 
 pub(super) fn run(
@@ -58,26 +97,62 @@ pub(super) fn run(
 ) -> Answer {
     refuse_flags(text)?;
     let (keys, arguments) = (keys.to_vec(), arguments.to_vec());
-    let mut task = Task { text: text.clone(), keys, arguments, replies: Vec::new() };
-    let mut reply_bytes = 0;
-    // Every run costs steps, so the meter ends this loop.
-    loop {
-        match task.next() {
-            Next::Asks(command) => {
-                let answer = commands::run_in_script(database, &command);
-                let reply = answer.unwrap_or_else(|error| error);
-                if reply.gap().is_some() {
-                    return Err(reply);
-                }
-                reply_bytes = size(&reply).saturating_add(reply_bytes);
-                if reply_bytes > MOST_REPLY_BYTES {
-                    return Err(Reply::too_much("this script reads over 1 MB"));
-                }
-                task.replies.push(reply);
-            }
+    let task = Task { text: text.clone(), keys, arguments, replies: Vec::new() };
+    let mut running = Running { database, task, reply_bytes: 0, weight: 0, gap: None };
+    for _ in 0..=MOST_RUNS {
+        match running.next()? {
+            Next::Asks(command) => drop(running.perform(&command)?),
             Next::Ends(error @ Reply::Error(_)) => return Err(error),
             Next::Ends(reply) => return Ok(reply),
         }
+    }
+    Err(Reply::too_much("this script has over 1,000 commands"))
+}
+
+/// The side of Redis in a running script. The interpreter counts its own work, and this counts that of the commands.
+struct Running<'a, 'd> {
+    database: &'a mut Database<'d>,
+    task: Task,
+    reply_bytes: usize,
+    weight: usize,
+    /// The gap that a command has met.
+    gap: Option<Reply>,
+}
+
+impl Running<'_, '_> {
+    /// Looks up what comes next, or else runs the script. Fails with a gap.
+    fn next(&mut self) -> Result<Next, Reply> {
+        if let Some(next) = self.task.known() {
+            return Ok(next);
+        }
+        let next = self.task.clone().run(&mut |command| {
+            self.task.remember(|| Next::Asks(command.to_vec()));
+            self.perform(command).map_err(|gap| self.gap = Some(gap)).ok()
+        });
+        self.gap.take().map_or(Ok(()), Err)?;
+        self.task.remember(|| next.clone());
+        Ok(next)
+    }
+
+    /// Runs a command, and notes its reply. Fails with a gap.
+    fn perform(&mut self, command: &[Bytes]) -> Answer {
+        let before = self.database.weight_read();
+        let reply = commands::run_in_script(self.database, command).unwrap_or_else(|error| error);
+        if reply.gap().is_some() {
+            return Err(reply);
+        }
+        let read = self.database.weight_read().wrapping_sub(before);
+        self.weight =
+            self.weight.saturating_add(read.saturating_mul(WEIGHT_TO_COPY + command.len()));
+        if self.weight > MOST_WEIGHT {
+            return Err(Reply::too_much("this script works on large values too often"));
+        }
+        self.reply_bytes = size(&reply).saturating_add(self.reply_bytes);
+        if self.reply_bytes > MOST_REPLY_BYTES {
+            return Err(Reply::too_much("this script reads over 4 MB"));
+        }
+        self.task.replies.push(reply.clone());
+        Ok(reply)
     }
 }
 
@@ -94,7 +169,10 @@ fn size(reply: &Reply) -> usize {
 pub(super) fn compile(text: &Bytes) -> Result<(), Reply> {
     refuse_flags(text)?;
     let text = [b"do return end ", &text[..]].concat().into();
-    match (Task { text, keys: Vec::new(), arguments: Vec::new(), replies: Vec::new() }).next() {
+    let task = Task { text, keys: Vec::new(), arguments: Vec::new(), replies: Vec::new() };
+    let next = task.known().unwrap_or_else(|| task.run(&mut |_| None));
+    task.remember(|| next.clone());
+    match next {
         Next::Ends(error @ Reply::Error(_)) => Err(error),
         _ => Ok(()),
     }
@@ -113,42 +191,42 @@ pub(super) fn whole(number: f64) -> i64 {
 }
 
 impl Task {
-    fn next(&self) -> Next {
-        /// In bytes. A search asks the same short things again and again; what is longer is not kept.
-        const LONGEST: usize = 4_000;
-        const MOST_KNOWN: usize = 1_000;
-        thread_local! {
-            static KNOWN: RefCell<HashMap<Vec<u8>, Next>> = RefCell::default();
-        }
-        let request = self.write();
-        if request.len() > LONGEST {
-            return self.find_next(&request);
-        }
+    /// Returns its key in [`KNOWN`], unless it is too long to be remembered.
+    fn key(&self) -> Option<Vec<u8>> {
+        let key = (self.replies.len() <= MOST_KNOWN_REPLIES).then(|| self.write())?;
+        (key.len() <= LONGEST_KNOWN).then_some(key)
+    }
+
+    fn known(&self) -> Option<Next> {
+        KNOWN.with_borrow(|known| known.get(&self.key()?).cloned())
+    }
+
+    fn remember(&self, next: impl Fn() -> Next) {
+        let Some(key) = self.key().filter(|_| next().write().len() <= LONGEST_KNOWN) else {
+            return;
+        };
         KNOWN.with_borrow_mut(|known| {
-            if let Some(next) = known.get(&request) {
-                return next.clone();
-            }
             if known.len() >= MOST_KNOWN {
                 known.clear();
             }
-            let next = self.find_next(&request);
-            if next.clone().write().len() <= LONGEST {
-                known.insert(request, next.clone());
-            }
-            next
-        })
+            known.insert(key, next());
+        });
     }
 
     #[cfg(not(target_arch = "wasm32"))]
-    fn find_next(&self, _: &[u8]) -> Next {
-        interpreter::run(self)
+    fn run(&self, ask: &mut Ask<'_>) -> Next {
+        interpreter::run(self, ask)
     }
 
     #[cfg(target_arch = "wasm32")]
-    fn find_next(&self, request: &[u8]) -> Next {
-        let answer = INTERPRETER.get().and_then(|interpreter| Next::read(&interpreter(request)?));
-        let stopped = || Reply::too_much("this script exhausts the browser");
-        answer.unwrap_or_else(|| Next::Ends(stopped()))
+    fn run(&self, ask: &mut Ask<'_>) -> Next {
+        let mut server = |command: &[u8]| Some(ask(&read_texts(&read(command)?)?)?.to_resp());
+        let answer = match RUNNER.get() {
+            Some(runner) => runner(&self.write(), &mut server),
+            None => INTERPRETER.get().and_then(|interpreter| interpreter(&self.write())),
+        };
+        let stopped = || Next::Ends(Reply::too_much("this script exhausts the browser"));
+        answer.and_then(|answer| Next::read(&answer)).unwrap_or_else(stopped)
     }
 
     fn write(&self) -> Vec<u8> {
@@ -158,7 +236,7 @@ impl Task {
     }
 
     fn read(bytes: &[u8]) -> Option<Task> {
-        let Reply::Array(parts) = parse_reply(bytes).ok()??.0 else { return None };
+        let Reply::Array(parts) = read(bytes)? else { return None };
         let [Reply::Bulk(Some(text)), keys, arguments, Reply::Array(replies)] = &parts[..] else {
             return None;
         };
@@ -178,13 +256,17 @@ impl Next {
 
     #[cfg(target_arch = "wasm32")]
     fn read(bytes: &[u8]) -> Option<Next> {
-        let Reply::Array(parts) = parse_reply(bytes).ok()??.0 else { return None };
+        let Reply::Array(parts) = read(bytes)? else { return None };
         Some(match &parts[..] {
             [Reply::Integer(1), command] => Next::Asks(read_texts(command)?),
             [_, reply] => Next::Ends(reply.clone()),
             _ => return None,
         })
     }
+}
+
+fn read(resp: &[u8]) -> Option<Reply> {
+    Some(parse_reply(resp).ok()??.0)
 }
 
 fn texts(all: &[Bytes]) -> Reply {

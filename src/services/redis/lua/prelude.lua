@@ -55,6 +55,14 @@ for _, name in ipairs({
 }) do
   globals[name] = _G[name]
 end
+for _, name in ipairs({ "load", "loadstring" }) do
+  local make = _G[name]
+  globals[name] = function(...)
+    local made, why = make(...)
+    if made then return setfenv(made, globals._G) end
+    return nil, why
+  end
+end
 math.random, math.randomseed = nil, nil
 globals.math = sealed(math, lacking("math.", "random randomseed"))
 globals.string, globals.table = sealed(string), sealed(table)
@@ -62,7 +70,7 @@ for _, name in ipairs({ "bit", "cjson", "cmsgpack", "coroutine", "struct" }) do
   globals[name] = sealed({}, function(field) refuse(name .. "." .. field) end)
 end
 
-local refuse_global = lacking("", "_VERSION collectgarbage gcinfo load loadstring")
+local refuse_global = lacking("", "_VERSION collectgarbage gcinfo")
 local function on_missing_global(name)
   refuse_global(name)
   error("Script attempted to access nonexistent global variable '" .. name .. "'", 3)

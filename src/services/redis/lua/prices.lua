@@ -1,6 +1,6 @@
--- Charges in advance for those functions of Lua's library whose work is not bounded by the memory that a script holds.
+-- Charges in advance for those functions of Lua's library whose work is not bounded by the size of a script's largest value.
 -- The steps are those of `meter.rs`.
-local spend, reserve, exceed = ...
+local spend, reserve, exceed, compile = ...
 local find, gsub = string.find, string.gsub
 
 --- A step of matching a pattern may read this many bytes.
@@ -109,4 +109,39 @@ function string.gsub(text, pattern, by, most)
     reserve(length(by) * (4 * matches + (has_captures and length(text) or 0)))
   end
   return finish("gsub", pcall(gsub, text, pattern, paid, most))
+end
+
+local free_loadstring, concat = loadstring, table.concat
+local function load_text(text, name)
+  compile(text)
+  -- Redis reads no bytecode. After a space, it is text with a wrong first letter.
+  return free_loadstring(find(text, "^\27") and " " .. text or text, name)
+end
+
+function loadstring(...)
+  local text, name = ...
+  if length(text) == 0 then return finish("loadstring", pcall(free_loadstring, ...)) end
+  return finish("loadstring", pcall(load_text, tostring(text), name or text))
+end
+
+--- Joins the pieces that the reader of `load` returns.
+local function read_all(reader)
+  local pieces = {}
+  while true do
+    local piece = reader()
+    if piece == nil or piece == "" then return concat(pieces) end
+    if length(piece) == 0 then error("reader function must return a string", 0) end
+    pieces[#pieces + 1] = piece
+  end
+end
+
+function load(...)
+  local reader, name = ...
+  if type(reader) ~= "function" then
+    local got = select("#", ...) == 0 and "no value" or type(reader)
+    error("bad argument #1 to 'load' (function expected, got " .. got .. ")", 0)
+  end
+  local is_read, text = pcall(read_all, reader)
+  if not is_read then return nil, text end
+  return finish("load", pcall(load_text, text, name or "=(load)"))
 end

@@ -20,7 +20,7 @@ fn no_script_can_catch_a_gap() {
     assert_gaps("'cjson.encode'", &["pcall(function() return cjson.encode({}) end)"]);
     assert_gaps("'math.random'", &["xpcall(function() math.random() end, function() end)"]);
     assert_gaps("'redis.setresp'", &["if redis.setresp then return 3 end"]);
-    assert_gaps("'loadstring'", &["pcall(function() return loadstring('') end)"]);
+    assert_gaps("'zadd'", &["pcall(loadstring('redis.call(...)'), 'zadd')"]);
     assert_gaps("'#! in a script'", &["#!lua\nreturn 1"]);
 }
 
@@ -57,10 +57,43 @@ fn the_work_of_the_library_counts() {
 }
 
 #[test]
-fn every_run_for_a_command_counts() {
+fn commands_count() {
     assert_gaps("5,000,000 steps", &["while not redis.call('get', 'a') do end"]);
-    let reads = "redis.call('set', 'a', ('x'):rep(4e5)) return redis.call('mget', 'a', 'a', 'a')";
-    assert_gaps("reads over 1 MB", &[reads]);
+    let reads = "redis.call('set', 'a', ('x'):rep(15e5)) return redis.call('mget', 'a', 'a', 'a')";
+    assert_gaps("reads over 4 MB", &[reads]);
+    let pushes = "local t = {} for i = 1, 200 do t[i] = '' end
+        while true do redis.call('rpush', 'l', unpack(t)) end";
+    assert_gaps("large values", &[pushes]);
+}
+
+#[test]
+fn a_script_runs_thousands_of_commands() {
+    for command in [
+        "'incr', 'n'",
+        "'set', 'order:' .. i, i, 'px', 30000",
+        "'rpush', 'l', i",
+        "'hset', 'h', 'order:' .. i, i",
+        "'sadd', 's', string.format('order:%d', i)",
+    ] {
+        let script = format!("for i = 1, 1000 do redis.call({command}) end return 1");
+        assert_eq!(eval(&script), Reply::Integer(1), "{command}");
+    }
+    let counts = "for i = 1, 4999 do redis.call('incr', 'n') end return redis.call('incr', 'n')";
+    // The second time, the first commands are remembered.
+    assert_eq!([eval(counts), eval(counts)], [5000; 2].map(Reply::Integer));
+}
+
+#[test]
+fn loaded_code_and_its_compiling_count() {
+    let scripts = [
+        "loadstring('while true do end')()",
+        "while true do loadstring('return 1') end",
+        "load(function() return ' ' end)",
+        "loadstring('return ' .. ('a or '):rep(1e5) .. 'a')",
+    ];
+    assert_gaps("5,000,000 steps", &scripts);
+    let chain = "return #loadstring('local s = ... return s' .. ('..s'):rep(190))(('x'):rep(1e6))";
+    assert_gaps("KB of memory", &[chain]);
 }
 
 #[test]
@@ -99,8 +132,8 @@ fn the_stack_is_bounded() {
 #[test]
 fn a_busy_script_of_ordinary_size_runs() {
     let script = "local names = {}
-        for i = 1, 50 do table.insert(names, string.format('order:%d', i)) end
+        for i = 1, 200 do table.insert(names, string.format('order:%d', i)) end
         for i = 1, 10 do redis.call('set', names[i], i) end
         return { #table.concat(names, ','), redis.call('del', unpack(names)) }";
-    assert_eq!(eval(script), Reply::Array(vec![Reply::Integer(440), Reply::Integer(10)]));
+    assert_eq!(eval(script), Reply::Array(vec![Reply::Integer(1891), Reply::Integer(10)]));
 }
