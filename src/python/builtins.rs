@@ -7,7 +7,7 @@ use sha2::Digest;
 
 use crate::python::calls::Named;
 use crate::python::iteration::Range;
-use crate::python::names::{is_special, words};
+use crate::python::names::{find, is_special, words};
 use crate::python::value::Value;
 use crate::python::{Interpreter, Run};
 
@@ -30,12 +30,12 @@ const LACKING: &[&str] = words! {
 };
 
 pub(super) fn native(name: &str) -> Option<&'static str> {
-    TYPES.iter().chain(FUNCTIONS).find(|known| **known == name).copied()
+    find(TYPES, name).or_else(|| find(FUNCTIONS, name))
 }
 
 /// Whether a [`Value::Native`] is a type. Some have no name in a program, such as `type(None)`.
 pub(super) fn is_type(name: &str) -> bool {
-    TYPES.contains(&name) || !FUNCTIONS.contains(&name)
+    find(TYPES, name).is_some() || find(FUNCTIONS, name).is_none()
 }
 
 pub(super) fn is_lacking(name: &str) -> bool {
@@ -120,7 +120,7 @@ impl<'p> Interpreter<'p> {
             _ => {}
         }
         let arguments = self.by_place(name, parameters(name), arguments, named)?;
-        let result = match TYPES.contains(&name) {
+        let result = match find(TYPES, name).is_some() {
             true => self.construct(name, &arguments)?,
             false => self.apply(name, &arguments)?,
         };

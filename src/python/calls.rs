@@ -120,7 +120,7 @@ impl<'p> Interpreter<'p> {
         if names.local.len() + names.global.len() + names.nonlocal.len() > MOST_NAMES {
             return self.unsupported(format!("a function with over {MOST_NAMES} names"));
         }
-        self.spend(STEPS_OF_A_CALL + names.local.len())?;
+        self.spend_on_entering(STEPS_OF_A_CALL + names.local.len())?;
         let env = Scope::inside(&function.env, Kind::Function(Rc::clone(names)));
         self.bind(function, arguments, named, &env.variables)?;
         let mark = self.mark();

@@ -20,6 +20,8 @@ const DEEPEST: u32 = 20;
 /// Longer texts are looked up by their address.
 const LONGEST_REPEATED: usize = 64;
 
+const BYTES_OF_A_STEP: usize = 64;
+
 #[derive(Default)]
 pub(super) struct Digest<'p> {
     bytes: Vec<u8>,
@@ -30,10 +32,13 @@ pub(super) struct Digest<'p> {
     /// Objects whose content is still to come.
     rest: VecDeque<Value<'p>>,
     depth: u32,
+    /// Those that were replaced by their hash.
+    bytes_shared: usize,
 }
 
 impl<'p> Digest<'p> {
-    pub(super) fn state(mut self, run: &Interpreter<'p>) -> u128 {
+    /// Returns the state, and about how many steps of a program take as long as finding it.
+    pub(super) fn state(mut self, run: &Interpreter<'p>) -> (u128, usize) {
         self.count(run.at.len());
         for (file, range) in &run.at {
             self.place(*file, range.start().into());
@@ -46,7 +51,7 @@ impl<'p> Digest<'p> {
         while let Some(object) = self.rest.pop_front() {
             self.content(&object);
         }
-        xxh3_128(&self.bytes)
+        (xxh3_128(&self.bytes), (self.bytes.len() + self.bytes_shared) / BYTES_OF_A_STEP)
     }
 
     fn number(&mut self, number: u64) {
@@ -77,6 +82,7 @@ impl<'p> Digest<'p> {
             let start = self.bytes.len();
             write(self);
             let hash = xxh3_128(&self.bytes[start..]);
+            self.bytes_shared += self.bytes.len() - start;
             self.bytes.truncate(start);
             self.hashes.insert(address, hash);
             hash

@@ -32,6 +32,23 @@ impl<'p> Interpreter<'p> {
         Err(self.raised(error))
     }
 
+    /// Raises an exception of one of our modules, as the world has asked.
+    #[inline(never)]
+    pub(super) fn fail_from(&mut self, module: &str, class: &str, text: &str) -> Run<'p> {
+        let found = match self.module(module)? {
+            Some(Value::Module(env)) => env.variables.get(class),
+            _ if module == "builtins" => self.builtins.variables.get(class),
+            _ => None,
+        };
+        let Some(class) = found.filter(|it| matches!(it, Value::Class(it) if it.is_exception()))
+        else {
+            return self.unsupported(format!("the exception {module}.{class}"));
+        };
+        let text = self.str(text)?;
+        let error = self.call(&class, vec![text], vec![])?;
+        Err(self.raised(error))
+    }
+
     pub(super) fn builtin_error(&mut self, class: &str, arguments: Vec<Value<'p>>) -> Run<'p> {
         match self.builtins.variables.get(class) {
             Some(Value::Class(class)) => self.object(&class, &arguments),

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::python::call::{Call, Data, Ending, Paused, Reply};
+use crate::python::coverage::Coverage;
 use crate::python::digest::Digest;
 use crate::python::gaps::Gap;
 use crate::python::modules::PROGRAM;
@@ -21,20 +22,24 @@ const LONGEST_SHOWN: usize = 40;
 impl<'p> Interpreter<'p> {
     /// Loads the program with its first order, and works on one order after the other.
     pub(super) fn serve(&mut self) -> Paused {
-        let mut ended = None;
-        let mut paused = match self.work(&mut ended) {
+        let paused = match self.work() {
             Err(Stop::Pause(paused)) => *paused,
             Err(Stop::Gap(gap)) => at_gap(*gap),
             _ => Paused::dead(""),
         };
+        self.complete(paused)
+    }
+
+    /// Adds what has happened since the last reply.
+    fn complete(&mut self, mut paused: Paused) -> Paused {
         if let Some(call) = &mut paused.call {
             call.arguments.extend(self.coverage.lists(self.program));
         }
-        Paused { ended, printed: std::mem::take(&mut self.printed), ..paused }
+        Paused { ended: self.ended.clone(), printed: std::mem::take(&mut self.printed), ..paused }
     }
 
     /// Ends well only if the program cannot be loaded.
-    fn work(&mut self, ended: &mut Option<Ending>) -> Run<'p, ()> {
+    fn work(&mut self) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
         let program = self.program;
@@ -45,7 +50,7 @@ impl<'p> Interpreter<'p> {
                 if error.is_gap {
                     return Err(Stop::Gap(Box::new(Gap { line, what })));
                 }
-                *ended = Some(Ending::Raised { error: format!("SyntaxError: {what}"), line });
+                self.ended = Some(Ending::Raised { error: format!("SyntaxError: {what}"), line });
                 return Ok(());
             }
         };
@@ -53,17 +58,17 @@ impl<'p> Interpreter<'p> {
         self.coverage.has_loaded = self.replies.is_empty();
         self.hold(&order);
         if let Err(stop) = self.block(body, &module) {
-            *ended = Some(self.ending(Err(stop))?);
+            self.ended = Some(self.ending(Err(stop))?);
             return Ok(());
         }
         loop {
-            *ended = None;
+            self.ended = None;
             self.held.clear();
             let result = match module.variables.get("pay") {
                 Some(pay) => self.call(&pay, vec![order], vec![]),
                 None => self.fail("NameError", "define a function pay(order)"),
             };
-            *ended = Some(self.ending(result)?);
+            self.ended = Some(self.ending(result)?);
             self.held.clear();
             order = self.host(NEXT_ORDER, &[])?;
         }
@@ -103,30 +108,51 @@ impl<'p> Interpreter<'p> {
         }
         arguments.iter().try_for_each(|value| self.spend_on_export(value))?;
         self.spend_on_call()?;
-        match self.replies.split_first() {
-            Some((Reply::Value(value), rest)) => {
-                self.replies = rest;
-                self.printed.clear();
-                self.import_data(value)
-            }
-            Some((Reply::Raise { class, text, .. }, _)) => self.gap(format!("{class}: {text}")),
-            None => Err(Stop::Pause(Box::new(self.pause(name, arguments)?))),
+        let reply = match self.replies.split_off_first() {
+            Some(reply) => reply,
+            None => self.pause_or_guess(name, arguments)?,
+        };
+        self.guesses.hear(reply);
+        self.printed.clear();
+        match reply {
+            Reply::Value(value) => self.import_data(value),
+            Reply::Raise { module, class, text } => self.fail_from(module, class, text),
         }
     }
 
-    fn pause(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Paused> {
+    /// Ends the run, or notes how it would end and guesses the reply: see [`super::foresight`].
+    #[inline(never)]
+    fn pause_or_guess(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, &'p Reply> {
+        let used = self.used;
         let sent = arguments.iter().map(|value| self.export(value)).collect::<Run<'p, _>>()?;
-        let mut digest = Digest::default();
-        digest.text(name.as_bytes());
-        digest.values(arguments);
-        Ok(Paused {
+        let (state, steps_to_digest) = self.digest(name, arguments);
+        let paused = Paused {
             call: Some(Call { name: name.into(), arguments: sent }),
             line: self.line(),
-            state: digest.state(self),
+            state,
             ended: None,
             variables: self.variables(),
             printed: String::new(),
-        })
+        };
+        let steps_to_note = steps_to_digest + self.used.steps().saturating_sub(used.steps());
+        // To show a variable can run a `__str__`. A replay does not, so it must have left no trace.
+        let has_run_code = self.used.entered() != used.entered();
+        let guess = self.guesses.next(used.steps(), steps_to_note).filter(|_| {
+            !has_run_code || self.resuming.is_empty() && self.digest(name, arguments).0 == state
+        });
+        let Some(guess) = guess else { return Err(Stop::Pause(Box::new(paused))) };
+        let note = self.complete(paused);
+        self.guesses.notes.push(note);
+        (self.used, self.coverage) = (used, Coverage::default());
+        Ok(guess)
+    }
+
+    /// Returns the state at a call, and the steps that it took to find.
+    fn digest(&self, name: &str, arguments: &[Value<'p>]) -> (u128, usize) {
+        let mut digest = Digest::default();
+        digest.text(name.as_bytes());
+        digest.values(arguments);
+        digest.state(self)
     }
 
     /// Counts a value that leaves the program, also in a replay: the world has kept a copy.

@@ -18,6 +18,13 @@ const MOST_STEPS: usize = 3_000_000;
 /// In all the runs that led to a call: each call before it took a run of its own.
 const MOST_REPLAYED: usize = 25_000_000;
 
+/// While replies repeat, one run serves many calls: see [`super::foresight`]. They count as only this many, because a
+/// search also tries other replies, and each of those takes a run.
+const CALLS_SHARING_A_RUN: usize = 3;
+
+/// In steps. More may have made large values, whose digest each call needs for itself.
+const MOST_SHARED_PER_CALL: usize = 1_000;
+
 /// Bytes of a text, or items of a list.
 const LONGEST: usize = 1_000_000;
 
@@ -42,9 +49,22 @@ pub(super) struct Used {
     replayed: usize,
     calls: usize,
     depth: usize,
+    /// Functions in Python that were called.
+    entered: usize,
+}
+
+impl Used {
+    pub(super) fn steps(self) -> usize {
+        self.steps
+    }
+
+    pub(super) fn entered(self) -> usize {
+        self.entered
+    }
 }
 
 impl<'p> Interpreter<'p> {
+    #[inline(always)]
     pub(super) fn spend(&mut self, steps: usize) -> Run<'p, ()> {
         self.used.steps = self.used.steps.saturating_add(steps);
         if self.used.steps > MOST_STEPS { self.exhausted() } else { Ok(()) }
@@ -61,9 +81,17 @@ impl<'p> Interpreter<'p> {
         self.spend(bytes / BYTES_OF_A_STEP)
     }
 
+    /// Counts a call of a function in Python.
+    pub(super) fn spend_on_entering(&mut self, steps: usize) -> Run<'p, ()> {
+        self.used.entered += 1;
+        self.spend(steps)
+    }
+
     /// Counts a call to the world.
     pub(super) fn spend_on_call(&mut self) -> Run<'p, ()> {
-        self.used.replayed += self.used.steps;
+        let Used { steps, calls, .. } = self.used;
+        let shared = self.guesses.period().map_or(0, |_| steps.min(calls * MOST_SHARED_PER_CALL));
+        self.used.replayed += steps - shared + shared / CALLS_SHARING_A_RUN;
         self.used.calls += 1;
         if self.used.replayed <= MOST_REPLAYED {
             return Ok(());

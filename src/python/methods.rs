@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::python::calls::Named;
-use crate::python::names::words;
+use crate::python::names::{self, words};
 use crate::python::value::Value;
 use crate::python::{Interpreter, Run};
 
@@ -45,7 +45,7 @@ pub(super) fn find(of: &Value, name: &str) -> Option<&'static str> {
         Value::Native("dict") => (words! { fromkeys }, &[]),
         _ => return None,
     };
-    own.iter().chain(shared).find(|known| **known == name).copied()
+    names::find(own, name).or_else(|| names::find(shared, name))
 }
 
 /// Whether CPython has this attribute, which is no method.

@@ -1,6 +1,6 @@
 //! Runs a Python program from its start, with the replies that it has had, up to its next call to the outside.
 //!
-//! Nothing is saved but the replies. At the call, [`Paused::state`] tells whether two programs will go on
+//! The result depends on the replies alone. At the call, [`Paused::state`] tells whether two programs will go on
 //! alike: it is a fingerprint of where the program is and of every value that it can still reach.
 //!
 //! The interpreter does what CPython 3.11 does, or it stops with the call `gap`, which no program can catch. Every
@@ -18,6 +18,7 @@ mod coverage;
 mod digest;
 mod exceptions;
 mod expressions;
+mod foresight;
 mod format;
 mod gaps;
 mod generators;
@@ -48,6 +49,7 @@ use std::rc::Rc;
 use ruff_text_size::TextRange;
 
 pub use call::{Call, Data, Ending, Paused, Reply};
+use foresight::{Foreseen, Guesses};
 use program::Program;
 use scopes::Env;
 use value::Value;
@@ -57,15 +59,29 @@ use value::Value;
 pub fn run(text: &str, replies: &[Reply]) -> Paused {
     thread_local! {
         /// The last one: it is run again and again.
-        static PROGRAM: RefCell<Option<Rc<Program>>> = const { RefCell::new(None) };
+        static PROGRAM: RefCell<Option<(Program, Foreseen)>> = const { RefCell::new(None) };
     }
-    let known = PROGRAM.take().filter(|program| program.text == text);
-    let program = known.unwrap_or_else(|| Rc::new(Program::new(text)));
-    PROGRAM.set(Some(Rc::clone(&program)));
-    let mut interpreter = Interpreter::new(&program, replies);
+    let known = PROGRAM.take().filter(|(program, _)| program.text == text);
+    let (program, mut foreseen) =
+        known.unwrap_or_else(|| (Program::new(text), Foreseen::default()));
+    let paused = foreseen.find(replies).cloned().unwrap_or_else(|| {
+        let (last, guesses) = replay(&program, replies, Guesses::default());
+        foreseen.keep(guesses, last)
+    });
+    PROGRAM.set(Some((program, foreseen)));
+    paused
+}
+
+/// Runs a program up to the first call without a reply or a guess.
+fn replay<'p>(
+    program: &'p Program,
+    replies: &'p [Reply],
+    guesses: Guesses<'p>,
+) -> (Paused, Guesses<'p>) {
+    let mut interpreter = Interpreter { guesses, ..Interpreter::new(program, replies) };
     let paused = interpreter.serve();
     interpreter.forget();
-    paused
+    (paused, interpreter.guesses)
 }
 
 /// Why the statements that follow are not run.
@@ -96,6 +112,9 @@ type Run<'p, T = Value<'p>> = Result<T, Stop<'p>>;
 struct Interpreter<'p> {
     program: &'p Program,
     replies: &'p [Reply],
+    guesses: Guesses<'p>,
+    /// How the last order ended, while no other is under way.
+    ended: Option<Ending>,
     /// The statements and expressions that are under way, from the outermost in, each with its file.
     at: Vec<(u8, TextRange)>,
     /// What they have computed so far.
@@ -137,6 +156,8 @@ impl<'p> Interpreter<'p> {
         Interpreter {
             program,
             replies,
+            guesses: Guesses::default(),
+            ended: None,
             at: Vec::new(),
             held: Vec::new(),
             scopes: Vec::new(),
@@ -161,8 +182,12 @@ impl<'p> Interpreter<'p> {
 
     fn reset(&mut self, mark: Mark) {
         self.at.truncate(mark.at);
-        self.held.truncate(mark.held);
-        self.scopes.truncate(mark.scopes);
+        if self.held.len() > mark.held {
+            self.held.truncate(mark.held);
+        }
+        if self.scopes.len() > mark.scopes {
+            self.scopes.truncate(mark.scopes);
+        }
     }
 
     /// Makes a value part of the state until the statement or expression under way is done.

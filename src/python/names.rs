@@ -4,6 +4,7 @@
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{Alias, ExceptHandler, Expr, ExprContext, Stmt};
 
+use crate::python::scopes::slots_of;
 use crate::python::value::{Body, Function};
 
 /// Makes a list of names from words.
@@ -11,6 +12,17 @@ macro_rules! words {
     ($($word:ident)*) => { &[$(stringify!($word)),*] };
 }
 pub(super) use words;
+
+/// Finds a name in a list of words. The page is built for size, where an iterator would cost a call for each word.
+pub(super) fn find(mut words: &[&'static str], name: &str) -> Option<&'static str> {
+    while let [word, rest @ ..] = words {
+        if word.len() == name.len() && word.as_bytes()[0] == name.as_bytes()[0] && *word == name {
+            return Some(word);
+        }
+        words = rest;
+    }
+    None
+}
 
 /// Recognises names like `__init__`.
 pub(super) fn is_special(name: &str) -> bool {
@@ -22,6 +34,8 @@ pub(super) struct Names<'p> {
     pub local: Vec<&'p str>,
     pub global: Vec<&'p str>,
     pub nonlocal: Vec<&'p str>,
+    /// A summary of these three: see [`slots_of`].
+    pub slots: u128,
     /// The parameter that `super()` takes for the object.
     pub first: Option<&'p str>,
     /// Whether it is a generator.
@@ -44,6 +58,7 @@ impl<'p> Names<'p> {
         names.local.sort_unstable();
         names.local.dedup();
         names.local.retain(|name| !names.global.contains(name) && !names.nonlocal.contains(name));
+        names.slots = slots_of(names.local.iter().chain(&names.global).chain(&names.nonlocal));
         names
     }
 }

@@ -8,60 +8,128 @@ use crate::python::names::Names;
 use crate::python::value::{Marker, Value};
 use crate::python::{Interpreter, Run, builtins};
 
-/// In one scope or object. They are searched one by one.
+/// In one scope or object. They may be searched one by one.
 pub(super) const MOST_NAMES: usize = 500;
 
 pub(super) type Env<'p> = Rc<Scope<'p>>;
 
+/// From this many variables, a search does not start at the first.
+const MANY: usize = 8;
+const SLOTS: usize = 128;
+
 /// Names and their values, in the order in which they were first set.
 #[derive(Default)]
-pub(super) struct Variables<'p>(RefCell<Vec<Variable<'p>>>);
+pub(super) struct Variables<'p>(RefCell<Indexed<'p>>);
+
+#[derive(Default)]
+struct Indexed<'p> {
+    all: Vec<Variable<'p>>,
+    /// For each [slot](Tag::slot), no name of it comes before this position. Empty while there are few.
+    starts: Vec<u16>,
+}
+
+impl Indexed<'_> {
+    #[inline(always)]
+    fn position(&self, name: &str, tag: Tag) -> Option<usize> {
+        let all = &self.all[..];
+        let mut at = if self.starts.is_empty() { 0 } else { self.starts[tag.slot()].into() };
+        while at < all.len() {
+            if all[at].tag.0 == tag.0 && is_same(&all[at].name, name) {
+                return Some(at);
+            }
+            at += 1;
+        }
+        None
+    }
+
+    /// Notes the positions of the variables from `first` on.
+    fn index(&mut self, first: usize) {
+        let first = if self.starts.is_empty() { 0 } else { first };
+        self.starts.resize(SLOTS, u16::MAX);
+        for (at, variable) in self.all.iter().enumerate().skip(first) {
+            let start = &mut self.starts[variable.tag.slot()];
+            *start = (*start).min(at as u16);
+        }
+    }
+}
 
 struct Variable<'p> {
-    tag: u32,
+    tag: Tag,
     name: Cow<'p, str>,
     value: Value<'p>,
 }
 
-/// Sums up a name, so that most others are told from it by one comparison.
-fn tag(name: &str) -> u32 {
-    let bytes = name.as_bytes();
-    let at = |at: usize| bytes.get(at).copied().unwrap_or(0);
-    let len = bytes.len();
-    u32::from_le_bytes([len as u8, at(0), at(len / 2), at(len.wrapping_sub(1))])
+/// A summary of a name, which tells it from most others by one comparison.
+#[derive(Clone, Copy)]
+struct Tag(u32);
+
+impl Tag {
+    #[inline(always)]
+    fn of(name: &str) -> Tag {
+        let (bytes, len) = (name.as_bytes(), name.len());
+        if len == 0 {
+            return Tag(0);
+        }
+        Tag(u32::from_le_bytes([len as u8, bytes[0], bytes[len / 2], bytes[len - 1]]))
+    }
+
+    /// Spreads tags evenly below [`SLOTS`].
+    #[inline(always)]
+    fn slot(self) -> usize {
+        (self.0.wrapping_mul(0x9E37_79B1) >> (u32::BITS - SLOTS.ilog2())) as usize
+    }
 }
 
-fn position(all: &[Variable], name: &str) -> Option<usize> {
-    let tag = tag(name);
-    all.iter().position(|it| it.tag == tag && it.name == name)
+/// Compares names that have the same tag, which has all letters of a short one.
+#[inline(always)]
+fn is_same(one: &str, other: &str) -> bool {
+    one.len() == other.len() && (one.len() <= 3 || one == other)
+}
+
+/// Sums up names with a bit for the slot of each: a name whose bit is missing is not among them.
+pub(super) fn slots_of<'n>(names: impl Iterator<Item = &'n &'n str>) -> u128 {
+    names.fold(0, |slots, name| slots | 1 << Tag::of(name).slot())
 }
 
 impl<'p> Variables<'p> {
     pub(super) fn with_capacity(count: usize) -> Variables<'p> {
-        Variables(RefCell::new(Vec::with_capacity(count)))
+        Variables(RefCell::new(Indexed { all: Vec::with_capacity(count), starts: Vec::new() }))
     }
 
     pub(super) fn get(&self, name: &str) -> Option<Value<'p>> {
-        let all = self.0.borrow();
-        position(&all, name).map(|at| all[at].value.clone())
+        self.find(name, Tag::of(name))
+    }
+
+    #[inline(always)]
+    fn find(&self, name: &str, tag: Tag) -> Option<Value<'p>> {
+        let own = self.0.borrow();
+        Some(own.all[own.position(name, tag)?].value.clone())
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
-        position(&self.0.borrow(), name).is_some()
+        self.get(name).is_some()
     }
 
     pub(super) fn set(&self, name: impl Into<Cow<'p, str>>, value: Value<'p>) {
-        let (name, mut all) = (name.into(), self.0.borrow_mut());
-        match position(&all, &name) {
-            Some(at) => all[at].value = value,
-            None => all.push(Variable { tag: tag(&name), name, value }),
+        let (name, mut own) = (name.into(), self.0.borrow_mut());
+        let (tag, len) = (Tag::of(&name), own.all.len());
+        if let Some(at) = own.position(&name, tag) {
+            own.all[at].value = value;
+            return;
+        }
+        own.all.push(Variable { tag, name, value });
+        if len >= MANY {
+            own.index(len);
         }
     }
 
     /// Returns whether it was there.
     pub(super) fn remove(&self, name: &str) -> bool {
-        let mut all = self.0.borrow_mut();
-        position(&all, name).map(|at| all.remove(at)).is_some()
+        let mut own = self.0.borrow_mut();
+        let Some(at) = own.position(name, Tag::of(name)) else { return false };
+        own.all.remove(at);
+        own.starts.clear();
+        true
     }
 
     pub(super) fn take(&self) -> Variables<'p> {
@@ -69,7 +137,7 @@ impl<'p> Variables<'p> {
     }
 
     pub(super) fn all(&self) -> Vec<(Cow<'p, str>, Value<'p>)> {
-        self.0.borrow().iter().map(|it| (it.name.clone(), it.value.clone())).collect()
+        self.0.borrow().all.iter().map(|it| (it.name.clone(), it.value.clone())).collect()
     }
 }
 
@@ -130,17 +198,20 @@ impl<'p> Scope<'p> {
 
 impl<'p> Interpreter<'p> {
     pub(super) fn look_up(&mut self, name: &str, env: &Env<'p>) -> Run<'p> {
-        let mut scope = &**env;
+        let (mut scope, tag) = (&**env, Tag::of(name));
         loop {
             // What is inside a class does not see the names of the class.
             let is_hidden = matches!(scope.kind, Kind::Class) && !std::ptr::eq(scope, &**env);
-            if !is_hidden && let Some(value) = scope.variables.get(name) {
+            if !is_hidden && let Some(value) = scope.variables.find(name, tag) {
                 return Ok(value);
             }
-            if scope.is_local(name) {
-                return self.unbound(name, std::ptr::eq(scope, &**env));
+            let mut home = scope;
+            if matches!(&scope.kind, Kind::Function(names) if names.slots >> tag.slot() & 1 != 0) {
+                if scope.is_local(name) {
+                    return self.unbound(name, std::ptr::eq(scope, &**env));
+                }
+                home = scope.home(name);
             }
-            let home = scope.home(name);
             scope = match &scope.parent {
                 Some(_) if !std::ptr::eq(home, scope) => home,
                 Some(parent) => parent,
@@ -176,7 +247,7 @@ impl<'p> Interpreter<'p> {
         value: Value<'p>,
     ) -> Run<'p, ()> {
         variables.set(name, value);
-        if variables.0.borrow().len() > MOST_NAMES {
+        if variables.0.borrow().all.len() > MOST_NAMES {
             return self.unsupported(format!("a scope or object with over {MOST_NAMES} names"));
         }
         Ok(())

@@ -18,8 +18,11 @@ impl<'p> Interpreter<'p> {
             if env.file == PROGRAM && self.replies.is_empty() && self.resuming.is_empty() {
                 self.coverage.begin(statement);
             }
-            self.within(env.file, statement.range(), |run| run.statement(statement, env))
-                .resume_at(at)?;
+            let result =
+                self.within(env.file, statement.range(), |run| run.statement(statement, env));
+            if result.is_err() {
+                return result.resume_at(at);
+            }
         }
         Ok(())
     }

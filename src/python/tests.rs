@@ -2,6 +2,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod exactness;
+mod foresight;
 mod limits;
 
 use super::{Data, Ending, Paused, Reply, run};

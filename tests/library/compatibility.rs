@@ -132,3 +132,15 @@ fn python_reads_what_it_writes_and_runs_an_order() {
     assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Int(43))));
     assert_eq!(Paused::read(&paused.write()), Some(paused));
 }
+
+#[test]
+fn a_reply_can_raise_an_exception_in_python() {
+    let text = "import redis\ndef pay(order):\n try: redis.Redis().get('k')\n \
+                except (redis.ResponseError, KeyError) as error: return error.args[0]";
+    for (module, class) in [("redis", "ResponseError"), ("builtins", "KeyError")] {
+        let raise =
+            python::Reply::Raise { module: module.into(), class: class.into(), text: "no".into() };
+        let paused = python::run(text, &[python::Reply::Value(Data::Int(42)), raise]);
+        assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Str("no".into()))));
+    }
+}

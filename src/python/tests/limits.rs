@@ -71,7 +71,7 @@ fn a_loop_that_counts_its_calls_has_room_and_then_ends() {
         [event(&[Data::Str("redis".into()), Data::None]), event(&[Data::Str("timeout".into())])];
     let after_calls =
         |calls| after(text, &turn.iter().cycle().take(calls).cloned().collect::<Vec<_>>());
-    assert_eq!(after_calls(280).call.unwrap().name, "wait");
+    assert_eq!(after_calls(500).call.unwrap().name, "wait");
     let stopped = after_calls(2000);
     assert!(gap_of(&stopped).unwrap().contains("never comes back to the same state"));
     assert!((5..=7).contains(&stopped.line));
