@@ -60,7 +60,7 @@ fn interpret(lua: &Lua, meter: &Rc<Meter>, task: &Task, callers: [Function; 2]) 
     meter.begin(lua)?;
     let [keys, arguments] = [&task.keys, &task.arguments].map(|all| {
         let all = super::texts(all);
-        meter.pass(lua, size(&all)).and_then(|()| value(lua, &all))
+        meter.pass(lua, size(&all)).and_then(|()| value(lua, meter, &all))
     });
     match start.call((script, keys?, arguments?))? {
         (false, Value::Table(problem)) => located(task, &problem),
@@ -127,7 +127,7 @@ fn call(
         },
     };
     meter.pass(lua, size(&answer))?;
-    let value = value(lua, &answer)?;
+    let value = value(lua, meter, &answer)?;
     if raises && answer.is_error() {
         return lua.globals().raw_get::<_, Function>("error")?.call(value);
     }
@@ -150,7 +150,7 @@ fn word(lua: &Lua, meter: &Meter, value: &Value) -> Result<Option<Bytes>> {
     Ok(Some(word))
 }
 
-fn value(lua: &Lua, reply: &Reply) -> Result<Value> {
+fn value(lua: &Lua, meter: &Meter, reply: &Reply) -> Result<Value> {
     let field = |name: &str, text: &Bytes| -> Result<Value> {
         let table = lua.create_table()?;
         table.raw_set(name, lua.create_string(&text[..])?)?;
@@ -165,7 +165,8 @@ fn value(lua: &Lua, reply: &Reply) -> Result<Value> {
         Reply::Array(items) => {
             let table = lua.create_table()?;
             for (at, item) in (1_i64..).zip(items) {
-                table.raw_set(at, value(lua, item)?)?;
+                table.raw_set(at, value(lua, meter, item)?)?;
+                meter.measure()?;
             }
             Value::Table(table)
         }

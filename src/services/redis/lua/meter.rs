@@ -3,7 +3,7 @@
 //! One instruction can copy or compare a long string, so each costs more the larger the script's largest value may be. That
 //! also pays for most functions of the library; `prices.lua` charges for the others.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use omnilua::{
@@ -40,7 +40,7 @@ pub(super) struct Probes {
 
 /// An upper bound on the size of a script's largest value.
 ///
-/// While no garbage is collected, no value is larger than the most that the heap grew in one instruction. From half the limit
+/// While no garbage is collected, no value is larger than the most that the heap grew between two looks. From half the limit
 /// on memory, garbage is collected, and the bound is all that the script holds.
 struct Heap {
     kb_at_first: f64,
@@ -72,6 +72,7 @@ impl Heap {
 pub(super) struct Meter {
     probes: Weak<Probes>,
     most_bytes: Cell<usize>,
+    heap: OnceCell<Heap>,
     /// The steps that the sandbox does not count.
     extra: Cell<u64>,
     stopped_for: RefCell<Option<Next>>,
@@ -91,6 +92,7 @@ impl Meter {
         let meter = Self {
             probes: Rc::downgrade(&probes),
             most_bytes: Cell::new(most_bytes),
+            heap: OnceCell::new(),
             extra: Cell::new(0),
             stopped_for: RefCell::new(None),
         };
@@ -100,19 +102,20 @@ impl Meter {
     /// From now on, charges for each instruction and call.
     pub(super) fn begin(self: &Rc<Self>, lua: &Lua) -> Result<()> {
         lua.gc().stop()?;
-        let (meter, heap) = (Rc::clone(self), Heap::new(lua.gc().count()?));
+        let _ = self.heap.set(Heap::new(lua.gc().count()?));
+        let meter = Rc::clone(self);
         let hook = lua.create_function(move |lua, event: LuaString| {
             // An error in a hook corrupts the interpreter. After `stop`, the next instruction fails by itself.
-            let _ = meter.charge(lua, &event, &heap);
+            let _ = meter.charge(lua, &event);
             Ok(())
         })?;
         let debug: Table = lua.globals().raw_get("debug")?;
         debug.raw_get::<_, Function>("sethook")?.call((hook, "c", 1))
     }
 
-    fn charge(&self, lua: &Lua, event: &LuaString, heap: &Heap) -> Result<()> {
+    fn charge(&self, lua: &Lua, event: &LuaString) -> Result<()> {
         let Some(probes) = self.probes.upgrade() else { return Ok(()) };
-        let largest_kb = heap.largest_kb(&probes.collectgarbage, self.most_bytes.get())?;
+        let largest_kb = self.measure()?;
         self.spend(lua, (STEPS_PER_INSTRUCTION + largest_kb * STEPS_PER_KB) as u64)?;
         if event.as_bytes()? != b"call" {
             return Ok(());
@@ -126,6 +129,15 @@ impl Meter {
             return Ok(());
         };
         self.stop(lua, Next::Ends(exceeds(&excess)))
+    }
+
+    /// Looks at the heap, and returns the bound on the largest value in KB. All that was made since the last look counts as
+    /// one value.
+    pub(super) fn measure(&self) -> Result<f64> {
+        let (Some(probes), Some(heap)) = (self.probes.upgrade(), self.heap.get()) else {
+            return Ok(0.0);
+        };
+        heap.largest_kb(&probes.collectgarbage, self.most_bytes.get())
     }
 
     pub(super) fn spend(&self, lua: &Lua, steps: u64) -> Result<()> {

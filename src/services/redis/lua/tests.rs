@@ -78,6 +78,11 @@ fn a_script_runs_thousands_of_commands() {
         let script = format!("for i = 1, 1000 do redis.call({command}) end return 1");
         assert_eq!(eval(&script), Reply::Integer(1), "{command}");
     }
+    let script = "for i, key in ipairs(KEYS) do redis.call('set', key, ARGV[i]) end return 1";
+    let operands = (0..2000).map(|number| format!("lock:order:{number}"));
+    let request =
+        Request::new(["EVAL", script, "1000"].map(String::from).into_iter().chain(operands));
+    assert_eq!(Keyspace::default().execute(&mut Calendar::default(), &request), Reply::Integer(1));
     let counts = "for i = 1, 4999 do redis.call('incr', 'n') end return redis.call('incr', 'n')";
     // The second time, the first commands are remembered.
     assert_eq!([eval(counts), eval(counts)], [5000; 2].map(Reply::Integer));
