@@ -146,7 +146,11 @@ fn every_time_and_amount_is_in_the_run() {
             }
             for lang in Lang::ALL {
                 let asks = part.question.as_ref().map_or("", |question| question.text.say(lang));
-                let said = [part.text.say(lang), asks].map(|text| unfounded(text, &here)).concat();
+                let premise =
+                    part.question.as_ref().map_or("", |question| question.premise.say(lang));
+                let said = [part.text.say(lang), part.slide.say(lang), asks, premise]
+                    .map(|text| unfounded(text, &here))
+                    .concat();
                 unfounded_in
                     .extend(said.iter().map(|it| format!("{} part {number}: {it}", lesson.id)));
             }

@@ -39,6 +39,10 @@ fn name_at(names: &[String], text: &str) -> Option<(usize, usize)> {
     if let Some((said, name)) = CHINESE.iter().find(|(said, _)| text.starts_with(said)) {
         return Some((node(name)?, said.len()));
     }
+    // That is the database product, and no node.
+    if text.starts_with("Oracle") {
+        return None;
+    }
     names.iter().enumerate().find_map(|(node, name)| {
         let is_it = text.get(..name.len())?.eq_ignore_ascii_case(name);
         let goes_on =

@@ -215,11 +215,15 @@ pub fn duration(span: Span) -> String {
     format!("{} {name}", decimal((us.saturating_add(part / 2) / part) as i64, places))
 }
 
-/// `12.345 s` or `2:05.678`.
+/// `12.345 s`, `2:05.678` or `24:04:08`.
 pub fn moment(time: Span) -> String {
     let ms = time.as_us() / 1_000;
     let (minutes, s, ms) = (ms / 60_000, ms / 1_000 % 60, ms % 1_000);
-    if minutes == 0 { format!("{s}.{ms:03} s") } else { format!("{minutes}:{s:02}.{ms:03}") }
+    match minutes {
+        0 => format!("{s}.{ms:03} s"),
+        1..100 => format!("{minutes}:{s:02}.{ms:03}"),
+        _ => format!("{}:{:02}:{s:02}", minutes / 60, minutes % 60),
+    }
 }
 
 #[cfg(test)]

@@ -56,7 +56,13 @@ impl Cast {
     }
 
     fn tiers(&self) -> Tiers {
-        let asks = |node: &NodeId| matches!(self.kind(*node), Machine::Phone | Machine::Shop);
+        // A bank that customers talk to themselves stands with them, outside the system.
+        let serves_phones =
+            |node| self.nodes().any(|it| self.kind(it) == Machine::Phone && self.talks(it, node));
+        let asks = |node: &NodeId| match self.kind(*node) {
+            Machine::Bank => serves_phones(*node),
+            kind => matches!(kind, Machine::Phone | Machine::Shop),
+        };
         // Customers who never ask and watchers who never look would only take room.
         let is_silent = self.needs.iter().all(|it| !it.takes_part);
         let is_extra = |node: &NodeId| self.kind(*node).is_outside();

@@ -104,6 +104,11 @@ pub(super) struct Workspace {
     pub node: Option<u8>,
     pub challenge: Option<SavedChallenge>,
     pub recipe: Option<SavedRecipe>,
+    /// Whether the lesson has gone on from its part's text to the question.
+    #[serde(default)]
+    pub asks: bool,
+    #[serde(default)]
+    pub slides_turned: usize,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

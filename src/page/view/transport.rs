@@ -38,7 +38,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                 </div>
                 { scrubber(&run, state.run().seen(), lang, act) }
                 <p class="clock">
-                    <span class="time">{ (ui.clock)(&say::seconds(run.now())) }</span>
+                    <span class="time">{ say::clock(lang, run.now()) }</span>
                     <span class="count">{ (ui.step_of)(here, last) }</span>
                 </p>
                 <div class="group minor">
@@ -59,8 +59,7 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
         Act::Drag(input.value().parse().unwrap_or(0))
     });
     let at = |step: usize| format!("{}%", decimal((step * 100_000 / last.max(1)) as i64, 3));
-    let words =
-        format!("{}, {}", (ui.step_of)(run.position(), last), (ui.clock)(&say::seconds(run.now())));
+    let words = format!("{}, {}", (ui.step_of)(run.position(), last), say::clock(lang, run.now()));
     let breaks = run.index().breaks().iter().map(|(_, step)| *step as usize);
     let breaks = breaks.filter(|step| *step <= seen).map(at);
     let forks = run.branches().iter().filter_map(|branch| branch.parent);

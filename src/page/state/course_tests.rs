@@ -1,0 +1,117 @@
+//! A trainer's course, from own lessons to the results.
+
+use super::*;
+use crate::engine::link;
+use crate::kernel::Action;
+use crate::lessons::plan::{BUILT_IN, Slide};
+use crate::page::results::hardest_first;
+use crate::page::saved;
+
+const MINE: &str = "title Mine\nrun lock/none\nat 0s submit order 42\nplay 2 steps\nsay One.\n\
+    ask charges How often is Alice charged?\ngiven Nothing fails.\njudged at the end\nbecause Only one worker is asked.\n\
+    play 1 step\nsay Two.\n";
+
+const ON: Act = Act::Clicker { onward: true };
+
+fn with_own_lesson() -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Course(CourseAct::Keep(MINE.into())));
+    let plan = Plan { lessons: [BUILT_IN[0].1, &page.own].concat(), minutes: 15 };
+    page.act(Act::Course(CourseAct::Plan(plan)));
+    page
+}
+
+#[test]
+fn a_course_has_its_break_its_exercise_and_its_results() {
+    let mut page = with_own_lesson();
+    page.act(Act::Course(CourseAct::Present));
+    page.act(Act::CountHands);
+    let mut slides = Vec::new();
+    while page.notice != Some(Notice::LastLesson) {
+        if page.phase() == Some(crate::page::class::Phase::Open) {
+            page.act(Act::Vote { choice: 0, count: 2 });
+            page.act(Act::Vote { choice: 1, count: 1 });
+        }
+        page.act(ON);
+        slides.extend(page.slide().filter(|it| slides.last() != Some(it)));
+    }
+    assert_eq!(slides, [Slide::Break, Slide::Exercise, Slide::Tomorrow, Slide::Results]);
+    let rows: Vec<_> =
+        hardest_first(&page.results).into_iter().map(|it| it.row(Lang::En)).collect();
+    assert!(rows.iter().map(|it| it[4].parse::<u8>().unwrap()).is_sorted(), "{rows:?}");
+    assert!(
+        rows.contains(
+            &["Mine", "How often is Alice charged?", "once", "3", "33"].map(String::from)
+        )
+    );
+
+    let again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert_eq!((&again.results, &again.own, &again.plan), (&page.results, &page.own, &page.plan));
+    assert_eq!(again.plan.number(again.run().lecture().unwrap().lesson()), Some(6));
+}
+
+#[test]
+fn a_link_to_a_course_brings_its_own_lessons_along() {
+    let trainer = with_own_lesson();
+    let link = course_link(&trainer.plan, link::stored);
+    let mut student = State::new(Lang::En, true);
+    student.act(Act::Follow(link.clone()));
+    assert_eq!(
+        (&student.plan, &student.own, &student.notice),
+        (&trainer.plan, &trainer.own, &None)
+    );
+    student.act(Act::Follow(link[..link.len() - 9].into()));
+    assert!(matches!(student.notice, Some(Notice::Linked(_))), "a link that was cut off says so");
+}
+
+#[test]
+fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
+    let mut page = with_own_lesson();
+    let old = page.own[0];
+    page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "The end."))));
+    assert!(page.own.len() == 1 && page.own[0] != old && page.plan.lessons[5] == page.own[0]);
+    assert_eq!(page.spare, [(Dialog::Script, MINE.to_owned())]);
+    for broken in ["run 2pc", "run lock/none\n", &MINE.replace("at the end", "when bank refuses")] {
+        page.act(Act::Course(CourseAct::Keep(broken.into())));
+        assert_eq!(
+            (page.own.len(), page.dialog, page.draft.as_deref()),
+            (1, Some(Dialog::Script), Some(broken))
+        );
+    }
+}
+
+#[test]
+fn a_question_has_its_own_screen_also_after_a_reload() {
+    let mut page = with_own_lesson();
+    page.act(Act::OpenLesson(page.own[0]));
+    page.act(ON);
+    assert!(!page.shows_question());
+    page.act(ON);
+    let mut page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert!(page.shows_question());
+    assert_eq!(page.run().lecture().unwrap().key(Lang::En, true), "Nothing fails.");
+    page.act(Act::Predict(1));
+    let verdict = page.run().lecture().unwrap().verdict(Lang::En).unwrap();
+    assert_eq!((&*verdict.truth, &*verdict.why), ("once", "Only one worker is asked."));
+}
+
+#[test]
+fn in_each_lesson_of_two_hours_the_learner_makes_the_fault() {
+    for id in BUILT_IN[0].1 {
+        let mut page = State::new(Lang::En, true);
+        page.act(Act::OpenLesson(id));
+        let number = |page: &State| page.run().lecture().unwrap().number();
+        while page.run().lecture().unwrap().exercise(Lang::En).is_none() {
+            assert!(!page.is_at_end(), "{id}");
+            page.act(Act::Lesson { onward: true });
+        }
+        let (part, here) = (number(&page), page.run().look().position());
+        let mut coming = page.run().look().branch().log()[here..].to_vec();
+        coming.retain(|it| page.run().lecture().unwrap().is_exercise(it.step.action));
+        page.act(match coming[0].step.action {
+            Action::Fire { node, .. } => Act::Play(PlayAct::Turn(node)),
+            fault => Act::Give(vec![Instruction::Do(fault)], None),
+        });
+        assert!(number(&page) == part + 1 && page.run().lecture().unwrap().arrived(), "{id}");
+    }
+}
