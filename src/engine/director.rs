@@ -6,6 +6,7 @@ use super::branch::{By, Entry};
 use super::instruction::{Instruction, Rule, Trigger};
 use crate::kernel::{Action, Span, Step};
 use crate::protocols::simulation::{Event, Simulation};
+use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Planned {
@@ -60,7 +61,7 @@ impl Director {
     #[must_use]
     pub fn undisturbed(self, now: Span) -> Director {
         let agenda = self.agenda.into_iter().filter(|(_, it)| it.instruction.is_harmless());
-        let agenda = agenda.map(|((time, nth), it)| ((time.minus(now), nth), it)).collect();
+        let agenda = sorted::map(agenda.map(|((time, nth), it)| ((time.minus(now), nth), it)));
         let waiting = self.waiting.into_iter().filter(|(it, _)| it.instruction.is_harmless());
         Director { agenda, planned: self.planned, waiting: waiting.collect() }
     }

@@ -6,6 +6,7 @@ use super::branch::{By, Entry};
 use super::instruction::Instruction;
 use crate::kernel::{Action, NodeId};
 use crate::protocols::card::Machine;
+use crate::sorted;
 
 pub(crate) type Cut = (NodeId, NodeId);
 
@@ -16,7 +17,7 @@ pub(crate) struct Partition(pub(crate) [Vec<NodeId>; 2]);
 impl Partition {
     /// Makes a partition of two groups, unless a machine is left out whose like is in one: that would be some cut wires.
     pub(crate) fn of(mut groups: [Vec<NodeId>; 2], machines: &[Machine]) -> Option<Partition> {
-        groups.sort_by_key(Vec::len);
+        sorted::sort_by_key(&mut groups, Vec::len);
         let members = groups.concat();
         let kinds: Vec<_> = members.iter().filter_map(|it| machines.get(it.index())).collect();
         let is_left_out = |(node, kind): (NodeId, &Machine)| {
@@ -49,7 +50,7 @@ impl Partition {
             Partition::of([beyond(&far), far], machines)
         });
         let mut candidates: Vec<Partition> = candidates.collect();
-        candidates.sort_by_key(|it| usize::MAX - it.0[0].len() * it.0[1].len());
+        sorted::sort_by_key(&mut candidates, |it| usize::MAX - it.0[0].len() * it.0[1].len());
         let (mut found, mut covered) = (Vec::new(), Vec::new());
         for partition in candidates {
             if partition.cuts().any(|cut| !covered.contains(&cut)) {

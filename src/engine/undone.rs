@@ -5,6 +5,7 @@
 use super::instruction::Instruction;
 use super::timeline::Timeline;
 use crate::kernel::{Action, Refusal};
+use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Undone {
@@ -34,7 +35,7 @@ impl Timeline {
         });
         let mut undone: Vec<Undone> = refused.chain(missed).collect();
         undone.retain(|one| !ends_a_fault(&one.instruction));
-        undone.sort_by_key(|one| one.line);
+        sorted::sort_by_key(&mut undone, |one| one.line);
         undone
     }
 }

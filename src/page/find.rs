@@ -3,8 +3,9 @@
 mod known;
 mod topics;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::catalog::{self, Entry, Name};
 use crate::engine::script::nearest;
@@ -58,8 +59,8 @@ pub fn find(words: &str, lang: Lang) -> Found {
     lessons.extend(LESSONS.iter().filter(|it| {
         it.script.task.parts.iter().any(|part| has(&Lang::ALL.map(|lang| part.text.say(lang))))
     }));
-    let mut seen = BTreeSet::new();
-    lessons.retain(|it| seen.insert(it.id));
+    let mut seen = LiteMap::new_vec();
+    lessons.retain(|it| seen.insert(it.id, ()).is_none());
     let found = Found {
         known: known::ALL
             .iter()

@@ -8,6 +8,7 @@ use crate::engine::Posting;
 use crate::kernel::NodeId;
 use crate::ledger::{Claim, Claimed};
 use crate::protocols::Role;
+use crate::sorted;
 use crate::words::diagram::fill;
 
 /// Between two cells.
@@ -25,7 +26,7 @@ pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
         for (since, all) in &seen {
             let mut own: Vec<_> = all.iter().filter(|it| it.at == node).copied().collect();
             // The last one is sure to be seen.
-            own.sort_by_key(|posting| posting.times > 1);
+            sorted::sort_by_key(&mut own, |posting| posting.times > 1);
             if own != stretch.1 {
                 bars.extend(cells(plan, node, &stretch, Some(*since as usize)));
                 stretch = (*since as usize, own);

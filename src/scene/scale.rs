@@ -4,6 +4,7 @@ use super::frame::Frame;
 use super::track::{LONG, Track};
 use crate::engine::{Index, Timeline};
 use crate::kernel::Span;
+use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scale {
@@ -28,7 +29,7 @@ impl Scale {
         for run in runs {
             times.extend(ties(run.index(), run.position()));
         }
-        times.sort_unstable();
+        sorted::sort(&mut times);
         // Of each moment, the most steps that any run has there.
         let mut most: Vec<(Span, usize)> = Vec::new();
         for (time, ties) in times {

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use crate::engine::{Index, News};
+use crate::sorted;
 
 /// The steps that the page is talking about. They get room and labels first.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -84,7 +85,7 @@ impl<'a> Story<'a> {
     fn unfold(&mut self, room: usize) {
         let ends = self.steps.iter().copied().skip(1).chain([self.index.len() + 1]);
         let mut folds: Vec<_> = self.steps.iter().zip(ends).map(|(at, end)| at + 1..end).collect();
-        folds.sort_by_key(Range::len);
+        sorted::sort_by_key(&mut folds, Range::len);
         for fold in folds {
             self.add(fold, room);
         }

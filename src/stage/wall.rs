@@ -7,6 +7,7 @@ use crate::engine::partition::Partition;
 use crate::kernel::NodeId;
 use crate::protocols::card::Machine;
 use crate::scene::labels::Rect;
+use crate::sorted;
 
 /// A wall reaches so far beyond cards and wires.
 const MARGIN: f64 = 12.0;
@@ -62,7 +63,7 @@ fn straight(cards: &[Vec<Rect>; 2], wires: &[Point], upright: bool) -> Option<Ve
     let corners = |it: &Rect| [turn((it.x, it.y)), turn((it.x + it.w, it.y + it.h))];
     let mut all: Vec<_> =
         (0..2).flat_map(|side| cards[side].iter().map(move |it| (side, corners(it)))).collect();
-    all.sort_by(|one, other| one.1[0].1.total_cmp(&other.1[0].1));
+    sorted::sort_by(&mut all, |one, other| one.1[0].1.total_cmp(&other.1[0].1));
     let along =
         all.iter().flat_map(|it| it.1).chain(wires.iter().map(|it| turn(*it))).map(|it| it.0);
     let (start, end) = (along.clone().reduce(f64::min)? - MARGIN, along.reduce(f64::max)? + MARGIN);
@@ -101,7 +102,7 @@ impl Layout {
                 groups[usize::from(dx * y > dy * x)].push(place.node);
             }
         }
-        groups.iter_mut().for_each(|group| group.sort());
+        groups.iter_mut().for_each(|group| sorted::sort(group));
         Partition::of(groups, machines)
     }
 }

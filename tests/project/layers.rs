@@ -7,15 +7,19 @@ use std::path::{Path, PathBuf};
 const MAY_USE: &[(&str, &[&str])] = &[
     ("build", &[]),
     ("text", &[]),
+    ("sorted", &[]),
     ("kernel", &[]),
-    ("services", &["text"]),
+    ("services", &["text", "sorted"]),
     ("parallel", &[]),
     ("linearizability", &[]),
     ("checker", &["kernel", "parallel"]),
     ("ledger", &["text", "kernel"]),
-    ("protocols", &["text", "kernel", "ledger", "services", "python"]),
+    ("protocols", &["sorted", "text", "kernel", "ledger", "services", "python"]),
     ("catalog", &["kernel", "ledger", "services", "protocols"]),
-    ("engine", &["text", "kernel", "parallel", "checker", "ledger", "protocols", "catalog"]),
+    (
+        "engine",
+        &["sorted", "text", "kernel", "parallel", "checker", "ledger", "protocols", "catalog"],
+    ),
     ("fields", &[]),
     ("json", &[]),
     ("python", &["json"]),
@@ -25,8 +29,24 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("scripts", &[]),
     ("lessons", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
     ("words", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "figure"]),
-    ("stage", &["kernel", "ledger", "protocols", "engine", "scripts", "lessons", "words", "scene"]),
-    ("scene", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
+    (
+        "stage",
+        &[
+            "sorted",
+            "kernel",
+            "ledger",
+            "protocols",
+            "engine",
+            "scripts",
+            "lessons",
+            "words",
+            "scene",
+        ],
+    ),
+    (
+        "scene",
+        &["sorted", "kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"],
+    ),
     (
         "lab",
         &[
@@ -71,6 +91,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     (
         "page",
         &[
+            "sorted",
             "python",
             "stage",
             "scene",

@@ -13,6 +13,7 @@ use super::branch::{Branch, BranchId};
 use super::timeline::Timeline;
 use crate::catalog::Arena;
 use crate::ledger::Books;
+use crate::sorted;
 use signature::Signature;
 
 #[derive(Clone, Copy)]
@@ -125,7 +126,7 @@ fn rows(
     alike: impl Fn(u32, u32) -> Alike,
 ) -> Vec<Row> {
     let mut taken: Vec<u32> = partners.iter().copied().flatten().collect();
-    taken.sort_unstable();
+    sorted::sort(&mut taken);
     let alone = right.iter().copied().filter(|step| taken.binary_search(step).is_err());
     let mut alone = alone.peekable();
     let only = |step| Row { left: None, right: Some(step), alike: Alike::Differs };

@@ -16,6 +16,7 @@ use crate::engine::script::judge;
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Fingerprint, Span};
 use crate::ledger::Verdict;
+use crate::sorted;
 
 const VERSION: u8 = 1;
 
@@ -42,7 +43,7 @@ impl End {
         let accounts = timeline.world().books().accounts.into_iter();
         let mut money: Vec<String> =
             accounts.map(|it| format!("{} {}\n", it.owner, it.balance)).collect();
-        money.sort_unstable();
+        sorted::sort(&mut money);
         let law = |report: crate::engine::script::LawReport| {
             let name = xxh3_64(report.law.name.as_bytes()) as u16 & !BROKEN;
             if report.verdict == Verdict::Broken { name | BROKEN } else { name }

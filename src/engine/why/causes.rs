@@ -10,6 +10,7 @@ use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Fate, NodeId, TimerChange};
 use crate::protocols::simulation::StepRecord;
 use crate::protocols::wording::Phrase;
+use crate::sorted;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Tie {
@@ -97,7 +98,7 @@ impl Scan {
         self.fault(step, record, &mut ties);
         self.timer(step, record, &mut ties);
         self.disk(step, record, &mut ties);
-        ties.sort_unstable();
+        sorted::sort(&mut ties);
         ties.dedup();
         ties
     }

@@ -5,6 +5,7 @@ use litemap::LiteMap;
 use crate::engine::timeline::Timeline;
 use crate::ledger::{Fact, Law};
 use crate::protocols::simulation::Simulation;
+use crate::sorted;
 
 /// The steps that broke a law at `step`: every change of a guilty fact since it last had its
 /// initial value, and `step` itself. For example two charges of one order, or two acquisitions that
@@ -12,7 +13,7 @@ use crate::protocols::simulation::Simulation;
 pub(super) fn decisive(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> {
     let mut world = timeline.setup().open();
     let mut facts = facts(&world, law);
-    let first: LiteMap<u64, i64> = facts.iter().map(|fact| (fact.about, fact.value)).collect();
+    let first = sorted::map(facts.iter().map(|fact| (fact.about, fact.value)));
     let mut changed: LiteMap<u64, Vec<u32>> = LiteMap::new();
     let entries = timeline.branch().log().iter().take(step as usize);
     for (number, entry) in (0..).zip(entries) {
@@ -33,7 +34,7 @@ pub(super) fn decisive(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> {
     let guilty = facts.iter().filter(|fact| fact.is_guilty());
     let steps = guilty.filter_map(|fact| changed.get(&fact.about)).flatten().copied();
     let mut steps: Vec<u32> = steps.chain([step]).collect();
-    steps.sort_unstable();
+    sorted::sort(&mut steps);
     steps.dedup();
     steps
 }

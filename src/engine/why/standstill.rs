@@ -10,6 +10,7 @@ use crate::kernel::NodeId;
 use crate::ledger::Law;
 use crate::protocols::Role;
 use crate::protocols::simulation::{Health, Simulation, StepRecord};
+use crate::sorted;
 
 /// For every such worker, its last step with an effect, in order. None if the law is not about the
 /// end.
@@ -21,7 +22,7 @@ pub(super) fn standstills(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> 
     let workers = world.nodes_as(Role::Worker).into_iter();
     let still = workers.filter(|worker| stands_still(&world, *worker));
     let mut steps: Vec<u32> = still.filter_map(|worker| last_of(timeline, worker, step)).collect();
-    steps.sort_unstable();
+    sorted::sort(&mut steps);
     steps
 }
 

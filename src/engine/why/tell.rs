@@ -10,6 +10,7 @@ use crate::engine::instruction::Instruction;
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Fate, NodeId};
 use crate::ledger::Law;
+use crate::sorted;
 
 /// Optional steps are only added up to this many.
 const FEW: usize = 8;
@@ -36,9 +37,9 @@ impl Teller<'_> {
     pub(super) fn tell(&self, counterfactuals: &mut Counterfactuals<'_>) -> Vec<Link> {
         let mut told = Told::new();
         let faults = self.needed.iter().filter(|step| !self.is_command(**step));
-        told.extend(faults.map(|step| (*step, Part::Needed)));
-        told.extend(self.decisive.iter().map(|step| (*step, Part::Decisive)));
-        told.extend(self.races(counterfactuals));
+        sorted::extend(&mut told, faults.map(|step| (*step, Part::Needed)));
+        sorted::extend(&mut told, self.decisive.iter().map(|step| (*step, Part::Decisive)));
+        sorted::extend(&mut told, self.races(counterfactuals));
         for (step, part) in self.losses() {
             told.entry(step).or_insert(part);
         }

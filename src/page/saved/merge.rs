@@ -3,6 +3,7 @@
 use super::format::{Record, Session};
 use crate::json;
 use crate::page::notice::Part;
+use crate::sorted;
 
 /// Returns what all tabs share after one has saved: its session `mine`, and whatever others have added to the `shared` one.
 /// `base` is the session that this tab had before, so what it has closed or changed since does not come back.
@@ -65,7 +66,7 @@ pub(crate) fn with_runs_of(older: &str, mine: &str) -> String {
 /// Lists the records of each run.
 fn runs(session: &Session) -> Vec<Vec<&Record>> {
     let mut places: Vec<usize> = session.records.iter().filter_map(|it| it.part().run()).collect();
-    places.sort_unstable();
+    sorted::sort(&mut places);
     places.dedup();
     let of = |at| session.records.iter().filter(|it| it.part().run() == Some(at)).collect();
     places.into_iter().map(of).collect()

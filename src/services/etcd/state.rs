@@ -8,6 +8,7 @@ use super::key::{Event, Key, KeyValue, LeaseId, Revision};
 use super::request::{
     Compare, Done, Error, Op, Proposal, Range, Relation, Response, Sort, Target, Txn,
 };
+use crate::sorted;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
@@ -88,8 +89,10 @@ impl State {
         let mut found: Vec<KeyValue> = pairs.filter(young_enough).cloned().collect();
         match range.sort {
             Sort::ByKey => {}
-            Sort::OldestFirst => found.sort_by_key(|pair| pair.create_revision),
-            Sort::NewestFirst => found.sort_by_key(|pair| std::cmp::Reverse(pair.create_revision)),
+            Sort::OldestFirst => sorted::sort_by_key(&mut found, |pair| pair.create_revision),
+            Sort::NewestFirst => {
+                sorted::sort_by_key(&mut found, |pair| std::cmp::Reverse(pair.create_revision))
+            }
         }
         if let Some(limit) = range.limit {
             found.truncate(limit as usize);

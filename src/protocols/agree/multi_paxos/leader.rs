@@ -8,6 +8,7 @@ use super::wire::Packet;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::agree::event;
 use crate::protocols::agree::wire::Request;
+use crate::sorted;
 
 const HEARTBEAT: Span = Span::ms(100);
 
@@ -163,6 +164,6 @@ impl Replica {
 fn add(nodes: &mut Vec<NodeId>, node: NodeId) {
     if !nodes.contains(&node) {
         nodes.push(node);
-        nodes.sort_unstable();
+        sorted::sort(nodes);
     }
 }

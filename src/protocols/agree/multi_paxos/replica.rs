@@ -14,6 +14,7 @@ use crate::protocols::card::{Card, Cell, Item};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
 use crate::rule;
+use crate::sorted;
 use crate::text::Text;
 
 /// The shortest time without a word from the leader. The longest is twice as long.
@@ -232,7 +233,7 @@ impl Replica {
     ) {
         self.follow(me, ballot, cx);
         let accepted = cx.disk().accepted.iter().filter(|(slot, _)| **slot >= first);
-        let accepted = accepted.map(|(slot, proposal)| (*slot, *proposal)).collect();
+        let accepted = sorted::map(accepted.map(|(slot, proposal)| (*slot, *proposal)));
         cx.send(from, Packet::Promise { ballot, accepted });
     }
 

@@ -13,6 +13,7 @@ use crate::protocols::card::{Card, Item, Slip, Stamp};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
+use crate::sorted;
 use crate::text::Text;
 
 /// For how long a proposer waits for a majority.
@@ -190,7 +191,7 @@ impl Replica {
         let number = Number { round, proposer: cx.me() };
         self.promise(number, cx);
         let own = (cx.me(), cx.disk().accepted);
-        me.attempt = Some(Attempt { number, phase: Phase::One([own].into_iter().collect()) });
+        me.attempt = Some(Attempt { number, phase: Phase::One(sorted::map([own])) });
         cx.happens(event::PROPOSES.of([round.into()]));
         self.tell_others(Packet::Prepare(number), cx);
         cx.set_timer(TryAgain, PATIENCE);
@@ -275,7 +276,7 @@ impl Replica {
         let Phase::Two(value, accepted) = &mut attempt.phase else { return };
         if !accepted.contains(&from) {
             accepted.push(from);
-            accepted.sort_unstable();
+            sorted::sort(accepted);
         }
         if accepted.len() >= self.workload.majority() {
             let value = *value;

@@ -9,6 +9,7 @@ use crate::kernel::NodeId;
 use crate::ledger::PaymentId;
 use crate::protocols::agree::event;
 use crate::protocols::agree::wire::{Answer, Request};
+use crate::sorted;
 
 impl Server {
     /// A follower passes the request on. Without a leader nobody answers, and the customer asks again.
@@ -91,7 +92,7 @@ impl Server {
             && !confirmed.contains(&from)
         {
             confirmed.push(from);
-            confirmed.sort_unstable();
+            sorted::sort(confirmed);
         }
         if !knows_commits(me.commit_index, cx) {
             return;
@@ -100,7 +101,7 @@ impl Server {
         let is_confirmed = |confirmed: &Vec<NodeId>| confirmed.len() >= majority;
         let (ready, waiting): (Vec<_>, Vec<_>) =
             std::mem::take(reads).into_iter().partition(|(_, confirmed)| is_confirmed(confirmed));
-        *reads = waiting.into_iter().collect();
+        *reads = sorted::map(waiting);
         for (read, _) in ready {
             self.answer(me, read, cx);
         }

@@ -7,6 +7,7 @@ use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::agree::{FIRST_REPLICA, event};
+use crate::sorted;
 
 /// The shortest election timeout. The longest is twice as long.
 pub const TIMEOUT: Span = Span::ms(300);
@@ -123,7 +124,7 @@ impl Server {
     fn wins(&self, votes: &mut Vec<NodeId>, from: NodeId, granted: bool, cx: &Context) -> bool {
         if granted && !votes.contains(&from) {
             votes.push(from);
-            votes.sort_unstable();
+            sorted::sort(votes);
         }
         votes.len() >= self.majority(cx)
     }
@@ -132,7 +133,7 @@ impl Server {
     fn lead(&self, me: &mut Volatile, cx: &mut Context) {
         let next_index = cx.disk().log.last().index + 1;
         let progress = Progress { next_index, match_index: 0 };
-        let followers = self.others(cx).map(|other| (other, progress)).collect();
+        let followers = sorted::map(self.others(cx).map(|other| (other, progress)));
         let reads = LiteMap::new();
         me.part = Part::Leader(Leading { followers, reads, successor: None, learner: None });
         cx.cancel_timer(Timer::LeaderSilent);

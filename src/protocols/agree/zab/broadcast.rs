@@ -7,6 +7,7 @@ use super::wire::Packet;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::agree::event;
 use crate::protocols::agree::wire::Request;
+use crate::sorted;
 
 pub const HEARTBEAT: Span = Span::ms(100);
 
@@ -63,7 +64,7 @@ impl Server {
         *said = Said::Has(last);
         cx.set_timer(Timer::FollowerSilent(from), TIMEOUT);
         let mut have: Vec<Zxid> = followers.values().filter_map(Said::has).collect();
-        have.sort_unstable();
+        sorted::sort(&mut have);
         let Some(nth) = have.len().checked_sub(self.workload.majority()) else { return };
         if *phase == Phase::Synchronisation {
             return self.lead(me, cx);

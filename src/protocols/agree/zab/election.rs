@@ -10,6 +10,7 @@ use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::agree::FIRST_REPLICA;
+use crate::sorted;
 
 /// For how long a server waits for its leader, and a leader for a follower. ZooKeeper's `syncLimit`.
 pub const TIMEOUT: Span = Span::ms(300);
@@ -25,7 +26,7 @@ impl Server {
 
     pub(super) fn stand(&self, me: &mut Memory, cx: &mut Context) {
         let own = (cx.me(), Said::CEpoch(cx.disk().accepted_epoch));
-        let followers = [own].into_iter().collect();
+        let followers = sorted::map([own]);
         self.change_part(me, Part::Leader(Leading { phase: Phase::Election, followers }), cx);
         for other in self.workload.others(cx.me()) {
             cx.send(other, Packet::Looking { latest: cx.disk().latest() });

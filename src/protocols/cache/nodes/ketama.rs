@@ -4,6 +4,8 @@
 //! by point. Keys and nodes are hashed to places on a ring. A key belongs to the node whose point comes next. A node has
 //! many points, so that it takes a little from each of the others when it joins.
 
+use crate::sorted;
+
 /// An MD5 digest gives four points. So a node has 160, if all have the same weight.
 const DIGESTS: usize = 40;
 
@@ -23,7 +25,7 @@ impl Ring {
             points.map(move |point| (point, node))
         });
         let mut points: Vec<(u32, u8)> = points.collect();
-        points.sort_unstable();
+        sorted::sort(&mut points);
         Ring(points)
     }
 

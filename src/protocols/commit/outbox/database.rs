@@ -13,6 +13,7 @@ use crate::protocols::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, it
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
+use crate::sorted;
 use crate::text::Text;
 
 /// The payer's bank.
@@ -264,7 +265,7 @@ impl Database {
             cx.write(|tables| {
                 tables.balance.0 += amount.0;
                 tables.outbox.extend(events);
-                tables.outbox.sort_by_key(|event| event.number);
+                sorted::sort_by_key(&mut tables.outbox, |event| event.number);
             });
             cx.sync();
         }

@@ -4,6 +4,7 @@ use litemap::LiteMap;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
+use crate::sorted;
 
 /// 0 is the banks' own.
 pub type Ballot = u16;
@@ -39,6 +40,6 @@ impl Acceptor {
     pub fn accept(&mut self, proposed: &Votes) {
         self.promised = proposed.ballot;
         self.accepted.ballot = proposed.ballot;
-        self.accepted.values.extend(proposed.values.iter().map(|(bank, value)| (*bank, *value)));
+        sorted::extend(&mut self.accepted.values, proposed.values.clone());
     }
 }

@@ -16,6 +16,7 @@ use crate::protocols::commit::{BANKS, FIRST_BANK, event, items};
 use crate::protocols::wording::phrase;
 use crate::protocols::{Glance, Never, Row};
 use crate::rule;
+use crate::sorted;
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug)]
@@ -49,7 +50,7 @@ impl Actor for Coordinator {
     type Timer = Never;
 
     fn new_disk(&self) -> Acceptors {
-        self.cast.workload.transfers().map(|transfer| (transfer, Acceptor::default())).collect()
+        sorted::map(self.cast.workload.transfers().map(|transfer| (transfer, Acceptor::default())))
     }
 
     fn boot(&self, _: &mut Context) -> Vec<Leader> {
@@ -249,7 +250,7 @@ impl Coordinator {
         let in_last = || leader.heard.values().filter(|votes| Some(votes.ballot) == last);
         let value = |bank| in_last().find_map(|votes| votes.values.get(&bank)).copied();
         let banks = self.cast.workload.banks();
-        let values = banks.map(|bank| (bank, value(bank).unwrap_or(Value::Aborted))).collect();
+        let values = sorted::map(banks.map(|bank| (bank, value(bank).unwrap_or(Value::Aborted))));
         leader.phase = Phase::Two;
         leader.heard.clear();
         let votes = Votes { ballot: leader.ballot, values };

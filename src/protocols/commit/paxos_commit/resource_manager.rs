@@ -1,7 +1,5 @@
 //! A resource manager: a bank.
 
-use litemap::LiteMap;
-
 use super::acceptor::{Value, Votes};
 use super::wire::{About, Packet};
 use super::{Cast, attempt};
@@ -15,6 +13,7 @@ use crate::protocols::commit::database::{
 };
 use crate::protocols::commit::{FIRST_BANK, event};
 use crate::rule;
+use crate::sorted;
 
 #[derive(Clone, Debug)]
 pub(super) struct ResourceManager {
@@ -96,7 +95,7 @@ impl ResourceManager {
             cx.happens(event::REFUSES.of([txn.transfer.into()]));
             Value::Aborted
         };
-        let votes = Votes { ballot: 0, values: LiteMap::from_iter([(cx.me(), value)]) };
+        let votes = Votes { ballot: 0, values: sorted::map([(cx.me(), value)]) };
         for acceptor in self.cast.coordinators() {
             cx.send(acceptor, About(txn.transfer, Packet::Phase2a(votes.clone())));
         }

@@ -13,6 +13,7 @@ use crate::protocols::commit::{Workload, event, items};
 use crate::protocols::wording::{self, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
+use crate::sorted;
 use crate::text::Text;
 
 #[derive(Clone, Copy, Debug)]
@@ -212,7 +213,7 @@ impl Client {
         let changes = |row: &NodeId| self.workload.part(self.transfer, *row) != Cents(0);
         let rows = self.rows(Job::Transfer).filter(|row| self.locks_reads || changes(row));
         let mut rows: Vec<NodeId> = rows.collect();
-        rows.sort_by_key(|row| self.locks_payer_first && *row != payer);
+        sorted::sort_by_key(&mut rows, |row| self.locks_payer_first && *row != payer);
         rows
     }
 

@@ -6,6 +6,7 @@
 //! line, so common members stay common.
 
 use crate::kernel::NodeId;
+use crate::sorted;
 
 const MOST_IN_PAIRS: u8 = 3;
 const POINTS: u8 = 7;
@@ -17,7 +18,7 @@ pub(super) fn quorum(node: NodeId, workers: u8) -> Vec<NodeId> {
         if workers <= MOST_IN_PAIRS { (workers, &[0, 1]) } else { (POINTS, &[0, 1, 3]) };
     let member = |step: &u8| NodeId(1 + (node.0 - 1 + step) % points % workers);
     let mut members: Vec<NodeId> = line.iter().map(member).collect();
-    members.sort();
+    sorted::sort(&mut members);
     members.dedup();
     members
 }

@@ -20,6 +20,7 @@ use crate::services::redis::replication::{
     Address, Administration, Asked, Link, Replication, Resync,
 };
 use crate::services::redis::{Bytes, Effects, Key, Reply, Request};
+use crate::sorted;
 use crate::text::Text;
 
 /// A date to count the bytes of a history by: all dates of our time have as many digits.
@@ -202,7 +203,7 @@ impl Member {
     /// Replica: a key has expired, but only the master deletes it.
     fn keep_due_key(&mut self, key: Key) {
         self.redis.due.push(key);
-        self.redis.due.sort();
+        sorted::sort(&mut self.redis.due);
     }
 
     fn tell(&mut self, effects: &Effects, cx: &mut Cx) {

@@ -23,6 +23,7 @@ use super::bytes::Bytes;
 use super::effect::Effects;
 use super::reply::Reply;
 use super::request::Request;
+use crate::sorted;
 use backlog::Backlog;
 pub use commands::{Administration, Asked};
 use waiting::Waiting;
@@ -155,7 +156,7 @@ impl<R: Ord + Clone, C: Clone + PartialEq> Replication<R, C> {
             .filter(|&offset| self.shares(id, offset))
             .and_then(|offset| self.backlog.as_ref()?.since(self.offset, offset));
         self.replicas.push((replica, None));
-        self.replicas.sort_by(|a, b| a.0.cmp(&b.0));
+        sorted::sort_by(&mut self.replicas, |a, b| a.0.cmp(&b.0));
         if let Some(missed) = missed {
             return Resync::Continue { id: self.id.clone(), missed };
         }
