@@ -20,7 +20,7 @@ pub mod link;
 pub mod lost;
 pub mod map;
 pub mod minimise;
-mod news;
+pub(crate) mod news;
 pub(crate) mod partition;
 pub mod program;
 mod reduce;

@@ -37,7 +37,7 @@ impl News {
     }
 }
 
-fn is_fault(action: Action) -> bool {
+pub(crate) fn is_fault(action: Action) -> bool {
     use Action::{Command, Deliver, Elapse, Fire};
     !matches!(action, Elapse | Deliver(_) | Fire { .. } | Command(_))
 }

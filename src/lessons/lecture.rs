@@ -11,6 +11,7 @@ use super::questions::Answer;
 use super::rehearsal::{Pair, Rehearsal};
 use super::{Lesson, Outcome, Side};
 use crate::engine::Script;
+use crate::engine::news::is_fault;
 use crate::engine::script::{Halt, Lined, Part, Vocabulary};
 use crate::engine::{BranchId, By, Instruction, MoveError, PlayError, Timeline, Until};
 use crate::kernel::Action;
@@ -49,6 +50,8 @@ pub struct Lecture {
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
     pub(super) prologue: bool,
+    /// Whether the page has gone on to its question, and so past the fault of its exercise.
+    is_past_exercise: bool,
 }
 
 const LINK: &str = "lesson-";
@@ -77,7 +80,15 @@ impl Lecture {
         let cure = rehearsals.cure.as_ref().map(stage);
         let stages = Pair { mistake: stage(&rehearsals.mistake), cure };
         let pages = pages(script, &mut rehearsals)?;
-        let mut lecture = Lecture { lesson, stages, rehearsals, pages, at: 0, prologue: false };
+        let mut lecture = Lecture {
+            lesson,
+            stages,
+            rehearsals,
+            pages,
+            at: 0,
+            prologue: false,
+            is_past_exercise: false,
+        };
         lecture.arrive();
         Ok(lecture)
     }
@@ -143,15 +154,25 @@ impl Lecture {
 
     /// Tells whether an action solves that task: the run does the like on its way to the next page.
     pub(crate) fn is_exercise(&self, action: Action) -> bool {
-        let Some(next) = self.pages.get(self.at + 1).filter(|it| it.side == self.side()) else {
-            return false;
-        };
-        let log = self.rehearsals.get(next.side).timeline().branch().log();
-        let coming = log.get(self.target()..next.step).unwrap_or_default();
-        let is_open = self.exercise(Lang::En).is_some()
-            && self.is_on_its_way()
-            && self.position() <= self.target();
-        is_open && coming.iter().any(|it| are_alike(it.step.action, action))
+        let is_open =
+            !self.is_past_exercise && self.is_on_its_way() && self.position() <= self.target();
+        is_open && self.after_exercise().any(|(_, it)| are_alike(it, action))
+    }
+
+    /// Lets the fault of the exercise happen before the page's question, or takes it back.
+    pub(crate) fn pass_exercise(&mut self, is_past: bool) {
+        self.is_past_exercise = is_past;
+    }
+
+    /// Lists the steps from a page with an exercise to the next page.
+    fn after_exercise(&self) -> impl Iterator<Item = (usize, Action)> {
+        let next = self
+            .pages
+            .get(self.at + 1)
+            .filter(|it| it.side == self.side() && self.exercise(Lang::En).is_some());
+        let log = self.rehearsals.get(self.side()).timeline().branch().log();
+        (self.pages[self.at].step..next.map_or(0, |it| it.step))
+            .map(|at| (at + 1, log[at].step.action))
     }
 
     /// For whoever speaks.
@@ -225,7 +246,8 @@ impl Lecture {
     }
 
     pub fn target(&self) -> usize {
-        let step = self.pages[self.at].step;
+        let fault = self.after_exercise().find(|it| self.is_past_exercise && is_fault(it.1));
+        let step = fault.map_or(self.pages[self.at].step, |it| it.0);
         // Where the only damage is that somebody waits in vain, it is seen when they give up, and may be gone later.
         match self.rehearsals.mistake.timeline().index().breaks() {
             [(law, broken)] if self.prologue && law.is_of_the_end => step.min(*broken as usize),
@@ -271,7 +293,7 @@ impl Lecture {
     pub fn turn_to(&mut self, number: usize) -> bool {
         let there_is = number <= self.count();
         if there_is {
-            self.prologue = number == 0;
+            (self.prologue, self.is_past_exercise) = (number == 0, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }
         self.come_back();
@@ -463,13 +485,16 @@ fn pages(script: &Script, rehearsals: &mut Pair<Rehearsal>) -> Result<Vec<Page>,
     for (at, part) in parts.iter().enumerate() {
         let Some(question) = &part.question else { continue };
         let Page { side, step, .. } = pages[at + 1];
+        // The other run may be of another protocol, whose nodes have other numbers.
+        let names = rehearsals.get(pages[at].side).timeline().world().names();
         let judged = match &question.moment {
             None => step,
             Some(Lined { line, what }) => {
-                rehearsals.get(side).step_at(*what).ok_or_else(|| Halt {
+                rehearsals.get(side).step_at(*what, &names).ok_or_else(|| Halt {
                     number: part.after,
                     line: *line,
-                    text: Vocabulary::of(rehearsals.get(side).timeline().setup()).judged(*what),
+                    text: Vocabulary::of(rehearsals.get(pages[at].side).timeline().setup())
+                        .judged(*what),
                     why: MoveError::Play(PlayError::StandsStill),
                     instead: Vec::new(),
                 })?
@@ -481,7 +506,7 @@ fn pages(script: &Script, rehearsals: &mut Pair<Rehearsal>) -> Result<Vec<Page>,
             let other = if side == Side::Cure { Side::Mistake } else { Side::Cure };
             if rehearsals.cure.is_some() {
                 let other = rehearsals.get_mut(other);
-                let there = question.moment.as_ref().and_then(|it| other.step_at(it.what));
+                let there = question.moment.as_ref().and_then(|it| other.step_at(it.what, &names));
                 let there = there.unwrap_or(other.timeline().len());
                 answer.offer(Answer::of(about, other, there));
             }

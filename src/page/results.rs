@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::class::Both;
+use crate::sorted;
 use crate::words::narrate::list;
 use crate::words::{Lang, Text};
 
@@ -57,12 +58,9 @@ impl Tally {
 
 /// Lists the questions with the fewest right votes first, and polls last.
 pub(crate) fn hardest_first(results: &[Tally]) -> Vec<&Tally> {
-    let rank = |it: &Tally| it.right().unwrap_or(u64::MAX);
-    let mut sorted: Vec<&Tally> = Vec::new();
-    for tally in results {
-        sorted.insert(sorted.partition_point(|it| rank(it) <= rank(tally)), tally);
-    }
-    sorted
+    let mut all: Vec<&Tally> = results.iter().collect();
+    sorted::sort_by_key(&mut all, |it| it.right().unwrap_or(u64::MAX));
+    all
 }
 
 /// Writes a row for each question, with each choice and its votes at the end. The byte order mark is for Excel.

@@ -60,7 +60,7 @@ impl State {
             let (asks, answers) = (it.question(self.lang), it.answer(self.lang));
             (asks.is_some(), answers.is_some(), it.votes().iter().sum())
         });
-        self.stage = match (self.phase(), onward) {
+        let stage = match (self.phase(), onward) {
             (Some(Phase::Answered | Phase::Reading), true) if asks => Stage::Asked,
             // Some clickers send two presses for one.
             (Some(Phase::Open), true) if votes == 0 && !is_told => {
@@ -73,6 +73,7 @@ impl State {
             (_, true) if self.is_at_end() => return self.open_next(),
             _ => return self.turn(onward),
         };
+        self.enter(stage);
     }
 
     /// Takes in the server's [`Report`]. Anything else means that it has begun another class.

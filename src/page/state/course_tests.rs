@@ -112,6 +112,11 @@ fn in_each_lesson_of_two_hours_the_learner_makes_the_fault() {
             Action::Fire { node, .. } => Act::Play(PlayAct::Turn(node)),
             fault => Act::Give(vec![Instruction::Do(fault)], None),
         });
-        assert!(number(&page) == part + 1 && page.run().lecture().unwrap().arrived(), "{id}");
+        assert!(
+            (number(&page) == part + 1 || page.shows_question())
+                && page.run().look().position() > here,
+            "{id}"
+        );
+        assert!(page.run().lecture().unwrap().arrived(), "{id}");
     }
 }
