@@ -94,16 +94,16 @@ const views = {
     await page.locator(".toast").waitFor();
   },
   "a question of the lesson": async (page) => {
-    await press(page, "n", 3);
+    await press(page, "n", 4);
     await page.locator(".question").waitFor();
   },
   "an answer of the lesson": async (page) => {
-    await press(page, "n", 3);
+    await press(page, "n", 4);
     await page.locator(".question button").first().click();
     await page.locator(".revealed").waitFor();
   },
   "the end of the lesson": async (page) => {
-    await press(page, "n", 9);
+    await press(page, "n", 12);
     await page.locator(".comparison").waitFor();
   },
 };

@@ -65,7 +65,10 @@ test("a slide clicker walks through the lesson and stops at an open question, wh
     await beatIs(page, beat);
   }
   const question = page.locator(".question");
+  await page.getByText("The lease has run out.").waitFor();
+  await page.keyboard.press("PageDown");
   await question.waitFor();
+  await page.getByText("worker-a is still paused. Its lease is over").first().waitFor();
   await page.keyboard.press("PageDown");
   await page.getByText("A question is open.").waitFor();
   await beatIs(page, 4);
@@ -73,6 +76,8 @@ test("a slide clicker walks through the lesson and stops at an open question, wh
   await beatIs(page, 5);
   await page.keyboard.press("PageUp");
   await beatIs(page, 4);
+  await page.keyboard.press("PageDown");
+  await question.waitFor();
   await page.keyboard.press("PageDown"); // it has been answered
   await beatIs(page, 5);
   await close();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, start } from "./harness.mjs";
-import { headline, headlineIs, tabTo } from "./visitor.mjs";
+import { headline, headlineIs, tabTo, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -112,7 +112,7 @@ const quick = (page) => ({ ...keyboard(page), press: (target) => target.press("E
 /** On a phone: taps, and nothing else. */
 const touch = (page) => ({
   press: (target) => target.tap(),
-  next: () => single(page, page.getByRole("button", { name: "Next", exact: true })),
+  next: () => single(page, page.locator(".lesson-nav .primary")),
   previous: () => single(page, page.getByRole("button", { name: "Previous", exact: true })),
 });
 
@@ -130,8 +130,7 @@ const standsStill = (page) =>
 
 /** On to the next beat, to the end of its way. */
 async function onward(page, hands, number) {
-  await hands.next();
-  await beatIs(page, number);
+  await turnTo(page, number, hands.next);
   await standsStill(page);
 }
 
@@ -159,7 +158,7 @@ async function open(page, hands, { title }) {
 
 async function takeLesson(page, hands, story) {
   await beatIs(page, 1);
-  await headlineIs(page, "Nothing has happened yet");
+  assert.notEqual(await headline(page).innerText(), "Nothing has happened yet");
   const count = Number((await beat(page)).split(" ").at(-1));
 
   // Forwards: every question is answered, and every answer is seen.
@@ -167,7 +166,10 @@ async function takeLesson(page, hands, story) {
   let asked = 0;
   for (let number = 2; number <= count; number++) {
     const choices = page.locator(".question .choices button");
+    await hands.next();
+    await choices.first().or(page.locator(`.lesson .dots[aria-label^="${number} of "]`)).waitFor();
     if ((await choices.count()) > 0) {
+      assert.equal(await page.locator(".revealed").count(), 0, "a question has its own screen");
       asked++;
       assert((await choices.count()) >= 2, "a question has a choice");
       const choice = await choices.first().innerText();
@@ -178,7 +180,7 @@ async function takeLesson(page, hands, story) {
       assert.match(revealed, /^.+\n+(Right:|Not quite. The answer:) /, "the truth is told");
       if (revealed.includes("Not quite")) assert(revealed.includes(`You said: ${choice}.`), revealed);
     } else {
-      await onward(page, hands, number);
+      await standsStill(page);
     }
     headlines.push(await headline(page).innerText());
   }

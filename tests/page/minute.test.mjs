@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { languages, start, started } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { headline, headlineIs, place, sheet, showLanes, stepIs, walk, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -58,9 +58,9 @@ for (const { width, height, touch } of screens) {
       await page.waitForTimeout(700);
       assert.deepEqual(await place(page), end);
       await how(page).click();
-      await stepIs(page, 0);
+      await stepIs(page, 1);
       await page.waitForTimeout(700);
-      await stepIs(page, 0);
+      await stepIs(page, 1);
       await close();
     });
   }
@@ -83,8 +83,7 @@ for (const { width, height, touch } of screens) {
           const isShortText = part === ".lesson-text" && visible > 0 && visible === whole;
           assert(visible > 60 || isShortText, `${part} at beat ${beat}: ${visible} pixels`);
         }
-        await page.keyboard.press("n");
-        await page.locator(`.dots i:nth-child(${beat + 1}).now`).waitFor();
+        await turnTo(page, beat + 1);
       }
       await close();
     });

@@ -107,3 +107,12 @@ export async function openForm(page, name, other = "Other bounds") {
   if (await further.isVisible()) await further.click();
   await form.waitFor();
 }
+
+/** Goes on to a part of the lesson, also past a question's own screen. `next` presses a key or a button. */
+export async function turnTo(page, number, next = () => page.keyboard.press("n")) {
+  const [there, question] = [page.locator(`.lesson .dots i:nth-child(${number}).now`), page.locator(".question")];
+  const wasAsking = await question.isVisible();
+  await next();
+  await (wasAsking ? there : there.or(question).first()).waitFor({ state: "attached" });
+  if ((await there.count()) === 0) await turnTo(page, number, next);
+}

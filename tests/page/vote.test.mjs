@@ -40,7 +40,7 @@ test("the class votes, the votes stand there, the run answers", async () => {
     const press = (key) => trainer.keyboard.press(key);
     await press("PageDown"); // the invitation closes
     await trainer.getByRole("dialog").waitFor({ state: "detached" });
-    for (let part = 1; part <= 4; part++) {
+    for (let screen = 1; screen <= 5; screen++) {
       await press("PageDown");
       await trainer.waitForTimeout(100);
     }
@@ -97,7 +97,7 @@ test("without phones, hands are counted, and the run answers them, too", async (
   try {
     const trainer = await open(`${new URL(served.trainer).origin}/?present`, { viewport: { width: 1280, height: 720 } });
     await started(trainer);
-    for (let part = 1; part <= 4; part++) await trainer.keyboard.press("PageDown");
+    for (let screen = 1; screen <= 5; screen++) await trainer.keyboard.press("PageDown");
     await trainer.keyboard.press("h");
     await trainer.getByLabel("Hands: worker-a and worker-b").fill("7");
     await trainer.getByLabel("Hands: worker-b", { exact: true }).fill("10");
@@ -124,11 +124,15 @@ test("the speaker has the notes and the answer in a window of their own, whose k
     }
     await notes.getByRole("heading", { name: "The run will answer" }).waitFor();
     await notes.getByText("worker-a and worker-b", { exact: true }).waitFor();
+    await notes.keyboard.press("PageDown");
     await trainer.locator(".question").waitFor();
     assert.equal(await trainer.getByText("The run will answer").count(), 0);
     await assertAccessible(notes, "the notes");
     await trainer.reload();
     await started(trainer);
+    await trainer.locator(".question").waitFor();
+    await notes.getByRole("button", { name: "Previous" }).click();
+    await trainer.locator(".question").waitFor({ state: "detached" });
     await notes.getByRole("button", { name: "Previous" }).click();
     await notes.getByRole("heading", { name: "Part 3 of 10" }).waitFor();
   } finally {
@@ -152,7 +156,7 @@ test("who tries the run alone is called back to vote, and no phone comes in when
     assert(!(await student.locator(".strip").isVisible()));
     const late = await open(served.students, phone);
     await late.getByText("This class has no room for another phone").waitFor();
-    for (let part = 2; part <= 4; part++) {
+    for (let screen = 2; screen <= 5; screen++) {
       await trainer.waitForTimeout(100);
       await trainer.keyboard.press("PageDown");
     }

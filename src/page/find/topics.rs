@@ -81,6 +81,7 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
             "the-event-nobody-published",
             "bob-has-spent-it",
             "the-try-that-came-late",
+            "the-undo-that-undid-nothing",
             "three-phases-and-a-partition",
         ],
     ),
