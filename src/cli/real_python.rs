@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::{env, fs};
 
 use clap::Args;
 
@@ -11,7 +12,8 @@ use crate::engine::script::{Script, judge};
 use crate::engine::why::why;
 use crate::ledger::Verdict;
 use crate::protocols::program::recording::Recording;
-use crate::protocols::program::{Program, RealPython, use_real_python};
+use crate::protocols::program::{Lines, Program, RealPython, use_real_python};
+use crate::python::suspects::{self, Suspect};
 use crate::python::{Call, Data, Paused, Reply};
 
 #[derive(Args)]
@@ -29,6 +31,7 @@ struct Recorded {
     /// Pythons whose sets have other orders. They must make the same first calls.
     witnesses: Vec<CPython>,
     calls: AtomicUsize,
+    suspects: Vec<Suspect>,
     /// While a run is being recorded.
     recording: Mutex<Option<Recording>>,
 }
@@ -42,9 +45,7 @@ const DEPENDS_ON_SETS: &str =
 
 /// Drops the lists of the lines that ran.
 fn without_lines(mut call: Call) -> Call {
-    let is_of_lines =
-        |item: &[Data]| matches!(item, [Data::Str(name), ..] if name == "ran" || name == "lines");
-    call.arguments.retain(|it| !matches!(it, Data::List(item) if is_of_lines(item)));
+    Lines::take_from(&mut call.arguments);
     call
 }
 
@@ -58,6 +59,18 @@ fn may_make_sets(source: &str) -> bool {
     calls_set
         || source.contains("smembers")
         || source.split('{').skip(1).any(|rest| is_set(rest.split('}').next().unwrap_or_default()))
+}
+
+/// Reads a module of the user by its dotted name: beside the program's file, or on `PYTHONPATH`.
+fn own_module(file: &Path, name: &str) -> Option<String> {
+    let more = env::var_os("PYTHONPATH").unwrap_or_default();
+    let more = env::split_paths(&more).filter(|it| it.is_dir() && !it.ends_with("site-packages"));
+    let beside = file.parent().filter(|_| file.is_file()).map(Path::to_path_buf);
+    let paths = beside.into_iter().chain(more).map(|folder| folder.join(name.replace('.', "/")));
+    let mut files = paths.flat_map(|it| [it.join("__init__.py"), it.with_extension("py")]);
+    // The module `bank` is always ours.
+    let bytes = files.find_map(|it| fs::read(it).ok()).filter(|_| name != "bank")?;
+    Some(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 static PYTHON: OnceLock<Arc<Recorded>> = OnceLock::new();
@@ -84,6 +97,10 @@ impl RealPython for Recorded {
     fn versions(&self) -> String {
         self.python.versions()
     }
+
+    fn suspects(&self) -> Vec<Suspect> {
+        self.suspects.clone()
+    }
 }
 
 impl PythonOption {
@@ -106,8 +123,14 @@ impl PythonOption {
             .filter(|_| may_make_sets(source))
             .map(start)
             .collect::<Result<_, _>>()?;
-        let recorded =
-            Recorded { python, witnesses, calls: AtomicUsize::new(0), recording: Mutex::default() };
+        let suspects = suspects::find(source, &|name| own_module(Path::new(file), name));
+        let recorded = Recorded {
+            python,
+            witnesses,
+            suspects,
+            calls: AtomicUsize::new(0),
+            recording: Mutex::default(),
+        };
         let python = PYTHON.get_or_init(|| Arc::new(recorded));
         use_real_python(source, Arc::clone(python) as _);
         Ok(())

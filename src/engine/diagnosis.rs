@@ -1,6 +1,6 @@
 //! Reads a run in which somebody's program breaks a law: the fault that it took, and the lines that are to blame.
 
-use super::program::{Raised, last_exception};
+use super::program::{Raised, last_exception, line_of};
 use super::timeline::Timeline;
 use crate::kernel::{Action, NodeId};
 use crate::ledger::Law;
@@ -10,7 +10,7 @@ use crate::protocols::program::Language;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Diagnosis {
     pub faults: Vec<Blow>,
-    /// What became of the first lock before the law broke.
+    /// The fate of the first lock before the law broke.
     pub lock: LockFate,
     /// The first call that ended without an answer: its line, and the name of its timer.
     pub unanswered: Option<(u32, String)>,
@@ -71,7 +71,7 @@ pub(crate) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
     let flaw = if law == Law::AN_ORDER_IS_CHARGED_ONCE {
         past.second_charge()?
     } else if law == Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES {
-        let line = past.line_of(run.index().arrival(end)?.sent as usize);
+        let line = line_of(run, run.index().arrival(end)?.sent as usize);
         let line = line.or_else(|| {
             (1..).zip(program.source().lines()).find(|it| it.1.contains("def pay")).map(|it| it.0)
         })?;
@@ -98,11 +98,6 @@ impl Past<'_> {
     fn steps(&self, verb: &str) -> impl DoubleEndedIterator<Item = usize> {
         let events = self.run.index().events_between(1, self.end).iter();
         events.filter(move |(_, event)| event.verb.name == verb).map(|(step, _)| *step as usize)
-    }
-
-    /// Returns the line from which a worker went on in a step.
-    fn line_of(&self, step: usize) -> Option<u32> {
-        self.run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
     }
 
     /// Returns the line that sent the request of a server's step.
@@ -154,7 +149,7 @@ impl Past<'_> {
             let name = self.run.record(step)?.fired.as_ref()?.name.clone();
             let is_failure =
                 ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
-            Some((self.line_of(step).filter(|_| is_failure)?, name))
+            Some((line_of(self.run, step).filter(|_| is_failure)?, name))
         })
     }
 
@@ -181,7 +176,7 @@ impl Past<'_> {
         let ended = self.steps("expires").chain(self.steps("deletes")).max();
         let granted = self.steps("grants").next_back().filter(|step| Some(*step) > ended);
         let worker_steps =
-            (1..=self.end).rev().filter_map(|step| Some((step, self.line_of(step)?)));
+            (1..=self.end).rev().filter_map(|step| Some((step, line_of(self.run, step)?)));
         // The last step of a worker that has sent a request and set no timer.
         let mut calls = self.steps("calls-bank").chain(self.steps("calls-redis"));
         let hangs = calls.find(|step| {

@@ -61,7 +61,7 @@ impl fmt::Display for Raised {
     }
 }
 
-/// What customers ask for, played with a program.
+/// Plays one order without faults.
 fn undisturbed(setup: &Setup) -> Option<Timeline> {
     setup.settings.program_in(Language::Python)?;
     Some(Script::parse_in(UNDISTURBED, setup).ok()?.play().timeline)
@@ -87,11 +87,16 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     (!is_verdict).then_some(Failure { law: broken.law, raised })
 }
 
-/// A program that has an order charged, and says that it is not paid.
+/// Returns the line from which a worker went on in a step.
+pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
+    run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
+}
+
+/// Finds a program that has an order charged, and says that it is not paid.
 fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     let record = run.record(step)?;
     record.sent.iter().find(|sent| sent.text == NOT_PAID)?;
-    let line = record.rule?.strip_prefix("line ")?.parse().ok()?;
+    let line = line_of(run, step)?;
     let error =
         "from here, pay(order) returns False, though the bank has charged: the gateway asks again";
     Some(Raised { line, error: error.into() })

@@ -180,7 +180,7 @@ impl Search {
     }
 
     fn title(&self) -> (Text, Tone) {
-        if self.survey.gap().is_some() {
+        if self.survey.cannot_tell() {
             return (Text::new("Cannot tell", "无法判断"), Tone::Open);
         }
         if self.survey.breaches().next().is_some() {
@@ -263,7 +263,7 @@ impl Job for Search {
             sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
             buttons.insert(0, why_button(lang, law, place.run));
-        } else if self.survey.gap().is_none() {
+        } else if !self.survey.cannot_tell() {
             buttons.push(random::button(lang));
         }
         let mut rows: Vec<Item> =

@@ -5,6 +5,7 @@ use super::scripts::{self, Trouble};
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
+pub use crate::engine::program::line_of;
 use crate::engine::program::{self, Failure, Raised, fails_undisturbed, script_of, script_of_sql};
 use crate::ledger::Law;
 use crate::protocols::wallet;
@@ -57,11 +58,6 @@ pub(crate) fn sql_of(setup: &Setup) -> &str {
         true => wallet::text_of(setup.entry.id, &setup.settings),
         false => wallet::example(),
     }
-}
-
-/// The line of a program that went on in this step.
-pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
-    run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
 }
 
 /// The line that ran last, up to the current step, and on which node.

@@ -66,7 +66,7 @@ fn runs(statement: &Stmt) -> bool {
 }
 
 /// Recognises `__name__ == "__main__"`.
-fn asks_for_main(test: &Expr) -> bool {
+pub(super) fn asks_for_main(test: &Expr) -> bool {
     let Expr::Compare(it) = test else { return false };
     matches!(
         (&*it.left, &*it.ops, &*it.comparators),

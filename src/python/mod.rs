@@ -38,6 +38,7 @@ mod scopes;
 mod statements;
 mod strings;
 mod subscripts;
+pub(crate) mod suspects;
 mod table;
 mod value;
 
@@ -62,6 +63,9 @@ pub fn run(text: &str, replies: &[Reply]) -> Paused {
     let known = PROGRAM.take().filter(|program| program.text == text);
     let program = known.unwrap_or_else(|| Rc::new(Program::new(text)));
     PROGRAM.set(Some(Rc::clone(&program)));
+    if suspects::is_request(replies) {
+        return suspects::answer(&program);
+    }
     let mut interpreter = Interpreter::new(&program, replies);
     let paused = interpreter.serve();
     interpreter.forget();

@@ -111,7 +111,7 @@ fn a_gap_that_only_a_fault_reaches_is_no_verdict_whatever_is_asked() {
 
 #[test]
 fn holds_lists_the_lines_that_never_ran_and_the_exceptions() {
-    let program = "import bank\n\ndef pay(order):\n    if order > 1000:\n        print(order)\n        bank.charge(order)\n    \
+    let program = "import bank\n\ndef pay(order):\n    if order < 10:\n        print(order)\n        print('small')\n    \
         bank.charge(order, key=order)\n";
     let told = stdout(&explore("unreached.py", program));
     assert!(told.contains("never ran, so nothing is known of them: 5–6."), "{told}");

@@ -191,8 +191,9 @@ impl ExploreReport {
             blocking: blocking.transpose()?,
             ..ExploreReport::default()
         };
-        if let Some((finding, _)) = survey.gap() {
-            let script = finding.found().map(|found| script_of(finding, found)).transpose()?;
+        if survey.cannot_tell() {
+            let script = survey.gap().and_then(|(it, _)| Some(script_of(it, it.found()?)));
+            let script = script.transpose()?;
             return Ok(ExploreReport { verdict: "cannot-tell", script, ..report });
         }
         Ok(match (breach, answer.outcome) {

@@ -2,7 +2,7 @@
 //!
 //! - If a law breaks, the other laws are searched as far as is cheap, so that the answer can say what is still safe.
 //! - If none breaks although a listed mistake is set, the search takes the [workload](super::workloads) that shows it.
-//! - What must happen in the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
+//! - A law about the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
 //!   and the answer can say whose crash blocks. That breaks no promise of the protocol.
 //! - A Python program that survives is searched in [other worlds](super::worlds). One that does not is searched under each
 //!   kind of fault alone, so that the answer can say what it takes. A run that meets a gap is no breach, and no proof.
@@ -21,7 +21,7 @@ use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
-use crate::protocols::program::{Coverage, Language, Program};
+use crate::protocols::program::{Coverage, Doubt, Language, Program};
 
 /// The most states of a search that nobody asked for: with time, and without.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
@@ -73,7 +73,7 @@ pub(crate) struct Finding {
     pub(crate) cut_off: CutOff,
     /// The run that was found, if it is of a Python program.
     pub(crate) run: Option<Timeline>,
-    /// What that run meets that is not simulated.
+    /// The first thing in that run that is not simulated.
     pub(crate) gap: Option<Raised>,
 }
 
@@ -96,8 +96,10 @@ pub(crate) struct Survey {
     pub(crate) findings: Vec<Finding>,
     /// The parts that have not begun.
     pub(crate) planned: VecDeque<Part>,
-    /// What a Python program did in all runs, unless the search begins after a script.
+    /// The record of a Python program in all runs, unless the search begins after a script.
     pub(crate) coverage: Option<Coverage>,
+    /// The reason why it proves too little that no law breaks.
+    pub(crate) doubt: Option<Doubt>,
     current: Option<(Part, Exploration)>,
     chosen: Chosen,
     is_stopped: bool,
@@ -131,6 +133,7 @@ impl Survey {
             question,
             findings: Vec::new(),
             coverage: None,
+            doubt: None,
             planned,
             current: None,
             chosen: chosen.clone(),
@@ -189,6 +192,8 @@ impl Survey {
             if is_of_the_end && cut_off.endless > 0 && finding.answer.outcome == Outcome::Holds {
                 finding.answer.outcome = Outcome::Unfinished(Why::Depth);
             }
+            let Part { purpose, question, .. } = &finding.part;
+            program.end_search(*purpose == Purpose::Asked || worlds::has_faults(question));
             self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
         }
         if let Some(found) = finding.found() {
@@ -199,21 +204,16 @@ impl Survey {
         }
         self.findings.push(finding);
         self.plan_other_worlds();
-        self.doubt();
+        self.doubt = self.find_doubt();
     }
 
-    /// Withholds “holds” from a program that may only have been lucky.
-    fn doubt(&mut self) {
-        let holds =
-            self.planned.is_empty() && self.answer().is_some_and(|it| it.outcome == Outcome::Holds);
-        let program = program_of(&self.from).filter(|_| holds);
-        let doubt = self.coverage.as_ref().zip(program).and_then(|(met, it)| met.doubt(it));
-        if let (Some((line, why)), Some(first)) = (doubt, self.findings.first_mut()) {
-            first.gap = Some(Raised { line, error: why.into() });
-        }
+    /// Finds a reason to withhold “holds” from a program that may only have been lucky.
+    fn find_doubt(&self) -> Option<Doubt> {
+        let holds = self.planned.is_empty() && self.answer()?.outcome == Outcome::Holds;
+        self.coverage.as_ref().filter(|_| holds)?.doubt(program_of(&self.from)?)
     }
 
-    /// Plans them once, when a program has survived every question that was asked.
+    /// Plans the other worlds once, when a program has survived every question that was asked.
     fn plan_other_worlds(&mut self) {
         let survives =
             |it: &Finding| it.part.purpose == Purpose::Asked && it.answer.outcome == Outcome::Holds;
@@ -229,6 +229,8 @@ impl Survey {
             let from = from.into();
             self.planned.push_front(Part { purpose: Purpose::World, question, from });
         }
+        // The starts of some worlds were played just now.
+        program_of(&self.from).into_iter().for_each(|it| it.end_search(false));
     }
 
     fn plan_after(&mut self, broken: &Part, found: &Found) {
@@ -268,10 +270,15 @@ impl Survey {
         if self.is_stopped && answer.outcome == Outcome::Holds {
             answer.outcome = Outcome::Unfinished(Why::Stopped);
         }
-        if self.gap().is_some() {
+        if self.cannot_tell() {
             (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
         }
         Some(answer)
+    }
+
+    /// Tells whether a gap or a doubt leaves the survey without a verdict.
+    pub(crate) fn cannot_tell(&self) -> bool {
+        self.gap().is_some() || self.doubt.is_some()
     }
 
     /// Returns the first search that has met something that is not simulated.

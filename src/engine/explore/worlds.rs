@@ -1,18 +1,40 @@
 //! The other worlds in which a Python program is searched, once it has survived the usual one.
 //!
-//! The kernel only loses and delays messages. What a program sees of that is a setting, and so are its luck and the
-//! number of orders. Each is tried alone, and only if the program could notice it.
+//! The kernel only loses and delays messages. The program's view of that is a setting, and so are its luck, its clocks, its
+//! orders and the bank's moods. Each is tried alone, and only if the program could notice it.
 
 use super::{Bounds, Chosen, Fault, Faults, Question, Way, after_script, at_the_start};
 use crate::catalog::Setup;
+use crate::engine::program::longest_timer;
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
+use crate::ledger::Law;
 use crate::protocols::Role;
 use crate::protocols::program::Coverage;
-use crate::protocols::program::settings::{CHANCE, LUCK, NO_ANSWER, ORDERS};
+use crate::protocols::program::settings::{
+    CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
+};
 
 /// The time in which two orders overtake each other by a pause.
 const OVERLAP: Span = Span::s(3);
+
+/// A shorter lease or sleep does not put a retry off until the bank has forgotten its key.
+const LONG_WAIT: Span = Span::s(12 * 3600);
+
+/// The statuses of refusals that are tried whether or not a program names them.
+const TRIED: [u16; 8] = [402, 403, 409, 429, 500, 502, 503, 504];
+
+const CHARGED_ONCE: Option<Law> = Some(Law::AN_ORDER_IS_CHARGED_ONCE);
+const PAID_IF_SAID: Option<Law> = Some(Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES);
+
+struct Worlds<'w> {
+    from: &'w Timeline,
+    /// The questions that were answered from `from`. The first is the one about the money.
+    asked: &'w [Question],
+    met: &'w Coverage,
+    chosen: &'w Chosen,
+    all: Vec<(Timeline, Question)>,
+}
 
 /// Lists the starts of the other worlds with their questions. `asked` are those that were answered from `from`.
 pub(super) fn others(
@@ -21,57 +43,166 @@ pub(super) fn others(
     met: &Coverage,
     chosen: &Chosen,
 ) -> Vec<(Timeline, Question)> {
-    let changed = from.setup().settings.changed();
-    let with = |name: &str, value: &str| {
-        let is_chosen =
-            chosen.settings.iter().any(|it| it == name) || changed.iter().any(|it| it.name == name);
-        let mut setup = from.setup().clone();
-        (!is_chosen && setup.settings.set(name, value).is_ok()).then_some(setup)
-    };
-    let start = |setup: Setup| at_the_start(&setup, Way::Timed { faults: 0 });
-    let mut all = Vec::new();
-    let mut ask = |start: &dyn Fn() -> Option<Timeline>,
-                   bounds: &dyn Fn(&Bounds) -> Option<Bounds>| {
-        let question = |it: &Question| Some(Question { bounds: bounds(&it.bounds)?, ..it.clone() });
-        all.extend(asked.iter().filter_map(question).filter_map(|it| Some((start()?, it))));
-    };
-    ask(&|| with(ORDERS.name, "3").map(start), &|bounds| {
-        Some(Bounds { any_time: true, ..faultless(bounds) })
-    });
-    ask(&|| with(ORDERS.name, "2").map(start), &|bounds| {
-        let pauses = only(bounds, &[Fault::Pause])?;
-        Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..pauses })
-    });
-    // The module `bank` raises the same for every status.
-    let symptoms = &NO_ANSWER.values[1..if met.uses_http { NO_ANSWER.values.len() } else { 3 }];
-    // Nobody charges and then answers 429.
-    for symptom in symptoms.iter().filter(|it| it.name != "429") {
-        ask(&|| with(NO_ANSWER.name, symptom.name).map(start), &|bounds| {
-            only(bounds, &[Fault::Drop, Fault::Delay])
-        });
+    let mut worlds = Worlds { from, asked, met, chosen, all: Vec::new() };
+    worlds.orders();
+    worlds.errors();
+    worlds.chance();
+    worlds.time();
+    worlds.outages();
+    worlds.refusals();
+    worlds.all
+}
+
+/// Tells whether a search can lose a reply, which is what shows a charge with a wrong key.
+pub(super) fn has_faults(question: &Question) -> bool {
+    question.bounds.faults.of(Fault::Drop) > 0
+}
+
+impl Worlds<'_> {
+    /// Changes settings, unless the user has chosen one of them.
+    fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
+        let mut setup = self.from.setup().clone();
+        let changed = setup.settings.changed();
+        for (name, value) in settings {
+            let is_chosen = self.chosen.settings.iter().any(|it| it == name)
+                || changed.iter().any(|it| it.name == *name);
+            setup.settings.set(name, value).ok().filter(|()| !is_chosen)?;
+        }
+        Some(setup)
     }
-    for luck in CHANCE.values[1..].iter().filter(|_| met.uses_random) {
-        ask(&|| with(CHANCE.name, luck.name).map(start), &|bounds| Some(bounds.clone()));
-    }
-    for percent in (5..100).step_by(10).filter(|_| met.uses_random) {
-        // The first question is the one about the money.
-        ask(&|| with(LUCK.name, &percent.to_string()).map(start), &|bounds| {
-            only(bounds, &[Fault::Drop]).filter(|_| *bounds == asked[0].bounds)
-        });
-    }
-    // While a server is down, every request to it fails. Once it is back, the order must be paid.
-    let (world, first) = (from.world(), &asked[0].bounds);
-    for (role, symptoms) in [(Role::Bank, symptoms), (Role::Server, &symptoms[..1])] {
-        let server = world.nodes_as(role)[0];
-        let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
-        for symptom in symptoms.iter().filter(|_| may_crash) {
-            let outage = || {
-                after_outage(&with(NO_ANSWER.name, symptom.name)?, &world.names()[server.index()])
-            };
-            ask(&outage, &|bounds| Some(faultless(bounds)));
+
+    /// Asks the questions again within other bounds: about all their laws, or about one.
+    fn ask(
+        &mut self,
+        start: &dyn Fn() -> Option<Timeline>,
+        law: Option<Law>,
+        bounds: &dyn Fn(&Bounds) -> Option<Bounds>,
+    ) {
+        for asked in self.asked.iter().filter(|it| law.is_none_or(|law| it.laws.contains(&law))) {
+            let Some(bounds) = bounds(&asked.bounds) else { continue };
+            let mut question = Question { bounds, ..asked.clone() };
+            let is_kept = |it: &Law| Some(*it) == law || *it == Law::EVERY_LINE_IS_SIMULATED;
+            question.laws.retain(|it| law.is_none() || is_kept(it));
+            self.all.extend(start().map(|start| (start, question)));
         }
     }
-    all
+
+    fn ask_with(
+        &mut self,
+        settings: &[(&str, &str)],
+        law: Option<Law>,
+        bounds: &dyn Fn(&Bounds) -> Option<Bounds>,
+    ) {
+        let Some(setup) = self.with(settings) else { return };
+        self.ask(&|| Some(at_the_start(&setup, Way::Timed { faults: 0 })), law, bounds);
+    }
+
+    fn orders(&mut self) {
+        self.ask_with(&[(ORDERS.name, "3")], None, &|bounds| {
+            Some(Bounds { any_time: true, ..faultless(bounds) })
+        });
+        for far in FAR_ORDERS {
+            let settings = [(ORDERS.name, "2"), (SECOND_ORDER.name, &far.to_string())];
+            self.ask_with(&settings, None, &|bounds| {
+                Some(Bounds { any_time: true, ..faultless(bounds) })
+            });
+        }
+        self.ask_with(&[(ORDERS.name, "2")], None, &|bounds| {
+            let pauses = only(bounds, &[Fault::Pause])?;
+            Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..pauses })
+        });
+        if self.from.setup().settings.program().is_some_and(|it| it.stores_keys()) {
+            self.ask_with(&[(ORDERS.name, "2")], CHARGED_ONCE, &|bounds| {
+                let drops = only(bounds, &[Fault::Drop])?;
+                Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..drops })
+            });
+        }
+    }
+
+    /// Lists what may come in place of the bank's answer, before or after the charge.
+    fn symptoms(&self) -> &'static [&'static str] {
+        // The module `bank` raises the same for every status.
+        if self.met.uses_http { &["reset", "500", "502", "503", "504"] } else { &["reset", "500"] }
+    }
+
+    fn errors(&mut self) {
+        for symptom in self.symptoms() {
+            self.ask_with(&[(NO_ANSWER.name, symptom)], None, &|bounds| {
+                only(bounds, &[Fault::Drop, Fault::Delay])
+            });
+        }
+    }
+
+    fn chance(&mut self) {
+        if !self.met.uses_random {
+            return;
+        }
+        for end in ["low", "high"] {
+            self.ask_with(&[(CHANCE.name, end)], None, &|bounds| Some(bounds.clone()));
+        }
+        let first = &self.asked[0].bounds;
+        for percent in (5..100).step_by(10) {
+            self.ask_with(&[(LUCK.name, &percent.to_string())], None, &|bounds| {
+                only(bounds, &[Fault::Drop]).filter(|_| bounds == first)
+            });
+        }
+    }
+
+    fn time(&mut self) {
+        if self.met.uses_clock {
+            self.ask_with(&[(CLOCKS.name, "apart")], CHARGED_ONCE, &|bounds| {
+                only(bounds, &[Fault::Drop, Fault::Pause])
+            });
+        }
+        // While the gateway is down, any program would outwait its key.
+        let workers = self.from.world().nodes_as(Role::Worker);
+        if longest_timer(self.from.setup()) >= LONG_WAIT {
+            self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
+                let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
+                Some(Bounds {
+                    victims: Some(victims),
+                    ..only(bounds, &[Fault::Drop, Fault::Crash])?
+                })
+            });
+        }
+    }
+
+    /// Takes a server down, so that every request to it fails as a setting says.
+    fn outage(&mut self, role: Role, setting: (&str, &str), law: Option<Law>) {
+        let (world, first) = (self.from.world(), &self.asked[0].bounds);
+        let server = world.nodes_as(role)[0];
+        let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
+        if let Some(setup) = self.with(&[setting]).filter(|_| may_crash) {
+            let start = || after_outage(&setup, &world.names()[server.index()]);
+            self.ask(&start, law, &|bounds| Some(faultless(bounds)));
+        }
+    }
+
+    /// Demands that the order is paid once a server is back.
+    fn outages(&mut self) {
+        // Nobody charges and then answers 429.
+        for symptom in self.symptoms().iter().chain(self.met.uses_http.then_some(&"429")) {
+            self.outage(Role::Bank, (NO_ANSWER.name, symptom), None);
+        }
+        self.outage(Role::Server, (NO_ANSWER.name, "reset"), None);
+    }
+
+    /// Turns charges down. A program may then give up, but it must not report success.
+    fn refusals(&mut self) {
+        self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| Some(faultless(bounds)));
+        let source = self.from.setup().settings.program().map_or("", |it| it.source());
+        let mut statuses = vec![403, 409];
+        for number in source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok())
+        {
+            let is_status = (400..600).contains(&number);
+            if is_status && !TRIED.contains(&number) && !statuses.contains(&number) {
+                statuses.push(number);
+            }
+        }
+        for status in statuses.iter().filter(|_| self.met.uses_http) {
+            self.outage(Role::Bank, (REFUSAL.name, &status.to_string()), PAID_IF_SAID);
+        }
+    }
 }
 
 fn faultless(bounds: &Bounds) -> Bounds {

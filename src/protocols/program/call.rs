@@ -5,6 +5,7 @@
 //! something on a [`Channel`], and their reply is the first [`Event`] on any channel.
 
 use super::http;
+pub use super::walk::{Call, exception, from_redis, nothing, text};
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::python::{Data, Reply};
@@ -15,24 +16,24 @@ pub(crate) type Channel = u8;
 
 const CHANNELS: i64 = 16;
 
-/// The call at which a program stands.
+/// The call at which a program stands, as a worker answers it.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Call {
+pub(crate) enum Need {
     Now,
     Monotonic,
     Unique,
     Random,
     Pid,
     Hostname,
-    /// It waits for an event.
+    /// The program waits for an event.
     Wait,
-    /// It waits for an event or an order: `pay` is not running.
+    /// The program waits for an event or an order: `pay` is not running.
     Order,
-    /// It has met something that is not simulated, and never goes on.
+    /// The program has met something that is not simulated, and never goes on.
     Gap(String),
 }
 
-/// What a program begins on a channel before it waits.
+/// A request or timer that a program begins on a channel before it waits.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Start {
     /// Commands that travel together.
@@ -78,7 +79,7 @@ pub(crate) enum Api {
     Stripe,
 }
 
-/// What ends the wait on a channel.
+/// The end of the wait on a channel.
 pub(crate) enum Event<'e> {
     Timeout,
     Reset,
@@ -106,7 +107,7 @@ impl Event<'_> {
     }
 }
 
-fn data(reply: &redis::Reply) -> Data {
+pub(super) fn data(reply: &redis::Reply) -> Data {
     let text = |bytes: &[u8]| Data::Str(String::from_utf8_lossy(bytes).into_owned());
     match reply {
         redis::Reply::Status(status) => text(status),
@@ -118,21 +119,21 @@ fn data(reply: &redis::Reply) -> Data {
     }
 }
 
-/// Reads a call. Whatever is not understood is a [`Call::Gap`].
-pub(super) fn read(name: &str, arguments: &[Data]) -> (Call, Vec<(Channel, Start)>) {
+/// Reads a call. Whatever is not understood is a [`Need::Gap`].
+pub(super) fn read(name: &str, arguments: &[Data]) -> (Need, Vec<(Channel, Start)>) {
     let call = match (name, arguments) {
-        ("now", []) => Call::Now,
-        ("monotonic", []) => Call::Monotonic,
-        ("unique", []) => Call::Unique,
-        ("random", []) => Call::Random,
-        ("pid", []) => Call::Pid,
-        ("hostname", []) => Call::Hostname,
-        ("gap", [Data::Str(what)]) => Call::Gap(what.clone()),
+        ("now", []) => Need::Now,
+        ("monotonic", []) => Need::Monotonic,
+        ("unique", []) => Need::Unique,
+        ("random", []) => Need::Random,
+        ("pid", []) => Need::Pid,
+        ("hostname", []) => Need::Hostname,
+        ("gap", [Data::Str(what)]) => Need::Gap(what.clone()),
         ("wait" | "order", items) => match starts(items) {
-            Ok(starts) => return (if name == "wait" { Call::Wait } else { Call::Order }, starts),
-            Err(what) => Call::Gap(what),
+            Ok(starts) => return (if name == "wait" { Need::Wait } else { Need::Order }, starts),
+            Err(what) => Need::Gap(what),
         },
-        _ => Call::Gap(not_understood(name)),
+        _ => Need::Gap(not_understood(name)),
     };
     (call, Vec::new())
 }

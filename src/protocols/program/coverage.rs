@@ -1,34 +1,34 @@
-//! What a program did in the runs of a search. That every law holds says nothing of a line that never ran.
+//! The record of what a program did in the runs of a search. That every law holds says nothing of a line that never ran.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::call::{Api, Start};
-use super::{Call, Ending, Next, Program};
+use super::call::{Api, Need, Start};
+use super::{Ending, Next};
 use crate::python::Data;
-
-const UNTRIED_CHARGE: &str = "this may charge, and it never ran; the program reads a clock or draws random values, of which \
-    the search tries only some. Make the line run, or remove it";
-const RACING_THREADS: &str =
-    "threads charge at the same time, and only one of their orders is tried";
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
     /// The first lines of all statements.
-    lines: BTreeSet<u32>,
-    ran: BTreeSet<u32>,
+    pub(super) lines: BTreeSet<u32>,
+    pub(super) ran: BTreeSet<u32>,
     /// The classes of the exceptions that left `pay`, with their lines.
     pub raised: BTreeMap<String, BTreeSet<u32>>,
     pub uses_http: bool,
     pub uses_random: bool,
-    /// Whether it has read a clock or drawn any random value. A search tries only some of their values.
-    is_sampled: bool,
+    pub uses_clock: bool,
     /// A line at which it has sent several charges at once.
-    charges_at_once: Option<u32>,
+    pub(super) charges_at_once: Option<u32>,
+    /// The statements that have run since [`Coverage::end_search`].
+    ran_lately: BTreeSet<u32>,
+    /// The statements that have run in a search with faults.
+    pub(super) ran_with_faults: BTreeSet<u32>,
+    /// Each order, with the line and the key of its first charge that had one.
+    pub(super) keys: Vec<(u32, u32, String)>,
 }
 
 /// The lines that an engine reports with a call.
 #[derive(Debug, Default)]
-pub(super) struct Lines {
+pub(crate) struct Lines {
     /// Since the last reply.
     ran: Vec<u32>,
     /// All statements, if the program was loaded since the last reply.
@@ -37,7 +37,7 @@ pub(super) struct Lines {
 
 impl Lines {
     /// Takes the lists `ran` and `lines` from the end of a call's arguments.
-    pub(super) fn take_from(arguments: &mut Vec<Data>) -> Lines {
+    pub(crate) fn take_from(arguments: &mut Vec<Data>) -> Lines {
         let mut lines = Lines::default();
         while let Some(Data::List(list)) = arguments.last() {
             let into = match list.first() {
@@ -60,6 +60,7 @@ impl Coverage {
     pub(super) fn note(&mut self, next: &Next, lines: &Lines) {
         self.lines.extend(&lines.all);
         self.ran.extend(&lines.ran);
+        self.ran_lately.extend(&lines.ran);
         if let Some(Ending::Raised { error, line }) = &next.ended {
             let class = error.split(':').next().unwrap_or_default();
             self.raised.entry(class.into()).or_default().insert(*line);
@@ -74,26 +75,19 @@ impl Coverage {
         if charges.count() > 1 {
             self.charges_at_once = self.charges_at_once.max(Some(next.place.line));
         }
-        self.uses_random |= next.place.call == Call::Random;
-        self.is_sampled |=
-            matches!(next.place.call, Call::Random | Call::Unique | Call::Now | Call::Monotonic);
+        self.uses_random |= next.place.need == Need::Random;
+        self.uses_clock |= matches!(next.place.need, Need::Now | Need::Monotonic);
     }
 
-    /// Finds a line of which a search that has found nothing proves too little, and the reason.
-    pub(crate) fn doubt(&self, program: &Program) -> Option<(u32, &'static str)> {
-        let racing = self.charges_at_once.filter(|_| program.source().contains("Thread"));
-        (self.untried_charge(program).map(|line| (line, UNTRIED_CHARGE)))
-            .or(racing.map(|line| (line, RACING_THREADS)))
+    pub(super) fn note_key(&mut self, order: u32, line: u32, key: &str) {
+        if self.keys.iter().all(|it| it.0 != order) {
+            self.keys.push((order, line, key.into()));
+        }
     }
 
-    /// Finds a line that looks like a charge and never ran, if another time or random value could lead there.
-    fn untried_charge(&self, program: &Program) -> Option<u32> {
-        let charges = |line: &u32| {
-            let code = program.line(*line).to_ascii_lowercase();
-            !code.starts_with("def ")
-                && ["charge(", ".post(", ".create("].iter().any(|call| code.contains(call))
-        };
-        self.lines.difference(&self.ran).copied().filter(|_| self.is_sampled).find(charges)
+    pub(super) fn end_search(&mut self, had_faults: bool) {
+        let ran = std::mem::take(&mut self.ran_lately);
+        self.ran_with_faults.extend(ran.iter().filter(|_| had_faults));
     }
 
     /// Lists the statements that never ran, as the first and last line of each stretch.

@@ -1,14 +1,16 @@
 //! Somebody's own program, as part of a run.
 //!
-//! What a worker remembers is its [`Place`] in the program. A place remembers where each reply led, so a search
+//! A worker remembers only its [`Place`] in the program. A place remembers where each reply led, so a search
 //! interprets a few hundred steps and looks up the rest.
 
 pub mod call;
 mod coverage;
+mod doubt;
 mod http;
 pub mod recipes;
 pub(crate) mod recording;
 pub(crate) mod settings;
+mod walk;
 
 use std::collections::HashMap;
 use std::fmt;
@@ -16,12 +18,13 @@ use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
+use crate::python::suspects::{self, Suspect};
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;
 pub use call::Call;
-use call::{Channel, Start};
-pub(crate) use coverage::Coverage;
-use coverage::Lines;
+use call::{Channel, Need, Start};
+pub(crate) use coverage::{Coverage, Lines};
+pub(crate) use doubt::Doubt;
 use recording::Recording;
 
 /// None while it has not been loaded.
@@ -87,12 +90,15 @@ pub(crate) trait RealPython: Send + Sync {
 
     /// Names itself and the libraries of the program.
     fn versions(&self) -> String;
+
+    /// Analyses the program with the modules in its folder.
+    fn suspects(&self) -> Vec<Suspect>;
 }
 
 /// The source that the command line was told to run in a real Python.
 static REAL: OnceLock<(String, Arc<dyn RealPython>)> = OnceLock::new();
 
-/// Has `python` run this source from now on.
+/// Runs this source in `python` from now on.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
     let _ = REAL.set((source.trim_end().into(), python));
@@ -125,8 +131,10 @@ pub struct Next {
 pub struct Place {
     /// Equal if the program goes on alike.
     state: u128,
+    /// The call for a walk with [`Program::after`]. Only the places of such a walk have it.
     pub call: Call,
-    /// What it begins before it waits.
+    pub(crate) need: Need,
+    /// The requests and timers that the program begins before it waits.
     pub(crate) starts: Vec<(Channel, Start)>,
     /// Of the program; 0 if it waits for an order.
     pub line: u32,
@@ -153,7 +161,7 @@ impl Hash for Place {
 
 impl fmt::Debug for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {} {:?}", self.line, self.call)
+        write!(f, "line {} {:?}", self.line, self.need)
     }
 }
 
@@ -231,7 +239,26 @@ impl Program {
         *lock(&self.coverage) = Coverage::default();
     }
 
-    /// By its number from 1, without white space around it.
+    /// Notes the end of a search. The lines that ran in it count as tried only if it had faults.
+    pub(crate) fn end_search(&self, had_faults: bool) {
+        lock(&self.coverage).end_search(had_faults);
+    }
+
+    pub(crate) fn note_key(&self, order: u32, line: u32, key: &str) {
+        lock(&self.coverage).note_key(order, line, key);
+    }
+
+    /// Lists the lines of which a search may prove too little, the most serious first.
+    fn suspects(&self) -> Vec<Suspect> {
+        if let Some(python) = self.real_python() {
+            return python.suspects();
+        }
+        let call = run(self.source(), &suspects::request()).and_then(|it| it.call);
+        let number = |it| if let Data::Int(it) = it { Some(Suspect(it as u32)) } else { None };
+        call.map(|it| it.arguments).unwrap_or_default().into_iter().filter_map(number).collect()
+    }
+
+    /// Returns a line by its number from 1, without white space around it.
     pub fn line(&self, number: u32) -> &str {
         let at = usize::try_from(number).ok().and_then(|number| number.checked_sub(1));
         at.and_then(|at| self.text.lines().nth(at)).map_or("", str::trim)
@@ -267,6 +294,7 @@ impl Program {
             let start = Place {
                 state: 0,
                 call: Call::Order,
+                need: Need::Order,
                 starts: Vec::new(),
                 line: 0,
                 variables: Vec::new(),
@@ -277,7 +305,8 @@ impl Program {
         }))
     }
 
-    pub fn after(&self, place: &Place, reply: Reply) -> Next {
+    /// Answers what a program needs at a place.
+    pub(crate) fn step(&self, place: &Place, reply: Reply) -> Next {
         if let Some((next, lines)) = lock(&place.next).get(&reply) {
             lock(&self.coverage).note(next, lines);
             return next.clone();
@@ -311,8 +340,17 @@ impl Program {
         let lines = Lines::take_from(&mut arguments);
         let mut places = lock(&self.places);
         let place = places.entry(state).or_insert_with(|| {
-            let ((call, starts), next) = (call::read(&name, &arguments), Mutex::default());
-            Arc::new(Place { state, call, starts, line, variables, replies, next })
+            let ((need, starts), next) = (call::read(&name, &arguments), Mutex::default());
+            Arc::new(Place {
+                state,
+                call: Call::Order,
+                need,
+                starts,
+                line,
+                variables,
+                replies,
+                next,
+            })
         });
         Some((Next { place: Arc::clone(place), ended }, lines))
     }

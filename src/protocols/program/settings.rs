@@ -13,6 +13,29 @@ pub(crate) const ORDERS: Quantity = Quantity {
     range: Range::Count { default: 1, least: 1, most: 3 },
 };
 
+pub(crate) const SECOND_ORDER: Quantity = Quantity {
+    name: "second-order",
+    title: Text::new("Number of the second order", "第二个订单的订单号"),
+    gloss: Text::new(
+        "A number that begins or ends like 42 shows keys that keep only a part of it.",
+        "订单号的开头或结尾与 42 相同，可以暴露只保留部分订单号的幂等键。",
+    ),
+    range: Range::Count { default: 43, least: 43, most: u32::MAX as u64 - 1 },
+};
+
+/// Orders that look like 42. The first does modulo 3, 2¹⁶ and 10⁶; the second modulo 7 and 10⁸, and it begins alike.
+pub(crate) const FAR_ORDERS: [u32; 2] = [3_072_000_042, 4_200_000_042];
+
+pub(crate) const REFUSAL: Quantity = Quantity {
+    name: "refusal",
+    title: Text::new("Status of a refusal", "拒绝请求的状态码"),
+    gloss: Text::new(
+        "From 400 on, a request that the bank does not answer gets this status from its proxy.",
+        "设为 400 及以上时，银行没有答复的请求会从代理收到这个状态码。",
+    ),
+    range: Range::Count { default: 0, least: 0, most: 599 },
+};
+
 const fn status(name: &'static str, title: Text) -> Choice {
     let gloss = Text::new(
         "After a second, the bank’s proxy answers with this status. The bank may have charged, or may still do so.",
@@ -56,10 +79,7 @@ pub(crate) const NO_ANSWER: Switch = Switch {
 pub(crate) const CHANCE: Switch = Switch {
     name: "chance",
     title: Text::new("Random numbers", "随机数"),
-    gloss: Text::new(
-        "What the module random returns. No two draws are the same.",
-        "random 模块返回什么。每次的值都不相同。",
-    ),
+    gloss: Text::new("What the module random returns.", "random 模块返回什么。"),
     values: &[
         choice(
             "mixed",
@@ -69,12 +89,12 @@ pub(crate) const CHANCE: Switch = Switch {
         choice(
             "low",
             Text::new("Low", "偏小"),
-            Text::new("From the lowest thousandth of the range.", "取自范围最小的千分之一。"),
+            Text::new("From the low end of the range.", "取自范围的最小端。"),
         ),
         choice(
             "high",
             Text::new("High", "偏大"),
-            Text::new("From the highest thousandth of the range.", "取自范围最大的千分之一。"),
+            Text::new("From the high end of the range.", "取自范围的最大端。"),
         ),
     ],
 };
@@ -87,4 +107,67 @@ pub(crate) const LUCK: Quantity = Quantity {
         "大于 0 时，它的随机数落在范围的这个百分位。",
     ),
     range: Range::Count { default: 0, least: 0, most: 99 },
+};
+
+pub(crate) const CLOCKS: Switch = Switch {
+    name: "clocks",
+    title: Text::new("Clocks of the workers", "各 worker 的时钟"),
+    gloss: Text::new(
+        "Clocks far apart show keys that contain a week, a month or another stretch of time.",
+        "时钟相差很远，可以暴露带有周、月等时间段的幂等键。",
+    ),
+    values: &[
+        choice(
+            "close",
+            Text::new("Close", "接近"),
+            Text::new("They differ by milliseconds.", "只差几毫秒。"),
+        ),
+        choice(
+            "apart",
+            Text::new("Far apart", "相差很远"),
+            Text::new("worker-b is 400 days ahead.", "worker-b 快 400 天。"),
+        ),
+    ],
+};
+
+pub(crate) const CARD: Switch = Switch {
+    name: "card",
+    title: Text::new("The customer’s card", "客户的银行卡"),
+    gloss: Text::new("A declined charge is no payment.", "扣款被拒绝，就不算已付款。"),
+    values: &[
+        choice(
+            "good",
+            Text::new("Good", "正常"),
+            Text::new("The bank charges it.", "银行正常扣款。"),
+        ),
+        choice(
+            "declined",
+            Text::new("Declined", "被拒绝"),
+            Text::new("The bank declines the first 12 charges.", "银行拒绝前 12 次扣款。"),
+        ),
+    ],
+};
+
+pub(crate) const KEY_LIFE: Switch = Switch {
+    name: "key-life",
+    title: Text::new("Life of idempotency keys", "幂等键的有效期"),
+    gloss: Text::new(
+        "A retry with a forgotten key charges again.",
+        "幂等键被清除后，重试会再次扣款。",
+    ),
+    values: &[
+        choice(
+            "for-ever",
+            Text::new("For ever", "永久"),
+            Text::new("The bank keeps every key.", "银行保留所有幂等键。"),
+        ),
+        choice(
+            "one-day",
+            Text::new("One day", "一天"),
+            Text::new(
+                "The bank forgets keys after 24 hours, as Stripe may.",
+                "银行 24 小时后清除幂等键，Stripe 也可能如此。",
+            ),
+        ),
+    ],
 };

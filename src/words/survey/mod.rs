@@ -16,8 +16,10 @@ use super::{Lang, Text};
 use crate::engine::explore::{
     Bounds, Fault, Faults, Finding, Mistake, Outcome, Part, Purpose, Survey, Way,
 };
+use crate::engine::program::Raised;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
+use crate::protocols::program::Doubt;
 
 /// Says what is safe, what is not, and under how many faults. `shown` is the breach whose run comes with the answer.
 pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law)>) -> String {
@@ -27,6 +29,9 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
     };
     if let Some((_, gap)) = survey.gap() {
         return cannot_tell(lang, gap);
+    }
+    if let Some(Doubt { line, why }) = survey.doubt {
+        return cannot_tell(lang, &Raised { line, error: why.say(lang).into() });
     }
     let safe = holds(lang, survey, &first.part.question.bounds);
     let verdict = match (shown, &answer.outcome) {

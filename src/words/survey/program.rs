@@ -66,7 +66,7 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
             "Resets, errors 5xx and a second order are tried in full only once every law holds.",
             "连接重置、5xx 错误和第二个订单，要等所有不变量都成立之后才会全部尝试。",
         );
-        notes.push(later.say(lang).to_owned());
+        notes.extend(survey.doubt.is_none().then(|| later.say(lang).to_owned()));
         return notes;
     }
     if let Some(met) = &survey.coverage {
@@ -105,8 +105,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     settings.dedup();
     note(
         Text::new(
-            "Also tried, one at a time: {}. More orders met only pauses. Resets and errors followed lost and late messages, and a minute’s outage of a server.",
-            "还分别尝试了：{}。多个订单时只尝试了暂停。连接重置和错误发生在消息丢失、迟到或服务中断一分钟时。",
+            "Also tried, one at a time: {}. More orders met only some faults. Resets and errors followed lost and late messages, and a minute’s outage of a server.",
+            "还分别尝试了：{}。多个订单时只尝试了部分故障。连接重置和错误发生在消息丢失、迟到或服务中断一分钟时。",
         ),
         settings,
     );

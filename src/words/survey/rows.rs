@@ -48,15 +48,11 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
         let faults = with(lang, finding);
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
-    if let Some((finding, gap)) = survey.first_gap() {
-        if law != Law::EVERY_LINE_IS_SIMULATED || finding.found().is_none() {
-            return Row {
-                law,
-                standing: Standing::Undecided,
-                faults: String::new(),
-                shown_by: None,
-            };
-        }
+    let gap = survey.first_gap();
+    if survey.doubt.is_some() || gap.is_some() && law != Law::EVERY_LINE_IS_SIMULATED {
+        return Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None };
+    }
+    if let Some((finding, gap)) = gap {
         let faults = fill(
             Text::new("line {}, {}", "第 {} 行，{}").say(lang),
             &[gap.line.to_string(), with(lang, finding)],

@@ -1,4 +1,4 @@
-//! What differs from worker to worker and from call to call: random values, process numbers and clocks.
+//! The things that differ from worker to worker and from call to call: random values, process numbers and clocks.
 
 use xxhash_rust::xxh3::xxh3_128;
 
@@ -10,11 +10,14 @@ use crate::protocols::connection::Starts;
 /// never be where it was.
 const MOST_DRAWN: u32 = 64;
 
-/// What `time.time()` says when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
+/// The value of `time.time()` when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
 const BEGINNING: f64 = 1_798_761_595.0;
 
 /// The seconds by which each worker's clock is ahead of the one before it.
 const AHEAD: f64 = 0.013_7;
+
+/// A lead in seconds that changes every part of a date, the weekday too: 400 days, 13 hours, 31 minutes and 17 seconds.
+pub(super) const FAR_AHEAD: f64 = 34_608_677.0;
 
 /// The part of 0 to 1 from which `random.random()` draws.
 #[derive(Clone, Copy)]

@@ -117,7 +117,7 @@ fn error(status: u16, kind: &str, why: &str) -> Event<'static> {
 }
 
 /// Puts the bank's answer into the form of its request. `None`: the key belongs to another payment.
-pub(super) fn from_bank(answer: Option<Answer>, api: Api) -> Event<'static> {
+pub(crate) fn from_bank(answer: Option<Answer>, api: Api) -> Event<'static> {
     let charged =
         |word| format!(r#"{{"id": "ch_1", "object": "charge", "paid": true, "status": "{word}"}}"#);
     let stale = |newest: u64| format!("stale token, newest is {newest}");

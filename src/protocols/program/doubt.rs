@@ -1,0 +1,93 @@
+//! The reasons to withhold “safe” from a program in which a search has found nothing.
+
+use super::settings::FAR_ORDERS;
+use super::{Coverage, Program};
+use crate::python::suspects::Reason;
+use crate::text::Text;
+
+/// A line of which a search proves too little.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Doubt {
+    pub line: u32,
+    /// The reason and the remedy.
+    pub why: Text,
+}
+
+/// Two keys that differ in fewer letters, and do not name their orders, are the same for some other two orders.
+const ENOUGH_LETTERS: usize = 12;
+
+const SHORT_KEY: Text = Text::new(
+    "two orders may get the same key or marker. Put the order’s whole number into it, or at least 16 digits of its hash",
+    "两个订单可能得到相同的幂等键或标记。请带上完整的订单号，或至少 16 位哈希",
+);
+
+fn words(reason: Reason) -> Text {
+    match reason {
+        Reason::Charges | Reason::FeedsCharge => Text::new(
+            "this may charge or change a charge, and no search with faults ran it. Make it run, or remove it",
+            "这一行可能扣款或改变扣款请求，但带故障的搜索从未执行到它。请让它能执行到，或者删掉",
+        ),
+        Reason::Succeeds => Text::new(
+            "this never ran, and may lead pay to report success. Raise or return False here, or remove it",
+            "这一行从未执行，却可能让 pay 报告成功。请在这里抛出异常或返回 False，或者删掉",
+        ),
+        Reason::Refuses => Text::new(
+            "this never ran, and a counter or the order’s number may lead here with every try. Let a later try succeed",
+            "这一行从未执行，而计数器或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
+        ),
+        Reason::Sampled | Reason::KeyVaries | Reason::KeyIsStored => Text::new(
+            "a charge or its result depends on chance, a clock, a counter, the process or the order’s number, and the \
+             search tries only some values. Charge in one way, with a key made from the order alone",
+            "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定",
+        ),
+        Reason::MarkerCutsOrder | Reason::KeyCutsOrder => SHORT_KEY,
+        Reason::SharedByThreads | Reason::StartsThread => Text::new(
+            "threads charge at once or share what a charge depends on, and only one of their orders is tried. Charge from \
+             one thread",
+            "多个线程同时扣款，或共享了扣款依赖的数据，而搜索只尝试了一种线程顺序。请只在一个线程里扣款",
+        ),
+        Reason::Unseen => Text::new(
+            "code that decides a charge is loaded here, and the search cannot see which of its lines ran. Move it into \
+             this file",
+            "这里加载的代码会影响扣款，但搜索看不到其中哪些行执行过。请把它移到这个文件里",
+        ),
+    }
+}
+
+impl Program {
+    /// Tells whether an idempotency key may be made from something in Redis.
+    pub(crate) fn stores_keys(&self) -> bool {
+        self.suspects().iter().any(|it| it.reason() == Reason::KeyIsStored)
+    }
+}
+
+impl Coverage {
+    /// Finds the most serious doubt.
+    pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
+        let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
+        let names_order = far.is_some_and(|(order, _, key)| {
+            key.contains(&order.to_string()) || key.contains(&format!("{order:x}"))
+        });
+        let suspect = program.suspects().into_iter().find_map(|suspect| {
+            let (reason, line) = (suspect.reason(), suspect.line());
+            let counts = match reason {
+                Reason::Charges | Reason::FeedsCharge => {
+                    self.lines.contains(&line) && !self.ran_with_faults.contains(&line)
+                }
+                Reason::KeyIsStored => false,
+                Reason::Succeeds | Reason::Refuses => {
+                    self.lines.contains(&line) && !self.ran.contains(&line)
+                }
+                Reason::KeyCutsOrder => !names_order,
+                Reason::StartsThread => self.charges_at_once.is_some(),
+                _ => true,
+            };
+            counts.then(|| Doubt { line, why: words(reason) })
+        });
+        let short = far.zip(self.keys.first()).filter(|(far, first)| {
+            let same = far.2.bytes().zip(first.2.bytes()).filter(|(a, b)| a == b).count();
+            far.0 != first.0 && !names_order && far.2.len() - same < ENOUGH_LETTERS
+        });
+        suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY }))
+    }
+}

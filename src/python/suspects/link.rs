@@ -1,0 +1,231 @@
+//! Connects calls with the functions that they may run, changes with the variables that show them, and spreads taints.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::graph::{Call, Graph, How, Id, Kind, Mark, Site, Taint, Write, shared, taint};
+use super::vocabulary::{MUTATORS, REFLECTION, STORE_NOTHING, THREADS, WRAPPERS, is_in};
+
+impl Graph<'_> {
+    /// Completes the graph. Returns the functions that the gateway calls.
+    pub(super) fn link(&mut self) -> Vec<usize> {
+        let mut bound = BTreeSet::new();
+        loop {
+            let before = (self.count_marks(), bound.len());
+            self.spread_marks();
+            (0..self.calls.len()).for_each(|call| self.resolve(call, &mut bound));
+            if before == (self.count_marks(), bound.len()) {
+                break;
+            }
+        }
+        let store = self.add(Kind::Symbol, Vec::new(), Site::default());
+        self.calls.clone().iter().for_each(|call| self.connect_library(call, store));
+        let pay = self.symbol(0, "pay");
+        let entries = self.functions_in(pay);
+        for function in entries.iter().map(|it| &self.functions[*it]) {
+            let first = function.parameters.iter().map(|it| &it.1).chain(&function.rest).next();
+            first.into_iter().for_each(|it| self.nodes[*it].source |= taint::ORDER);
+        }
+        self.connect_mutations();
+        self.connect_guards();
+        // The other taints depend on where state is, so that comes first.
+        for kept in [taint::STATE, Taint::MAX] {
+            while self.spread_taints(kept) {}
+        }
+        entries
+    }
+
+    fn count_marks(&self) -> usize {
+        self.nodes.iter().map(|it| it.marks.len()).sum()
+    }
+
+    fn spread_marks(&mut self) {
+        for id in 0..self.nodes.len() {
+            let node = &self.nodes[id];
+            let passes = |mark: &Mark| match node.kind {
+                Kind::Symbol | Kind::Copy | Kind::Item | Kind::Extra => true,
+                Kind::Owner => matches!(mark, Mark::Redis | Mark::Bank),
+                _ => false,
+            };
+            let marks = node.inputs.iter().flat_map(|it| &self.nodes[*it].marks);
+            let marks: Vec<Mark> = marks.copied().filter(passes).collect();
+            self.nodes[id].marks.extend(marks);
+        }
+        for &(id, object, name) in &self.verbs {
+            let is_unknown = is_in("charge post", name) && !self.defined.contains(name);
+            if is_unknown || self.nodes[object].marks.contains(&Mark::Bank) {
+                self.nodes[id].marks.insert(Mark::Charge);
+            }
+        }
+    }
+
+    fn resolve(&mut self, number: usize, bound: &mut BTreeSet<(usize, usize)>) {
+        let call = self.calls[number].clone();
+        let callee = self.nodes[call.callee].marks.clone();
+        let mut gives: Vec<Mark> =
+            callee.iter().copied().filter(|it| matches!(it, Mark::Redis | Mark::Bank)).collect();
+        let mut charges = callee.contains(&Mark::Charge);
+        let mut runs: Vec<_> =
+            self.functions_in(call.callee).into_iter().map(|it| (it, true)).collect();
+        if is_in(REFLECTION, call.name) {
+            gives.extend((1..self.functions.len()).map(Mark::Function).chain([Mark::Charge]));
+        } else if !self.defined.contains(call.name) && (call.is_decorator || call.name != "wraps") {
+            // A library may call the functions that it gets, or hand them back.
+            for (_, argument) in &call.arguments {
+                let marks = self.nodes[*argument].marks.iter().copied();
+                let given = marks.filter(|it| matches!(it, Mark::Function(_) | Mark::Charge));
+                gives.extend(given.filter(|_| !is_in(THREADS, call.name)));
+                if !call.is_decorator && runs.iter().all(|it| !it.1) {
+                    charges |= self.nodes[*argument].marks.contains(&Mark::Charge);
+                    runs.extend(self.functions_in(*argument).into_iter().map(|it| (it, false)));
+                }
+            }
+            if let (Some(all), "get" | "pop" | "values" | "items") = (call.receiver, call.name) {
+                gives.extend(&self.nodes[all].marks);
+            }
+            if let (Some(all), true) = (call.receiver, is_in(MUTATORS, call.name)) {
+                let given =
+                    gives.iter().filter(|it| matches!(it, Mark::Function(_) | Mark::Charge));
+                for symbol in self.aliases(all) {
+                    self.nodes[symbol].marks.extend(given.clone());
+                }
+            }
+        }
+        self.nodes[call.node].marks.extend(gives);
+        self.calls[number].charges |= charges && !call.is_notice;
+        for (function, is_direct) in runs {
+            if bound.insert((number, function)) {
+                self.pass(&call, function, is_direct);
+                let implied = self.functions[function].implied.iter().copied();
+                self.calls[number].runs.extend(implied.chain([function]));
+            }
+        }
+    }
+
+    /// Gives a call's arguments to a function. A library that calls it back may pass any argument as any parameter.
+    fn pass(&mut self, call: &Call, function: usize, is_direct: bool) {
+        let function = &self.functions[function];
+        let mut pairs: Vec<(Id, Id)> = function.receiver.zip(call.receiver).into_iter().collect();
+        let all = function.parameters.iter().map(|it| it.1).chain(function.rest.iter().copied());
+        let skipped = usize::from(call.passes_self && function.receiver.is_some());
+        for (at, &(keyword, value)) in call.arguments.iter().skip(skipped).enumerate() {
+            let named = function.parameters.iter().find(|it| Some(it.0) == keyword);
+            let placed = function.parameters.get(at).filter(|_| keyword.is_none() && is_direct);
+            match named.or(placed) {
+                Some((_, parameter)) => pairs.push((*parameter, value)),
+                None if !is_direct && !self.functions_in(value).is_empty() => {}
+                None if keyword == Some("*") || !is_direct => {
+                    pairs.extend(all.clone().map(|it| (it, value)));
+                }
+                None => pairs.extend(function.rest.iter().map(|it| (*it, value))),
+            }
+        }
+        let (result, site) = (function.result, self.nodes[call.node].site);
+        self.nodes[call.node].inputs.push(result);
+        for (parameter, value) in pairs {
+            self.write(parameter, value, How::Passes, site, &call.guards);
+        }
+    }
+
+    /// Makes a library's result depend on its arguments, and notes what it changes.
+    fn connect_library(&mut self, call: &Call, store: Id) {
+        let (site, marks) = (self.nodes[call.node].site, &self.nodes[call.callee].marks);
+        let (is_redis, is_bank) = (marks.contains(&Mark::Redis), marks.contains(&Mark::Bank));
+        let is_own = !self.functions_in(call.callee).is_empty();
+        let arguments = call.arguments.iter().map(|it| it.1).collect();
+        let arguments = self.add(Kind::Copy, arguments, site);
+        let (kind, inputs) = match call.name {
+            _ if is_redis => (Kind::Reply, vec![call.callee, arguments, store]),
+            _ if is_bank || call.charges => (Kind::Reply, vec![call.callee, arguments]),
+            "get" | "format" | "join" => (Kind::Item, vec![call.callee, arguments]),
+            _ if is_own => (Kind::Copy, vec![call.callee]),
+            name if is_in(WRAPPERS, name) => (Kind::Copy, vec![call.callee, arguments]),
+            _ => (Kind::Computed, vec![call.callee, arguments]),
+        };
+        let result = self.add(kind, inputs, site);
+        self.nodes[result].marks.extend(is_bank.then_some(Mark::Bank));
+        self.nodes[call.node].inputs.push(result);
+        let changed = match (call.name, call.arguments.first()) {
+            ("setattr" | "shuffle" | "heappush", Some(first)) => Some(first.1),
+            (name, _) => call.receiver.filter(|_| is_in(MUTATORS, name) && !call.charges),
+        };
+        if is_redis && !is_own && !is_in(STORE_NOTHING, call.name) {
+            self.write(store, arguments, How::Stores, site, &call.guards);
+        } else if let Some(object) = changed.filter(|_| !is_redis) {
+            self.write(object, arguments, How::Mutates, site, &call.guards);
+        }
+    }
+
+    /// Lists the symbols that may hold an object, or something that contains it.
+    fn aliases(&self, object: Id) -> Vec<Id> {
+        let (mut todo, mut seen) = (vec![object], BTreeSet::new());
+        while let Some(id) = todo.pop() {
+            let node = &self.nodes[id];
+            if matches!(node.kind, Kind::Symbol | Kind::Copy | Kind::Item | Kind::Owner)
+                && seen.insert(id)
+            {
+                // A literal is a new object, and what is in it does not change with it.
+                let is_literal = node.kind == Kind::Copy && self.literals.contains(&id);
+                let inputs = if node.kind == Kind::Item { &node.inputs[..1] } else { &node.inputs };
+                todo.extend(inputs.iter().filter(|_| !is_literal));
+            }
+        }
+        seen.into_iter().filter(|it| self.nodes[*it].kind == Kind::Symbol).collect()
+    }
+
+    fn connect_mutations(&mut self) {
+        let (mutations, others): (Vec<Write>, _) =
+            std::mem::take(&mut self.writes).into_iter().partition(|it| it.how == How::Mutates);
+        self.writes = others;
+        let found: Vec<Vec<Id>> = mutations.iter().map(|it| self.aliases(it.target)).collect();
+        for (write, symbols) in mutations.into_iter().zip(found) {
+            self.nodes[write.node].source |= taint::STATE;
+            for target in symbols {
+                self.nodes[target].inputs.push(write.node);
+                self.writes.push(Write { target, ..write.clone() });
+            }
+        }
+    }
+
+    /// Makes a symbol depend on the conditions that choose between its writes.
+    fn connect_guards(&mut self) {
+        let mut by_symbol: BTreeMap<Id, Vec<&[Id]>> = BTreeMap::new();
+        for write in &self.writes {
+            by_symbol.entry(write.target).or_default().push(&write.guards);
+        }
+        let mut deciding = Vec::new();
+        for (symbol, guards) in by_symbol {
+            let common = shared(&guards);
+            deciding.push((symbol, guards.iter().flat_map(|it| &it[common..]).copied().collect()));
+        }
+        for (symbol, guards) in deciding {
+            let all = self.add(Kind::Control, guards, Site::default());
+            self.nodes[symbol].inputs.push(all);
+        }
+    }
+
+    /// Returns whether anything has changed.
+    fn spread_taints(&mut self, kept: Taint) -> bool {
+        const WHOLE: Taint = taint::ORDER | taint::UNIQUE;
+        let mut has_changed = false;
+        for id in 0..self.nodes.len() {
+            let (node, given) = (&self.nodes[id], self.input_taint(id));
+            let part = if given & WHOLE == 0 { 0 } else { taint::PART };
+            let new = node.taint
+                | node.source
+                | match node.kind {
+                    Kind::Control => 0,
+                    Kind::Reply => taint::STATE,
+                    Kind::State => given & taint::STATE,
+                    Kind::Bounded => given & !WHOLE,
+                    Kind::Narrowed => given & !WHOLE | part,
+                    // To find an order among those that were stored is the same for every order.
+                    Kind::Matched if given & taint::STATE != 0 => given & !WHOLE,
+                    Kind::Matched => given & !WHOLE | part,
+                    _ => given,
+                };
+            let new = new & kept;
+            has_changed |= std::mem::replace(&mut self.nodes[id].taint, new) != new;
+        }
+        has_changed
+    }
+}

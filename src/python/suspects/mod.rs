@@ -1,0 +1,130 @@
+//! Finds the lines of a program of which a search may prove too little.
+//!
+//! A search tries some values of chance, clocks and orders, one order of threads, and an empty environment. This analysis
+//! reads the text instead. It goes by names, ignores the order of statements, and follows the user's own functions and
+//! modules. In doubt it names a line too many, which costs a “safe” but never gives a wrong one.
+//!
+//! [`read`] makes a [`graph`] of values, [`link`] connects its calls, and [`rules`] and [`branches`] judge it.
+
+mod branches;
+mod graph;
+mod link;
+mod read;
+mod rules;
+mod vocabulary;
+
+use std::collections::BTreeSet;
+
+use crate::python::program::Program;
+use crate::python::{Call, Data, Paused, Reply};
+
+const NAME: &str = "suspects";
+
+/// Why a line may keep a search from proving anything.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Reason {
+    /// The statement may charge. It must have run in a search with faults.
+    Charges,
+    /// The statement feeds the arguments of a charge. It must have run in a search with faults.
+    FeedsCharge,
+    /// The statement may lead `pay` to report success. It must have run.
+    Succeeds,
+    /// The statement turns an order down because of a counter or of its number. It must have run.
+    Refuses,
+    /// A condition depends on something of which the search tries only some values.
+    Sampled,
+    /// The idempotency key depends on such a thing.
+    KeyVaries,
+    /// A marker is made from a part of the order's number.
+    MarkerCutsOrder,
+    /// The key is made from a part of the order's number. That is harmless if the key has the whole number, too.
+    KeyCutsOrder,
+    /// A thread writes something that a charge depends on.
+    SharedByThreads,
+    /// The line starts a thread. That is harmless unless several threads charge at once.
+    StartsThread,
+    /// The line imports or runs code whose lines are not watched.
+    Unseen,
+    /// The key is made from something in Redis. That is harmless unless another order changes it.
+    KeyIsStored,
+}
+
+const REASONS: [Reason; 12] = [
+    Reason::Charges,
+    Reason::FeedsCharge,
+    Reason::Succeeds,
+    Reason::Refuses,
+    Reason::Sampled,
+    Reason::KeyVaries,
+    Reason::MarkerCutsOrder,
+    Reason::KeyCutsOrder,
+    Reason::SharedByThreads,
+    Reason::StartsThread,
+    Reason::Unseen,
+    Reason::KeyIsStored,
+];
+
+/// A reason with its line, in a number that fits into the arguments of a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Suspect(pub u32);
+
+impl Suspect {
+    fn new(reason: Reason, line: u32) -> Suspect {
+        Suspect((reason as u32) << 24 | line)
+    }
+
+    pub(crate) fn reason(self) -> Reason {
+        REASONS.get((self.0 >> 24) as usize).copied().unwrap_or(Reason::Unseen)
+    }
+
+    pub(crate) fn line(self) -> u32 {
+        self.0 & 0xff_ffff
+    }
+}
+
+/// A file of the user.
+struct File {
+    program: Program,
+    /// The name of its module.
+    name: String,
+    /// The line of the program that leads to its import.
+    imported_at: u32,
+}
+
+/// Makes the reply that asks the interpreter for the suspects in place of a run. A browser has it in another module.
+pub(crate) fn request() -> [Reply; 1] {
+    [Reply::Value(Data::Str(NAME.into()))]
+}
+
+pub(super) fn is_request(replies: &[Reply]) -> bool {
+    matches!(replies, [Reply::Value(Data::Str(name))] if name == NAME)
+}
+
+/// Lists the suspects of a program of one file, as the arguments of a call.
+pub(super) fn answer(program: &Program) -> Paused {
+    let arguments = rules::judge(program, &[]).iter().map(|it| Data::Int(it.0.into())).collect();
+    Paused { call: Some(Call { name: NAME.into(), arguments }), ended: None, ..Paused::dead("") }
+}
+
+/// Analyses a program with the user's modules that it imports. `module` returns the text of one by its dotted name.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn find(text: &str, module: &dyn Fn(&str) -> Option<String>) -> Vec<Suspect> {
+    let program = Program::new(text);
+    let mut wanted = read::imports(&program, "");
+    let (mut helpers, mut seen) = (Vec::new(), BTreeSet::new());
+    wanted.reverse();
+    while let Some((name, imported_at)) = wanted.pop() {
+        let Some(text) = seen.insert(name.clone()).then(|| module(&name)).flatten() else {
+            continue;
+        };
+        let program = Program::new(&text);
+        wanted.extend(read::imports(&program, &name).into_iter().map(|it| (it.0, imported_at)));
+        helpers.push(File { program, name, imported_at });
+    }
+    rules::judge(&program, &helpers).into_iter().collect()
+}
+
+type Suspects = BTreeSet<Suspect>;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,404 @@
+//! Reads the statements of a file into a graph.
+
+mod expressions;
+mod names;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use ruff_python_ast::{
+    Decorator, ExceptHandler, Expr, Parameters, Stmt, StmtClassDef, StmtFunctionDef, StmtIf,
+};
+use ruff_text_size::Ranged;
+
+use super::File;
+use super::graph::{ATTRIBUTES, Call, Function, Graph, How, Id, Kind, Mark, Site, address, taint};
+use super::vocabulary::{CHARGES, KEYS, OPTIONS, is_in, mentions, server, source};
+use crate::python::coverage::asks_for_main;
+use crate::python::program::Program;
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) use names::imports;
+
+struct Reader<'g, 'p> {
+    graph: &'g mut Graph<'p>,
+    program: &'p Program,
+    helpers: &'p [File],
+    site: Site,
+    /// The functions around the statement, with their variables.
+    scopes: Vec<(usize, BTreeSet<&'p str>)>,
+    guards: Vec<Id>,
+    /// The dotted names of what was imported from libraries.
+    libraries: BTreeMap<&'p str, String>,
+    /// The methods so far, while the body of a class is read.
+    methods: Option<Vec<(&'p str, usize)>>,
+}
+
+/// Reads a program and its helpers. They share their global names.
+pub(super) fn read<'p>(program: &'p Program, helpers: &'p [File]) -> Graph<'p> {
+    let mut graph = Graph { functions: vec![Function::default()], ..Graph::default() };
+    let files = helpers.iter().map(|it| (&it.program, it.imported_at));
+    for (program, line) in [(program, 0)].into_iter().chain(files) {
+        let mut reader = Reader {
+            graph: &mut graph,
+            program,
+            helpers,
+            site: Site { line, statement_line: line, is_in_helper: line > 0, ..Site::default() },
+            scopes: Vec::new(),
+            guards: Vec::new(),
+            libraries: BTreeMap::new(),
+            methods: None,
+        };
+        match &program.body {
+            Ok(body) => {
+                // A function may stand above the import that it uses.
+                names::each(body, &mut |it| reader.import(it));
+                reader.block(body);
+            }
+            Err(_) => {
+                let unread = reader.add(Kind::Computed, Vec::new());
+                graph.loaders.push(unread);
+            }
+        }
+    }
+    graph
+}
+
+impl<'p> Reader<'_, 'p> {
+    fn add(&mut self, kind: Kind, inputs: Vec<Id>) -> Id {
+        self.graph.add(kind, inputs, self.site)
+    }
+
+    fn line(&self, part: &impl Ranged) -> u32 {
+        if self.site.is_in_helper {
+            self.site.line
+        } else {
+            self.program.line_at(part.start().into())
+        }
+    }
+
+    fn variable(&mut self, name: &'p str) -> Id {
+        let owner = self.scopes.iter().rfind(|it| it.1.contains(name)).map_or(0, |it| it.0);
+        self.graph.symbol(owner, name)
+    }
+
+    fn write(&mut self, target: Id, value: Id, how: How) {
+        self.graph.write(target, value, how, self.site, &self.guards);
+    }
+
+    /// Notes that the writes from `first` on are of `False` or `None`, if they are.
+    fn note_nothing(&mut self, first: usize, value: Option<&Expr>) {
+        let nothing = match value {
+            None | Some(Expr::NoneLiteral(_)) => Some(true),
+            Some(Expr::BooleanLiteral(it)) if !it.value => Some(false),
+            _ => None,
+        };
+        self.graph.writes[first..].iter_mut().for_each(|it| it.nothing = nothing);
+    }
+
+    fn bind(&mut self, name: &'p str, value: Id) {
+        if self.methods.is_some() || self.site.is_in_helper && self.scopes.is_empty() {
+            let attribute = self.graph.symbol(ATTRIBUTES, name);
+            self.write(attribute, value, How::Assigns);
+        }
+        if self.methods.as_ref().is_none_or(|all| all.iter().all(|it| it.0 != name)) {
+            let variable = self.variable(name);
+            self.write(variable, value, How::Assigns);
+        }
+    }
+
+    fn assign(&mut self, target: &'p Expr, value: Id) {
+        match target {
+            Expr::Name(it) => self.bind(&it.id, value),
+            Expr::Attribute(it) if is_in(OPTIONS, &it.attr) && self.path(target).is_some() => {}
+            Expr::Attribute(it) => {
+                let attribute = self.graph.symbol(ATTRIBUTES, &it.attr);
+                self.write(attribute, value, How::Assigns);
+                if !names::is_self(&it.value) {
+                    let (object, value) =
+                        (self.value(&it.value), self.add(Kind::Computed, vec![value]));
+                    self.write(object, value, How::Mutates);
+                }
+            }
+            Expr::Subscript(it) => {
+                let (object, field) = (self.value(&it.value), self.field(&it.slice, value));
+                self.write(object, field, How::Mutates);
+            }
+            Expr::Tuple(it) => it.iter().for_each(|it| self.assign(it, value)),
+            Expr::List(it) => it.iter().for_each(|it| self.assign(it, value)),
+            Expr::Starred(it) => self.assign(&it.value, value),
+            _ => {}
+        }
+    }
+
+    fn import(&mut self, statement: &'p Stmt) {
+        let (from, aliases, is_relative) = match statement {
+            Stmt::Import(it) => (None, &it.names, false),
+            Stmt::ImportFrom(it) => (it.module.as_ref(), &it.names, it.level > 0),
+            _ => return,
+        };
+        for alias in aliases {
+            let whole = from.map_or(alias.name.to_string(), |it| format!("{it}.{}", alias.name));
+            let first = alias.name.split('.').next().unwrap_or_default();
+            let name = alias.asname.as_ref().map_or(first, |it| it.as_str());
+            let package = whole.split('.').next();
+            self.graph.uses_stripe |= package == Some("stripe");
+            if is_relative || self.helpers.iter().any(|it| it.name.split('.').next() == package) {
+                if name != first {
+                    let original = self.graph.symbol(0, first);
+                    let renamed = self.graph.symbol(0, name);
+                    self.graph.nodes[renamed].inputs.push(original);
+                }
+            } else if name == "*" {
+                let everything = self.add(Kind::Computed, Vec::new());
+                let is_known = server(&whole).is_some() || source(&whole) != 0;
+                self.graph.nodes[everything].site.line = self.line(statement);
+                self.graph.loaders.extend(is_known.then_some(everything));
+            } else {
+                let (symbol, server) = (self.graph.symbol(0, name), server(&whole));
+                let charges = server == Some(Mark::Bank) && is_in(CHARGES, &alias.name);
+                self.graph.nodes[symbol].marks.extend(server);
+                self.graph.nodes[symbol].marks.extend(charges.then_some(Mark::Charge));
+                let is_whole = from.is_some() || alias.asname.is_some();
+                self.libraries.insert(name, if is_whole { whole } else { first.into() });
+            }
+        }
+    }
+
+    fn block(&mut self, body: &'p [Stmt]) {
+        let outside = self.site;
+        for statement in body {
+            let line = self.line(statement);
+            self.site =
+                Site { line, statement_line: line, statement: address(statement), ..outside };
+            self.graph.statements.insert(address(statement), self.site);
+            self.statement(statement);
+        }
+        self.site = outside;
+    }
+
+    fn branch(&mut self, body: &'p [Stmt]) {
+        let outside = std::mem::replace(&mut self.site.is_in_branch, true);
+        self.block(body);
+        self.site.is_in_branch = outside;
+    }
+
+    /// Adds a condition to those around the next statements.
+    fn guard(&mut self, test: &'p Expr, body: &[Stmt]) -> Id {
+        let value = self.value(test);
+        let end = self.program.line_at(test.end().into());
+        let is_one_line =
+            body.first().is_some_and(|it| self.program.line_at(it.start().into()) == end);
+        let kind = if is_one_line { Kind::Choice(taint::SAMPLED) } else { Kind::Guard };
+        let guard = self.graph.add(kind, vec![value], Site { line: self.line(test), ..self.site });
+        self.graph.conditions.entry(self.site.statement).or_default().push(guard);
+        self.guards.push(guard);
+        value
+    }
+
+    fn statement(&mut self, statement: &'p Stmt) {
+        let guards = self.guards.len();
+        match statement {
+            Stmt::FunctionDef(it) => self.define(it),
+            Stmt::ClassDef(it) => self.class(it),
+            Stmt::Return(it) => self.give_back(it.value.as_deref()),
+            Stmt::Assign(it) => self.assign_all(&it.targets, &it.value),
+            Stmt::AnnAssign(it) => {
+                it.value
+                    .iter()
+                    .for_each(|to| self.assign_all(std::slice::from_ref(&it.target), to));
+            }
+            Stmt::AugAssign(it) => {
+                let new = self.operation(&it.target, it.op, &it.value);
+                self.assign(&it.target, new);
+            }
+            Stmt::Delete(it) => {
+                let nothing = self.add(Kind::Computed, Vec::new());
+                it.targets.iter().for_each(|target| self.assign(target, nothing));
+            }
+            Stmt::If(it) => self.choose(it),
+            Stmt::While(it) => {
+                self.guard(&it.test, &it.body);
+                [&it.body, &it.orelse].into_iter().for_each(|body| self.branch(body));
+            }
+            Stmt::For(it) => {
+                let all = self.guard(&it.iter, &[]);
+                let item = self.add(Kind::Item, vec![all]);
+                self.assign(&it.target, item);
+                self.block(&it.body);
+                self.branch(&it.orelse);
+            }
+            Stmt::Match(it) => {
+                let subject = self.guard(&it.subject, &[]);
+                let matched = self.add(Kind::Matched, vec![subject]);
+                self.graph.nodes[self.guards[guards]].inputs.push(matched);
+                for case in &it.cases {
+                    names::captures(&case.pattern)
+                        .into_iter()
+                        .for_each(|it| self.bind(it, subject));
+                    case.guard.iter().for_each(|test| _ = self.guard(test, &case.body));
+                    self.branch(&case.body);
+                }
+            }
+            Stmt::With(it) => {
+                for item in &it.items {
+                    let value = self.value(&item.context_expr);
+                    item.optional_vars.iter().for_each(|target| self.assign(target, value));
+                }
+                self.block(&it.body);
+            }
+            Stmt::Try(it) => {
+                self.block(&it.body);
+                for ExceptHandler::ExceptHandler(handler) in &it.handlers {
+                    self.branch(&handler.body);
+                }
+                [&it.orelse, &it.finalbody].into_iter().for_each(|body| self.block(body));
+            }
+            Stmt::Raise(it) => it.exc.iter().for_each(|it| _ = self.value(it)),
+            Stmt::Assert(it) => _ = self.value(&it.test),
+            Stmt::Expr(it) => _ = self.value(&it.value),
+            _ => {}
+        }
+        self.guards.truncate(guards);
+    }
+
+    fn assign_all(&mut self, targets: &'p [Expr], expression: &'p Expr) {
+        let (value, first) = (self.value(expression), self.graph.writes.len());
+        targets.iter().for_each(|target| self.assign(target, value));
+        self.note_nothing(first, Some(expression));
+    }
+
+    fn give_back(&mut self, expression: Option<&'p Expr>) {
+        let inputs = expression.map(|it| self.value(it)).into_iter().collect();
+        let value = self.add(Kind::Copy, inputs);
+        self.write(self.graph.functions[self.site.function].result, value, How::Returns);
+        self.note_nothing(self.graph.writes.len() - 1, expression);
+    }
+
+    fn choose(&mut self, it: &'p StmtIf) {
+        if !asks_for_main(&it.test) {
+            self.guard(&it.test, &it.body);
+            // Each branch gets a guard of its own, so that none is taken for shared.
+            self.arm(&it.body);
+        }
+        for clause in &it.elif_else_clauses {
+            clause.test.iter().for_each(|test| _ = self.guard(test, &clause.body));
+            self.arm(&clause.body);
+        }
+    }
+
+    fn arm(&mut self, body: &'p [Stmt]) {
+        let outside = self.guards.clone();
+        let own = self.graph.conditions.get(&self.site.statement).cloned().unwrap_or_default();
+        self.guards.retain(|it| !own.contains(it));
+        let all = self.add(Kind::Copy, own);
+        self.guards.push(all);
+        self.branch(body);
+        self.guards = outside;
+    }
+
+    fn new_function(&mut self) -> (usize, Id) {
+        let (number, value) = (self.graph.functions.len(), self.add(Kind::Computed, Vec::new()));
+        let site = Site { function: number, ..self.site };
+        let result = self.graph.add(Kind::Symbol, Vec::new(), site);
+        self.graph.functions.push(Function { result, site, ..Function::default() });
+        self.graph.nodes[value].marks.insert(Mark::Function(number));
+        (number, value)
+    }
+
+    /// Reads a function with its statements, or a lambda with its expression.
+    fn function(
+        &mut self,
+        parameters: Option<&'p Parameters>,
+        body: &'p [Stmt],
+        result: Option<&'p Expr>,
+    ) -> (usize, Id) {
+        let (number, value) = self.new_function();
+        let mut function = std::mem::take(&mut self.graph.functions[number]);
+        let mut variables = names::variables(body);
+        for parameter in parameters.into_iter().flatten() {
+            let name = parameter.name().as_str();
+            let symbol = self.graph.symbol(number, name);
+            if let Some(default) = parameter.default() {
+                let default = self.value(default);
+                self.write(symbol, default, How::Passes);
+            }
+            if mentions(KEYS, name) {
+                self.graph.keys.push(symbol);
+            }
+            match name {
+                _ if parameter.is_variadic() => function.rest.push(symbol),
+                "self" | "cls" => function.receiver = Some(symbol),
+                _ => function.parameters.push((name, symbol)),
+            }
+            variables.insert(name);
+        }
+        self.graph.functions[number] = Function { body, ..function };
+        let outside = (self.site, std::mem::take(&mut self.guards), self.methods.take());
+        self.site.function = number;
+        self.scopes.push((number, variables));
+        self.block(body);
+        result.into_iter().for_each(|it| self.give_back(Some(it)));
+        self.scopes.pop();
+        (self.site, self.guards, self.methods) = outside;
+        (number, value)
+    }
+
+    fn define(&mut self, it: &'p StmtFunctionDef) {
+        let (number, mut value) = self.function(Some(&it.parameters), &it.body, None);
+        let text = |it: &Decorator| &self.program.clean[it.range];
+        if it.decorator_list.iter().any(|it| mentions("property", text(it))) {
+            self.graph.functions[number].is_property = true;
+            value = self.graph.functions[number].result;
+        }
+        self.methods.iter_mut().for_each(|all| all.push((&it.name, number)));
+        self.decorate(&it.name, &it.decorator_list, value);
+    }
+
+    fn decorate(&mut self, name: &'p str, decorators: &'p [Decorator], mut value: Id) {
+        for Decorator { expression, .. } in decorators.iter().rev() {
+            let first = self.graph.calls.len();
+            let callee = self.value(expression);
+            self.graph.calls[first..].iter_mut().for_each(|it| it.is_notice = true);
+            let (node, arguments) = (self.add(Kind::Copy, Vec::new()), vec![(None, value)]);
+            let name = names::last(expression.as_call_expr().map_or(expression, |it| &it.func));
+            let call = Call { node, callee, name, arguments, ..Call::default() };
+            self.graph.calls.push(Call { is_decorator: true, is_notice: true, ..call });
+            value = node;
+        }
+        self.graph.defined.insert(name);
+        self.bind(name, value);
+    }
+
+    /// Reads a class as a function whose parameters are its annotated fields.
+    fn class(&mut self, it: &'p StmtClassDef) {
+        let (number, value) = self.new_function();
+        let outside = self.methods.replace(Vec::new());
+        self.block(&it.body);
+        let methods = std::mem::replace(&mut self.methods, outside).unwrap_or_default();
+        let fields = it.body.iter().filter_map(|it| it.as_ann_assign_stmt()?.target.as_name_expr());
+        let fields: Vec<(&str, Id)> =
+            fields.map(|it| (it.id.as_str(), self.graph.symbol(ATTRIBUTES, &it.id))).collect();
+        let (result, all) = (self.graph.functions[number].result, fields.iter().map(|it| it.1));
+        let all = self.add(Kind::Computed, all.collect());
+        self.graph.nodes[result].inputs.push(all);
+        self.graph.functions[number].parameters = fields;
+        let bases: Vec<Id> = it.bases().iter().map(|it| self.value(it)).collect();
+        let is_thread = it.bases().iter().any(|it| is_in("Thread Timer", names::last(it)));
+        for (name, method) in methods {
+            if name == "__call__" {
+                self.graph.nodes[result].marks.insert(Mark::Function(method));
+            }
+            if name == "__init__" {
+                self.graph.nodes[value].marks.insert(Mark::Function(method));
+            } else if name.starts_with("__") || !bases.is_empty() {
+                self.graph.functions[number].implied.push(method);
+            }
+            if name.starts_with("__") {
+                let gives = self.graph.functions[method].result;
+                self.graph.nodes[result].inputs.push(gives);
+            }
+            self.graph.threads.extend((is_thread && name == "run").then_some(method));
+        }
+        let value = self.add(Kind::Copy, [value].into_iter().chain(bases).collect());
+        self.decorate(&it.name, &it.decorator_list, value);
+    }
+}
