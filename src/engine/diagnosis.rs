@@ -47,6 +47,8 @@ pub(crate) enum Flaw {
     NoKey(u32),
     /// The line of the second charge.
     OtherKey(u32),
+    /// The line of the second charge. The bank had forgotten the key by then.
+    KeyForgotten(u32),
     /// `pay` returned after this line, but the order is not charged. The other order is.
     SharedByOrders(u32),
     /// `pay` returned after this line, but the order is not charged.
@@ -158,8 +160,10 @@ impl Past<'_> {
             let record = self.run.record(step);
             record.is_some_and(|it| it.arrived.as_ref().is_some_and(|it| it.text.contains(" key=")))
         };
+        let forgets = |step| self.run.record(step).is_some_and(|it| it.rule == Some("forget"));
         match self.steps("charges").rev().take(2).find(|step| !has_key(*step)) {
             Some(step) => self.caller(step).map(Flaw::NoKey),
+            None if (1..self.end).any(forgets) => self.caller(self.end).map(Flaw::KeyForgotten),
             None => self.caller(self.end).map(Flaw::OtherKey),
         }
     }

@@ -149,6 +149,17 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
                 "幂等键只由订单决定，不要包含重试次数、时间、进程号或随机数。",
             ),
         ),
+        Flaw::KeyForgotten(line) => (
+            line,
+            Text::new(
+                "Line {0} charges again after the bank has forgotten the key.",
+                "第 {0} 行再次扣款时，银行已经清除了幂等键。",
+            ),
+            Text::new(
+                "keep leases far shorter than a day, or ask the bank whether the order is paid.",
+                "租约要远短于一天，或者先向银行查询订单是否已付款。",
+            ),
+        ),
         Flaw::SharedByOrders(line) => (
             line,
             Text::new(

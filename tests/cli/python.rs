@@ -47,6 +47,9 @@ fn our_interpreter_judges_every_hard_program_rightly() {
     for file in files_in("judged") {
         let output = run(&["explore", &file]);
         assert_eq!(output.status.code(), right_exit(&file), "{file}: {}", said(&output));
+        if right_exit(&file) == Some(1) {
+            assert_eq!(run_script(&[], &output.stdout).status.code(), Some(1), "{file}");
+        }
     }
 }
 

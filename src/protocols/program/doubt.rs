@@ -27,9 +27,9 @@ fn words(reason: Reason) -> Text {
             "this may charge or change a charge, and no search with faults ran it. Make it run, or remove it",
             "这一行可能扣款或改变扣款请求，但带故障的搜索从未执行到它。请让它能执行到，或者删掉",
         ),
-        Reason::Succeeds => Text::new(
-            "this never ran, and may lead pay to report success. Raise or return False here, or remove it",
-            "这一行从未执行，却可能让 pay 报告成功。请在这里抛出异常或返回 False，或者删掉",
+        Reason::Succeeds | Reason::Swallows => Text::new(
+            "the search never took this way, on which pay may report success. Raise or return False here, or remove it",
+            "搜索从未走过这条路径，而 pay 可能由此报告成功。请在这里抛出异常或返回 False，或者删掉",
         ),
         Reason::Refuses => Text::new(
             "this never ran, and a counter or the order’s number may lead here with every try. Let a later try succeed",

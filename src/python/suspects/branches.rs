@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use ruff_python_ast::{ExceptHandler, Expr, Stmt};
 
 use super::graph::{Graph, Id, Kind, address};
+use super::read::last;
 
 #[derive(Default)]
 pub(super) struct Found {
@@ -14,6 +15,8 @@ pub(super) struct Found {
     pub deciding: Vec<Id>,
     /// Those of them whose shortcut has no line of its own.
     pub hidden: Vec<Id>,
+    /// The addresses of the `with suppress(…)` after which the function may end well.
+    pub swallowing: Vec<usize>,
     /// The sequences of the `for` loops that are such a shortcut if they are empty.
     pub sequences: Vec<Id>,
     /// The first statements of the branches that end in a failure, with their conditions.
@@ -31,12 +34,19 @@ struct Exits {
 struct Search<'s, 'p> {
     graph: &'s Graph<'p>,
     asking: &'s BTreeSet<usize>,
+    is_heard: bool,
     found: Found,
 }
 
-/// `asking` has the addresses of the statements that charge, check an answer or return one.
-pub(super) fn find(graph: &Graph, asking: &BTreeSet<usize>, body: &[Stmt]) -> Found {
-    let mut search = Search { graph, asking, found: Found::default() };
+/// `asking` has the addresses of the statements that charge, check an answer or return one. `is_heard`: somebody looks
+/// at the result of the function.
+pub(super) fn find(
+    graph: &Graph,
+    asking: &BTreeSet<usize>,
+    body: &[Stmt],
+    is_heard: bool,
+) -> Found {
+    let mut search = Search { graph, asking, is_heard, found: Found::default() };
     search.block(body, Exits::default());
     search.found
 }
@@ -69,10 +79,18 @@ impl Search<'_, '_> {
 
     fn statement(&mut self, statement: &Stmt, following: Option<&Stmt>, exits: Exits) -> bool {
         match statement {
-            Stmt::Raise(_) | Stmt::Return(_) => fails(statement),
+            Stmt::Raise(_) => true,
+            Stmt::Return(_) => self.is_heard && fails(statement),
             Stmt::Break(_) => exits.on_break,
             Stmt::Continue(_) => exits.on_continue,
-            Stmt::With(it) => self.block(&it.body, exits),
+            Stmt::With(it) => {
+                let is_honest = self.block(&it.body, exits);
+                let mut calls = it.items.iter().filter_map(|it| it.context_expr.as_call_expr());
+                if is_honest && !exits.next && calls.any(|it| last(&it.func) == "suppress") {
+                    self.found.swallowing.push(address(statement));
+                }
+                is_honest
+            }
             Stmt::If(it) => {
                 let others = it.elif_else_clauses.iter().map(|it| &it.body[..]);
                 let has_else = it.elif_else_clauses.last().is_some_and(|it| it.test.is_none());

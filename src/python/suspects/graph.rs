@@ -49,6 +49,10 @@ pub(super) enum Kind {
     Narrowed,
     /// The comparison of a variable with 0 or 1. It narrows any value but an order's number.
     Bounded,
+    /// The result of `is None`. A clock, chance or an order is never `None`.
+    Exists,
+    /// The result of `int` or `float`. A number from a server may be a counter.
+    Parsed,
     /// The result of `==`, of `in`, or of the search for an index.
     Matched,
     /// The fact whether the program changes a collection.
@@ -212,6 +216,11 @@ impl<'p> Graph<'p> {
             self.nodes[target].inputs.push(node);
         }
         self.writes.push(Write { target, node, how, guards: guards.to_vec(), nothing: None });
+    }
+
+    /// Returns the place of a statement by its address. One that only runs as a script has line 0.
+    pub(super) fn site_of(&self, statement: usize) -> Site {
+        self.statements.get(&statement).copied().unwrap_or_default()
     }
 
     pub(super) fn functions_in(&self, id: Id) -> Vec<usize> {

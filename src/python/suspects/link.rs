@@ -137,6 +137,7 @@ impl Graph<'_> {
             _ if is_redis => (Kind::Reply, vec![call.callee, arguments, store]),
             _ if is_bank || call.charges => (Kind::Reply, vec![call.callee, arguments]),
             "get" | "format" | "join" => (Kind::Item, vec![call.callee, arguments]),
+            "int" | "float" => (Kind::Parsed, vec![arguments]),
             _ if is_own => (Kind::Copy, vec![call.callee]),
             name if is_in(WRAPPERS, name) => (Kind::Copy, vec![call.callee, arguments]),
             _ => (Kind::Computed, vec![call.callee, arguments]),
@@ -217,6 +218,8 @@ impl Graph<'_> {
                     Kind::Reply => taint::STATE,
                     Kind::State => given & taint::STATE,
                     Kind::Bounded => given & !WHOLE,
+                    Kind::Exists => given & !(WHOLE | taint::CLOCK | taint::LOCAL),
+                    Kind::Parsed if given & taint::STATE != 0 => given | taint::COUNT,
                     Kind::Narrowed => given & !WHOLE | part,
                     // To find an order among those that were stored is the same for every order.
                     Kind::Matched if given & taint::STATE != 0 => given & !WHOLE,

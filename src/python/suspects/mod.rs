@@ -29,6 +29,8 @@ pub(crate) enum Reason {
     FeedsCharge,
     /// The statement may lead `pay` to report success. It must have run.
     Succeeds,
+    /// The statement swallows some exceptions of a charge, and no line shows whether one came.
+    Swallows,
     /// The statement turns an order down because of a counter or of its number. It must have run.
     Refuses,
     /// A condition depends on something of which the search tries only some values.
@@ -49,10 +51,11 @@ pub(crate) enum Reason {
     KeyIsStored,
 }
 
-const REASONS: [Reason; 12] = [
+const REASONS: [Reason; 13] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
+    Reason::Swallows,
     Reason::Refuses,
     Reason::Sampled,
     Reason::KeyVaries,

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::graph::{ATTRIBUTES, Call, Graph, How, Id, Kind, Site, Taint, Write, shared, taint};
+use super::graph::{
+    ATTRIBUTES, Call, Graph, How, Id, Kind, Mark, Site, Taint, Write, shared, taint,
+};
 use super::vocabulary::{THREADS, is_in};
 use super::{File, Reason, Suspect, Suspects, branches, read};
 use crate::python::program::Program;
@@ -154,7 +156,7 @@ impl<'g> Judge<'g, '_> {
 
     /// Judges what the requests are made from, and returns their parts.
     fn arguments(&mut self, calls: &[&Call], keys: &BTreeSet<Id>) -> Vec<Id> {
-        let (mut addresses, mut parts) = (Vec::new(), Vec::new());
+        let (mut addresses, mut parts) = (Vec::new(), vec![self.graph.symbols[&(0, "pay")]]);
         for call in calls {
             parts.push(call.callee);
             for (at, (keyword, value)) in call.arguments.iter().enumerate().filter(|_| call.charges)
@@ -239,7 +241,7 @@ impl<'g> Judge<'g, '_> {
         const LASTING: Taint = taint::COUNT | taint::PART;
         let graph = self.graph;
         if graph.slice(conditions).iter().any(|it| graph.nodes[*it].taint & LASTING != 0) {
-            self.demand(Reason::Refuses, graph.statements[&first]);
+            self.demand(Reason::Refuses, graph.site_of(first));
             self.report_conditions(&conditions.iter().copied().collect(), LASTING, false);
         }
     }
@@ -253,15 +255,26 @@ impl<'g> Judge<'g, '_> {
         let asking = asking.map(|it| it.node).chain(answers);
         let asking: BTreeSet<usize> = asking.map(|it| self.site(it).statement).collect();
         let results: Vec<Id> = entries.iter().map(|it| graph.functions[*it].result).collect();
+        let conditions = graph.conditions.values().flatten().copied();
+        let heard = graph.slice(&conditions.chain(results.iter().copied()).collect::<Vec<_>>());
         let mut deciding = Vec::new();
         for (number, function) in graph.functions.iter().enumerate() {
-            if !self.charging.contains(&number) && !entries.contains(&number) {
+            let mut parameters = function.parameters.iter().map(|it| &graph.nodes[it.1]);
+            let checks =
+                parameters.any(|it| it.marks.contains(&Mark::Bank) && it.taint & taint::STATE != 0);
+            if !self.charging.contains(&number) && !entries.contains(&number) && !checks {
                 continue;
             }
-            let found = branches::find(graph, &asking, function.body);
+            let found =
+                branches::find(graph, &asking, function.body, heard.contains(&function.result));
+            for statement in found.swallowing.iter().filter(|_| self.live.contains(&number)) {
+                self.found.insert(Suspect::new(Reason::Swallows, graph.site_of(*statement).line));
+            }
             for statement in found.shortcuts {
-                let site = graph.statements.get(&statement).copied().unwrap_or_default();
-                self.demand(Reason::Succeeds, Site { is_in_branch: true, ..site });
+                self.demand(
+                    Reason::Succeeds,
+                    Site { is_in_branch: true, ..graph.site_of(statement) },
+                );
             }
             let hidden = found.hidden.into_iter().collect();
             self.report_conditions(&hidden, taint::SAMPLED, true);

@@ -26,6 +26,8 @@ fn each_kind_is_found_in_its_line() {
             "if r.get('a'):\n r.pipeline().incr('b')\nbank.charge(order, key=r.get('b'))",
         ),
         (Succeeds, 4, "try:\n PAYS\nexcept bank.StaleToken:\n pass"),
+        (Succeeds, 3, "def f():\n if os.getenv('DRY'):\n  return False\n PAYS\nf()"),
+        (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Refuses, 2, "if r.incr('n') > 50:\n return False\nPAYS"),
         (Sampled, 1, "if not os.getenv('DRY'):\n PAYS"),
         (Sampled, 1, "if order == 99: return True\nPAYS"),

@@ -91,7 +91,9 @@ impl<'p> Reader<'_, 'p> {
             }
             Expr::Compare(it) => {
                 let kind = match *it.ops {
-                    [CmpOp::Is | CmpOp::IsNot] => Kind::Computed,
+                    [CmpOp::Is | CmpOp::IsNot] if it.comparators[0].is_none_literal_expr() => {
+                        Kind::Exists
+                    }
                     [CmpOp::Eq | CmpOp::NotEq | CmpOp::In | CmpOp::NotIn] => Kind::Matched,
                     // Every order's number is positive.
                     [_] if number_of(&it.comparators[0]).is_some_and(|it| it <= 1)

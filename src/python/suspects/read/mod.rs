@@ -17,6 +17,7 @@ use crate::python::coverage::asks_for_main;
 use crate::python::program::Program;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use names::imports;
+pub(super) use names::last;
 
 struct Reader<'g, 'p> {
     graph: &'g mut Graph<'p>,

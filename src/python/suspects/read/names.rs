@@ -69,7 +69,7 @@ pub(super) fn is_self(expression: &Expr) -> bool {
 }
 
 /// Returns `post` for `requests.post`.
-pub(super) fn last(expression: &Expr) -> &str {
+pub(in super::super) fn last(expression: &Expr) -> &str {
     match expression {
         Expr::Name(it) => &it.id,
         Expr::Attribute(it) => &it.attr,
