@@ -119,7 +119,7 @@ fn holds_lists_the_lines_that_never_ran_and_the_exceptions() {
     let told = stdout(&explore("unreached.py", program));
     assert!(told.contains("never ran, so nothing is known of them: 5–6."), "{told}");
     assert!(
-        told.contains("ConnectionResetError (line 7), TimeoutError (line 7), Unavailable (line 7)"),
+        told.contains("ConnectionResetError (line 7), Declined (line 7), TimeoutError (line 7), Unavailable (line 7)"),
         "{told}"
     );
 }

@@ -3,6 +3,7 @@
 //! A worker remembers only its [`Place`] in the program. A place remembers where each reply led, so a search
 //! interprets a few hundred steps and looks up the rest.
 
+pub(crate) mod answers;
 pub mod call;
 mod coverage;
 mod doubt;

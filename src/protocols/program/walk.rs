@@ -4,12 +4,12 @@
 
 use std::sync::{Arc, Mutex};
 
+use super::answers::from_bank;
 use super::call::{Api, BankRequest, Event, Need, Start, data};
 use super::{Ending, Next, Place, Program, lock};
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::lock::python::from_bank;
 use crate::python::{Data, Reply};
 use crate::services::redis;
 

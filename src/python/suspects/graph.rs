@@ -138,6 +138,10 @@ pub(super) struct Function<'p> {
     /// The methods that Python or a library calls on a class's objects.
     pub implied: Vec<usize>,
     pub is_property: bool,
+    /// Whether it is a generator whose `yield` runs the body of a `with`.
+    pub is_context: bool,
+    /// Whether it is an `__exit__`, whose result may swallow an exception.
+    pub is_exit: bool,
 }
 
 #[derive(Clone, Default)]

@@ -190,7 +190,7 @@ impl Graph<'_> {
     /// Makes a symbol depend on the conditions that choose between its writes.
     fn connect_guards(&mut self) {
         let mut by_symbol: BTreeMap<Id, Vec<&[Id]>> = BTreeMap::new();
-        for write in &self.writes {
+        for write in self.writes.iter().filter(|it| it.how != How::Passes) {
             by_symbol.entry(write.target).or_default().push(&write.guards);
         }
         let mut deciding = Vec::new();

@@ -117,9 +117,9 @@ impl<'g> Judge<'g, '_> {
     fn keys(&mut self) -> BTreeSet<Id> {
         let mut keys = self.graph.keys.clone();
         for call in self.graph.calls.iter().filter(|it| it.charges) {
-            let is_http = is_in("post put request", call.name);
+            let is_http = is_in("post put request send create create_async", call.name);
             let is_key = |(at, (keyword, _)): &(usize, &(Option<&str>, Id))| {
-                *keyword == Some("key") || keyword.is_none() && *at == 1 && !is_http
+                *keyword == Some("key") || !is_http && keyword.map_or(*at == 1, |it| it == "*")
             };
             keys.extend(call.arguments.iter().enumerate().filter(is_key).map(|it| it.1.1));
         }
@@ -246,29 +246,41 @@ impl<'g> Judge<'g, '_> {
         }
     }
 
-    /// Judges the ways on which `pay` may report success.
-    fn successes(&mut self, calls: &[&Call], entries: &[usize]) {
+    /// Lists the addresses of the statements that charge, check an answer of the bank, or return one.
+    fn asking(&self, calls: &[&Call]) -> BTreeSet<usize> {
         let graph = self.graph;
-        let is_check = |it: &&Call| is_in("raise_for_status is_paid", it.name);
-        let asking = calls.iter().copied().chain(graph.calls.iter().filter(is_check));
-        let answers = graph.writes.iter().filter(|it| self.returns_answer(it)).map(|it| it.node);
-        let asking = asking.map(|it| it.node).chain(answers);
-        let asking: BTreeSet<usize> = asking.map(|it| self.site(it).statement).collect();
-        let results: Vec<Id> = entries.iter().map(|it| graph.functions[*it].result).collect();
-        let conditions = graph.conditions.values().flatten().copied();
-        let heard = graph.slice(&conditions.chain(results.iter().copied()).collect::<Vec<_>>());
+        let checks = graph.calls.iter().filter(|it| is_in("raise_for_status is_paid", it.name));
+        let yields = |write: &Write| {
+            let function = &graph.functions[self.site(write.node).function];
+            function.is_context && write.target == function.result && write.how == How::Assigns
+        };
+        let answers = graph.writes.iter().filter(|it| self.returns_answer(it) || yields(it));
+        let nodes = calls.iter().copied().chain(checks).map(|it| it.node);
+        nodes.chain(answers.map(|it| it.node)).map(|it| self.site(it).statement).collect()
+    }
+
+    /// Judges the branches of the functions that stand between the bank and the gateway. Returns the conditions that may lead
+    /// around a charge.
+    fn branches(&mut self, calls: &[&Call], results: &[Id]) -> Vec<Id> {
+        let (graph, asking) = (self.graph, self.asking(calls));
+        let conditions = graph.conditions.values().flatten().chain(results);
+        let heard = graph.slice(&conditions.copied().collect::<Vec<_>>());
+        let is_answer = |id: Id| {
+            graph.nodes[id].marks.contains(&Mark::Bank) && graph.nodes[id].taint & taint::STATE != 0
+        };
         let mut deciding = Vec::new();
-        for (number, function) in graph.functions.iter().enumerate() {
-            let mut parameters = function.parameters.iter().map(|it| &graph.nodes[it.1]);
+        for number in self.live.clone() {
+            let function = &graph.functions[number];
             let checks =
-                parameters.any(|it| it.marks.contains(&Mark::Bank) && it.taint & taint::STATE != 0);
-            if !self.charging.contains(&number) && !entries.contains(&number) && !checks {
+                function.is_context || function.parameters.iter().any(|it| is_answer(it.1));
+            let is_entry = results.contains(&function.result) && !function.is_exit;
+            if !self.charging.contains(&number) && !is_entry && !checks {
                 continue;
             }
             let found =
                 branches::find(graph, &asking, function.body, heard.contains(&function.result));
-            for statement in found.swallowing.iter().filter(|_| self.live.contains(&number)) {
-                self.found.insert(Suspect::new(Reason::Swallows, graph.site_of(*statement).line));
+            for statement in found.swallowing {
+                self.found.insert(Suspect::new(Reason::Swallows, graph.site_of(statement).line));
             }
             for statement in found.shortcuts {
                 self.demand(
@@ -276,15 +288,31 @@ impl<'g> Judge<'g, '_> {
                     Site { is_in_branch: true, ..graph.site_of(statement) },
                 );
             }
-            let hidden = found.hidden.into_iter().collect();
-            self.report_conditions(&hidden, taint::SAMPLED, true);
+            self.report_conditions(&found.hidden.into_iter().collect(), taint::SAMPLED, true);
             let sequences = found.sequences.into_iter().collect();
             self.report_conditions(&sequences, taint::SAMPLED & !taint::SETTING, true);
             found.refusals.iter().for_each(|(first, conditions)| self.refusal(*first, conditions));
             deciding.extend(found.deciding);
         }
+        deciding
+    }
+
+    /// Judges the ways on which `pay` may report success.
+    fn successes(&mut self, calls: &[&Call], entries: &[usize]) {
+        let graph = self.graph;
+        let exits = graph.functions.iter().filter(|it| it.is_exit);
+        let results = entries.iter().map(|it| &graph.functions[*it]).chain(exits);
+        let results: Vec<Id> = results.map(|it| it.result).collect();
+        let deciding = self.branches(calls, &results);
         let roots = [&results[..], &deciding].concat();
         self.report_conditions(&graph.slice(&roots), taint::SAMPLED, false);
+        for write in graph.writes.iter().filter(|it| results.contains(&it.target)) {
+            let value = &graph.nodes[graph.nodes[write.node].inputs[0]];
+            let is_literal = value.inputs.iter().any(|it| graph.literals.contains(it));
+            if graph.nodes[write.node].taint & taint::SAMPLED != 0 && !is_literal {
+                self.report(Reason::Sampled, write.node);
+            }
+        }
         let of_results = graph.slice(&results);
         let mut writes = self.writes_in(&graph.reach(&roots, true, false));
         writes.retain(|it| match it.nothing {

@@ -272,6 +272,14 @@ impl<'p> Reader<'_, 'p> {
         Some(self.add(CHOICE, vec![found]))
     }
 
+    /// Tells whether an address, or the line that defines it, looks like that of a service that moves no money.
+    fn is_notice(&self, address: &Expr) -> bool {
+        let (text, written) = (&self.program.clean, &self.program.clean[address.range()]);
+        let address = text.lines().find(|it| it.starts_with(written)).unwrap_or(written);
+        let end = address.rsplit_once('/').map_or("", |it| it.1);
+        mentions(NOTICES, end) || mentions(NOTICES, address) && !mentions("charge pay", address)
+    }
+
     fn call(&mut self, it: &'p ExprCall) -> Id {
         let (callee, name) = (self.value(&it.func), names::last(&it.func));
         let owner = it.func.is_attribute_expr().then(|| self.graph.nodes[callee].inputs[0]);
@@ -292,12 +300,7 @@ impl<'p> Reader<'_, 'p> {
         if is_library || !self.graph.defined.contains(name) && receiver.is_some() {
             arguments.retain(|it| !it.0.is_some_and(|name| is_in(OPTIONS, name)));
         }
-        let address = plain.first().map_or("", |it| &self.program.clean[it.range()]);
-        let is_notice = mentions(NOTICES, address)
-            && !mentions("charge pay order", address)
-            && name != "charge"
-            || mentions(NOTICES, address.rsplit('/').next().unwrap_or_default())
-                && address.contains('/');
+        let is_notice = name != "charge" && plain.first().is_some_and(|it| self.is_notice(it));
         let node = self.add(Kind::Copy, Vec::new());
         let guards = self.guards.clone();
         let receiver = receiver.filter(|_| !is_library);

@@ -337,7 +337,9 @@ impl<'p> Reader<'_, 'p> {
         self.site.function = number;
         self.scopes.push((number, variables));
         self.block(body);
-        result.into_iter().for_each(|it| self.give_back(Some(it)));
+        if !matches!(body.last(), Some(Stmt::Return(_) | Stmt::Raise(_))) {
+            self.give_back(result);
+        }
         self.scopes.pop();
         (self.site, self.guards, self.methods) = outside;
         (number, value)
@@ -350,6 +352,9 @@ impl<'p> Reader<'_, 'p> {
             self.graph.functions[number].is_property = true;
             value = self.graph.functions[number].result;
         }
+        self.graph.functions[number].is_context =
+            it.decorator_list.iter().any(|it| mentions("contextmanager", text(it)));
+        self.graph.functions[number].is_exit = is_in("__exit__ __aexit__", &it.name);
         self.methods.iter_mut().for_each(|all| all.push((&it.name, number)));
         self.decorate(&it.name, &it.decorator_list, value);
     }
