@@ -46,6 +46,10 @@ fn words(reason: Reason) -> Text {
              one thread",
             "多个线程同时扣款，或共享了扣款依赖的数据，而搜索只尝试了一种线程顺序。请只在一个线程里扣款",
         ),
+        Reason::TooLarge => Text::new(
+            "the program is too large to analyse. Keep only pay and what it calls",
+            "程序太大，无法分析。请只保留 pay 和它调用的代码",
+        ),
         Reason::Unseen => Text::new(
             "code that decides a charge is loaded here, and the search cannot see which of its lines ran. Move it into \
              this file",

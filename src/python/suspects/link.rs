@@ -5,14 +5,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::graph::{Call, Graph, How, Id, Kind, Mark, Site, Taint, Write, shared, taint};
 use super::vocabulary::{MUTATORS, REFLECTION, STORE_NOTHING, THREADS, WRAPPERS, is_in};
 
+/// The most nodes and marks together. A payment module has a few thousand.
+const MOST_WORK: usize = 150_000;
+
 impl Graph<'_> {
-    /// Completes the graph. Returns the functions that the gateway calls.
-    pub(super) fn link(&mut self) -> Vec<usize> {
+    /// Completes the graph. Returns the functions that the gateway calls, or `None` if the program is too large.
+    pub(super) fn link(&mut self) -> Option<Vec<usize>> {
         let mut bound = BTreeSet::new();
         loop {
             let before = (self.count_marks(), bound.len());
             self.spread_marks();
-            (0..self.calls.len()).for_each(|call| self.resolve(call, &mut bound));
+            let marks = self.count_marks();
+            for call in 0..self.calls.len() {
+                if marks + self.nodes.len() > MOST_WORK {
+                    return None;
+                }
+                self.resolve(call, &mut bound);
+            }
             if before == (self.count_marks(), bound.len()) {
                 break;
             }
@@ -31,7 +40,7 @@ impl Graph<'_> {
         for kept in [taint::STATE, Taint::MAX] {
             while self.spread_taints(kept) {}
         }
-        entries
+        Some(entries)
     }
 
     fn count_marks(&self) -> usize {

@@ -47,11 +47,13 @@ pub(crate) enum Reason {
     StartsThread,
     /// The line imports or runs code whose lines are not watched.
     Unseen,
+    /// The program and its modules are more than the analysis can follow.
+    TooLarge,
     /// The key is made from something in Redis. That is harmless unless another order changes it.
     KeyIsStored,
 }
 
-const REASONS: [Reason; 13] = [
+const REASONS: [Reason; 14] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -64,6 +66,7 @@ const REASONS: [Reason; 13] = [
     Reason::SharedByThreads,
     Reason::StartsThread,
     Reason::Unseen,
+    Reason::TooLarge,
     Reason::KeyIsStored,
 ];
 

@@ -20,7 +20,7 @@ struct Judge<'g, 'p> {
 
 pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
     let mut graph = read::read(program, helpers);
-    let entries = graph.link();
+    let Some(entries) = graph.link() else { return [Suspect::new(Reason::TooLarge, 0)].into() };
     let graph = &graph;
     let properties = (0..graph.functions.len()).filter(|it| graph.functions[*it].is_property);
     let live = graph.with_callees(entries.iter().copied().chain(properties).chain([0]).collect());
@@ -233,7 +233,8 @@ impl<'g> Judge<'g, '_> {
         }
         let first = self.graph.writes.iter().find(|it| it.target == value).unwrap_or(write);
         write.how == How::Returns
-            && (first.nothing == Some(false) || nodes[first.node].taint & taint::STATE != 0)
+            && (first.nothing == Some(false) && first.node != write.node
+                || nodes[first.node].taint & taint::STATE != 0)
     }
 
     /// Judges a branch that fails. A counter or the order's number may keep every later try in it.

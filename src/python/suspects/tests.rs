@@ -58,6 +58,7 @@ fn ordinary_code_only_has_to_run_its_charge() {
         "bank.charge(order, key='o-%d' % order)\nif random.random() < 0.1:\n print(order)",
         "requests.post('u', json={'at': time.time() // 1}, timeout=2 if time.time() else 1)",
         "bank.charge(order, key=order)\nif order < 0:\n requests.post('https://mail/send')",
+        "bank.charge(order, key=order)\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",
         "bank.charge(order, key=order)\ndef unused():\n bank.charge(order)",
     ] {
         assert_eq!(suspects(body), [(Charges, 1)], "{body}");

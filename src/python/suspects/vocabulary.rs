@@ -52,7 +52,7 @@ pub(super) const THREADS: &str = "Thread Timer submit map to_thread run_in_execu
     map_async imap starmap add_done_callback";
 
 /// Functions that find code by a text.
-pub(super) const REFLECTION: &str = "getattr globals locals vars attrgetter methodcaller";
+pub(super) const REFLECTION: &str = "getattr globals attrgetter methodcaller";
 
 /// Functions that run code which is not in the text.
 pub(super) const LOADERS: &str = "exec eval __import__ importlib.import_module runpy.run_path runpy.run_module \

@@ -2,8 +2,7 @@
 
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
-    BoolOp, CmpOp, Comprehension, Expr, ExprAttribute, ExprBoolOp, ExprCall, ExprSubscript,
-    Operator,
+    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprSubscript, Operator,
 };
 use ruff_text_size::Ranged;
 
@@ -76,7 +75,7 @@ impl<'p> Reader<'_, 'p> {
     fn compute(&mut self, expression: &'p Expr) -> Id {
         let (kind, inputs) = match expression {
             Expr::Name(it) => (Kind::Copy, vec![self.variable(&it.id)]),
-            Expr::Attribute(it) => return self.attribute(it),
+            Expr::Attribute(it) => return self.attribute(&it.value, &it.attr),
             Expr::Subscript(it) => (Kind::Item, self.subscript(it)),
             Expr::Call(it) => return self.call(it),
             Expr::Lambda(it) => {
@@ -230,21 +229,20 @@ impl<'p> Reader<'_, 'p> {
         if mentions(READ_BY_BANK, text) { value } else { self.add(Kind::Extra, vec![value]) }
     }
 
-    fn attribute(&mut self, it: &'p ExprAttribute) -> Id {
-        let object = self.value(&it.value);
-        let kind = if names::is_self(&it.value) { Kind::Computed } else { Kind::Owner };
+    fn attribute(&mut self, owner: &'p Expr, name: &'p str) -> Id {
+        let object = self.value(owner);
+        let kind = if names::is_self(owner) { Kind::Computed } else { Kind::Owner };
         let mut inputs = vec![self.add(kind, vec![object])];
-        let is_module = self
-            .path(&it.value)
-            .is_some_and(|it| self.libraries.values().any(|known| *known == it));
+        let is_module =
+            self.path(owner).is_some_and(|it| self.libraries.values().any(|known| *known == it));
         if !is_module {
-            inputs.push(self.graph.symbol(ATTRIBUTES, &it.attr));
+            inputs.push(self.graph.symbol(ATTRIBUTES, name));
         }
         let id = self.add(Kind::Copy, inputs);
-        if is_in(CHARGES, &it.attr) {
-            self.graph.verbs.push((id, object, &it.attr));
+        if is_in(CHARGES, name) {
+            self.graph.verbs.push((id, object, name));
         }
-        self.with_source(id, if is_in(CLOCKS, &it.attr) { taint::CLOCK } else { 0 })
+        self.with_source(id, if is_in(CLOCKS, name) { taint::CLOCK } else { 0 })
     }
 
     fn subscript(&mut self, it: &'p ExprSubscript) -> Vec<Id> {
@@ -281,6 +279,13 @@ impl<'p> Reader<'_, 'p> {
     }
 
     fn call(&mut self, it: &'p ExprCall) -> Id {
+        if let ("getattr", [object, Expr::StringLiteral(name), default @ ..]) =
+            (names::last(&it.func), &*it.arguments.args)
+        {
+            let mut inputs = self.sequence(default);
+            inputs.push(self.attribute(object, name.value.to_str()));
+            return self.add(Kind::Copy, inputs);
+        }
         let (callee, name) = (self.value(&it.func), names::last(&it.func));
         let owner = it.func.is_attribute_expr().then(|| self.graph.nodes[callee].inputs[0]);
         let receiver = owner.map(|it| self.graph.nodes[it].inputs[0]);
