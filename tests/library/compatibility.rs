@@ -7,12 +7,11 @@ use faultline::engine::explore::Bounds;
 use faultline::kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
 use faultline::ledger::{Claim, Claimed, Score};
 use faultline::protocols::actor::{Actor, Cx, Member, Message, Seen, System, score};
-use faultline::protocols::program::{Call, Ending, Next, Program, call};
 use faultline::protocols::settings::{Knobs, Settings};
 use faultline::protocols::simulation::Simulation;
 use faultline::protocols::{Never, Role};
-use faultline::python::{Data, Reply};
-use faultline::services::redis;
+use faultline::python::{self, Data, Paused, call};
+use faultline::services::redis::{Bytes, Calendar, Keyspace, Reply, Request, Value, lua};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Holder(NodeId);
@@ -80,56 +79,68 @@ fn outlasting_takes_settings_or_a_setup() {
     assert_eq!(Bounds::outlasting(&Rc::new(setup)), Span::s(100));
 }
 
-/// Walks a program with these replies, and lists its calls and how `pay` ends.
-fn walk(text: &str, replies: Vec<Reply>) -> (Vec<String>, Option<Ending>) {
-    let program = Program::of(text);
-    let (mut place, mut calls, mut ended) = (program.start(), Vec::new(), None);
-    for reply in [Reply::Value(Data::Int(42))].into_iter().chain(replies) {
-        Next { place, ended } = program.after(&place, reply);
-        calls.push(match &place.call {
-            Call::Redis(request) => String::from_utf8_lossy(&request.arguments()[0]).into(),
-            Call::IsPaid { order, token } => {
-                format!("is_paid {:?} {token:?}", order.map(|it| it.0))
-            }
-            Call::Charge { key, .. } => format!("charge {key:?}"),
-            Call::Sleep(time) => format!("sleep {}", time.as_ms()),
-            Call::Now | Call::Unique | Call::Hostname => "value".into(),
-            Call::Order => "order".into(),
-        });
+fn keyspace_after(lines: &[&str]) -> Keyspace {
+    let (mut keyspace, mut calendar) = (Keyspace::default(), Calendar::default());
+    for line in lines {
+        assert!(!keyspace.execute(&mut calendar, &Request::words(line)).is_error(), "{line}");
     }
-    (calls, ended)
+    keyspace
 }
 
 #[test]
-fn a_program_is_walked_one_call_at_a_time() {
-    let text = "import bank, redis, socket, time\nr = redis.Redis()\ndef pay(order):\n    \
-        if r.incr(socket.gethostname()) == 1 and not bank.is_paid(order):\n        time.sleep(2)\n        \
-        bank.charge(order, key='k')\n";
-    let calls =
-        ["value", "INCRBY", "is_paid Some(42) None", "sleep 2000", "charge Some(\"k\")", "order"];
-    let ending = |last| {
-        let one = call::from_redis(&redis::Reply::Integer(1));
-        let unpaid = Reply::Value(Data::Bool(false));
-        let (made, ended) = walk(text, vec![call::text("a"), one, unpaid, call::nothing(), last]);
-        assert_eq!(made, calls);
-        ended
+fn a_value_of_redis_has_three_variants_and_a_hash_holds_numbers() {
+    let keyspace = keyspace_after(&["SET a xy", "RPUSH b x y z", "HINCRBY c owner 4"]);
+    let sizes = keyspace.iter().map(|(_, value)| match value {
+        Value::String(text) => text.len() as i64,
+        Value::List(items) => items.len() as i64,
+        Value::Hash(fields) => fields.iter().map(|(_, number)| number).sum(),
+    });
+    assert_eq!(sizes.collect::<Vec<_>>(), [2, 3, 4]);
+    let counters: Option<&[(Bytes, i64)]> = keyspace.hash(b"c");
+    assert_eq!(counters, Some(&[("owner".into(), 4)][..]));
+}
+
+#[test]
+fn sets_and_hashes_of_texts_have_methods_of_their_own() {
+    let keyspace = keyspace_after(&["HSET h owner a", "SADD s y x"]);
+    assert_eq!(keyspace.fields(b"h"), Some(vec![("owner".into(), "a".into())]));
+    assert_eq!(keyspace.members(b"s"), Some(&["x".into(), "y".into()][..]));
+    assert_eq!((keyspace.hash(b"h"), keyspace.list(b"h"), keyspace.list(b"s")), (None, None, None));
+    assert_eq!(keyspace.iter().count(), keyspace.len());
+    let counters = keyspace_after(&["HSET h owner a n 1", "HDEL h owner"]);
+    assert_eq!(counters, keyspace_after(&["HINCRBY h n 1"]));
+}
+
+#[test]
+fn lua_answers_with_the_next_command_or_the_end() {
+    let next = |replies| {
+        let (script, none) = (Reply::bulk("return redis.call('ping')"), Reply::Array(Vec::new()));
+        let task = Reply::Array(vec![script, none.clone(), none, Reply::Array(replies)]);
+        let interpreter: lua::Interpreter = lua::answer;
+        interpreter(&task.to_resp()).unwrap()
     };
-    assert_eq!(ending(call::nothing()), Some(Ending::Paid));
-    for (module, class) in [("builtins", "TimeoutError"), ("bank", "Declined")] {
-        let ended = ending(call::exception(module, class, "no"));
-        assert!(matches!(ended, Some(Ending::Raised { error, line: 6 }) if error.contains(class)));
-    }
+    assert_eq!(next(Vec::new()), b"*2\r\n:1\r\n*1\r\n$4\r\nping\r\n");
+    assert_eq!(next(vec![Reply::Integer(7)]), b"*2\r\n:0\r\n:7\r\n");
 }
 
 #[test]
-fn a_walk_takes_a_request_over_http_for_a_charge() {
-    let text =
-        "import requests\ndef pay(order):\n    return requests.post('http://bank/charges').ok\n";
-    let declined = call::exception("bank", "Declined", "declined");
-    for (reply, ending) in [(call::nothing(), Ending::Paid), (declined, Ending::NotPaid)] {
-        assert_eq!(
-            walk(text, vec![reply]),
-            (vec!["charge None".into(), "order".into()], Some(ending))
-        );
+fn python_reads_what_it_writes_and_runs_an_order() {
+    let replies = [python::Reply::Value(Data::Int(42))];
+    let request = call::write_request("def pay(order): return order + 1", &replies);
+    let (text, replies) = call::read_request(&request).unwrap();
+    let paused = python::run(text, &replies);
+    assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Int(43))));
+    assert_eq!(Paused::read(&paused.write()), Some(paused));
+}
+
+#[test]
+fn a_reply_can_raise_an_exception_in_python() {
+    let text = "import redis\ndef pay(order):\n try: redis.Redis().get('k')\n \
+                except (redis.ResponseError, KeyError) as error: return error.args[0]";
+    for (module, class) in [("redis", "ResponseError"), ("builtins", "KeyError")] {
+        let raise =
+            python::Reply::Raise { module: module.into(), class: class.into(), text: "no".into() };
+        let paused = python::run(text, &[python::Reply::Value(Data::Int(42)), raise]);
+        assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Str("no".into()))));
     }
 }

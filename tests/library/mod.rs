@@ -4,3 +4,4 @@ mod compatibility;
 #[path = "../../examples/own_lock.rs"]
 mod own_lock;
 mod own_protocols;
+mod walks;

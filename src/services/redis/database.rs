@@ -5,6 +5,7 @@ use litemap::LiteMap;
 use super::bytes::{Bytes, Key};
 use super::deadlines::Deadlines;
 use super::effect::{Effect, Effects};
+use super::entry::Entry;
 use super::reply::Reply;
 use super::value::Value;
 
@@ -23,7 +24,7 @@ pub(super) enum Role {
 
 /// All access goes through here, so that no command sees an expired key.
 pub(super) struct Database<'a> {
-    values: &'a mut LiteMap<Key, Value>,
+    values: &'a mut LiteMap<Key, Entry>,
     deadlines: &'a mut dyn Deadlines,
     role: Role,
     effects: Effects,
@@ -31,16 +32,25 @@ pub(super) struct Database<'a> {
     changed: bool,
     /// How to replicate the command, if not as it came.
     propagated_as: Option<Effect>,
+    weight_read: usize,
 }
 
 impl<'a> Database<'a> {
     pub(super) fn new(
-        values: &'a mut LiteMap<Key, Value>,
+        values: &'a mut LiteMap<Key, Entry>,
         deadlines: &'a mut dyn Deadlines,
         role: Role,
     ) -> Self {
         let effects = Effects::default();
-        Self { values, deadlines, role, effects, changed: false, propagated_as: None }
+        Self {
+            values,
+            deadlines,
+            role,
+            effects,
+            changed: false,
+            propagated_as: None,
+            weight_read: 0,
+        }
     }
 
     pub(super) fn role(&self) -> Role {
@@ -57,7 +67,7 @@ impl<'a> Database<'a> {
     }
 
     /// `None` if the key is missing or expired. A master removes an expired key (lazy expiry).
-    pub(super) fn lookup(&mut self, key: &Key) -> Option<Value> {
+    pub(super) fn lookup(&mut self, key: &Key) -> Option<Entry> {
         if self.role != Role::Replay && self.deadlines.remaining_ms(key) == Some(0) {
             if self.role == Role::Replica {
                 return None;
@@ -67,7 +77,14 @@ impl<'a> Database<'a> {
             }
             self.deadlines.clear(key);
         }
-        self.values.get(key).cloned()
+        let entry = self.values.get(key)?;
+        self.weight_read = self.weight_read.wrapping_add(entry.weight());
+        Some(entry.clone())
+    }
+
+    /// Sums up the [weights](Entry::weight) of all that was looked up. A command copies each value that it works on.
+    pub(super) fn weight_read(&self) -> usize {
+        self.weight_read
     }
 
     pub(super) fn contains(&mut self, key: &Key) -> bool {
@@ -76,15 +93,15 @@ impl<'a> Database<'a> {
 
     /// The same for commands that work on strings only.
     pub(super) fn string(&mut self, key: &Key) -> Result<Option<Bytes>, Reply> {
-        match self.lookup(key) {
-            None => Ok(None),
+        let Some(entry) = self.lookup(key) else { return Ok(None) };
+        match entry.into_plain() {
             Some(Value::String(value)) => Ok(Some(value)),
-            Some(_) => Err(Reply::wrong_type()),
+            _ => Err(Reply::wrong_type()),
         }
     }
 
     /// Keeps the key's deadline.
-    pub(super) fn store(&mut self, key: &Key, value: impl Into<Value>) {
+    pub(super) fn store(&mut self, key: &Key, value: impl Into<Entry>) {
         self.changed = true;
         self.values.insert(key.clone(), value.into());
     }
