@@ -39,6 +39,7 @@ mod scopes;
 mod statements;
 mod strings;
 mod subscripts;
+pub(crate) mod suspects;
 mod table;
 mod value;
 
@@ -65,6 +66,9 @@ pub fn run(text: &str, replies: &[Reply]) -> Paused {
     let (program, mut foreseen) =
         known.unwrap_or_else(|| (Program::new(text), Foreseen::default()));
     let paused = foreseen.find(replies).cloned().unwrap_or_else(|| {
+        if suspects::is_request(replies) {
+            return suspects::answer(&program);
+        }
         let (last, guesses) = replay(&program, replies, Guesses::default());
         foreseen.keep(guesses, last)
     });

@@ -47,6 +47,9 @@ fn our_interpreter_judges_every_hard_program_rightly() {
     for file in files_in("judged") {
         let output = run(&["explore", &file]);
         assert_eq!(output.status.code(), right_exit(&file), "{file}: {}", said(&output));
+        if right_exit(&file) == Some(1) {
+            assert_eq!(run_script(&[], &output.stdout).status.code(), Some(1), "{file}");
+        }
     }
 }
 
@@ -111,12 +114,12 @@ fn a_gap_that_only_a_fault_reaches_is_no_verdict_whatever_is_asked() {
 
 #[test]
 fn holds_lists_the_lines_that_never_ran_and_the_exceptions() {
-    let program = "import bank\n\ndef pay(order):\n    if order > 1000:\n        print(order)\n        bank.charge(order)\n    \
+    let program = "import bank\n\ndef pay(order):\n    if order < 10:\n        print(order)\n        print('small')\n    \
         bank.charge(order, key=order)\n";
     let told = stdout(&explore("unreached.py", program));
     assert!(told.contains("never ran, so nothing is known of them: 5–6."), "{told}");
     assert!(
-        told.contains("ConnectionResetError (line 7), TimeoutError (line 7), Unavailable (line 7)"),
+        told.contains("ConnectionResetError (line 7), Declined (line 7), TimeoutError (line 7), Unavailable (line 7)"),
         "{told}"
     );
 }
