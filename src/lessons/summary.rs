@@ -2,7 +2,6 @@
 
 use super::Lesson;
 use super::lecture::slide;
-use super::outcome::label;
 use crate::words::Lang;
 
 /// A lesson in three texts. Any of them may be empty.
@@ -29,10 +28,9 @@ impl Lesson {
                 ""
             })
         };
-        let change = self.script.cured().map(|it| label(lang, &self.script, &it.timeline()) + "\n");
         Summary {
             cause: told(false),
-            cure: change.unwrap_or_default() + &told(true),
+            cure: told(true),
             advice: last.map_or("", |it| it.text.say(lang)).to_owned(),
         }
     }

@@ -324,13 +324,19 @@ pub(crate) fn turns(
         *health == Health::Up
             && memory.iter().any(|it| matches!(it, Piece::Item(Item::Code(code)) if code.is_ready))
     };
-    let button = |&Place { node, card, .. }: &Place| {
+    let button = |&Place { node, card, head, .. }: &Place| {
         let mut pen = Pen { colour: survey.colour(node), ..Pen::default() };
         let text = words::RUN_NEXT.say(survey.lang);
-        let w = (bold(13.0).width(text) + 40.0).min(card.w - 16.0);
-        // A wide head has room for it.
-        let y = if card.w > 290.0 { card.y + 11.0 } else { card.y + card.h - 8.0 };
-        let (x, middle) = (card.x + card.w - w - 8.0, y + 15.0);
+        let w = (bold(13.0).width(text) + 40.0).min(head.w - 16.0);
+        // A wide head has room for it, and so has a flat card below its head.
+        let y = if head.w > 290.0 {
+            card.y + 11.0
+        } else if head.w < card.w {
+            (head.y + head.h).min(card.y + card.h - 8.0)
+        } else {
+            card.y + card.h - 8.0
+        };
+        let (x, middle) = (head.x + head.w - w - 8.0, y + 15.0);
         pen.rect("s-own", Rect { x, y, w, h: 30.0 }, 15.0);
         pen.icon("s-on", Icon::RESUME, (x + 16.0, middle), 15.0);
         pen.text("s-on", bold(13.0).centred(), (x + w / 2.0 + 9.0, middle), w - 34.0, text);

@@ -136,6 +136,8 @@ impl State {
             ..Shown::default()
         };
         if let Some(slide) = self.slide() {
+            // The results are the trainer's.
+            let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
             let title = Both::of(|lang| slide.title().say(lang).to_owned());
             let advice = |lang| {
                 self.plan.lessons.iter().filter_map(move |id| Some(lessons::find(id)?.advice(lang)))

@@ -35,7 +35,14 @@ pub(super) fn own_lessons(state: &State, act: &Callback<Act>) -> Html {
                 { button(REMOVE.say(lang), Act::Course(CourseAct::Remove(id))) }
             </p>
         };
-        Some(lesson_with(tools, lang, lesson, state.done.iter().any(|it| it == id), false, act))
+        Some(lesson_with(
+            tools,
+            lang,
+            lesson,
+            state.done.iter().any(|it| it == id),
+            state.own.first() == Some(id),
+            act,
+        ))
     };
     // A script runs once for each address.
     let read = Callback::from(|_: Event| {

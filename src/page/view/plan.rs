@@ -31,7 +31,7 @@ const MINUTES: Text = Text::new("Minutes for each lesson", "每课分钟数");
 const PRINT_PLAN: Text = Text::new("Print the plan", "打印安排");
 const PRINT_HANDOUT: Text = Text::new("Print the hand-out", "打印课程讲义");
 const CAUSE: Text = Text::new("What happened", "经过与原因");
-const CURE: Text = Text::new("The cure", "修复");
+const CURE: Text = Text::new("The same run, cured", "修复之后");
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PlannerProps {
@@ -172,7 +172,7 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
             if let Some(code) = code { <figure>{ code }</figure> }
             <h1>{ lesson.title(lang).to_owned() }</h1>
             <p>{ lesson.teaser(lang).to_owned() }</p>
-            <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(960, 0)} fit=true selected={None} causes={None} act={Callback::noop()} />
+            <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
             { part(CAUSE, &summary.cause) }
             { part(CURE, &summary.cure) }
             <p class="advice">{ summary.advice }</p>
