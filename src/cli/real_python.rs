@@ -40,8 +40,7 @@ struct Recorded {
 const MOST_WITNESSED: usize = 300;
 const WITNESSES: u8 = 4;
 
-const DEPENDS_ON_SETS: &str =
-    "this call depends on the order of a set, which differs from process to process; use sorted()";
+const DEPENDS_ON_SETS: &str = "this call depends on the order of a set or on hash(), which differ from process to process; use sorted() or hashlib";
 
 /// Drops the lists of the lines that ran.
 fn without_lines(mut call: Call) -> Call {

@@ -146,7 +146,8 @@ mod tests {
             ("redlock", "lock/redlock"),
             ("skip locked", "queue/jobs-table"),
             ("两阶段", "commit/two-phase"),
-            ("微信支付", "commit/card"),
+            ("微信支付", "checkout/webhooks"),
+            ("Alipay", "checkout/webhooks"),
         ];
         for (name, nearest) in names {
             assert_eq!(protocol(name).as_deref(), Some(nearest), "{name}");
@@ -170,6 +171,14 @@ mod tests {
             ("overdraft", "double-spend"),
             ("@Transactional", "the-lock-that-was-released-before-the-commit"),
             ("双花", "double-spend"),
+            ("webhook", "shipped-twice"),
+            ("callback", "shipped-twice"),
+            ("Stripe", "shipped-twice"),
+            ("Alipay", "shipped-twice"),
+            ("WeChat Pay", "shipped-twice"),
+            ("回调", "shipped-twice"),
+            ("掉单", "found-the-next-morning"),
+            ("对账", "found-the-next-morning"),
             ("lock expiry", "the-lock-that-expired"),
             ("分布式锁", "the-lock-that-expired"),
             ("Redis分布式锁", "the-lock-that-expired"),

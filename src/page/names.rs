@@ -8,7 +8,8 @@ pub enum Part<'t> {
 }
 
 /// What nodes are called in Chinese.
-const CHINESE: [(&str, &str); 2] = [("银行", "bank"), ("网关", "gateway")];
+const CHINESE: [(&str, &str); 3] =
+    [("银行", "bank"), ("网关", "gateway"), ("支付平台", "provider")];
 
 pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     let mut parts = Vec::new();

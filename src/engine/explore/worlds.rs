@@ -10,6 +10,7 @@ use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::Role;
+use crate::protocols::lock::workload::ASK_AGAIN;
 use crate::protocols::program::Coverage;
 use crate::protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
@@ -23,6 +24,12 @@ const LONG_WAIT: Span = Span::s(12 * 3600);
 
 /// The statuses of refusals that are tried whether or not a program names them.
 const TRIED: [u16; 8] = [402, 403, 409, 429, 500, 502, 503, 504];
+
+const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
+const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
+
+/// Redis restarts at each of a worker's first calls, up to this one.
+const RESTARTS_UNTIL: u8 = 4;
 
 const CHARGED_ONCE: Option<Law> = Some(Law::AN_ORDER_IS_CHARGED_ONCE);
 const PAID_IF_SAID: Option<Law> = Some(Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES);
@@ -167,13 +174,13 @@ impl Worlds<'_> {
         }
     }
 
-    /// Takes a server down, so that every request to it fails as a setting says.
-    fn outage(&mut self, role: Role, setting: (&str, &str), law: Option<Law>) {
+    /// Lets a server crash as `script` says, where `{}` is its name. Every request to it then fails as `settings` say.
+    fn outage(&mut self, role: Role, script: &str, settings: &[(&str, &str)], law: Option<Law>) {
         let (world, first) = (self.from.world(), &self.asked[0].bounds);
         let server = world.nodes_as(role)[0];
         let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
-        if let Some(setup) = self.with(&[setting]).filter(|_| may_crash) {
-            let start = || after_outage(&setup, &world.names()[server.index()]);
+        if let Some(setup) = self.with(settings).filter(|_| may_crash) {
+            let start = || after(&setup, &script.replace("{}", &world.names()[server.index()]));
             self.ask(&start, law, &|bounds| Some(faultless(bounds)));
         }
     }
@@ -182,9 +189,13 @@ impl Worlds<'_> {
     fn outages(&mut self) {
         // Nobody charges and then answers 429.
         for symptom in self.symptoms().iter().chain(self.met.uses_http.then_some(&"429")) {
-            self.outage(Role::Bank, (NO_ANSWER.name, symptom), None);
+            self.outage(Role::Bank, FIRST_MINUTE, &[(NO_ANSWER.name, symptom)], None);
         }
-        self.outage(Role::Server, (NO_ANSWER.name, "reset"), None);
+        self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
+        for nth in 2..=RESTARTS_UNTIL {
+            let restart = format!("when worker-a calls-redis #{nth} crash {{}} 1s\nplay until 5s");
+            self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
+        }
     }
 
     /// Turns charges down. A program may then give up, but it must not report success.
@@ -200,7 +211,17 @@ impl Worlds<'_> {
             }
         }
         for status in statuses.iter().filter(|_| self.met.uses_http) {
-            self.outage(Role::Bank, (REFUSAL.name, &status.to_string()), PAID_IF_SAID);
+            self.outage(
+                Role::Bank,
+                FIRST_MINUTE,
+                &[(REFUSAL.name, &status.to_string())],
+                PAID_IF_SAID,
+            );
+        }
+        // A gateway that still listens when the program has used up its tries.
+        for symptom in ["time-out", "reset", "503"] {
+            let settings = [(NO_ANSWER.name, symptom), (ASK_AGAIN.name, "600s")];
+            self.outage(Role::Bank, TWO_HOURS, &settings, PAID_IF_SAID);
         }
     }
 }
@@ -216,9 +237,7 @@ fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
     (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
 }
 
-fn after_outage(setup: &Setup, server: &str) -> Option<Timeline> {
-    let script = format!(
-        "run lock/python\nat 0s submit order 42\nat 0s crash {server} 60s\nplay until 61s\n"
-    );
+fn after(setup: &Setup, outage: &str) -> Option<Timeline> {
+    let script = format!("run lock/python\nat 0s submit order 42\n{outage}\n");
     after_script(&Script::parse_in(&script, setup).ok()?, Way::Timed { faults: 0 }).ok()
 }

@@ -24,9 +24,9 @@ verbs! {
         "{who} takes no money, as the payment is closed" "交易已关闭，{who}没有收款";
     REFUNDS "refunds" "refunds" "退款" []
         "{who} gives the money back" "{who}把钱退了回去";
-    ANSWERS "answers" "200" "200" []
+    ANSWERS "answers" "answers 200" "应答 200" []
         "{who} accepts the notification" "{who}确认收到回调";
-    FAILS "fails" "500" "500" []
+    FAILS "fails" "answers 500" "应答 500" []
         "{who} could not handle the notification" "{who}没能处理这条回调";
     RECOGNISES "recognises" "seen before" "重复回调" []
         "{who} finds that this notification was handled before" "{who}发现这条回调已经处理过";

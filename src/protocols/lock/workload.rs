@@ -95,7 +95,7 @@ const RETRY: Quantity = Quantity {
     range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
 };
 
-pub(super) const ASK_AGAIN: Quantity = Quantity {
+pub(crate) const ASK_AGAIN: Quantity = Quantity {
     name: "ask-again",
     title: Text::new("Ask again", "再次派单间隔"),
     gloss: Text::new(

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use litemap::LiteMap;
+use xxhash_rust::xxh3::xxh3_64;
+
 use super::call::{Api, Need, Start};
 use super::{Ending, Next};
 use crate::python::Data;
@@ -24,6 +27,10 @@ pub(crate) struct Coverage {
     pub(super) ran_with_faults: BTreeSet<u32>,
     /// Each order, with the line and the key of its first charge that had one.
     pub(super) keys: Vec<(u32, u32, String)>,
+    /// The terms of each charge, by a hash of its order and key.
+    terms: LiteMap<u64, u64>,
+    /// A line that has sent an order's key with other terms than before, in this run or in another.
+    pub(super) changes_terms: Option<u32>,
 }
 
 /// The lines that an engine reports with a call.
@@ -79,7 +86,13 @@ impl Coverage {
         self.uses_clock |= matches!(next.place.need, Need::Now | Need::Monotonic);
     }
 
-    pub(super) fn note_key(&mut self, order: u32, line: u32, key: &str) {
+    pub(super) fn note_key(&mut self, order: u32, line: u32, key: &str, terms: Option<u64>) {
+        if let Some(terms) = terms
+            && *self.terms.entry(xxh3_64(key.as_bytes()) ^ u64::from(order)).or_insert(terms)
+                != terms
+        {
+            self.changes_terms.get_or_insert(line);
+        }
         if self.keys.iter().all(|it| it.0 != order) {
             self.keys.push((order, line, key.into()));
         }

@@ -21,6 +21,17 @@ const SHORT_KEY: Text = Text::new(
     "两个订单可能得到相同的幂等键或标记。请带上完整的订单号，或至少 16 位哈希",
 );
 
+const OTHER_TERMS: Text = Text::new(
+    "the same key goes out with another amount or body at another time or worker, and the bank refuses such a retry. Make the \
+     whole request from the order alone",
+    "同一个幂等键，在不同时间或不同 worker 上带着不同的金额或请求体，银行会拒绝这样的重试。请让整个请求只由订单决定",
+);
+
+const LOST_SCRIPT: Text = Text::new(
+    "a Redis that restarts forgets its scripts, and that is not simulated. Use register_script(), which loads a script again",
+    "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
+);
+
 fn words(reason: Reason) -> Text {
     match reason {
         Reason::Charges | Reason::FeedsCharge => Text::new(
@@ -37,8 +48,8 @@ fn words(reason: Reason) -> Text {
         ),
         Reason::Sampled | Reason::KeyVaries | Reason::KeyIsStored => Text::new(
             "a charge or its result depends on chance, a clock, a counter, the process or the order’s number, and the \
-             search tries only some values. Charge in one way, with a key made from the order alone",
-            "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定",
+             search tries only some values. Charge in one way, with a key made from the order alone, and let no such value decide it",
+            "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定，是否扣款也不要取决于这些值",
         ),
         Reason::MarkerCutsOrder | Reason::KeyCutsOrder => SHORT_KEY,
         Reason::SharedByThreads | Reason::StartsThread => Text::new(
@@ -62,6 +73,14 @@ impl Program {
     /// Tells whether an idempotency key may be made from something in Redis.
     pub(crate) fn stores_keys(&self) -> bool {
         self.suspects().iter().any(|it| it.reason() == Reason::KeyIsStored)
+    }
+
+    /// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
+    fn trusts_script_cache(&self) -> Option<u32> {
+        let source = self.source().to_ascii_lowercase();
+        let code = || source.lines().map(|line| line.split('#').next().unwrap_or_default());
+        let line = code().position(|it| it.contains("evalsha"))?;
+        (!code().any(|it| it.contains("noscript"))).then_some(line as u32 + 1)
     }
 }
 
@@ -92,6 +111,8 @@ impl Coverage {
             let same = far.2.bytes().zip(first.2.bytes()).filter(|(a, b)| a == b).count();
             far.0 != first.0 && !names_order && far.2.len() - same < ENOUGH_LETTERS
         });
-        suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY }))
+        (suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY })))
+            .or(self.changes_terms.map(|line| Doubt { line, why: OTHER_TERMS }))
+            .or(program.trusts_script_cache().map(|line| Doubt { line, why: LOST_SCRIPT }))
     }
 }

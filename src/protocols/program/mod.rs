@@ -245,8 +245,8 @@ impl Program {
         lock(&self.coverage).end_search(had_faults);
     }
 
-    pub(crate) fn note_key(&self, order: u32, line: u32, key: &str) {
-        lock(&self.coverage).note_key(order, line, key);
+    pub(crate) fn note_key(&self, order: u32, line: u32, key: &str, terms: Option<u64>) {
+        lock(&self.coverage).note_key(order, line, key, terms);
     }
 
     /// Lists the lines of which a search may prove too little, the most serious first.

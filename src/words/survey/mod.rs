@@ -184,7 +184,11 @@ fn blocks(lang: Lang, survey: &Survey, node: NodeId, finding: &Finding) -> Strin
         return fill(words.say(lang), &[name, &payment]);
     }
     fill(
-        Text::new("1 crash of {} blocks the {}", " {} 崩溃一次就会阻塞{}").say(lang),
+        Text::new(
+            "1 crash of {} blocks the {} while it is down",
+            " {} 崩溃一次，就会在它恢复之前阻塞{}",
+        )
+        .say(lang),
         &[name, &payment],
     )
 }

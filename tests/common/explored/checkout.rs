@@ -32,7 +32,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (7_359, 8_411),
     },
     Case {
         title: "one that comes late takes the status back",
@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: FORWARD,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (774, 839),
     },
     Case {
         title: "its id and allowed transitions prevent both",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (18_448, 21_053),
     },
     Case {
         title: "so does a question to the provider, under the row's lock",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (25_096, 28_168),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",
@@ -68,7 +68,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(0),
-        counts: (0, 0),
+        counts: (31, 32),
     },
     Case {
         title: "a 500 helps only if the commit comes",
@@ -77,7 +77,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (1_613, 1_825),
     },
     Case {
         title: "a 200 before the work loses it in a crash",
@@ -86,7 +86,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(1),
-        counts: (0, 0),
+        counts: (2_250, 2_708),
     },
     Case {
         title: "with the commit first and the answer last, a paid order ships",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (2_417, 2_968),
     },
     Case {
         title: "an order that only the shop has cancelled can still be paid",
@@ -104,7 +104,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(0),
-        counts: (0, 0),
+        counts: (37, 38),
     },
     Case {
         title: "closing it at the provider first keeps every law",
@@ -113,7 +113,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (1_212, 1_488),
     },
     Case {
         title: "so does a refund",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (3_316, 4_026),
     },
     Case {
         title: "notification and return both ship after a check of the status",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(0),
-        counts: (0, 0),
+        counts: (44, 45),
     },
     Case {
         title: "of two conditional updates only one does",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (36_258, 40_344),
     },
     Case {
         title: "a shop that cannot be reached never learns of the payment",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::ARunWith(2),
-        counts: (0, 0),
+        counts: (69_159, 80_633),
     },
     Case {
         title: "unless it reads the statement",
@@ -158,6 +158,6 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (0, 0),
+        counts: (785_878, 964_217),
     },
 ];
