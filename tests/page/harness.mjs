@@ -125,12 +125,16 @@ export async function start() {
 export const started = (page) =>
   page.waitForFunction(() => performance.getEntriesByName("faultline-started").length > 0);
 
-/** Opens every panel, and goes from the damage to the beginning of its lesson if the page stands still. */
+/** Opens every panel, and goes from the damage to the start of its run if the page stands still. */
 export async function settle(page) {
   const begin = page.locator(".prologue .lesson-nav .primary");
   if (await page.evaluate(() => matchMedia("(prefers-reduced-motion: reduce)").matches)) {
-    if (await begin.isVisible()) await begin.click();
-    await begin.waitFor({ state: "detached" });
+    if (await begin.isVisible()) {
+      await begin.click();
+      await begin.waitFor({ state: "detached" });
+      await page.keyboard.press("Home");
+      await page.waitForFunction(() => document.querySelector(".scrubber input").value === "0");
+    }
   }
   await openPanels(page);
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
