@@ -19,7 +19,7 @@ use crate::protocols::program::settings::{
 /// The time in which two orders overtake each other by a pause.
 const OVERLAP: Span = Span::s(3);
 
-/// A shorter lease or sleep does not put a retry off until the bank has forgotten its key.
+/// After a crash, a shorter lease does not put a retry off until the bank has forgotten its key.
 const LONG_WAIT: Span = Span::s(12 * 3600);
 
 /// The statuses of refusals that are tried whether or not a program names them.
@@ -163,15 +163,14 @@ impl Worlds<'_> {
         }
         // While the gateway is down, any program would outwait its key.
         let workers = self.from.world().nodes_as(Role::Worker);
-        if longest_timer(self.from.setup()) >= LONG_WAIT {
-            self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
-                let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
-                Some(Bounds {
-                    victims: Some(victims),
-                    ..only(bounds, &[Fault::Drop, Fault::Crash])?
-                })
-            });
-        }
+        let has_long_lease = longest_timer(self.from.setup()) >= LONG_WAIT;
+        // After a lost answer, a program may wait for a day in many short sleeps.
+        let faults: &[Fault] =
+            if has_long_lease { &[Fault::Drop, Fault::Crash] } else { &[Fault::Drop] };
+        self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
+            let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
+            Some(Bounds { victims: Some(victims), ..only(bounds, faults)? })
+        });
     }
 
     /// Lets a server crash as `script` says, where `{}` is its name. Every request to it then fails as `settings` say.
