@@ -85,7 +85,7 @@ fn outcome(order: &Payment) -> Outcome {
         (true, 1) => (Text::new("paid and shipped", "已支付，已发货"), false),
         (false, 1) => (Text::new("shipped, but not paid", "未支付却发了货"), true),
         (true, 0) if has_ended_at(DATABASE) => {
-            (Text::new("paid and cancelled", "已支付，已取消"), false)
+            (Text::new("paid and cancelled", "已支付，已取消"), true)
         }
         (true, 0) => (Text::new("paid, not shipped", "已支付，未发货"), false),
         (false, 0) if has_ended_at(PROVIDER) => (Text::new("refunded", "已退款"), false),

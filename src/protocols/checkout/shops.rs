@@ -18,7 +18,7 @@ pub(super) static ENTRIES: &[Entry] = &[
         arena: &ARENA,
         id: "webhooks",
         gloss: Text::new(
-            "The shop ships whenever a notification says “paid”. It never asks the provider, so it knows only what it is told.",
+            "The shop ships whenever a notification says “paid”. It never asks whether an order is paid, so it knows only what it is told.",
             "只要回调说“已支付”，商户就发货。它从不主动查单，回调没说的事就不知道。",
         ),
         knobs: Knobs {

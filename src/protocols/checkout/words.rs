@@ -172,8 +172,8 @@ pub(super) const CANCEL: Switch = Switch {
             "shop-only",
             Text::new("Only in the database", "只改数据库"),
             Text::new(
-                "A late payment finds the order cancelled, and nothing follows. To see it, make the time to pay 30m.",
-                "迟到的支付发现订单已取消，然后就没有下文了。把付款用时设为 30m 就能看到。",
+                "A late payment finds the order cancelled. Only reconciliation would refund it. To see it, make the time to pay 30m.",
+                "迟到的支付发现订单已取消，只有对账才会退款。把付款用时设为 30m 就能看到。",
             ),
         ),
     ],

@@ -149,20 +149,27 @@ fn with(lang: Lang, finding: &Finding) -> String {
     };
     let takes = words.say(lang).replace("{}", &faults(lang, used));
     let Part { purpose, from, .. } = &finding.part;
+    let settings = || {
+        let changed = from.setup().settings.changed().into_iter();
+        changed.map(|it| format!("{}={}", it.name, it.value)).collect::<Vec<_>>().join(sep(lang))
+    };
     let when = match purpose {
+        Purpose::Mistake(_) if Mistake::all_in(from.setup()).count() > 1 => {
+            let words = Text::new(
+                "{}, once other cures are off too ({})",
+                "在其他修复也关闭时（{1}），{0}",
+            );
+            return fill(words.say(lang), &[takes, settings()]);
+        }
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
         Purpose::World if from.len() > 1 => {
             return Text::new("after an outage", "在服务中断之后").say(lang).to_owned();
         }
         Purpose::World => {
-            let world = from
-                .setup()
-                .settings
-                .changed()
-                .into_iter()
-                .map(|it| format!("{}={}", it.name, it.value));
-            let world = world.collect::<Vec<_>>().join(sep(lang));
-            return fill(Text::new("{} and {}", "设置 {1} 时，{0}").say(lang), &[takes, world]);
+            return fill(
+                Text::new("{} and {}", "设置 {1} 时，{0}").say(lang),
+                &[takes, settings()],
+            );
         }
         // A search from the start has only the first request behind it.
         _ if from.len() > 1 => Text::new("{} after the first steps", "在已有步骤之后，{}"),
