@@ -17,18 +17,19 @@ if (fromAddress) {
 // The link of a class that began later, in the same tab.
 addEventListener("hashchange", () => location.hash.startsWith(BEGINS) && location.reload());
 
-let untold; // what the server does not know yet
-addEventListener("shown", ({ detail }) => (untold = detail));
+let untold = []; // the events that the server does not know yet
+// The latest replaces the others, except for answers: the phones' scores are made of those.
+const isAnswer = ({ detail }) => JSON.parse(detail).truth.length > 0;
+addEventListener("shown", (latest) => (untold = [...untold.filter(isAnswer), latest]));
 
 const now = new URL("../class/now", import.meta.url);
 const headers = { Authorization: `Bearer ${secret}`, "Content-Type": "application/json" };
 let heard; // what the page has heard last
 
 async function exchange() {
-  const telling = untold;
-  if (telling) {
-    const { ok } = await fetch(now, { method: "PUT", headers, body: telling });
-    if (ok && untold === telling) untold = undefined;
+  for (const telling of untold) {
+    const { ok } = await fetch(now, { method: "PUT", headers, body: telling.detail });
+    if (ok) untold = untold.slice(untold.indexOf(telling) + 1);
   }
   const answer = await fetch(now, { headers });
   const news = answer.ok ? await answer.text() : ""; // refused: another class has begun

@@ -143,7 +143,8 @@ impl Lecture {
         let Some(part) = self.part(self.at).filter(|_| !self.prologue) else { return false };
         let before = self.at.checked_sub(1).and_then(|before| self.part(before));
         let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
-        part.question.as_ref().is_some_and(|it| answers || !it.premise.is_empty())
+        let is_busy = answers || !part.exercise.is_empty();
+        part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
     }
 
     /// Returns the task for the learner's own hand, if this page has one.

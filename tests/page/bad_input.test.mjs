@@ -167,11 +167,11 @@ for (const [what, kept] of [
     await settle(page);
     assert.match(await told(page), /could not be read.* aside, not deleted/);
     assert.equal(await page.evaluate(() => localStorage.getItem("faultline-unreadable")), kept);
-    await assertNothingIsLost(page, 0);
+    await assertNothingIsLost(page, 1);
     // From now on it is kept again.
     await page.reload();
     await started(page);
-    await stepIs(page, 1);
+    await stepIs(page, 2);
     await close();
   });
 }
@@ -311,7 +311,7 @@ test("a panic: who starts afresh begins at the beginning", async () => {
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Start afresh" }).click()]);
   await started(page);
   await settle(page);
-  await stepIs(page, 0);
+  await stepIs(page, 1);
   await context.close();
 });
 

@@ -262,6 +262,6 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   assert(wide <= 960 && high <= 540, `${wide} × ${high}`);
   assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
   await page.getByRole("button", { name: "How could that happen?" }).click();
-  await stepIs(page, 0);
+  await stepIs(page, 1);
   await close();
 });

@@ -139,11 +139,11 @@ test("snippets are inserted below the cursor, one after the other", async () => 
   await editor.fill(`${SCRIPT}play until quiet`);
   await page.keyboard.press("ArrowUp");
   await dialog.locator(".snippets summary").click();
-  for (const line of ["play until worker-a acquires", "ask believers"]) {
+  for (const line of ["play until worker-a acquires", "ask balance alice"]) {
     await button(dialog, line).click();
     await editor.content.getByText(line).waitFor();
   }
-  assert.equal(await editor.text(), `${SCRIPT}play until worker-a acquires\nask believers\nplay until quiet`);
+  assert.equal(await editor.text(), `${SCRIPT}play until worker-a acquires\nask balance alice\nplay until quiet`);
   await close();
 });
 

@@ -17,8 +17,8 @@ test("the first list has every arena, with its lessons and protocols", async () 
   const dialog = await openList(page);
   const numbers = await dialog.locator(".chapter summary small").allInnerTexts();
   const sum = (what) => numbers.reduce((sum, text) => sum + Number(new RegExp(`(\\d+) ${what}`).exec(text)?.[1] ?? 0), 0);
-  assert.equal(sum("lessons"), 44);
-  assert.equal(sum("protocols"), 64);
+  assert.equal(sum("lessons"), 49);
+  assert.equal(sum("protocols"), 66);
   await close();
 });
 

@@ -189,10 +189,11 @@ test("when the cure begins, the text says at once what is different", async () =
   await page.getByLabel("Speed").selectOption("8×");
   await how(page).click();
   for (let beat = 2; beat <= 7; beat++) {
-    await page.keyboard.press("n");
-    await page.locator(`.dots i:nth-child(${beat}).now`).waitFor();
+    await turnTo(page, beat);
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
+  await page.keyboard.press("n");
+  await page.locator(".question").waitFor();
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();
   await page.locator(".lesson-change").getByText("The same faults again, with one change: “Fencing tokens: on”.").waitFor();

@@ -20,7 +20,7 @@ test("with motion unwanted the page opens still", async () => {
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   await stepIs(page, 27);
   await page.getByRole("button", { name: "How could that happen?" }).click();
-  await stepIs(page, 0);
+  await stepIs(page, 1);
   await close();
 });
 

@@ -107,6 +107,9 @@ pub(super) struct Workspace {
     /// Whether the lesson has gone on from its part's text to the question.
     #[serde(default)]
     pub asks: bool,
+    /// Whether voting on that question is closed.
+    #[serde(default)]
+    pub counted: bool,
     #[serde(default)]
     pub slides_turned: usize,
 }

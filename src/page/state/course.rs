@@ -67,7 +67,7 @@ impl State {
             Ok(lesson) => lesson,
             Err(why) => {
                 self.swap_text(Dialog::Script, text);
-                (self.dialog, self.notice) = (Some(Dialog::Script), Some(Notice::Linked(why)));
+                (self.dialog, self.notice) = (Some(Dialog::Script), Some(Notice::NoLesson(why)));
                 return;
             }
         };

@@ -84,7 +84,7 @@ fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
 fn a_question_has_its_own_screen_also_after_a_reload() {
     let mut page = with_own_lesson();
     page.act(Act::OpenLesson(page.own[0]));
-    page.act(ON);
+    assert!(!page.is_at_prologue(), "without a teaser, the damage would give the answer away");
     assert!(!page.shows_question());
     page.act(ON);
     let mut page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
@@ -93,6 +93,27 @@ fn a_question_has_its_own_screen_also_after_a_reload() {
     page.act(Act::Predict(1));
     let verdict = page.run().lecture().unwrap().verdict(Lang::En).unwrap();
     assert_eq!((&*verdict.truth, &*verdict.why), ("once", "Only one worker is asked."));
+}
+
+#[test]
+fn a_reload_does_not_open_a_closed_vote_again() {
+    let mut page = with_own_lesson();
+    page.act(Act::OpenLesson(page.own[0]));
+    for act in [Act::CountHands, ON, Act::Vote { choice: 0, count: 2 }, ON] {
+        page.act(act);
+    }
+    let again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert_eq!((page.stage, again.stage), (Stage::Counted, Stage::Counted));
+}
+
+#[test]
+fn an_exercise_comes_before_the_question_of_its_part() {
+    let mut page = State::new(Lang::En, true);
+    let text =
+        MINE.replace("given Nothing fails.\n", "").replace("say One.", "say One.\ntry Crash it.");
+    page.act(Act::Course(CourseAct::Keep(text)));
+    page.act(Act::OpenLesson(page.own[0]));
+    assert!(!page.shows_question());
 }
 
 #[test]
