@@ -13,11 +13,10 @@ use super::browser::run_script;
 use super::{history, memory};
 use crate::page::notice::Notice;
 use crate::page::state::Act;
-use crate::protocols::program::{self, Language};
+use crate::protocols::program::{self, Language, LuaServer, connect_lua_runner};
 use crate::protocols::wallet;
 use crate::python::call::write_request;
 use crate::python::{Paused, Reply};
-use crate::services::redis::lua;
 
 /// The interpreters' functions, among the global ones.
 pub const PYTHON: &str = "runPython";
@@ -27,7 +26,7 @@ pub const SQL: &str = "readSql";
 /// Has programs and scripts run where this page or worker has the interpreters.
 pub fn connect() {
     program::connect(run, |task| run_lua(task, &mut |_| None));
-    lua::connect_runner(run_lua);
+    connect_lua_runner(run_lua);
     wallet::connect(|text, engine| {
         // Of the two engines, the second is MySQL.
         let answer =
@@ -47,7 +46,7 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     Some(paused.unwrap_or_else(|| Paused::dead("MemoryError: the browser stopped this program")))
 }
 
-fn run_lua(task: &[u8], server: &mut lua::Server<'_>) -> Option<Vec<u8>> {
+fn run_lua(task: &[u8], server: &mut LuaServer<'_>) -> Option<Vec<u8>> {
     let mut ask = |command: Vec<u8>| server(&command);
     let ask = ScopedClosure::<dyn FnMut(Vec<u8>) -> Option<Vec<u8>>>::borrow_mut_aborting(&mut ask);
     let answer = function(LUA)?.call2(&JsValue::NULL, &Uint8Array::from(task), ask.as_js_value());

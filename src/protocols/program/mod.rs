@@ -26,6 +26,7 @@ pub use call::Call;
 use call::{Channel, Need, Start};
 pub(crate) use coverage::{Coverage, Lines};
 pub(crate) use doubt::Doubt;
+pub(crate) use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
 use recording::Recording;
 
 /// None while it has not been loaded.
