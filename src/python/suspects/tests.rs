@@ -36,6 +36,7 @@ fn each_kind_is_found_in_its_line() {
         (Sampled, 1, "bank.charge(order, key={7: None}.get(order, order))"),
         (Sampled, 2, "ok = True\nif order != 7:\n PAYS\nreturn ok"),
         (Sampled, 1, "for _ in range(order % 7):\n PAYS"),
+        (Sampled, 1, "if f'{order},' in r.get('all'): return True\nPAYS"),
         (KeyVaries, 1, "bank.charge(order, key=(order, os.getpid() % 2))"),
         (KeyVaries, 1, "bank.charge(order, key=(order, r.incr('n') // 50))"),
         (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
@@ -43,7 +44,12 @@ fn each_kind_is_found_in_its_line() {
         (Sampled, 2, "def key():\n if order != 7:\n  return order\nbank.charge(order, key=key())"),
         (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
         (KeyCutsOrder, 1, "bank.charge(order, key=order % 9973)"),
+        (KeyCutsOrder, 1, "bank.charge(order, key=str(order).replace('777', '7'))"),
         (MarkerCutsOrder, 1, "if not r.get(order % 9973):\n PAYS"),
+        (MarkerCutsOrder, 1, "if not r.get('paid:{:.4}'.format(str(order))):\n PAYS"),
+        (MarkerCutsOrder, 1, "if not r.get('paid:%.4s' % order):\n PAYS"),
+        (MarkerCutsOrder, 1, "if not r.get(f'paid:{order!s:.4}'):\n PAYS"),
+        (MarkerCutsOrder, 2, "a, *_ = str(order).split('0')\nif not r.get(a):\n PAYS"),
         (SharedByThreads, 3, "a = []\ndef f():\n a.append(1)\nthreading.Timer(1, f)\nif a:\n PAYS"),
         (Unseen, 1, "exec('pass')\nPAYS"),
     ] {
@@ -56,6 +62,7 @@ fn each_kind_is_found_in_its_line() {
 fn ordinary_code_only_has_to_run_its_charge() {
     for body in [
         "bank.charge(order, key='o-%d' % order)\nif random.random() < 0.1:\n print(order)",
+        "bank.charge(order, key=f'{order:08}-{9.5:.2f}'.replace('-', ':'))",
         "requests.post('u', json={'at': time.time() // 1}, timeout=2 if time.time() else 1)",
         "bank.charge(order, key=order)\nif order < 0:\n requests.post('https://mail/send')",
         "bank.charge(order, key=order)\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",

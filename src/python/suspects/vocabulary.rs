@@ -43,7 +43,7 @@ pub(super) const COUNTERS: &str =
 
 /// Functions whose result is the same for many arguments.
 pub(super) const NARROWING: &str = "min max round floor ceil len divmod startswith endswith crc32 adler32 rstrip lstrip \
-    match search fullmatch bisect isclose";
+    match search fullmatch bisect isclose split rsplit partition rpartition";
 
 /// Functions that hand on the fields of their argument.
 pub(super) const WRAPPERS: &str = "dict dumps encode urlencode copy deepcopy";

@@ -2,7 +2,7 @@
 
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
-    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprSubscript, Operator,
+    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprFString, ExprSubscript, Operator,
 };
 use ruff_text_size::Ranged;
 
@@ -33,6 +33,50 @@ fn text_of(expression: &Expr) -> Option<&str> {
 
 fn number_of(expression: &Expr) -> Option<u64> {
     expression.as_number_literal_expr()?.value.as_int()?.as_u64()
+}
+
+/// Tells whether a format, such as `{:.4}` or `%.4s`, keeps too few letters of a text.
+fn cuts_text(format: &str) -> bool {
+    format.split([':', '%']).skip(1).any(|field| {
+        let padding = |it: char| it.is_ascii_digit() || "<>^-".contains(it);
+        let Some(precision) = field.trim_start_matches(padding).strip_prefix('.') else {
+            return false;
+        };
+        let rest = precision.trim_start_matches(|it: char| it.is_ascii_digit());
+        let kept = precision[..precision.len() - rest.len()].parse().ok();
+        kept < Some(ENOUGH_LETTERS) && !rest.starts_with(['f', '%'])
+    })
+}
+
+/// Tells whether a call of a text's method, or of `format`, may make the same text of two.
+fn loses_letters(call: &ExprCall) -> bool {
+    let text = |at: usize| call.arguments.args.get(at).and_then(text_of);
+    let receiver = call.func.as_attribute_expr().and_then(|it| text_of(&it.value));
+    match names::last(&call.func) {
+        "format" | "format_map" => {
+            receiver.is_some_and(cuts_text)
+                || text(1).is_some_and(|it| cuts_text(&format!(":{it}")))
+        }
+        "replace" | "strip" => {
+            text(0).is_some_and(|it| it.contains(|it: char| it.is_ascii_digit()))
+        }
+        _ => false,
+    }
+}
+
+/// Tells whether `needle in all` may search a text, where `42` is also found in `142`.
+fn may_find_a_part(needle: &Expr, all: &Expr) -> bool {
+    let calls =
+        |it: &Expr, list| it.as_call_expr().is_some_and(|it| is_in(list, names::last(&it.func)));
+    let is_text =
+        needle.is_f_string_expr() || needle.is_bin_op_expr() || calls(needle, "str format encode");
+    is_text && !calls(all, "smembers lrange hkeys hgetall keys split set list")
+}
+
+fn has_cutting_field(text: &ExprFString) -> bool {
+    let formats =
+        text.value.elements().filter_map(|it| it.as_interpolation()?.format_spec.as_deref());
+    formats.flat_map(|it| it.elements.literals()).any(|it| cuts_text(&format!(":{}", it.value)))
 }
 
 impl<'p> Reader<'_, 'p> {
@@ -93,6 +137,9 @@ impl<'p> Reader<'_, 'p> {
                     [CmpOp::Is | CmpOp::IsNot] if it.comparators[0].is_none_literal_expr() => {
                         Kind::Exists
                     }
+                    [CmpOp::In | CmpOp::NotIn] if may_find_a_part(&it.left, &it.comparators[0]) => {
+                        Kind::Narrowed
+                    }
                     [CmpOp::Eq | CmpOp::NotEq | CmpOp::In | CmpOp::NotIn] => Kind::Matched,
                     // Every order's number is positive.
                     [_] if number_of(&it.comparators[0]).is_some_and(|it| it <= 1)
@@ -128,6 +175,7 @@ impl<'p> Reader<'_, 'p> {
                 self.write(self.graph.functions[self.site.function].result, value, How::Assigns);
                 return value;
             }
+            Expr::FString(it) if has_cutting_field(it) => (Kind::Narrowed, self.parts(expression)),
             Expr::Tuple(it) => (Kind::Copy, self.sequence(&it.elts)),
             Expr::List(_) | Expr::Set(_) | Expr::Await(_) | Expr::Starred(_) => {
                 (Kind::Copy, self.parts(expression))
@@ -204,6 +252,9 @@ impl<'p> Reader<'_, 'p> {
         let is_text = left.is_string_literal_expr() || left.is_f_string_expr();
         if matches!(operator, Mod | FloorDiv | Div | BitAnd | RShift) && !is_text {
             inputs[0] = self.add(Kind::Narrowed, vec![inputs[0]]);
+        }
+        if operator == Mod && text_of(left).is_some_and(cuts_text) {
+            inputs[1] = self.add(Kind::Narrowed, vec![inputs[1]]);
         }
         let result = self.add(if operator == BitOr { Kind::Copy } else { Kind::Computed }, inputs);
         let counts = match left {
@@ -318,7 +369,8 @@ impl<'p> Reader<'_, 'p> {
         let passes_self = plain.first().is_some_and(names::is_self)
             && (receiver.is_none() || name.starts_with("__"));
         self.graph.calls.push(Call { is_notice, passes_self, ..call });
-        let narrows = is_in(NARROWING, name) || name == "hexdigest" && !plain.is_empty();
+        let narrows =
+            is_in(NARROWING, name) || loses_letters(it) || name == "hexdigest" && !plain.is_empty();
         let result = self.add(if narrows { Kind::Narrowed } else { Kind::Copy }, vec![node]);
         self.with_source(result, source)
     }
