@@ -2,7 +2,7 @@
 //!
 //! The interpreter has no access to the keys: it asks for the reply to each command. A browser loads it only for those who
 //! bring a program. A search runs the same scripts again and again, so the first commands are remembered; where that memory
-//! ends, the script runs once, from its start and with the replies that it has had.
+//! ends, the script runs once, from its start and with the replies that it has had. The last such run is remembered, too.
 
 mod interpreter;
 mod meter;
@@ -11,6 +11,7 @@ mod tests;
 
 use std::cell::RefCell;
 use std::collections::HashMap;
+use std::rc::Rc;
 use std::sync::OnceLock;
 
 use super::bytes::Bytes;
@@ -35,6 +36,15 @@ const MOST_KNOWN: usize = 1_000;
 
 thread_local! {
     static KNOWN: RefCell<HashMap<Vec<u8>, Next>> = RefCell::default();
+    static LAST: RefCell<Option<Rc<LongRun>>> = const { RefCell::new(None) };
+}
+
+/// A run that is too long for [`KNOWN`]. Each retry of a worker would repeat it, for up to a second.
+struct LongRun {
+    task: Task,
+    /// The commands that got the task's last replies.
+    commands: Vec<Vec<Bytes>>,
+    next: Next,
 }
 
 /// A script and the replies that it has had.
@@ -125,13 +135,41 @@ impl Running<'_, '_> {
         if let Some(next) = self.task.known() {
             return Ok(next);
         }
+        if let Some(next) = self.repeat_long_run()? {
+            return Ok(next);
+        }
+        let mut commands = Vec::new();
         let next = self.task.clone().run(&mut |command| {
             self.task.remember(|| Next::Asks(command.to_vec()));
-            self.perform(command).map_err(|gap| self.gap = Some(gap)).ok()
+            let reply = self.perform(command).map_err(|gap| self.gap = Some(gap)).ok()?;
+            commands.push(command.to_vec());
+            Some(reply)
         });
+        if self.task.key().is_none() {
+            let (task, next) = (self.task.clone(), next.clone());
+            LAST.set(Some(Rc::new(LongRun { task, commands, next })));
+        }
         self.gap.take().map_or(Ok(()), Err)?;
         self.task.remember(|| next.clone());
         Ok(next)
+    }
+
+    /// Performs the commands of the last long run for as long as they get the same replies. Fails with a gap.
+    fn repeat_long_run(&mut self) -> Result<Option<Next>, Reply> {
+        let Some(last) = LAST.with_borrow(Clone::clone) else { return Ok(None) };
+        let (now, then) = (&self.task, &last.task);
+        let is_same =
+            (&now.text, &now.keys, &now.arguments) == (&then.text, &then.keys, &then.arguments);
+        let rest = then.replies.strip_prefix(&now.replies[..]);
+        let Some(rest) = rest.filter(|rest| is_same && rest.len() <= last.commands.len()) else {
+            return Ok(None);
+        };
+        for (command, reply) in last.commands[last.commands.len() - rest.len()..].iter().zip(rest) {
+            if self.perform(command)? != *reply {
+                return Ok(None);
+            }
+        }
+        Ok(Some(last.next.clone()))
     }
 
     /// Runs a command, and notes its reply. Fails with a gap.

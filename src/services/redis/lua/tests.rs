@@ -142,3 +142,15 @@ fn a_busy_script_of_ordinary_size_runs() {
         return { #table.concat(names, ','), redis.call('del', unpack(names)) }";
     assert_eq!(eval(script), Reply::Array(vec![Reply::Integer(1891), Reply::Integer(10)]));
 }
+
+#[test]
+fn a_long_run_is_repeated_only_while_its_replies_are_the_same() {
+    let script = "for i = 1, 50 do redis.call('incr', 'n') end return redis.call('incr', 'm')";
+    let mut keys = Keyspace::default();
+    let mut run = |request| keys.execute(&mut Calendar::default(), &request);
+    assert_eq!(eval(script), Reply::Integer(1));
+    assert_eq!(run(Request::new(["EVAL", script, "0"])), Reply::Integer(1));
+    assert_eq!(run(Request::new(["DECRBY", "n", "50"])), Reply::Integer(0));
+    assert_eq!(run(Request::new(["EVAL", script, "0"])), Reply::Integer(2));
+    assert_eq!(run(Request::new(["INCR", "n"])), Reply::Integer(51));
+}
