@@ -8,6 +8,7 @@ use crate::engine::diagnosis::{Blow, Diagnosis, Flaw, LockFate, diagnose};
 use crate::engine::program::Raised;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
+use crate::protocols::program::settings::failure_status;
 
 /// `cannot tell: line 7: Redis.scan() is not simulated`
 pub(crate) fn cannot_tell(lang: Lang, gap: &Raised) -> String {
@@ -25,8 +26,10 @@ pub(crate) fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
         fill(Text::new("It takes {}.", "触发条件：{}。").say(lang), &[takes(lang, run, &found)]);
     let (flaw, cure) = flaw(lang, &found);
     let cure = fill(Text::new("Cure: {}", "修复：{}").say(lang), &[cure.say(lang)]);
-    let what: Vec<String> =
-        [unanswered(lang, &found), lock(lang, &found), Some(flaw)].into_iter().flatten().collect();
+    let what: Vec<String> = [unanswered(lang, run, &found), lock(lang, &found), Some(flaw)]
+        .into_iter()
+        .flatten()
+        .collect();
     vec![takes, what.join(Text::new(" ", "").say(lang)), cure]
 }
 
@@ -80,22 +83,23 @@ pub(crate) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
     }
 }
 
-fn unanswered(lang: Lang, found: &Diagnosis) -> Option<String> {
+fn unanswered(lang: Lang, run: &Timeline, found: &Diagnosis) -> Option<String> {
     let (line, timer) = found.unanswered.as_ref()?;
     let words = if timer.starts_with("reset") {
-        Text::new("The connection of line {} is reset.", "第 {} 行的连接被重置。")
+        Text::new("The connection of line {0} is reset.", "第 {0} 行的连接被重置。")
     } else if timer.starts_with("server-error") {
         Text::new(
-            "Line {} gets an HTTP error, which says nothing about the charge.",
-            "第 {} 行收到 HTTP 错误，无法得知是否已扣款。",
+            "Line {0} gets the HTTP error {1}, which says nothing about the charge.",
+            "第 {0} 行收到 HTTP {1} 错误，无法得知是否已扣款。",
         )
     } else {
         Text::new(
-            "Line {} times out, though its request may still take effect.",
-            "第 {} 行超时，但请求仍可能生效。",
+            "Line {0} times out, though its request may still take effect.",
+            "第 {0} 行超时，但请求仍可能生效。",
         )
     };
-    Some(fill(words.say(lang), &[line.to_string()]))
+    let status = failure_status(&run.setup().settings).unwrap_or_default();
+    Some(fill(words.say(lang), &[line.to_string(), status.to_string()]))
 }
 
 fn lock(lang: Lang, found: &Diagnosis) -> Option<String> {
@@ -167,8 +171,8 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
                 "第 {0} 行之后，pay 因为另一个订单已付款，就把这个订单也当成已付款。",
             ),
             Text::new(
-                "put the order’s number into every key and marker.",
-                "每个幂等键和标记里都要带上订单号。",
+                "put the order’s whole number into every key and marker, and compare it as a whole.",
+                "每个幂等键和标记里都要带上完整的订单号，并按完整的订单号比较。",
             ),
         ),
         Flaw::ReturnsUnpaid(line) => (

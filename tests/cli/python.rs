@@ -131,7 +131,10 @@ fn the_answer_says_what_it_takes_and_which_cure_fits() {
     let of_file = |name: &str| run(&["explore", &format!("{WORKERS}/{name}.py")]);
     for (output, sentences) in [
         (explore("slow.py", slow), ["It takes no fault at all.", "Line 6 charges without"]),
-        (explore("one-key.py", one_key), ["orders=3", "put the order’s number into every key"]),
+        (
+            explore("one-key.py", one_key),
+            ["orders=3", "put the order’s whole number into every key"],
+        ),
         (
             of_file("judged/gap-in-except-clause"),
             ["one lost message (bank → worker-a)", "from the order alone"],
@@ -140,6 +143,7 @@ fn the_answer_says_what_it_takes_and_which_cure_fits() {
             of_file("lua-lock"),
             ["a pause of worker-a that is longer than the lease", "not enough: crash"],
         ),
+        (of_file("judged/status-by-a-sum"), ["gets the HTTP error 425", "return False or raise"]),
         (of_file("result-ignored"), ["The lock is held all the time", "Line 15 charges without"]),
         (
             of_file("fresh-uuid-each-turn"),

@@ -3,6 +3,9 @@
 //! The kernel only loses and delays messages. The program's view of that is a setting, and so are its luck, its clocks, its
 //! orders and the bank's moods. Each is tried alone, and only if the program could notice it.
 
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
 use super::{Bounds, Chosen, Fault, Faults, Question, Way, after_script, at_the_start};
 use crate::catalog::Setup;
 use crate::engine::program::longest_timer;
@@ -22,8 +25,12 @@ const OVERLAP: Span = Span::s(3);
 /// After a crash, a shorter lease does not put a retry off until the bank has forgotten its key.
 const LONG_WAIT: Span = Span::s(12 * 3600);
 
-/// The statuses of refusals that are tried whether or not a program names them.
-const TRIED: [u16; 8] = [402, 403, 409, 429, 500, 502, 503, 504];
+/// The statuses of failures that other worlds have.
+const TRIED: [u16; 6] = [402, 429, 500, 502, 503, 504];
+
+/// The registered statuses of failures, with those of nginx and Cloudflare.
+const STATUSES: [RangeInclusive<u16>; 8] =
+    [400..=418, 421..=426, 428..=428, 431..=431, 451..=451, 499..=508, 510..=511, 520..=524];
 
 const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
 const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
@@ -201,15 +208,18 @@ impl Worlds<'_> {
     fn refusals(&mut self) {
         self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| Some(faultless(bounds)));
         let source = self.from.setup().settings.program().map_or("", |it| it.source());
-        let mut statuses = vec![403, 409];
-        for number in source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok())
+        let numbers =
+            source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
+        let mut statuses: BTreeSet<u16> =
+            numbers.filter(|it| (400..600).contains(it)).chain([403, 409]).collect();
+        // `ok` and `raise_for_status()` treat all failures alike.
+        if source.contains("status_code")
+            || source.contains("http_status")
+            || source.contains(".code")
         {
-            let is_status = (400..600).contains(&number);
-            if is_status && !TRIED.contains(&number) && !statuses.contains(&number) {
-                statuses.push(number);
-            }
+            statuses.extend(STATUSES.into_iter().flatten());
         }
-        for status in statuses.iter().filter(|_| self.met.uses_http) {
+        for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
             self.outage(
                 Role::Bank,
                 FIRST_MINUTE,

@@ -43,15 +43,31 @@ fn words(reason: Reason) -> Text {
             "搜索从未走过这条路径，而 pay 可能由此报告成功。请在这里抛出异常或返回 False，或者删掉",
         ),
         Reason::Refuses => Text::new(
-            "this never ran, and a counter or the order’s number may lead here with every try. Let a later try succeed",
-            "这一行从未执行，而计数器或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
+            "this never ran, and a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
+            "这一行从未执行，而计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
         Reason::Sampled | Reason::KeyVaries | Reason::KeyIsStored => Text::new(
             "a charge or its result depends on chance, a clock, a counter, the process or the order’s number, and the \
              search tries only some values. Charge in one way, with a key made from the order alone, and let no such value decide it",
             "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定，是否扣款也不要取决于这些值",
         ),
-        Reason::MarkerCutsOrder | Reason::KeyCutsOrder => SHORT_KEY,
+        Reason::CutsOrder => SHORT_KEY,
+        Reason::HidesKey => Text::new(
+            "this sends an idempotency key, and Faultline cannot see what it is made from. Write the name of its header or \
+             field beside its value",
+            "这里发送了幂等键，但看不出它是由什么生成的。请把请求头或字段的名字直接写在值的旁边",
+        ),
+        Reason::LastTry => Text::new(
+            "pay may report success when its tries are used up, and the search may not have got that far. Raise or return \
+             False after the last try",
+            "重试次数用完后 pay 可能报告成功，而搜索未必走到了那一步。请在最后一次重试之后抛出异常或返回 False",
+        ),
+        Reason::Unknown => Text::new(
+            "a charge or its result depends on a package, a Lua script, a Redis command or a part of the bank’s answer, and \
+             the search may not have seen all that it can be. Make the key from the order alone, and let only the bank’s \
+             status or a plain marker decide on success",
+            "扣款或其结果取决于某个包、Lua 脚本、Redis 命令或银行答复中的某一部分，而搜索未必见过它所有可能的取值。请让幂等键只由订单决定，是否成功只看银行的状态或简单的标记",
+        ),
         Reason::SharedByThreads | Reason::StartsThread => Text::new(
             "threads charge at once or share what a charge depends on, and only one of their orders is tried. Charge from \
              one thread",
@@ -101,7 +117,7 @@ impl Coverage {
                 Reason::Succeeds | Reason::Refuses => {
                     self.lines.contains(&line) && !self.ran.contains(&line)
                 }
-                Reason::KeyCutsOrder => !names_order,
+                Reason::HidesKey => !self.keys.is_empty(),
                 Reason::StartsThread => self.charges_at_once.is_some(),
                 _ => true,
             };

@@ -134,6 +134,12 @@ pub(super) fn route(
             let terms = if is_stripe { xxh3_64(body) } else { amount.map_or(0, f64::to_bits) };
             Some(Charge { key, terms: Some(terms) })
         }
+        "POST" if charges => {
+            return Err(format!(
+                "POST {address} may be a charge, by its path, or a notice, by its host: give the bank a host such as \
+                 bank.example, or end the notice's path with a word such as /events"
+            ));
+        }
         "GET" if !is_stripe && noun.is_some() && !is_notice => {
             if order.is_none() {
                 (order, api) = (Some(after_noun(CHARGES).ok_or_else(unknown)?), Api::HttpPayment);

@@ -1,6 +1,6 @@
 //! The settings that make the world around a program hostile in other ways. A search tries them by itself.
 
-use crate::protocols::settings::{Choice, Quantity, Range, Switch, choice};
+use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, choice};
 use crate::text::Text;
 
 pub(crate) const ORDERS: Quantity = Quantity {
@@ -75,6 +75,12 @@ pub(crate) const NO_ANSWER: Switch = Switch {
         status("429", Text::new("Error 429", "429 错误")),
     ],
 };
+
+/// Returns the status with which the bank's proxy answers in place of the bank, if it does.
+pub(crate) fn failure_status(settings: &Settings) -> Option<u16> {
+    let refusal = Some(settings.count_of(&REFUSAL) as u16).filter(|it| *it >= 400);
+    refusal.or_else(|| settings.choice_of(&NO_ANSWER).parse().ok())
+}
 
 pub(crate) const CHANCE: Switch = Switch {
     name: "chance",

@@ -2,23 +2,33 @@
 
 use std::collections::BTreeSet;
 
-use ruff_python_ast::{ExceptHandler, Expr, Stmt};
+use ruff_python_ast::{BoolOp, ExceptHandler, Expr, Stmt, StmtTry};
 
 use super::graph::{Graph, Id, Kind, address};
-use super::read::last;
+use super::read::{each, last, suppressed};
+use super::taint;
+use super::vocabulary::mentions;
+
+/// The addresses of the statements that a search for such branches must know.
+pub(super) struct Known {
+    /// The statements that charge, check an answer of the bank, or return one.
+    pub asking: BTreeSet<usize>,
+    /// The statements that write something for which `pay` may report success later.
+    pub claiming: BTreeSet<usize>,
+}
 
 #[derive(Default)]
 pub(super) struct Found {
-    /// The addresses of the first statements of such branches.
+    /// The addresses of the statements that must have run: the first of each such branch, and each failure at a last try.
     pub shortcuts: Vec<usize>,
+    /// The addresses of the statements whose exceptions decide between such a branch and another.
+    pub exposed: BTreeSet<usize>,
     /// The conditions that choose between such a branch and another.
     pub deciding: Vec<Id>,
-    /// Those of them whose shortcut has no line of its own.
-    pub hidden: Vec<Id>,
-    /// The addresses of the `with suppress(…)` after which the function may end well.
+    /// The deciding conditions that count tries, where no line shows that the search has reached the last.
+    pub counting: Vec<Id>,
+    /// The addresses of the statements that swallow several kinds of exceptions, where no line shows which came.
     pub swallowing: Vec<usize>,
-    /// The sequences of the `for` loops that are such a shortcut if they are empty.
-    pub sequences: Vec<Id>,
     /// The first statements of the branches that end in a failure, with their conditions.
     pub refusals: Vec<(usize, Vec<Id>)>,
 }
@@ -33,22 +43,33 @@ struct Exits {
 
 struct Search<'s, 'p> {
     graph: &'s Graph<'p>,
-    asking: &'s BTreeSet<usize>,
+    known: &'s Known,
     is_heard: bool,
-    found: Found,
+    /// The number of failures at a last try so far.
+    last_tries: usize,
+    found: &'s mut Found,
 }
 
-/// `asking` has the addresses of the statements that charge, check an answer or return one. `is_heard`: somebody looks
-/// at the result of the function.
-pub(super) fn find(
-    graph: &Graph,
-    asking: &BTreeSet<usize>,
-    body: &[Stmt],
-    is_heard: bool,
-) -> Found {
-    let mut search = Search { graph, asking, is_heard, found: Found::default() };
-    search.block(body, Exits::default());
-    search.found
+/// Adds the branches of a function to `found`. `is_heard`: somebody looks at its result.
+pub(super) fn find(graph: &Graph, known: &Known, body: &[Stmt], is_heard: bool, found: &mut Found) {
+    Search { graph, known, is_heard, last_tries: 0, found }.block(body, Exits::default());
+}
+
+/// Tells whether a condition is true only if the bank has said that the order is paid.
+fn is_confirmed(test: &Expr) -> bool {
+    match test {
+        Expr::BoolOp(it) if it.op == BoolOp::And => it.values.iter().any(is_confirmed),
+        Expr::Call(it) => it
+            .func
+            .as_attribute_expr()
+            .is_some_and(|it| it.attr.as_str() == "is_paid" && last(&it.value) == "bank"),
+        _ => false,
+    }
+}
+
+/// Tells whether several exceptions are caught together, and not all of them come from Redis.
+fn is_mixed(classes: &[Expr]) -> bool {
+    classes.len() > 1 && !classes.iter().all(|it| mentions("lock redis watch", last(it)))
 }
 
 fn leaves(body: &[Stmt]) -> bool {
@@ -72,7 +93,9 @@ impl Search<'_, '_> {
     fn block(&mut self, body: &[Stmt], mut exits: Exits) -> bool {
         for (at, statement) in body.iter().enumerate().rev() {
             let is_honest = self.statement(statement, body.get(at + 1), exits);
-            exits.next = is_honest || self.asking.contains(&address(statement));
+            let Known { asking, claiming } = self.known;
+            exits.next = is_honest && !claiming.contains(&address(statement))
+                || asking.contains(&address(statement));
         }
         exits.next
     }
@@ -83,18 +106,26 @@ impl Search<'_, '_> {
             Stmt::Return(_) => self.is_heard && fails(statement),
             Stmt::Break(_) => exits.on_break,
             Stmt::Continue(_) => exits.on_continue,
+            Stmt::Assert(_) if !exits.next => {
+                self.decide(statement, true);
+                true
+            }
             Stmt::With(it) => {
                 let is_honest = self.block(&it.body, exits);
-                let mut calls = it.items.iter().filter_map(|it| it.context_expr.as_call_expr());
-                if is_honest && !exits.next && calls.any(|it| last(&it.func) == "suppress") {
-                    self.found.swallowing.push(address(statement));
+                if suppressed(it).is_some() && is_honest != exits.next {
+                    self.found.swallowing.extend(is_honest.then(|| address(statement)));
+                    self.decide_by_exception(statement, &it.body);
                 }
                 is_honest
             }
             Stmt::If(it) => {
-                let others = it.elif_else_clauses.iter().map(|it| &it.body[..]);
+                let first = is_confirmed(&it.test) || self.block(&it.body, exits);
+                let others = it
+                    .elif_else_clauses
+                    .iter()
+                    .map(|it| (&it.body[..], self.block(&it.body, exits)));
+                let arms = [(&it.body[..], first)].into_iter().chain(others).collect();
                 let has_else = it.elif_else_clauses.last().is_some_and(|it| it.test.is_none());
-                let arms = [&it.body[..]].into_iter().chain(others).collect();
                 self.choice(statement, arms, has_else, following, exits)
             }
             Stmt::Match(it) => {
@@ -102,7 +133,8 @@ impl Search<'_, '_> {
                     .cases
                     .last()
                     .is_some_and(|it| it.pattern.is_irrefutable() && it.guard.is_none());
-                let arms = it.cases.iter().map(|it| &it.body[..]).collect();
+                let arms =
+                    it.cases.iter().map(|it| (&it.body[..], self.block(&it.body, exits))).collect();
                 self.choice(statement, arms, has_else, following, exits)
             }
             Stmt::For(it) => self.repeat(statement, &it.body, &it.orelse, exits),
@@ -110,17 +142,7 @@ impl Search<'_, '_> {
                 self.block(&it.body, Exits { next: true, on_break: exits.next, on_continue: true })
             }
             Stmt::While(it) => self.repeat(statement, &it.body, &it.orelse, exits),
-            Stmt::Try(it) => {
-                let exits = Exits { next: self.block(&it.finalbody, exits), ..exits };
-                let next = self.block(&it.orelse, exits);
-                let is_honest = self.block(&it.body, Exits { next, ..exits });
-                for ExceptHandler::ExceptHandler(handler) in &it.handlers {
-                    if !self.block(&handler.body, exits) && is_honest {
-                        self.found.shortcuts.extend(handler.body.first().map(address));
-                    }
-                }
-                is_honest
-            }
+            Stmt::Try(it) => self.attempt(statement, it, exits),
             _ => exits.next,
         }
     }
@@ -129,55 +151,86 @@ impl Search<'_, '_> {
         self.graph.conditions.get(&address(statement)).cloned().unwrap_or_default()
     }
 
-    /// Judges a loop, which is taken to run at least once.
-    fn repeat(&mut self, statement: &Stmt, body: &[Stmt], orelse: &[Stmt], exits: Exits) -> bool {
-        let next = self.block(orelse, exits);
-        let is_honest = self.block(body, Exits { next, on_break: exits.next, on_continue: next });
-        if is_honest && !next {
-            let conditions = self.conditions(statement);
-            self.found.shortcuts.extend(orelse.first().map(address));
-            match (statement, orelse) {
-                (Stmt::While(_), []) => self.found.hidden.extend(&conditions),
-                (_, []) => self.found.sequences.extend(&conditions),
-                _ => {}
+    /// Notes that the conditions of a statement are deciding. `hides_tries`: no line shows how far they have counted.
+    fn decide(&mut self, statement: &Stmt, hides_tries: bool) {
+        let conditions = self.conditions(statement);
+        self.found.counting.extend(conditions.iter().filter(|_| hides_tries));
+        self.found.deciding.extend(conditions);
+    }
+
+    fn decide_by_exception(&mut self, statement: &Stmt, body: &[Stmt]) {
+        self.decide(statement, false);
+        each(body, &mut |it| _ = self.found.exposed.insert(address(it)));
+    }
+
+    fn shortcut(&mut self, body: &[Stmt]) {
+        self.found.shortcuts.extend(body.first().map(address));
+        each(body, &mut |it| _ = self.found.exposed.insert(address(it)));
+    }
+
+    fn attempt(&mut self, statement: &Stmt, it: &StmtTry, exits: Exits) -> bool {
+        let exits = Exits { next: self.block(&it.finalbody, exits), ..exits };
+        let next = self.block(&it.orelse, exits);
+        let is_honest = self.block(&it.body, Exits { next, ..exits });
+        for ExceptHandler::ExceptHandler(handler) in &it.handlers {
+            if self.block(&handler.body, exits) == is_honest {
+                continue;
             }
-            self.found.deciding.extend(conditions);
+            self.decide_by_exception(statement, &it.body);
+            if is_honest {
+                self.shortcut(&handler.body);
+                let classes = handler.type_.as_deref().and_then(Expr::as_tuple_expr);
+                let first =
+                    handler.body.first().filter(|_| classes.is_some_and(|it| is_mixed(&it.elts)));
+                self.found.swallowing.extend(first.map(address));
+            }
         }
         is_honest
     }
 
-    /// Judges a choice. It counts as honest if one way is, since the others are noted here.
+    /// Judges a loop, which is taken to run at least once.
+    fn repeat(&mut self, statement: &Stmt, body: &[Stmt], orelse: &[Stmt], exits: Exits) -> bool {
+        let (next, last_tries) = (self.block(orelse, exits), self.last_tries);
+        let is_honest = self.block(body, Exits { next, on_break: exits.next, on_continue: next });
+        if is_honest && !next {
+            self.shortcut(orelse);
+            self.decide(statement, orelse.is_empty() && self.last_tries == last_tries);
+        }
+        is_honest
+    }
+
+    /// Judges a choice between arms, each with whether it is honest. It counts as honest if one way is, since the others
+    /// are noted here.
     fn choice(
         &mut self,
         statement: &Stmt,
-        arms: Vec<&[Stmt]>,
+        arms: Vec<(&[Stmt], bool)>,
         has_else: bool,
         following: Option<&Stmt>,
         exits: Exits,
     ) -> bool {
-        let honest: Vec<bool> = arms.iter().map(|it| self.block(it, exits)).collect();
-        for arm in arms.iter().filter(|it| it.last().is_some_and(fails)) {
-            self.found.refusals.push((address(&arm[0]), self.conditions(statement)));
-        }
-        let next = following.filter(|it| fails(it) && !has_else);
-        self.found.refusals.extend(next.map(|it| (address(it), self.conditions(statement))));
-        if !honest.contains(&true) && (has_else || !exits.next) {
-            return false;
-        }
+        let failing = arms.iter().filter(|it| it.0.last().is_some_and(fails)).map(|it| &it.0[0]);
+        let failing: Vec<usize> =
+            failing.chain(following.filter(|it| fails(it) && !has_else)).map(address).collect();
         let conditions = self.conditions(statement);
-        let shortcuts = arms.iter().zip(&honest).filter(|it| !it.1);
-        let mut shortcuts: Vec<&Stmt> = shortcuts.filter_map(|it| it.0.first()).collect();
-        let skips = !has_else && !exits.next;
-        if skips || !shortcuts.is_empty() {
-            // The statement after branches that all leave is their `else`.
-            let instead = following.filter(|_| skips && arms.iter().all(|it| leaves(it)));
-            shortcuts.extend(instead);
-            let is_hidden =
-                |it: &&Id| skips && instead.is_none() || self.graph.nodes[**it].kind != Kind::Guard;
-            self.found.hidden.extend(conditions.iter().filter(is_hidden));
-            self.found.shortcuts.extend(shortcuts.into_iter().map(address));
-            self.found.deciding.extend(conditions);
+        self.found.refusals.extend(failing.iter().map(|it| (*it, conditions.clone())));
+        let ways = || arms.iter().map(|it| it.1).chain((!has_else).then_some(exits.next));
+        if ways().all(|it| it) || ways().all(|it| !it) {
+            return ways().all(|it| it);
         }
+        arms.iter().filter(|it| !it.1).for_each(|it| self.shortcut(it.0));
+        // The statement after branches that all leave is their `else`.
+        let is_else = !has_else && !exits.next && arms.iter().all(|it| leaves(it.0));
+        self.found.shortcuts.extend(following.filter(|_| is_else).map(address));
+        let nodes = || conditions.iter().map(|it| &self.graph.nodes[*it]);
+        let is_last_try = !failing.is_empty()
+            && nodes().all(|it| it.kind == Kind::Guard)
+            && nodes().any(|it| it.taint & taint::TURN != 0);
+        if is_last_try {
+            self.last_tries += 1;
+            self.found.shortcuts.extend(failing);
+        }
+        self.decide(statement, !is_last_try);
         true
     }
 }

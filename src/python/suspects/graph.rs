@@ -4,63 +4,60 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ruff_python_ast::Stmt;
 
+use super::store::Subject;
+use super::taint::{self, Taint};
+
 pub(super) type Id = usize;
-
-/// A set of the things in [`taint`] that a value depends on.
-pub(super) type Taint = u16;
-
-pub(super) mod taint {
-    use super::Taint;
-
-    pub(in super::super) const CLOCK: Taint = 1;
-    /// Chance, the process or the host.
-    pub(in super::super) const LOCAL: Taint = 2;
-    /// The environment or a file.
-    pub(in super::super) const SETTING: Taint = 4;
-    /// The order's number as a whole.
-    pub(in super::super) const ORDER: Taint = 8;
-    /// A random value that never comes again, as a whole.
-    pub(in super::super) const UNIQUE: Taint = 16;
-    /// A part of an order's number or of a unique value, or a fact about one.
-    pub(in super::super) const PART: Taint = 32;
-    /// A counter that outlives a call.
-    pub(in super::super) const COUNT: Taint = 64;
-    /// A counter within a call.
-    pub(in super::super) const TURN: Taint = 128;
-    /// A server's reply, or a collection that the program changes.
-    pub(in super::super) const STATE: Taint = 256;
-    /// The things of which a search tries only some values.
-    pub(in super::super) const SAMPLED: Taint = CLOCK | LOCAL | SETTING | PART | COUNT;
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// A variable, all attributes of one name, or all results of a function. Its inputs are the writes.
     Symbol,
-    /// One of its inputs, or a collection of them.
+    /// One of its inputs.
     Copy,
-    /// An item of its input.
+    /// A list, tuple, set or dictionary of its inputs.
+    Collection,
+    /// An item of its first input, found by a name or a variable.
     Item,
+    /// An item of its input, found by a number or a loop. Of a text, that is only a letter.
+    Piece,
+    /// The first 16 or more items of its input. They are enough only of a hash.
+    Head,
+    /// A field of its input. The search does not vary it if that is the bank's answer.
+    Field,
+    /// A field of its input. If that is the bank's answer, it tells whether the order is paid.
+    Status,
+    /// The result of `not`, `bool`, `any` or `is True`, or a status that is `True` or `False`.
+    Truth,
     /// The object whose attribute is read.
     Owner,
-    /// A new value that is computed from its inputs.
+    /// An attribute that neither the user nor the vocabulary has, or the remainder or quotient by a large number. Of a clock,
+    /// that may be the date.
+    Aspect,
+    /// A new value that is another for other inputs: a text made of them, or their hash.
     Computed,
-    /// A computed value that is the same for many inputs: a remainder, a slice, `<`.
+    /// The result of any other operation. It may be the same for many inputs.
     Narrowed,
     /// The comparison of a variable with 0 or 1. It narrows any value but an order's number.
     Bounded,
     /// The result of `is None`. A clock, chance or an order is never `None`.
     Exists,
-    /// The result of `int` or `float`. A number from a server may be a counter.
+    /// The result of `int`. A number from a server may be a counter.
     Parsed,
-    /// The result of `==`, of `in`, or of the search for an index.
+    /// The result of `==`, or of the search for an index.
     Matched,
+    /// The result of `in`. In a text, its last input, `42` is also found in `142`.
+    Searched,
+    /// All that was stored in Redis under the name that a command reads.
+    Remembered,
     /// The fact whether the program changes a collection.
     State,
     /// A condition inside a line. It counts if it depends on these things.
     Choice(Taint),
     /// The condition of a statement whose branches have lines of their own.
     Guard,
+    /// The operations in a `try` that may raise.
+    Causes,
     /// The conditions that choose between the writes of a symbol.
     Control,
     /// A field of a request that the bank does not read.
@@ -75,10 +72,14 @@ pub(super) enum Mark {
     Function(usize),
     /// A library's function that may charge.
     Charge,
-    /// Any object of redis-py.
+    /// A client, a lock or a script of redis-py.
     Redis,
+    /// A pipeline of redis-py, whose commands return it.
+    Pipeline,
     /// Any object of the module `bank` or of an HTTP library.
     Bank,
+    /// An object of the user's class that prints as its address in memory.
+    Object,
 }
 
 /// The place of a node. In a helper module, both lines are those of its import.
@@ -101,6 +102,13 @@ pub(super) struct Node {
     pub source: Taint,
     pub taint: Taint,
     pub marks: BTreeSet<Mark>,
+}
+
+impl Node {
+    /// Tells whether it may keep an order from being charged for days. The condition of a `try` has too much to tell.
+    pub(super) fn is_lasting(&self) -> bool {
+        self.taint & taint::LASTING != 0 && self.source & taint::UNSTEADY == 0
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -142,6 +150,8 @@ pub(super) struct Function<'p> {
     pub is_context: bool,
     /// Whether it is an `__exit__`, whose result may swallow an exception.
     pub is_exit: bool,
+    /// Whether it has a `raise` or an `assert`.
+    pub raises: bool,
 }
 
 #[derive(Clone, Default)]
@@ -158,6 +168,10 @@ pub(super) struct Call<'p> {
     pub passes_self: bool,
     pub is_decorator: bool,
     pub is_notice: bool,
+    /// Whether it gives a key of Redis a time to live.
+    pub expires: bool,
+    /// Whether its arguments make a function lose something that it otherwise keeps.
+    pub narrows: bool,
     /// The user's functions that it may run.
     pub runs: BTreeSet<usize>,
     /// Whether it may itself send a charge.
@@ -179,13 +193,25 @@ pub(super) struct Graph<'p> {
     pub defined: BTreeSet<&'p str>,
     /// Attributes with a name that may charge, each with its object.
     pub verbs: Vec<(Id, Id, &'p str)>,
-    /// The lists, tuples and dictionaries that are written out.
-    pub literals: BTreeSet<Id>,
+    /// The texts that are written out.
+    pub texts: BTreeMap<Id, &'p str>,
+    /// The results of `%` and `format`, each with its template. They narrow unless the template is a plain one.
+    pub formats: Vec<(Id, Id)>,
+    /// The values that are turned into texts.
+    pub printed: Vec<Id>,
+    /// The results of arithmetic. One that feeds itself is a counter.
+    pub sums: Vec<Id>,
+    /// The objects whose attributes are read, each with the attribute's name.
+    pub owners: Vec<(Id, &'p str)>,
+    /// The name that each Redis command reads or writes, by the node of its call.
+    pub subjects: BTreeMap<Id, Subject<'p>>,
+    /// The values that follow a text or a computed name, which may be that of an idempotency key, each after that name.
+    pub fields: Vec<(Id, Id)>,
     /// The values that are given the name of an idempotency key.
     pub keys: Vec<Id>,
     /// The place of each statement, by its address.
     pub statements: BTreeMap<usize, Site>,
-    /// The conditions of each `if`, `match` and loop, by its address.
+    /// The conditions of each `if`, `match`, `assert`, `try` and loop, by its address.
     pub conditions: BTreeMap<usize, Vec<Id>>,
     /// The `run` of each subclass of `Thread`.
     pub threads: Vec<usize>,
@@ -236,9 +262,48 @@ impl<'p> Graph<'p> {
         self.nodes[id].inputs.iter().fold(0, |all, input| all | self.nodes[*input].taint)
     }
 
+    /// Tells whether a write outlasts the call of its function.
+    pub(super) fn is_shared(&self, write: &Write) -> bool {
+        let function_of = |id: Id| self.nodes[id].site.function;
+        write.how == How::Stores
+            || write.how != How::Passes && function_of(write.target) != function_of(write.node)
+    }
+
+    /// Tells whether a write is a memory of one call for the next, and no part of the making of a module or an object.
+    pub(super) fn is_memory(&self, write: &Write) -> bool {
+        let function = self.nodes[write.node].site.function;
+        let is_it = |name| {
+            let all = self.symbols.get(&(ATTRIBUTES, name));
+            all.is_some_and(|it| self.functions_in(*it).contains(&function))
+        };
+        let is_attribute = self.nodes[write.target].site.function == ATTRIBUTES;
+        let is_initial =
+            function == 0 || is_attribute && (is_it("__init__") || is_it("__post_init__"));
+        self.is_shared(write) && !is_initial
+    }
+
+    /// Collects what `roots` are made from, along the edges from a node to an input that `follows` accepts.
+    pub(super) fn follow(&self, roots: &[Id], follows: impl Fn(Id, Id) -> bool) -> BTreeSet<Id> {
+        let (mut todo, mut seen) = (roots.to_vec(), BTreeSet::new());
+        while let Some(id) = todo.pop() {
+            let Node { kind, inputs, .. } = &self.nodes[id];
+            if !matches!(kind, Kind::State | Kind::Causes) && seen.insert(id) {
+                let is_own =
+                    |it: Id| *kind != Kind::Reply || self.nodes[it].kind == Kind::Remembered;
+                todo.extend(inputs.iter().filter(|it| is_own(**it) && follows(id, **it)));
+            }
+        }
+        seen
+    }
+
     /// Collects what `roots` are made from, as far as the program computes it itself.
     pub(super) fn slice(&self, roots: &[Id]) -> BTreeSet<Id> {
-        self.reach(roots, false, false)
+        self.follow(roots, |from, _| self.nodes[from].kind != Kind::Reply)
+    }
+
+    /// Collects the values that `roots` may be, unchanged.
+    pub(super) fn copies(&self, roots: &[Id]) -> BTreeSet<Id> {
+        self.follow(roots, |from, _| matches!(self.nodes[from].kind, Kind::Symbol | Kind::Copy))
     }
 
     /// Collects what `roots` are made from. `past_replies` includes the requests behind replies, and all that was stored in
@@ -248,13 +313,15 @@ impl<'p> Graph<'p> {
         let mut seen = BTreeSet::new();
         while let Some((id, is_sent)) = todo.pop() {
             let Node { kind, inputs, marks, .. } = &self.nodes[id];
-            let is_idle = *kind == Kind::State || is_sent && *kind == Kind::Extra;
+            let is_idle =
+                matches!(kind, Kind::State | Kind::Causes) || is_sent && *kind == Kind::Extra;
             if is_idle || !seen.insert((id, is_sent)) {
                 continue;
             }
             // A client of an HTTP library sends what it was made with.
             if *kind != Kind::Reply || past_replies || is_sent && marks.contains(&Mark::Bank) {
-                let keeps = matches!(kind, Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Reply);
+                use Kind::{Collection, Copy, Owner, Reply, Symbol};
+                let keeps = matches!(kind, Symbol | Copy | Collection | Owner | Reply);
                 todo.extend(inputs.iter().map(|it| (*it, is_sent && keeps)));
             }
         }

@@ -1,12 +1,13 @@
-//! Connects calls with the functions that they may run, changes with the variables that show them, and spreads taints.
+//! Connects calls with the functions that they may run, and changes with the variables that show them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::graph::{Call, Graph, How, Id, Kind, Mark, Site, Taint, Write, shared, taint};
-use super::vocabulary::{MUTATORS, REFLECTION, STORE_NOTHING, THREADS, WRAPPERS, is_in};
+use super::graph::{Call, Graph, How, Id, Kind, Mark, Site, Write, shared};
+use super::taint;
+use super::vocabulary::{CONNECTIONS, MUTATORS, REFLECTION, THREADS, is_in};
 
 /// The most nodes and marks together. A payment module has a few thousand.
-const MOST_WORK: usize = 150_000;
+pub(super) const MOST_WORK: usize = 150_000;
 
 impl Graph<'_> {
     /// Completes the graph. Returns the functions that the gateway calls, or `None` if the program is too large.
@@ -26,8 +27,11 @@ impl Graph<'_> {
                 break;
             }
         }
-        let store = self.add(Kind::Symbol, Vec::new(), Site::default());
-        self.calls.clone().iter().for_each(|call| self.connect_library(call, store));
+        let commands: Vec<_> =
+            self.calls.clone().into_iter().filter_map(|it| self.connect_library(it)).collect();
+        if commands.len().pow(2) > MOST_WORK {
+            return None;
+        }
         let pay = self.symbol(0, "pay");
         let entries = self.functions_in(pay);
         for function in entries.iter().map(|it| &self.functions[*it]) {
@@ -35,11 +39,10 @@ impl Graph<'_> {
             first.into_iter().for_each(|it| self.nodes[*it].source |= taint::ORDER);
         }
         self.connect_mutations();
+        self.connect_store(&commands);
         self.connect_guards();
-        // The other taints depend on where state is, so that comes first.
-        for kept in [taint::STATE, Taint::MAX] {
-            while self.spread_taints(kept) {}
-        }
+        self.classify()?;
+        self.spread_taints();
         Some(entries)
     }
 
@@ -51,8 +54,9 @@ impl Graph<'_> {
         for id in 0..self.nodes.len() {
             let node = &self.nodes[id];
             let passes = |mark: &Mark| match node.kind {
-                Kind::Symbol | Kind::Copy | Kind::Item | Kind::Extra => true,
-                Kind::Owner => matches!(mark, Mark::Redis | Mark::Bank),
+                Kind::Symbol | Kind::Copy | Kind::Collection | Kind::Extra => true,
+                Kind::Item | Kind::Piece | Kind::Field => true,
+                Kind::Owner => matches!(mark, Mark::Redis | Mark::Pipeline | Mark::Bank),
                 _ => false,
             };
             let marks = node.inputs.iter().flat_map(|it| &self.nodes[*it].marks);
@@ -70,8 +74,17 @@ impl Graph<'_> {
     fn resolve(&mut self, number: usize, bound: &mut BTreeSet<(usize, usize)>) {
         let call = self.calls[number].clone();
         let callee = self.nodes[call.callee].marks.clone();
-        let mut gives: Vec<Mark> =
-            callee.iter().copied().filter(|it| matches!(it, Mark::Redis | Mark::Bank)).collect();
+        // A reply of Redis is no client, but a pipeline's commands return the pipeline.
+        let is_client = call.receiver.is_none()
+            || is_in(CONNECTIONS, call.name)
+            || callee.contains(&Mark::Pipeline) && call.name != "execute";
+        let is_given = |it: &Mark| {
+            *it == Mark::Bank || is_client && matches!(it, Mark::Redis | Mark::Pipeline)
+        };
+        let mut gives: Vec<Mark> = callee.iter().copied().filter(is_given).collect();
+        gives.extend(
+            (call.name == "pipeline" && callee.contains(&Mark::Redis)).then_some(Mark::Pipeline),
+        );
         let mut charges = callee.contains(&Mark::Charge);
         let mut runs: Vec<_> =
             self.functions_in(call.callee).into_iter().map(|it| (it, true)).collect();
@@ -89,7 +102,7 @@ impl Graph<'_> {
                 }
             }
             if let (Some(all), "get" | "pop" | "values" | "items") = (call.receiver, call.name) {
-                gives.extend(&self.nodes[all].marks);
+                gives.extend(self.nodes[all].marks.iter().filter(|it| **it != Mark::Redis));
             }
             if let (Some(all), true) = (call.receiver, is_in(MUTATORS, call.name)) {
                 let given =
@@ -129,39 +142,12 @@ impl Graph<'_> {
             }
         }
         let (result, site) = (function.result, self.nodes[call.node].site);
+        if let ("transaction", Some(&(_, pipeline))) = (call.name, function.parameters.first()) {
+            self.nodes[pipeline].marks.extend([Mark::Redis, Mark::Pipeline]);
+        }
         self.nodes[call.node].inputs.push(result);
         for (parameter, value) in pairs {
             self.write(parameter, value, How::Passes, site, &call.guards);
-        }
-    }
-
-    /// Makes a library's result depend on its arguments, and notes what it changes.
-    fn connect_library(&mut self, call: &Call, store: Id) {
-        let (site, marks) = (self.nodes[call.node].site, &self.nodes[call.callee].marks);
-        let (is_redis, is_bank) = (marks.contains(&Mark::Redis), marks.contains(&Mark::Bank));
-        let is_own = !self.functions_in(call.callee).is_empty();
-        let arguments = call.arguments.iter().map(|it| it.1).collect();
-        let arguments = self.add(Kind::Copy, arguments, site);
-        let (kind, inputs) = match call.name {
-            _ if is_redis => (Kind::Reply, vec![call.callee, arguments, store]),
-            _ if is_bank || call.charges => (Kind::Reply, vec![call.callee, arguments]),
-            "get" | "format" | "join" => (Kind::Item, vec![call.callee, arguments]),
-            "int" | "float" => (Kind::Parsed, vec![arguments]),
-            _ if is_own => (Kind::Copy, vec![call.callee]),
-            name if is_in(WRAPPERS, name) => (Kind::Copy, vec![call.callee, arguments]),
-            _ => (Kind::Computed, vec![call.callee, arguments]),
-        };
-        let result = self.add(kind, inputs, site);
-        self.nodes[result].marks.extend(is_bank.then_some(Mark::Bank));
-        self.nodes[call.node].inputs.push(result);
-        let changed = match (call.name, call.arguments.first()) {
-            ("setattr" | "shuffle" | "heappush", Some(first)) => Some(first.1),
-            (name, _) => call.receiver.filter(|_| is_in(MUTATORS, name) && !call.charges),
-        };
-        if is_redis && !is_own && !is_in(STORE_NOTHING, call.name) {
-            self.write(store, arguments, How::Stores, site, &call.guards);
-        } else if let Some(object) = changed.filter(|_| !is_redis) {
-            self.write(object, arguments, How::Mutates, site, &call.guards);
         }
     }
 
@@ -170,13 +156,14 @@ impl Graph<'_> {
         let (mut todo, mut seen) = (vec![object], BTreeSet::new());
         while let Some(id) = todo.pop() {
             let node = &self.nodes[id];
-            if matches!(node.kind, Kind::Symbol | Kind::Copy | Kind::Item | Kind::Owner)
-                && seen.insert(id)
-            {
-                // A literal is a new object, and what is in it does not change with it.
-                let is_literal = node.kind == Kind::Copy && self.literals.contains(&id);
-                let inputs = if node.kind == Kind::Item { &node.inputs[..1] } else { &node.inputs };
-                todo.extend(inputs.iter().filter(|_| !is_literal));
+            // A collection is a new object, and what is in it does not change with it.
+            let inputs = match node.kind {
+                Kind::Symbol | Kind::Copy | Kind::Owner => &node.inputs[..],
+                Kind::Item | Kind::Piece | Kind::Field => &node.inputs[..1],
+                _ => continue,
+            };
+            if seen.insert(id) {
+                todo.extend(inputs);
             }
         }
         seen.into_iter().filter(|it| self.nodes[*it].kind == Kind::Symbol).collect()
@@ -188,7 +175,8 @@ impl Graph<'_> {
         self.writes = others;
         let found: Vec<Vec<Id>> = mutations.iter().map(|it| self.aliases(it.target)).collect();
         for (write, symbols) in mutations.into_iter().zip(found) {
-            self.nodes[write.node].source |= taint::STATE;
+            self.nodes[write.node].kind = Kind::Collection;
+            self.nodes[write.node].source |= taint::STATE | taint::STORED;
             for target in symbols {
                 self.nodes[target].inputs.push(write.node);
                 self.writes.push(Write { target, ..write.clone() });
@@ -211,33 +199,5 @@ impl Graph<'_> {
             let all = self.add(Kind::Control, guards, Site::default());
             self.nodes[symbol].inputs.push(all);
         }
-    }
-
-    /// Returns whether anything has changed.
-    fn spread_taints(&mut self, kept: Taint) -> bool {
-        const WHOLE: Taint = taint::ORDER | taint::UNIQUE;
-        let mut has_changed = false;
-        for id in 0..self.nodes.len() {
-            let (node, given) = (&self.nodes[id], self.input_taint(id));
-            let part = if given & WHOLE == 0 { 0 } else { taint::PART };
-            let new = node.taint
-                | node.source
-                | match node.kind {
-                    Kind::Control => 0,
-                    Kind::Reply => taint::STATE,
-                    Kind::State => given & taint::STATE,
-                    Kind::Bounded => given & !WHOLE,
-                    Kind::Exists => given & !(WHOLE | taint::CLOCK | taint::LOCAL),
-                    Kind::Parsed if given & taint::STATE != 0 => given | taint::COUNT,
-                    Kind::Narrowed => given & !WHOLE | part,
-                    // To find an order among those that were stored is the same for every order.
-                    Kind::Matched if given & taint::STATE != 0 => given & !WHOLE,
-                    Kind::Matched => given & !WHOLE | part,
-                    _ => given,
-                };
-            let new = new & kept;
-            has_changed |= std::mem::replace(&mut self.nodes[id].taint, new) != new;
-        }
-        has_changed
     }
 }

@@ -2,15 +2,20 @@
 //!
 //! A search tries some values of chance, clocks and orders, one order of threads, and an empty environment. This analysis
 //! reads the text instead. It goes by names, ignores the order of statements, and follows the user's own functions and
-//! modules. In doubt it names a line too many, which costs a “safe” but never gives a wrong one.
+//! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
-//! [`read`] makes a [`graph`] of values, [`link`] connects its calls, and [`rules`] and [`branches`] judge it.
+//! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
+//! value depends on. [`rules`] judges the charges, and [`success`] the [`branches`] on which `pay` may report one.
 
 mod branches;
 mod graph;
+mod library;
 mod link;
 mod read;
 mod rules;
+mod store;
+mod success;
+mod taint;
 mod vocabulary;
 
 use std::collections::BTreeSet;
@@ -31,16 +36,20 @@ pub(crate) enum Reason {
     Succeeds,
     /// The statement swallows some exceptions of a charge, and no line shows whether one came.
     Swallows,
-    /// The statement turns an order down because of a counter or of its number. It must have run.
+    /// The statement turns an order down or puts it off, because of a counter, the date or its number. It must have run.
     Refuses,
     /// A condition depends on something of which the search tries only some values.
     Sampled,
     /// The idempotency key depends on such a thing.
     KeyVaries,
-    /// A marker is made from a part of the order's number.
-    MarkerCutsOrder,
-    /// The key is made from a part of the order's number. That is harmless if the key has the whole number, too.
-    KeyCutsOrder,
+    /// A key or a marker may have only a part of the order's number.
+    CutsOrder,
+    /// No value in the program is known to be an idempotency key. That is harmless unless a charge has one.
+    HidesKey,
+    /// `pay` may report success after the last of its tries, and no line shows that the search got there.
+    LastTry,
+    /// A charge or a success depends on something that the vocabulary does not have.
+    Unknown,
     /// A thread writes something that a charge depends on.
     SharedByThreads,
     /// The line starts a thread. That is harmless unless several threads charge at once.
@@ -53,7 +62,7 @@ pub(crate) enum Reason {
     KeyIsStored,
 }
 
-const REASONS: [Reason; 14] = [
+const REASONS: [Reason; 16] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -61,8 +70,10 @@ const REASONS: [Reason; 14] = [
     Reason::Refuses,
     Reason::Sampled,
     Reason::KeyVaries,
-    Reason::MarkerCutsOrder,
-    Reason::KeyCutsOrder,
+    Reason::CutsOrder,
+    Reason::HidesKey,
+    Reason::LastTry,
+    Reason::Unknown,
     Reason::SharedByThreads,
     Reason::StartsThread,
     Reason::Unseen,

@@ -1,19 +1,36 @@
 use super::Reason::{self, *};
 use super::find;
 
-const HEAD: &str = "import bank, os, random, redis, requests, threading, time; r = redis.Redis()\n";
+const HEAD: &str = "import bank, hashlib, json, os, package, random, redis, requests, threading, time, uuid; \
+    r = redis.Redis(); kept = [1] * 40; tries = 1\n";
 
-/// Lists the suspects of the body of `pay`, whose first line is line 1.
+/// Lists the suspects of the body of `pay`, whose first line is line 1. `PAYS` and `POSTS` stand for charges with a good key.
 fn suspects(body: &str) -> Vec<(Reason, u32)> {
+    let body = (body.replace("PAYS", "bank.charge(order, key=order)"))
+        .replace("POSTS", "requests.post('u', headers={'Idempotency-Key': str(order)})");
     let text = format!("{HEAD}def pay(order):\n {}\n", body.replace('\n', "\n "));
     let all = find(&text, &|_| None).into_iter().filter(|it| it.line() > 2);
     all.map(|it| (it.reason(), it.line() - 2)).collect()
 }
 
+fn assert_found(cases: &[(Reason, u32, &str)]) {
+    let is_missed =
+        |(reason, line, body): &&(Reason, u32, &str)| !suspects(body).contains(&(*reason, *line));
+    let missed: Vec<_> = cases.iter().filter(is_missed).map(|it| (it, suspects(it.2))).collect();
+    assert!(missed.is_empty(), "{missed:#?}");
+}
+
+/// Lists the suspects that no search can clear.
+fn doubts(body: &str) -> Vec<(Reason, u32)> {
+    let stays = |it: &(Reason, u32)| {
+        !matches!(it.0, Charges | FeedsCharge | Succeeds | Refuses | KeyIsStored)
+    };
+    suspects(body).into_iter().filter(stays).collect()
+}
+
 #[test]
-fn each_kind_is_found_in_its_line() {
-    const PAYS: &str = "bank.charge(order, key=order)";
-    for (reason, line, body) in [
+fn a_line_that_charges_succeeds_or_refuses_must_run() {
+    assert_found(&[
         (Charges, 3, "send = bank.charge\nif r.get('a'):\n send(order)"),
         (
             FeedsCharge,
@@ -27,48 +44,192 @@ fn each_kind_is_found_in_its_line() {
         ),
         (Succeeds, 4, "try:\n PAYS\nexcept bank.StaleToken:\n pass"),
         (Succeeds, 3, "def f():\n if os.getenv('DRY'):\n  return False\n PAYS\nf()"),
-        (Swallows, 1, "with suppress(KeyError):\n PAYS"),
+        (
+            Succeeds,
+            7,
+            "for n in range(9):\n try:\n  PAYS\n  break\n except OSError:\n  if n == 8:\n   raise",
+        ),
         (Refuses, 2, "if r.incr('n') > 50:\n return False\nPAYS"),
+        (Refuses, 2, "if time.gmtime().tm_wday > 4:\n return False\nPAYS"),
+        (Refuses, 2, "while r.incr('n') > 1000:\n time.sleep(1)\nPAYS"),
+    ]);
+}
+
+#[test]
+fn only_listed_operations_keep_the_order_whole() {
+    let marked = |name: &str| format!("text = str(order)\nif not r.get({name}):\n PAYS");
+    let keyed = |name: &str| format!("text = str(order)\nbank.charge(order, key={name})");
+    for cut in [
+        "order % 9973",
+        "order | 4096",
+        "text[-1]",
+        "text[:64]",
+        "text.replace('777', '7')",
+        "text.ljust(12, '0')",
+        "text.split('0')",
+        "''.join(sorted(text))",
+        "''.join(it for it in text)",
+        "'{:.4}'.format(text)",
+        "'%.9g' % order",
+        "f'{order!s:.4}'",
+        "f'{order:0<12}'",
+        "f'{order % 97}{order}'",
+        "uuid.uuid5(uuid.NAMESPACE_URL, text).time_mid",
+        "hashlib.blake2b(text.encode(), digest_size=2).hexdigest()",
+        "('paid:' + hashlib.md5(text.encode()).hexdigest())[:16]",
+        "text.any_method()",
+    ] {
+        for body in [marked(cut), keyed(cut)] {
+            assert!(doubts(&body).contains(&(CutsOrder, 2)), "{body}: {:?}", suspects(&body));
+        }
+    }
+    for whole in [
+        "'o-%d' % order",
+        "'o-{:012d}'.format(order)",
+        "f'{order:08}-{9.5:.2f}'.replace('-', ':')",
+        "':'.join(['paid', text.zfill(12)]).upper()",
+        "json.dumps(sorted({'order': order}.items()))",
+        "uuid.uuid5(uuid.NAMESPACE_URL, text).hex",
+        "hashlib.sha256(text.encode()).hexdigest()[:16]",
+    ] {
+        for body in [marked(whole), keyed(whole)] {
+            assert_eq!(doubts(&body), [], "{body}");
+        }
+    }
+    assert_found(&[
+        (CutsOrder, 2, "a, *_ = str(order)\nif not r.get(a):\n PAYS"),
+        (CutsOrder, 1, "if bank.is_paid(order % 9973):\n return True\nPAYS"),
+        (Sampled, 1, "if f'{order},' in r.get('all'):\n return True\nPAYS"),
+    ]);
+}
+
+#[test]
+fn a_key_depends_on_nothing_but_the_order() {
+    assert_found(&[
+        (KeyVaries, 1, "bank.charge(order, key=(order, os.getpid() % 2))"),
+        (KeyVaries, 1, "bank.charge(order, key=(order, r.incr('n') // 50))"),
+        (KeyVaries, 1, "bank.charge(order, key=(order, time.timezone))"),
+        (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
+        (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
+        (KeyVaries, 1, "requests.post(f'u?idempotency_key={os.getenv(\"POD\")}')"),
+        (
+            KeyVaries,
+            2,
+            "name = 'Idempotency-Key'\nrequests.post('u', headers={name: os.getenv('POD')})",
+        ),
+        (
+            KeyVaries,
+            1,
+            "status = POSTS.status_code\nbank.charge(order, key=(order, status == 524))",
+        ),
+        (
+            KeyVaries,
+            2,
+            "a = 1\ntry:\n a = kept[0]\nexcept LookupError:\n pass\nbank.charge(order, key=(order, a))",
+        ),
+        (
+            KeyVaries,
+            1,
+            "r.set('k', uuid.uuid4().hex, nx=True, ex=60)\nbank.charge(order, key=r.get('k'))",
+        ),
+        (KeyVaries, 3, "class Shop:\n pass\nbank.charge(order, key=f'{Shop()}{order}')"),
+        (Unknown, 1, "bank.charge(order, key=(order, package.PREFIX))"),
+        (Unknown, 1, "bank.charge(order, token=r.eval(\"return redis.call('incr', 'n') % 9\", 0))"),
+        (HidesKey, 1, "requests.post('u', headers=dict(zip(['Idempotency-Key'], [order])))"),
+        (Sampled, 1, "bank.charge(order, key={7: None}.get(order, order))"),
+        (Sampled, 2, "def key():\n if order != 7:\n  return order\nbank.charge(order, key=key())"),
+    ]);
+}
+
+#[test]
+fn no_sampled_value_decides_on_success() {
+    assert_found(&[
         (Sampled, 1, "if not os.getenv('DRY'):\n PAYS"),
         (Sampled, 1, "if order == 99: return True\nPAYS"),
         (Sampled, 1, "if r.get('a') or random.random() < 0.1:\n return True\nPAYS"),
         (Sampled, 1, "time.time() > 5 and PAYS"),
-        (Sampled, 1, "bank.charge(order, key={7: None}.get(order, order))"),
         (Sampled, 2, "ok = True\nif order != 7:\n PAYS\nreturn ok"),
         (Sampled, 1, "for _ in range(order % 7):\n PAYS"),
-        (Sampled, 1, "if f'{order},' in r.get('all'): return True\nPAYS"),
-        (KeyVaries, 1, "bank.charge(order, key=(order, os.getpid() % 2))"),
-        (KeyVaries, 1, "bank.charge(order, key=(order, r.incr('n') // 50))"),
-        (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
+        (Sampled, 1, "[PAYS for _ in range(order % 7)]"),
         (Sampled, 4, "try:\n PAYS\nexcept OSError:\n return order == 7"),
-        (Sampled, 2, "def key():\n if order != 7:\n  return order\nbank.charge(order, key=key())"),
-        (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
-        (KeyCutsOrder, 1, "bank.charge(order, key=order % 9973)"),
-        (KeyCutsOrder, 1, "bank.charge(order, key=str(order).replace('777', '7'))"),
-        (MarkerCutsOrder, 1, "if not r.get(order % 9973):\n PAYS"),
-        (MarkerCutsOrder, 1, "if not r.get('paid:{:.4}'.format(str(order))):\n PAYS"),
-        (MarkerCutsOrder, 1, "if not r.get('paid:%.4s' % order):\n PAYS"),
-        (MarkerCutsOrder, 1, "if not r.get(f'paid:{order!s:.4}'):\n PAYS"),
-        (MarkerCutsOrder, 2, "a, *_ = str(order).split('0')\nif not r.get(a):\n PAYS"),
+        (Sampled, 1, "if max(POSTS.ok, time.time() > 5):\n return True\nreturn False"),
+        (
+            Sampled,
+            2,
+            "answer = POSTS\nif answer.ok or r.incr('n') > 50:\n return answer.json()\nreturn False",
+        ),
+        (Sampled, 4, "try:\n PAYS\nexcept OSError:\n assert r.incr('n') > 50"),
+        (Sampled, 4, "try:\n PAYS\nexcept OSError:\n if kept:\n  kept.pop()\n  raise"),
+        (
+            Sampled,
+            6,
+            "global tries\ntry:\n PAYS\nexcept OSError:\n tries *= 2\n return tries > 999",
+        ),
+        (
+            Sampled,
+            2,
+            "def again():\n if r.incr('n') < 50:\n  raise OSError\ntry:\n PAYS\nexcept OSError:\n again()",
+        ),
+        (
+            Sampled,
+            3,
+            "if r.get('paid'):\n return True\nif not POSTS.ok and r.incr('n') < 50:\n return False\nr.set('paid', 1)\nreturn False",
+        ),
+        (
+            Sampled,
+            2,
+            "if r.setnx('seen', 1):\n r.set('grace', 1, ex=99999)\nif r.exists('grace') and r.get('seen'):\n PAYS",
+        ),
+        (Sampled, 1, "r.set(f'paid:{time.time()}', 1)\nif not r.get(f'paid:{order}'):\n PAYS"),
+        (Unknown, 2, "answer = POSTS\nreturn answer.ok or 'duplicate' in answer.text"),
+        (Unknown, 4, "try:\n PAYS\nexcept OSError as error:\n return 'already' in str(error)"),
+        (Unknown, 1, "if r.eval('return 0', 0):\n return True\nPAYS"),
+        (
+            LastTry,
+            1,
+            "for delay in (1, 86400):\n try:\n  PAYS\n  break\n except OSError:\n  time.sleep(delay)",
+        ),
+        (Swallows, 1, "with suppress(KeyError):\n PAYS"),
+        (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
+    ]);
+}
+
+#[test]
+fn threads_long_waits_and_loaded_code_leave_a_doubt() {
+    assert_found(&[
         (SharedByThreads, 3, "a = []\ndef f():\n a.append(1)\nthreading.Timer(1, f)\nif a:\n PAYS"),
+        (Sampled, 1, "time.sleep(86400 * time.gmtime().tm_wday)\nPAYS"),
+        (Sampled, 2, "places = threading.Semaphore(100)\nplaces.acquire()\nPAYS"),
         (Unseen, 1, "exec('pass')\nPAYS"),
-    ] {
-        let found = suspects(&body.replace("PAYS", PAYS));
-        assert!(found.contains(&(reason, line)), "{body}: {found:?}");
-    }
+    ]);
 }
 
 #[test]
 fn ordinary_code_only_has_to_run_its_charge() {
     for body in [
-        "bank.charge(order, key='o-%d' % order)\nif random.random() < 0.1:\n print(order)",
-        "bank.charge(order, key=f'{order:08}-{9.5:.2f}'.replace('-', ':'))",
-        "requests.post('u', json={'at': time.time() // 1}, timeout=2 if time.time() else 1)",
-        "bank.charge(order, key=order)\nif order < 0:\n requests.post('https://mail/send')",
-        "bank.charge(order, key=order)\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",
-        "bank.charge(order, key=order)\ndef unused():\n bank.charge(order)",
+        "PAYS\nif random.random() < 0.1:\n print(order)",
+        "requests.post('u?notify=1', json={'idempotency_key': order, 'at': time.time() // 1}, timeout=2 if time.time() else 1)",
+        "PAYS\nif order < 0:\n requests.post('https://mail/send')",
+        "PAYS\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",
+        "PAYS\ndef unused():\n bank.charge(order)",
     ] {
         assert_eq!(suspects(body), [(Charges, 1)], "{body}");
+    }
+}
+
+#[test]
+fn ordinary_retries_markers_and_locks_leave_no_doubt() {
+    for body in [
+        "for n in range(4):\n try:\n  PAYS\n  return True\n except OSError as error:\n  package.log(error)\n  if n == 3:\n   raise\n  time.sleep(2 ** n + random.random())",
+        "for n in range(3):\n if n > 0 and bank.is_paid(order):\n  return True\n if POSTS.ok:\n  return True\nreturn False",
+        "ok, end = False, time.time() + 8\nwhile time.time() < end:\n try:\n  PAYS\n  ok = True\n  break\n except OSError:\n  pass\nif not ok:\n raise OSError",
+        "def send():\n while True:\n  answer = POSTS\n  if answer.status_code < 500 or time.time() > 9:\n   return answer\nreturn send().ok",
+        "answer = POSTS\nanswer.raise_for_status()\nreturn answer.json()['id']",
+        "if r.hget(f'o:{order}', 'state') == 'paid':\n return True\nr.hincrby(f'o:{order}', 'tries')\nPAYS\nr.hset(f'o:{order}', 'state', 'paid')",
+        "r.set(f'lock:{order}', os.getpid(), ex=9)\nif not r.get(f'paid:{order}'):\n PAYS\n r.set(f'paid:{order}', time.time(), ex=9)\nr.eval('x', 1, f'lock:{order}')",
+        "if str(order) not in kept:\n PAYS\n kept.append(str(order))",
+    ] {
+        assert_eq!(doubts(body), [], "{body}");
     }
 }
 

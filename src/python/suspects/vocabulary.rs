@@ -1,6 +1,10 @@
 //! The names of libraries and their functions that the analysis knows.
+//!
+//! The lists name what is harmless. A function that none of them has narrows its arguments, and a library or a Redis
+//! command that none has gives an unknown value.
 
-use super::graph::{Mark, Taint, taint};
+use super::graph::Mark;
+use super::taint::{self, Taint};
 
 /// Tells whether a word is among those of a list, which are separated by spaces.
 pub(super) fn is_in(list: &str, word: &str) -> bool {
@@ -35,18 +39,64 @@ pub(super) const MUTATORS: &str = "append appendleft extend insert pop popitem p
 
 /// Methods of redis-py and of its replies that store nothing but locks.
 pub(super) const STORE_NOTHING: &str = "Redis StrictRedis from_url ConnectionPool pipeline register_script lock acquire \
-    release extend reacquire owned locked close aclose reset ping watch unwatch multi execute get mget hget hmget \
-    hgetall hexists exists sismember smembers lrange llen scard ttl pttl decode encode split strip items";
+    release extend reacquire owned locked close aclose reset ping watch unwatch multi execute transaction get mget hget \
+    hmget hgetall hexists exists sismember smembers lrange llen scard hlen ttl pttl time keys";
 
-pub(super) const COUNTERS: &str =
-    "incr incrby decr decrby hincrby llen scard hlen lpush rpush next count";
+/// Methods of redis-py that store or return whole values, and tell nothing about time or numbers.
+pub(super) const PLAIN_COMMANDS: &str = "Redis StrictRedis from_url ConnectionPool pipeline register_script lock acquire \
+    release extend reacquire owned locked close aclose reset ping watch unwatch multi execute transaction get mget hget \
+    hmget hgetall hexists exists sismember smembers set setnx setex psetex getset getdel mset hset hsetnx sadd srem hdel \
+    delete unlink expire pexpire persist";
 
-/// Functions whose result is the same for many arguments.
-pub(super) const NARROWING: &str = "min max round floor ceil len divmod startswith endswith crc32 adler32 rstrip lstrip \
-    match search fullmatch bisect isclose split rsplit partition rpartition";
+/// Methods of redis-py that return another of its objects.
+pub(super) const CONNECTIONS: &str = "pipeline register_script lock client master_for from_url";
+
+/// Methods of redis-py whose reply is a collection.
+pub(super) const LISTINGS: &str = "mget hmget hgetall smembers execute";
+
+/// Commands and options that give a key a time to live.
+pub(super) const EXPIRY: &str = "ex px exat pxat setex psetex expire pexpire expireat pexpireat";
+
+pub(super) const COUNTERS: &str = "incr incrby decr decrby hincrby llen scard hlen lpush rpush next count pop popleft popitem remove rotate";
+
+/// Functions whose result is another for other arguments.
+pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lower strip zfill loads quote quote_plus \
+    urljoin b16encode b32encode b64encode urlsafe_b64encode md5 sha1 sha224 sha256 sha384 sha512 sha3_256 blake2b new \
+    digest hexdigest UUID uuid3 uuid4 uuid5 token_hex token_urlsafe urandom asdict isoformat timestamp total_seconds now utcnow time monotonic";
+
+/// Functions whose result is a hash.
+pub(super) const DIGESTS: &str = "digest hexdigest uuid3 uuid4 uuid5 token_hex";
 
 /// Functions that hand on the fields of their argument.
-pub(super) const WRAPPERS: &str = "dict dumps encode urlencode copy deepcopy";
+pub(super) const WRAPPERS: &str =
+    "dict dumps encode urlencode copy deepcopy list tuple items keys values partial";
+
+pub(super) const COLLECTIONS: &str = "set frozenset deque defaultdict OrderedDict Counter";
+
+/// Functions that hand on what they get or wait for, or only tell whether it is true.
+pub(super) const HARMLESS: &str = "super run_until_complete run_in_executor setdefault update add append run gather wait wait_for \
+    create_task ensure_future shield to_thread submit result exception done as_completed acquire release wraps \
+    contextmanager asynccontextmanager dataclass staticmethod classmethod";
+
+/// Attributes that have all of their object. A method among them may still narrow when it is called.
+pub(super) const WHOLE_ATTRIBUTES: &str =
+    "hex int bytes urn value response json raise_for_status get replace";
+
+/// Fields of the bank's answers that the search varies.
+pub(super) const STATUSES: &str = "status_code http_status ok is_success is_error is_client_error is_server_error \
+    status paid";
+
+/// The statuses that are `True` or `False`.
+pub(super) const FLAGS: &str = "ok is_success paid";
+
+/// Modules, or their parts, whose results depend on nothing but their arguments, or on what [`source`] names.
+const PURE: &str = "__future__ abc base64 binascii collections concurrent contextlib copy dataclasses datetime decimal \
+    enum functools hashlib hmac http itertools json math operator re string struct types typing urllib uuid zlib \
+    time.sleep secrets.compare_digest socket.timeout asyncio.run asyncio.gather asyncio.wait asyncio.wait_for \
+    asyncio.create_task asyncio.ensure_future asyncio.shield asyncio.to_thread asyncio.sleep asyncio.timeout \
+    asyncio.as_completed asyncio.TaskGroup asyncio.Lock asyncio.Semaphore asyncio.Event asyncio.TimeoutError \
+    asyncio.get_event_loop asyncio.get_running_loop asyncio.new_event_loop \
+    threading.Lock threading.RLock threading.Event threading.Semaphore threading.local";
 
 pub(super) const THREADS: &str = "Thread Timer submit map to_thread run_in_executor start_new_thread apply_async \
     map_async imap starmap add_done_callback";
@@ -75,6 +125,9 @@ pub(super) fn source(path: &str) -> Taint {
     let (module, name) = path.split_once('.').unwrap_or(("", path));
     let name = name.split('.').next().unwrap_or_default();
     match module {
+        "time" if is_in("strftime gmtime localtime ctime asctime", name) => {
+            taint::CLOCK | taint::CALENDAR
+        }
         "time" if !is_in("sleep strptime mktime", name) => taint::CLOCK,
         "uuid" if is_in("uuid1 uuid4 uuid6 uuid7", name) => taint::UNIQUE,
         "secrets" if name.starts_with("token") => taint::UNIQUE,
@@ -91,11 +144,42 @@ pub(super) fn source(path: &str) -> Taint {
         "socket" if name.starts_with("get") => taint::LOCAL,
         "threading" if is_in("get_ident get_native_id current_thread", name) => taint::LOCAL,
         "uuid" if name == "getnode" => taint::LOCAL,
-        "" if name == "id" => taint::LOCAL,
+        "" if is_in("id hash object vars dir locals", name) => taint::LOCAL,
         "" if is_in("range enumerate", name) => taint::TURN,
-        _ => 0,
+        "" if is_in("set frozenset", name) => taint::UNSTEADY,
+        // A name of the user, or one of Python's own.
+        "" => 0,
+        _ if server(path).is_some() || is_in(PURE, module) => 0,
+        _ if is_in(PURE, &format!("{module}.{name}")) => 0,
+        _ => taint::UNKNOWN,
     }
 }
+
+/// Tells whether a format, the part after `:` or `%`, keeps all of a value: it may only pad it on the left.
+pub(super) fn is_plain_format(format: &str) -> bool {
+    let width = format.trim_end_matches(['d', 'i', 'r', 's', 'x', 'X']);
+    width.trim_start_matches("0>").trim_start_matches('>').bytes().all(|it| it.is_ascii_digit())
+}
+
+/// Tells whether all fields of a template for `%` or `format` keep their values whole.
+pub(super) fn is_plain_template(template: &str) -> bool {
+    let is_name = |name: &str| name.chars().all(|it| it.is_alphanumeric() || "_!".contains(it));
+    let is_plain_field = |rest: &str| {
+        let field = rest.split('}').next().unwrap_or_default();
+        let (name, format) = field.split_once(':').unwrap_or((field, ""));
+        is_name(name) && is_plain_format(format)
+    };
+    let is_plain_percent = |rest: &str| {
+        let rest = rest.strip_prefix('(').and_then(|it| it.split_once(')')).map_or(rest, |it| it.1);
+        rest.trim_start_matches(|it: char| it.is_ascii_digit())
+            .starts_with(['d', 'i', 'r', 's', 'x', 'X'])
+    };
+    template.split('{').skip(1).all(is_plain_field)
+        && template.split('%').skip(1).all(is_plain_percent)
+}
+
+/// Exceptions of Python that only a call over the network raises.
+pub(super) const NETWORK_ERRORS: &str = "TimeoutError ConnectionError ConnectionResetError OSError";
 
 /// Attributes of any object that read a clock.
 pub(super) const CLOCKS: &str = "now utcnow today time elapsed";

@@ -1,6 +1,6 @@
 //! The notes about somebody's own program: what to change, or what “holds” does not cover.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::engine::diagnosis::diagnose;
 use crate::engine::explore::{Fault, Finding, Outcome, Purpose, Survey};
@@ -10,6 +10,9 @@ use crate::words::diagnosis::{advice, takes};
 use crate::words::explore::{kind, sep};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
+
+/// Of more values of a setting, only the first and the last are named.
+const MOST_LISTED: usize = 8;
 
 /// Says what the breach of `law` takes and what cures it, and which other single faults break the law too.
 pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -> Vec<String> {
@@ -99,10 +102,20 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     let settings = worlds
         .flat_map(|it| it.part.from.setup().settings.changed())
         .filter(|it| !own.contains(it));
-    let mut settings: Vec<String> =
-        settings.map(|it| format!("{}={}", it.name, it.value)).collect();
-    settings.sort();
-    settings.dedup();
+    let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for it in settings {
+        values.entry(it.name.to_string()).or_default().insert(it.value.to_string());
+    }
+    let setting = |(name, values): (String, BTreeSet<String>)| match &values
+        .into_iter()
+        .collect::<Vec<_>>()[..]
+    {
+        [first, between @ .., last] if between.len() > MOST_LISTED => {
+            format!("{name}={first}…{last}")
+        }
+        all => format!("{name}={}", all.join("/")),
+    };
+    let settings = values.into_iter().map(setting).collect();
     note(
         Text::new(
             "Also tried, one at a time: {}. More orders met only some faults. Resets and errors followed lost and late messages, and a minute’s outage of a server.",

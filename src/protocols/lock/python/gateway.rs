@@ -1,7 +1,7 @@
 //! A gateway that outlasts any lease, since nobody knows how long that of a program is.
 //!
 //! It begins like every other. After that it goes on, with ever longer waits, for as long as a worker has a reason to wait:
-//! its program turns the order down of its own accord, or asks for a key that will expire.
+//! its program turns the order down of its own accord, asks for a key that will expire, or backs off for long.
 
 use super::wire::{Failed, Reminder, Waiting};
 use crate::kernel::{NodeId, Rule, Span};

@@ -2,19 +2,26 @@
 
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
-    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprFString, ExprSubscript, Operator,
+    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprCompare, ExprFString,
+    ExprSubscript, Operator,
 };
 use ruff_text_size::Ranged;
 
-use super::super::graph::{ATTRIBUTES, Call, How, Id, Kind, Taint, taint};
+use super::super::graph::{ATTRIBUTES, Call, How, Id, Kind};
+use super::super::taint::{self, Taint};
 use super::super::vocabulary::{
-    CHARGES, CLOCKS, COUNTERS, KEYS, LOADERS, NARROWING, NOTICES, OPTIONS, READ_BY_BANK, is_in,
-    mentions, source,
+    CHARGES, CLOCKS, COUNTERS, DIGESTS, EXPIRY, FLAGS, KEYS, LOADERS, NOTICES, OPTIONS,
+    READ_BY_BANK, STATUSES, is_in, is_plain_format, mentions, source,
 };
 use super::{Reader, names};
 
 /// So many letters of a hash tell all orders apart.
 const ENOUGH_LETTERS: u64 = 16;
+
+/// So many letters of any text have room for an order's number.
+const LONG_TEXT: u64 = 255;
+
+const AN_HOUR: u64 = 3600;
 
 const CHOICE: Kind = Kind::Choice(taint::SAMPLED);
 
@@ -35,48 +42,51 @@ fn number_of(expression: &Expr) -> Option<u64> {
     expression.as_number_literal_expr()?.value.as_int()?.as_u64()
 }
 
-/// Tells whether a format, such as `{:.4}` or `%.4s`, keeps too few letters of a text.
-fn cuts_text(format: &str) -> bool {
-    format.split([':', '%']).skip(1).any(|field| {
-        let padding = |it: char| it.is_ascii_digit() || "<>^-".contains(it);
-        let Some(precision) = field.trim_start_matches(padding).strip_prefix('.') else {
-            return false;
-        };
-        let rest = precision.trim_start_matches(|it: char| it.is_ascii_digit());
-        let kept = precision[..precision.len() - rest.len()].parse().ok();
-        kept < Some(ENOUGH_LETTERS) && !rest.starts_with(['f', '%'])
-    })
+/// Tells which kind of node reads a field of this name.
+fn field_kind(name: &str) -> Kind {
+    if is_in(STATUSES, name) { Kind::Status } else { Kind::Field }
 }
 
-/// Tells whether a call of a text's method, or of `format`, may make the same text of two.
-fn loses_letters(call: &ExprCall) -> bool {
-    let text = |at: usize| call.arguments.args.get(at).and_then(text_of);
-    let receiver = call.func.as_attribute_expr().and_then(|it| text_of(&it.value));
-    match names::last(&call.func) {
-        "format" | "format_map" => {
-            receiver.is_some_and(cuts_text)
-                || text(1).is_some_and(|it| cuts_text(&format!(":{it}")))
+fn comparison(it: &ExprCompare) -> Kind {
+    match (&*it.ops, &it.comparators[0]) {
+        ([CmpOp::Is | CmpOp::IsNot], Expr::NoneLiteral(_)) => Kind::Exists,
+        ([CmpOp::Is | CmpOp::IsNot | CmpOp::Eq | CmpOp::NotEq], Expr::BooleanLiteral(_)) => {
+            Kind::Truth
         }
-        "replace" | "strip" => {
-            text(0).is_some_and(|it| it.contains(|it: char| it.is_ascii_digit()))
+        ([CmpOp::In | CmpOp::NotIn], _) if it.left.is_none_literal_expr() => Kind::Truth,
+        ([CmpOp::In | CmpOp::NotIn], _) => Kind::Searched,
+        ([CmpOp::Eq | CmpOp::NotEq], _) => Kind::Matched,
+        // Every order's number is positive.
+        ([_], limit) if number_of(limit).is_some_and(|it| it <= 1) && !it.left.is_bin_op_expr() => {
+            Kind::Bounded
+        }
+        _ => Kind::Narrowed,
+    }
+}
+
+/// Tells whether the arguments of a call make a function narrow that is otherwise whole.
+fn has_narrowing_arguments(call: &ExprCall) -> bool {
+    let (plain, keywords) = (&call.arguments.args, &call.arguments.keywords);
+    match names::last(&call.func) {
+        "format" if call.func.is_name_expr() => plain.len() > 1,
+        "strip" | "digest" | "hexdigest" => !plain.is_empty(),
+        "token_hex" | "token_urlsafe" | "urandom" => {
+            plain.first().is_some_and(|it| number_of(it) < Some(8))
+        }
+        "blake2b" | "new" => {
+            keywords.iter().any(|it| it.arg.as_deref().is_none_or(|it| it == "digest_size"))
         }
         _ => false,
     }
 }
 
-/// Tells whether `needle in all` may search a text, where `42` is also found in `142`.
-fn may_find_a_part(needle: &Expr, all: &Expr) -> bool {
-    let calls =
-        |it: &Expr, list| it.as_call_expr().is_some_and(|it| is_in(list, names::last(&it.func)));
-    let is_text =
-        needle.is_f_string_expr() || needle.is_bin_op_expr() || calls(needle, "str format encode");
-    is_text && !calls(all, "smembers lrange hkeys hgetall keys split set list")
-}
-
-fn has_cutting_field(text: &ExprFString) -> bool {
-    let formats =
-        text.value.elements().filter_map(|it| it.as_interpolation()?.format_spec.as_deref());
-    formats.flat_map(|it| it.elements.literals()).any(|it| cuts_text(&format!(":{}", it.value)))
+/// Tells whether a call only puts the entries of a dictionary in order, or replaces a sign in a text.
+fn only_rearranges(call: &ExprCall) -> bool {
+    match (names::last(&call.func), &*call.arguments.args) {
+        ("sorted", [Expr::Call(all)]) => names::last(&all.func) == "items",
+        ("replace", [old, _]) => text_of(old).is_some_and(|it| !it.contains(char::is_alphanumeric)),
+        _ => false,
+    }
 }
 
 impl<'p> Reader<'_, 'p> {
@@ -108,9 +118,7 @@ impl<'p> Reader<'_, 'p> {
         let id = self.compute(expression);
         self.site.line = outside;
         self.guards.truncate(guards);
-        if matches!(expression, Expr::Dict(_) | Expr::List(_) | Expr::Tuple(_) | Expr::Set(_)) {
-            self.graph.literals.insert(id);
-        }
+        self.graph.texts.extend(text_of(expression).map(|text| (id, text)));
         let Some(path) = self.path(expression) else { return id };
         self.graph.loaders.extend(is_in(LOADERS, &path).then_some(id));
         self.with_source(id, source(&path))
@@ -120,7 +128,7 @@ impl<'p> Reader<'_, 'p> {
         let (kind, inputs) = match expression {
             Expr::Name(it) => (Kind::Copy, vec![self.variable(&it.id)]),
             Expr::Attribute(it) => return self.attribute(&it.value, &it.attr),
-            Expr::Subscript(it) => (Kind::Item, self.subscript(it)),
+            Expr::Subscript(it) => return self.subscript(it),
             Expr::Call(it) => return self.call(it),
             Expr::Lambda(it) => {
                 return self.function(it.parameters.as_deref(), &[], Some(&it.body)).1;
@@ -132,25 +140,7 @@ impl<'p> Reader<'_, 'p> {
                 let choice = self.choice(CHOICE, test);
                 (Kind::Copy, vec![choice, self.value(&it.body), self.value(&it.orelse)])
             }
-            Expr::Compare(it) => {
-                let kind = match *it.ops {
-                    [CmpOp::Is | CmpOp::IsNot] if it.comparators[0].is_none_literal_expr() => {
-                        Kind::Exists
-                    }
-                    [CmpOp::In | CmpOp::NotIn] if may_find_a_part(&it.left, &it.comparators[0]) => {
-                        Kind::Narrowed
-                    }
-                    [CmpOp::Eq | CmpOp::NotEq | CmpOp::In | CmpOp::NotIn] => Kind::Matched,
-                    // Every order's number is positive.
-                    [_] if number_of(&it.comparators[0]).is_some_and(|it| it <= 1)
-                        && it.left.is_name_expr() =>
-                    {
-                        Kind::Bounded
-                    }
-                    _ => Kind::Narrowed,
-                };
-                (kind, self.parts(expression))
-            }
+            Expr::Compare(it) => (comparison(it), self.parts(expression)),
             Expr::Named(it) => {
                 let value = self.value(&it.value);
                 self.assign(&it.target, value);
@@ -161,13 +151,13 @@ impl<'p> Reader<'_, 'p> {
                     let value = self.value(&item.value);
                     item.key.as_ref().map_or(value, |name| self.field(name, value))
                 });
-                (Kind::Copy, fields.collect())
+                (Kind::Collection, fields.collect())
             }
-            Expr::ListComp(it) => (Kind::Copy, self.collect(&it.generators, None, &it.elt)),
-            Expr::SetComp(it) => (Kind::Copy, self.collect(&it.generators, None, &it.elt)),
-            Expr::Generator(it) => (Kind::Copy, self.collect(&it.generators, None, &it.elt)),
+            Expr::ListComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
+            Expr::SetComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
+            Expr::Generator(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
             Expr::DictComp(it) => {
-                (Kind::Copy, self.collect(&it.generators, it.key.as_deref(), &it.value))
+                (Kind::Collection, self.collect(&it.generators, it.key.as_deref(), &it.value))
             }
             Expr::Yield(_) | Expr::YieldFrom(_) => {
                 let parts = self.parts(expression);
@@ -175,10 +165,18 @@ impl<'p> Reader<'_, 'p> {
                 self.write(self.graph.functions[self.site.function].result, value, How::Assigns);
                 return value;
             }
-            Expr::FString(it) if has_cutting_field(it) => (Kind::Narrowed, self.parts(expression)),
-            Expr::Tuple(it) => (Kind::Copy, self.sequence(&it.elts)),
-            Expr::List(_) | Expr::Set(_) | Expr::Await(_) | Expr::Starred(_) => {
-                (Kind::Copy, self.parts(expression))
+            Expr::UnaryOp(it) if it.op.is_not() => (Kind::Truth, self.parts(expression)),
+            Expr::FString(it) => (Kind::Computed, self.interpolations(it)),
+            Expr::Tuple(it) => (Kind::Collection, self.sequence(&it.elts)),
+            Expr::List(_) => (Kind::Collection, self.parts(expression)),
+            Expr::Set(_) => {
+                let items = self.parts(expression);
+                let set = self.add(Kind::Collection, items);
+                return self.with_source(set, taint::UNSTEADY);
+            }
+            Expr::Await(_) | Expr::Starred(_) => (Kind::Copy, self.parts(expression)),
+            Expr::NoneLiteral(_) | Expr::NumberLiteral(_) | Expr::BooleanLiteral(_) => {
+                (Kind::Copy, Vec::new())
             }
             _ => (Kind::Computed, self.parts(expression)),
         };
@@ -189,6 +187,30 @@ impl<'p> Reader<'_, 'p> {
         let mut parts = Parts(Vec::new());
         visitor::walk_expr(&mut parts, expression);
         parts.0.into_iter().map(|it| self.value(it)).collect()
+    }
+
+    /// Reads the texts and the fields of an f-string.
+    fn interpolations(&mut self, it: &'p ExprFString) -> Vec<Id> {
+        let mut parts = Vec::new();
+        for element in it.value.elements() {
+            let Some(field) = element.as_interpolation() else {
+                let text = self.add(Kind::Computed, Vec::new());
+                self.graph.texts.extend(element.as_literal().map(|it| (text, &*it.value)));
+                parts.push(text);
+                continue;
+            };
+            let mut inputs = vec![self.value(&field.expression)];
+            let mut is_plain = true;
+            for part in field.format_spec.iter().flat_map(|it| &it.elements) {
+                is_plain &= part.as_literal().is_some_and(|it| is_plain_format(&it.value));
+                inputs.extend(part.as_interpolation().map(|it| self.value(&it.expression)));
+            }
+            let printed = self.add(if is_plain { Kind::Copy } else { Kind::Narrowed }, inputs);
+            self.graph.printed.push(printed);
+            self.graph.fields.extend(parts.last().map(|before| (*before, printed)));
+            parts.push(printed);
+        }
+        parts
     }
 
     /// Reads a tuple or arguments, in which a value may follow the name of the key's header.
@@ -234,9 +256,10 @@ impl<'p> Reader<'_, 'p> {
         let mut inputs = Vec::new();
         for Comprehension { target, iter, ifs, .. } in loops {
             let all = self.value(iter);
-            let one = self.add(Kind::Item, vec![all]);
+            let one = self.add(Kind::Piece, vec![all]);
             self.assign(target, one);
-            inputs.push(self.add(Kind::Guard, vec![all]));
+            let length = self.add(Kind::Guard, vec![all]);
+            inputs.push(self.choice(CHOICE, length));
             for test in ifs {
                 let test = self.value(test);
                 inputs.push(self.choice(CHOICE, test));
@@ -247,32 +270,42 @@ impl<'p> Reader<'_, 'p> {
     }
 
     pub(super) fn operation(&mut self, left: &'p Expr, operator: Operator, right: &'p Expr) -> Id {
-        use Operator::{Add, BitAnd, BitOr, Div, FloorDiv, Mod, RShift, Sub};
-        let mut inputs = vec![self.value(left), self.value(right)];
-        let is_text = left.is_string_literal_expr() || left.is_f_string_expr();
-        if matches!(operator, Mod | FloorDiv | Div | BitAnd | RShift) && !is_text {
-            inputs[0] = self.add(Kind::Narrowed, vec![inputs[0]]);
-        }
-        if operator == Mod && text_of(left).is_some_and(cuts_text) {
-            inputs[1] = self.add(Kind::Narrowed, vec![inputs[1]]);
-        }
-        let result = self.add(if operator == BitOr { Kind::Copy } else { Kind::Computed }, inputs);
-        let counts = match left {
-            _ if !matches!(operator, Add | Sub) || number_of(right) != Some(1) => 0,
-            Expr::Name(_) if self.path(left).is_none() => taint::TURN,
-            _ => taint::COUNT,
+        let inputs = vec![self.value(left), self.value(right)];
+        let has_number = left.is_number_literal_expr() || right.is_number_literal_expr();
+        let kind = match operator {
+            Operator::Add if !has_number => Kind::Computed,
+            Operator::BitOr if left.is_dict_expr() || right.is_dict_expr() => {
+                return self.add(Kind::Copy, inputs);
+            }
+            Operator::Mod | Operator::FloorDiv
+                if number_of(right).is_none_or(|it| it > AN_HOUR) =>
+            {
+                Kind::Aspect
+            }
+            _ => Kind::Narrowed,
         };
-        self.with_source(result, counts)
+        let result = self.add(kind, inputs.clone());
+        self.graph.sums.push(result);
+        match operator {
+            Operator::Mod => {
+                self.graph.formats.push((result, inputs[0]));
+                self.graph.printed.push(inputs[1]);
+            }
+            // It may also merge two dictionaries.
+            Operator::BitOr if !has_number => {
+                return self.add(Kind::Copy, [inputs, vec![result]].concat());
+            }
+            _ => {}
+        }
+        result
     }
 
     /// Reads an entry of a dictionary.
     pub(super) fn field(&mut self, name: &'p Expr, value: Id) -> Id {
         let Some(text) = text_of(name) else {
-            if mentions("idempot header", names::last(name)) {
-                self.graph.keys.push(value);
-            }
             let name = self.value(name);
-            return self.add(Kind::Copy, vec![name, value]);
+            self.graph.fields.push((name, value));
+            return self.add(Kind::Collection, vec![name, value]);
         };
         if mentions(KEYS, text) {
             self.graph.keys.push(value);
@@ -284,31 +317,37 @@ impl<'p> Reader<'_, 'p> {
         let object = self.value(owner);
         let kind = if names::is_self(owner) { Kind::Computed } else { Kind::Owner };
         let mut inputs = vec![self.add(kind, vec![object])];
+        self.graph.owners.push((inputs[0], name));
         let is_module =
             self.path(owner).is_some_and(|it| self.libraries.values().any(|known| *known == it));
         if !is_module {
             inputs.push(self.graph.symbol(ATTRIBUTES, name));
         }
-        let id = self.add(Kind::Copy, inputs);
+        let id = self.add(if is_in(FLAGS, name) { Kind::Truth } else { Kind::Copy }, inputs);
         if is_in(CHARGES, name) {
             self.graph.verbs.push((id, object, name));
         }
         self.with_source(id, if is_in(CLOCKS, name) { taint::CLOCK } else { 0 })
     }
 
-    fn subscript(&mut self, it: &'p ExprSubscript) -> Vec<Id> {
+    fn subscript(&mut self, it: &'p ExprSubscript) -> Id {
         let (all, index) = (self.value(&it.value), self.value(&it.slice));
-        let cuts = match &*it.slice {
-            Expr::Slice(slice) => {
-                let kept = slice.upper.as_deref().and_then(number_of);
-                slice.lower.is_some() || slice.step.is_some() || kept < Some(ENOUGH_LETTERS)
+        let kind = match &*it.slice {
+            Expr::Slice(slice) if slice.lower.is_none() && slice.step.is_none() => {
+                match slice.upper.as_deref().and_then(number_of) {
+                    Some(LONG_TEXT..) => Kind::Computed,
+                    Some(ENOUGH_LETTERS..) => Kind::Head,
+                    _ => Kind::Narrowed,
+                }
             }
-            // `args[0]` is a whole value, and `str(order)[0]` is not.
-            Expr::NumberLiteral(_) | Expr::UnaryOp(_) => !it.value.is_name_expr(),
-            _ => false,
+            Expr::Slice(_) => Kind::Narrowed,
+            Expr::StringLiteral(name) => field_kind(name.value.to_str()),
+            _ => Kind::Piece,
         };
-        let part = if cuts { self.add(Kind::Narrowed, vec![all]) } else { all };
-        [part].into_iter().chain(self.lookup(all, &it.slice, index)).collect()
+        let part = self.add(kind, vec![all]);
+        let inputs = [part].into_iter().chain(self.lookup(all, &it.slice, index)).collect();
+        let is_flag = text_of(&it.slice).is_some_and(|it| is_in(FLAGS, it));
+        self.add(if is_flag { Kind::Truth } else { Kind::Item }, inputs)
     }
 
     fn lookup(&mut self, all: Id, index: &Expr, value: Id) -> Option<Id> {
@@ -325,6 +364,7 @@ impl<'p> Reader<'_, 'p> {
     fn is_notice(&self, address: &Expr) -> bool {
         let (text, written) = (&self.program.clean, &self.program.clean[address.range()]);
         let address = text.lines().find(|it| it.starts_with(written)).unwrap_or(written);
+        let address = address.split('?').next().unwrap_or_default();
         let end = address.rsplit_once('/').map_or("", |it| it.1);
         mentions(NOTICES, end) || mentions(NOTICES, address) && !mentions("charge pay", address)
     }
@@ -353,6 +393,8 @@ impl<'p> Reader<'_, 'p> {
             let choice = self.lookup(all, index, arguments[0].1);
             arguments.extend(choice.map(|it| (Some("index"), it)));
         }
+        let expires = is_in(EXPIRY, name)
+            || arguments.iter().any(|it| it.0.is_some_and(|it| is_in(EXPIRY, it)));
         if is_library || !self.graph.defined.contains(name) && receiver.is_some() {
             arguments.retain(|it| !it.0.is_some_and(|name| is_in(OPTIONS, name)));
         }
@@ -363,15 +405,25 @@ impl<'p> Reader<'_, 'p> {
         let source = match name {
             "Random" if arguments.is_empty() => taint::LOCAL,
             _ if is_in(COUNTERS, name) => taint::COUNT,
+            _ if is_in(DIGESTS, name) => taint::DIGEST,
             _ => 0,
         };
+        if is_in("str repr format", name) {
+            self.graph.printed.extend(arguments.iter().map(|it| it.1));
+        }
+        let narrows = has_narrowing_arguments(it);
+        let name =
+            if only_rearranges(it) && !self.graph.defined.contains(name) { "copy" } else { name };
         let call = Call { node, callee, name, receiver, arguments, guards, ..Call::default() };
         let passes_self = plain.first().is_some_and(names::is_self)
             && (receiver.is_none() || name.starts_with("__"));
-        self.graph.calls.push(Call { is_notice, passes_self, ..call });
-        let narrows =
-            is_in(NARROWING, name) || loses_letters(it) || name == "hexdigest" && !plain.is_empty();
-        let result = self.add(if narrows { Kind::Narrowed } else { Kind::Copy }, vec![node]);
-        self.with_source(result, source)
+        self.graph.calls.push(Call { is_notice, passes_self, expires, narrows, ..call });
+        let field = plain.first().and_then(text_of).filter(|_| name == "get" && !is_library);
+        let result = self.add(Kind::Copy, vec![node]);
+        let result = self.with_source(result, source);
+        match field.filter(|it| !it.contains('/')) {
+            Some(field) => self.add(field_kind(field), vec![result]),
+            None => result,
+        }
     }
 }

@@ -1,23 +1,23 @@
 //! Reads the statements of a file into a graph.
 
+mod definitions;
 mod expressions;
 mod names;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ruff_python_ast::{
-    Decorator, ExceptHandler, Expr, Parameters, Stmt, StmtClassDef, StmtFunctionDef, StmtIf,
-};
+use ruff_python_ast::{ExceptHandler, Expr, ExprList, ExprTuple, Stmt, StmtIf, StmtTry, StmtWith};
 use ruff_text_size::Ranged;
 
 use super::File;
-use super::graph::{ATTRIBUTES, Call, Function, Graph, How, Id, Kind, Mark, Site, address, taint};
-use super::vocabulary::{CHARGES, KEYS, OPTIONS, is_in, mentions, server, source};
+use super::graph::{ATTRIBUTES, Function, Graph, How, Id, Kind, Mark, Site, address};
+use super::taint;
+use super::vocabulary::{CHARGES, NETWORK_ERRORS, OPTIONS, is_in, server, source};
 use crate::python::coverage::asks_for_main;
 use crate::python::program::Program;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use names::imports;
-pub(super) use names::last;
+pub(super) use names::{each, last, suppressed};
 
 struct Reader<'g, 'p> {
     graph: &'g mut Graph<'p>,
@@ -123,8 +123,12 @@ impl<'p> Reader<'_, 'p> {
                 let (object, field) = (self.value(&it.value), self.field(&it.slice, value));
                 self.write(object, field, How::Mutates);
             }
-            Expr::Tuple(it) => it.iter().for_each(|it| self.assign(it, value)),
-            Expr::List(it) => it.iter().for_each(|it| self.assign(it, value)),
+            Expr::Tuple(ExprTuple { elts, .. }) | Expr::List(ExprList { elts, .. }) => {
+                // Beside a star, a name may get one letter of a text.
+                let has_star = elts.iter().any(Expr::is_starred_expr);
+                let item = self.add(if has_star { Kind::Piece } else { Kind::Item }, vec![value]);
+                elts.iter().for_each(|it| self.assign(it, item));
+            }
             Expr::Starred(it) => self.assign(&it.value, value),
             _ => {}
         }
@@ -213,6 +217,7 @@ impl<'p> Reader<'_, 'p> {
             }
             Stmt::Delete(it) => {
                 let nothing = self.add(Kind::Computed, Vec::new());
+                self.graph.nodes[nothing].source = taint::COUNT;
                 it.targets.iter().for_each(|target| self.assign(target, nothing));
             }
             Stmt::If(it) => self.choose(it),
@@ -222,7 +227,10 @@ impl<'p> Reader<'_, 'p> {
             }
             Stmt::For(it) => {
                 let all = self.guard(&it.iter, &[]);
-                let item = self.add(Kind::Item, vec![all]);
+                let item = self.add(Kind::Piece, vec![all]);
+                [item, self.guards[guards]]
+                    .into_iter()
+                    .for_each(|it| self.graph.nodes[it].source |= taint::TURN);
                 self.assign(&it.target, item);
                 self.block(&it.body);
                 self.branch(&it.orelse);
@@ -239,29 +247,94 @@ impl<'p> Reader<'_, 'p> {
                     self.branch(&case.body);
                 }
             }
-            Stmt::With(it) => {
-                for item in &it.items {
-                    let value = self.value(&item.context_expr);
-                    item.optional_vars.iter().for_each(|target| self.assign(target, value));
-                }
-                self.block(&it.body);
+            Stmt::With(it) => self.within(it),
+            Stmt::Try(it) => self.attempt(it),
+            Stmt::Raise(it) => {
+                it.exc.iter().for_each(|it| _ = self.value(it));
+                self.graph.functions[self.site.function].raises = true;
             }
-            Stmt::Try(it) => {
-                self.block(&it.body);
-                for ExceptHandler::ExceptHandler(handler) in &it.handlers {
-                    self.branch(&handler.body);
-                }
-                [&it.orelse, &it.finalbody].into_iter().for_each(|body| self.block(body));
+            Stmt::Assert(it) => {
+                self.guard(&it.test, std::slice::from_ref(statement));
+                self.graph.functions[self.site.function].raises = true;
             }
-            Stmt::Raise(it) => it.exc.iter().for_each(|it| _ = self.value(it)),
-            Stmt::Assert(it) => _ = self.value(&it.test),
             Stmt::Expr(it) => _ = self.value(&it.value),
             _ => {}
         }
         self.guards.truncate(guards);
     }
 
+    /// Reads a block that an exception may leave. Returns the condition whether one does.
+    fn fallible(&mut self, body: &'p [Stmt], may_be_local: bool) -> Id {
+        let (guard, first) = (self.add(Kind::Guard, Vec::new()), self.graph.nodes.len());
+        self.graph.nodes[guard].source = taint::UNSTEADY;
+        self.guards.push(guard);
+        self.block(body);
+        self.guards.pop();
+        let may_raise = |it: &Id| {
+            matches!(
+                self.graph.nodes[*it].kind,
+                Kind::Narrowed | Kind::Aspect | Kind::Choice(_) | Kind::Guard
+            )
+        };
+        let calls = self.graph.calls.iter().map(|it| it.node).filter(|it| *it >= first);
+        let causes = (first..self.graph.nodes.len()).filter(may_raise).chain(calls);
+        let causes =
+            self.graph.add(Kind::Causes, causes.filter(|_| may_be_local).collect(), self.site);
+        self.graph.nodes[guard].inputs.push(causes);
+        self.graph.conditions.insert(self.site.statement, vec![guard]);
+        guard
+    }
+
+    /// Tells whether only a server can make a handler for these exceptions run.
+    fn is_remote(&self, classes: Option<&Expr>) -> bool {
+        match classes {
+            Some(Expr::Tuple(all)) => all.iter().all(|it| self.is_remote(Some(it))),
+            _ => (classes.and_then(|it| self.path(it)))
+                .is_some_and(|it| server(&it).is_some() || is_in(NETWORK_ERRORS, &it)),
+        }
+    }
+
+    fn within(&mut self, it: &'p StmtWith) {
+        for item in &it.items {
+            let value = self.value(&item.context_expr);
+            item.optional_vars.iter().for_each(|target| self.assign(target, value));
+        }
+        match names::suppressed(it) {
+            Some(classes) => {
+                _ = self.fallible(&it.body, !classes.iter().all(|it| self.is_remote(Some(it))))
+            }
+            None => self.block(&it.body),
+        }
+    }
+
+    fn attempt(&mut self, it: &'p StmtTry) {
+        let handlers = || it.handlers.iter().map(|ExceptHandler::ExceptHandler(it)| it);
+        let may_be_local = !handlers().all(|it| self.is_remote(it.type_.as_deref()));
+        let raised = self.fallible(&it.body, may_be_local);
+        for handler in handlers() {
+            let error = self.add(Kind::Copy, Vec::new());
+            self.graph.nodes[error].source = taint::ANSWER;
+            handler.name.iter().for_each(|name| self.bind(name, error));
+            let own = self.add(Kind::Copy, vec![raised]);
+            self.guards.push(own);
+            self.branch(&handler.body);
+            self.guards.pop();
+        }
+        self.guards.push(raised);
+        self.block(&it.orelse);
+        self.guards.pop();
+        self.block(&it.finalbody);
+    }
+
     fn assign_all(&mut self, targets: &'p [Expr], expression: &'p Expr) {
+        if let ([Expr::Tuple(names)], Expr::Tuple(values)) = (targets, expression)
+            && names.len() == values.len()
+            && !names.iter().chain(values).any(Expr::is_starred_expr)
+        {
+            let pairs = names.iter().zip(values);
+            return pairs
+                .for_each(|(name, value)| self.assign_all(std::slice::from_ref(name), value));
+        }
         let (value, first) = (self.value(expression), self.graph.writes.len());
         targets.iter().for_each(|target| self.assign(target, value));
         self.note_nothing(first, Some(expression));
@@ -294,117 +367,5 @@ impl<'p> Reader<'_, 'p> {
         self.guards.push(all);
         self.branch(body);
         self.guards = outside;
-    }
-
-    fn new_function(&mut self) -> (usize, Id) {
-        let (number, value) = (self.graph.functions.len(), self.add(Kind::Computed, Vec::new()));
-        let site = Site { function: number, ..self.site };
-        let result = self.graph.add(Kind::Symbol, Vec::new(), site);
-        self.graph.functions.push(Function { result, site, ..Function::default() });
-        self.graph.nodes[value].marks.insert(Mark::Function(number));
-        (number, value)
-    }
-
-    /// Reads a function with its statements, or a lambda with its expression.
-    fn function(
-        &mut self,
-        parameters: Option<&'p Parameters>,
-        body: &'p [Stmt],
-        result: Option<&'p Expr>,
-    ) -> (usize, Id) {
-        let (number, value) = self.new_function();
-        let mut function = std::mem::take(&mut self.graph.functions[number]);
-        let mut variables = names::variables(body);
-        for parameter in parameters.into_iter().flatten() {
-            let name = parameter.name().as_str();
-            let symbol = self.graph.symbol(number, name);
-            if let Some(default) = parameter.default() {
-                let default = self.value(default);
-                self.write(symbol, default, How::Passes);
-            }
-            if mentions(KEYS, name) {
-                self.graph.keys.push(symbol);
-            }
-            match name {
-                _ if parameter.is_variadic() => function.rest.push(symbol),
-                "self" | "cls" => function.receiver = Some(symbol),
-                _ => function.parameters.push((name, symbol)),
-            }
-            variables.insert(name);
-        }
-        self.graph.functions[number] = Function { body, ..function };
-        let outside = (self.site, std::mem::take(&mut self.guards), self.methods.take());
-        self.site.function = number;
-        self.scopes.push((number, variables));
-        self.block(body);
-        if !matches!(body.last(), Some(Stmt::Return(_) | Stmt::Raise(_))) {
-            self.give_back(result);
-        }
-        self.scopes.pop();
-        (self.site, self.guards, self.methods) = outside;
-        (number, value)
-    }
-
-    fn define(&mut self, it: &'p StmtFunctionDef) {
-        let (number, mut value) = self.function(Some(&it.parameters), &it.body, None);
-        let text = |it: &Decorator| &self.program.clean[it.range];
-        if it.decorator_list.iter().any(|it| mentions("property", text(it))) {
-            self.graph.functions[number].is_property = true;
-            value = self.graph.functions[number].result;
-        }
-        self.graph.functions[number].is_context =
-            it.decorator_list.iter().any(|it| mentions("contextmanager", text(it)));
-        self.graph.functions[number].is_exit = is_in("__exit__ __aexit__", &it.name);
-        self.methods.iter_mut().for_each(|all| all.push((&it.name, number)));
-        self.decorate(&it.name, &it.decorator_list, value);
-    }
-
-    fn decorate(&mut self, name: &'p str, decorators: &'p [Decorator], mut value: Id) {
-        for Decorator { expression, .. } in decorators.iter().rev() {
-            let first = self.graph.calls.len();
-            let callee = self.value(expression);
-            self.graph.calls[first..].iter_mut().for_each(|it| it.is_notice = true);
-            let (node, arguments) = (self.add(Kind::Copy, Vec::new()), vec![(None, value)]);
-            let name = names::last(expression.as_call_expr().map_or(expression, |it| &it.func));
-            let call = Call { node, callee, name, arguments, ..Call::default() };
-            self.graph.calls.push(Call { is_decorator: true, is_notice: true, ..call });
-            value = node;
-        }
-        self.graph.defined.insert(name);
-        self.bind(name, value);
-    }
-
-    /// Reads a class as a function whose parameters are its annotated fields.
-    fn class(&mut self, it: &'p StmtClassDef) {
-        let (number, value) = self.new_function();
-        let outside = self.methods.replace(Vec::new());
-        self.block(&it.body);
-        let methods = std::mem::replace(&mut self.methods, outside).unwrap_or_default();
-        let fields = it.body.iter().filter_map(|it| it.as_ann_assign_stmt()?.target.as_name_expr());
-        let fields: Vec<(&str, Id)> =
-            fields.map(|it| (it.id.as_str(), self.graph.symbol(ATTRIBUTES, &it.id))).collect();
-        let (result, all) = (self.graph.functions[number].result, fields.iter().map(|it| it.1));
-        let all = self.add(Kind::Computed, all.collect());
-        self.graph.nodes[result].inputs.push(all);
-        self.graph.functions[number].parameters = fields;
-        let bases: Vec<Id> = it.bases().iter().map(|it| self.value(it)).collect();
-        let is_thread = it.bases().iter().any(|it| is_in("Thread Timer", names::last(it)));
-        for (name, method) in methods {
-            if name == "__call__" {
-                self.graph.nodes[result].marks.insert(Mark::Function(method));
-            }
-            if name == "__init__" {
-                self.graph.nodes[value].marks.insert(Mark::Function(method));
-            } else if name.starts_with("__") || !bases.is_empty() {
-                self.graph.functions[number].implied.push(method);
-            }
-            if name.starts_with("__") {
-                let gives = self.graph.functions[method].result;
-                self.graph.nodes[result].inputs.push(gives);
-            }
-            self.graph.threads.extend((is_thread && name == "run").then_some(method));
-        }
-        let value = self.add(Kind::Copy, [value].into_iter().chain(bases).collect());
-        self.decorate(&it.name, &it.decorator_list, value);
     }
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use ruff_python_ast::statement_visitor::{self, StatementVisitor};
 use ruff_python_ast::visitor::{self, Visitor};
-use ruff_python_ast::{Expr, Pattern, Stmt};
+use ruff_python_ast::{ExceptHandler, Expr, Pattern, Stmt, StmtWith};
 
 /// Calls a function with each statement, also inside of others.
-pub(super) fn each<'p>(body: &'p [Stmt], visit: &mut dyn FnMut(&'p Stmt)) {
+pub(in super::super) fn each<'p>(body: &'p [Stmt], visit: &mut dyn FnMut(&'p Stmt)) {
     struct Each<'v, 'p>(&'v mut dyn FnMut(&'p Stmt));
 
     impl<'p> StatementVisitor<'p> for Each<'_, 'p> {
@@ -44,6 +44,12 @@ impl<'p> Visitor<'p> for Bound<'p> {
         }
     }
 
+    fn visit_except_handler(&mut self, handler: &'p ExceptHandler) {
+        let ExceptHandler::ExceptHandler(it) = handler;
+        self.names.extend(it.name.as_deref());
+        visitor::walk_except_handler(self, handler);
+    }
+
     fn visit_pattern(&mut self, pattern: &'p Pattern) {
         let name = pattern.as_match_as().and_then(|it| it.name.as_ref());
         self.names.extend(name.map(|it| it.as_str()));
@@ -75,6 +81,12 @@ pub(in super::super) fn last(expression: &Expr) -> &str {
         Expr::Attribute(it) => &it.attr,
         _ => "",
     }
+}
+
+/// Returns the exceptions that a `with suppress(…)` swallows.
+pub(in super::super) fn suppressed(statement: &StmtWith) -> Option<&[Expr]> {
+    let mut calls = statement.items.iter().filter_map(|it| it.context_expr.as_call_expr());
+    calls.find(|it| last(&it.func) == "suppress").map(|it| &*it.arguments.args)
 }
 
 /// Lists the dotted names of all modules that the module `own` may import, with their lines.

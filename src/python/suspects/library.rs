@@ -1,0 +1,146 @@
+//! Gives the calls and attributes of libraries their meaning, as the [vocabulary](super::vocabulary) has it.
+
+use super::graph::{ATTRIBUTES, Call, Graph, How, Id, Kind, Mark};
+use super::link::MOST_WORK;
+use super::store::Command;
+use super::taint::{self, Taint};
+use super::vocabulary::{
+    CHARGES, COLLECTIONS, COUNTERS, HARMLESS, KEYS, LISTINGS, MUTATORS, STATUSES, WHOLE,
+    WHOLE_ATTRIBUTES, WRAPPERS, is_in, is_plain_template, mentions,
+};
+
+/// Tells what a library's function does with its arguments, and what else its result depends on.
+fn meaning(call: &Call) -> (Kind, Taint) {
+    match call.name {
+        _ if call.narrows => (Kind::Narrowed, 0),
+        // Its template decides.
+        "format" if call.receiver.is_some() => (Kind::Narrowed, 0),
+        "get" | "join" => (Kind::Item, 0),
+        "bool" | "any" | "all" | "isinstance" => (Kind::Truth, 0),
+        "int" => (Kind::Parsed, 0),
+        "dumps" | "urlencode" => (Kind::Copy, taint::TEXT),
+        "cache" | "lru_cache" => (Kind::Owner, taint::STORED),
+        "Semaphore" | "BoundedSemaphore" => (Kind::Owner, taint::COUNT),
+        name if is_in(WRAPPERS, name) => (Kind::Copy, 0),
+        name if is_in(WHOLE, name) => (Kind::Computed, 0),
+        name if is_in(HARMLESS, name) => (Kind::Owner, 0),
+        name if is_in(COLLECTIONS, name) => (Kind::Collection, 0),
+        _ => (Kind::Narrowed, 0),
+    }
+}
+
+impl<'p> Graph<'p> {
+    /// Makes a library's result depend on its arguments, and notes what it changes. Returns the call if it goes to Redis.
+    pub(super) fn connect_library(&mut self, call: Call<'p>) -> Option<Command<'p>> {
+        let (site, marks) = (self.nodes[call.node].site, &self.nodes[call.callee].marks);
+        let is_own = !self.functions_in(call.callee).is_empty();
+        let is_redis =
+            marks.contains(&Mark::Redis) && (!is_in(WHOLE, call.name) || call.name == "time");
+        let is_bank = marks.contains(&Mark::Bank);
+        let mut arguments =
+            self.add(Kind::Copy, call.arguments.iter().map(|it| it.1).collect(), site);
+        let (kind, source) = match call.name {
+            name if is_redis => (Kind::Reply, if is_in(LISTINGS, name) { 0 } else { taint::TEXT }),
+            "is_paid" if is_bank => (Kind::Reply, taint::VERDICT),
+            _ if is_bank || call.charges => (Kind::Reply, taint::ANSWER),
+            _ if is_own => (Kind::Copy, 0),
+            _ => meaning(&call),
+        };
+        if kind == Kind::Collection {
+            arguments = self.add(Kind::Piece, vec![arguments], site);
+        }
+        let inputs = if is_own && kind == Kind::Copy {
+            vec![call.callee]
+        } else {
+            vec![call.callee, arguments]
+        };
+        let result = self.add(kind, inputs, site);
+        self.nodes[result].source = source;
+        let marks = [(is_redis, Mark::Redis), (is_bank, Mark::Bank), (call.charges, Mark::Charge)];
+        self.nodes[result].marks.extend(marks.into_iter().filter(|it| it.0).map(|it| it.1));
+        self.nodes[call.node].inputs.push(result);
+        if let ("format", Kind::Narrowed, Some(template)) = (call.name, kind, call.receiver) {
+            self.formats.push((result, template));
+        }
+        let changed = match (call.name, call.arguments.first()) {
+            ("setattr" | "shuffle" | "heappush", Some(first)) => Some(first.1),
+            (name, _) => call.receiver.filter(|_| is_in(MUTATORS, name) && !call.charges),
+        };
+        if let Some(object) = changed.filter(|_| !is_redis) {
+            // A collection that shrinks may count down.
+            self.nodes[arguments].source =
+                if is_in(COUNTERS, call.name) { taint::COUNT } else { 0 };
+            self.write(object, arguments, How::Mutates, site, &call.guards);
+        }
+        (is_redis && !is_own).then_some(Command { call, arguments, reply: result })
+    }
+
+    /// Settles the kinds and sources that depend on the whole graph. Returns `None` if the program is too large.
+    pub(super) fn classify(&mut self) -> Option<()> {
+        self.classify_attributes();
+        for (result, template) in self.formats.clone() {
+            let is_plain = |id: Id| match self.nodes[id].kind {
+                Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control => true,
+                _ => self.texts.get(&id).is_some_and(|it| is_plain_template(it)),
+            };
+            let all = self.copies(&[template]);
+            if all.iter().all(|it| is_plain(*it))
+                && all.iter().any(|it| self.texts.contains_key(it))
+            {
+                self.nodes[result].kind = Kind::Computed;
+            }
+        }
+        for (name, value) in self.fields.clone() {
+            let names_key = |it: &Id| {
+                self.texts.get(it).is_some_and(|it| mentions(KEYS, it) && !it.contains(' '))
+            };
+            if self.slice(&[name]).iter().any(names_key) {
+                self.keys.push(value);
+            }
+        }
+        for node in self.printed.clone() {
+            let node = &mut self.nodes[node];
+            if node.marks.iter().any(|it| matches!(it, Mark::Object | Mark::Function(_))) {
+                node.source |= taint::LOCAL;
+            }
+        }
+        let memories: Vec<Id> =
+            self.writes.iter().filter(|it| self.is_memory(it)).map(|it| it.node).collect();
+        memories.iter().for_each(|it| self.nodes[*it].source |= taint::STORED);
+        self.find_counters(&memories)
+    }
+
+    fn classify_attributes(&mut self) {
+        for (owner, name) in self.owners.clone() {
+            let symbol = self.symbols.get(&(ATTRIBUTES, name));
+            let is_own = symbol.is_some_and(|it| !self.nodes[*it].inputs.is_empty());
+            let is_method =
+                [WHOLE, WRAPPERS, HARMLESS, MUTATORS, CHARGES].iter().any(|it| is_in(it, name));
+            self.nodes[owner].kind = match name {
+                _ if is_in(STATUSES, name) => Kind::Status,
+                _ if is_own || is_in(CHARGES, name) => Kind::Owner,
+                _ if is_in(WHOLE_ATTRIBUTES, name) => Kind::Item,
+                _ if is_method => Kind::Copy,
+                _ => Kind::Aspect,
+            };
+        }
+    }
+
+    /// Finds the arithmetic that feeds itself.
+    fn find_counters(&mut self, memories: &[Id]) -> Option<()> {
+        let mut work = 0;
+        for sum in self.sums.clone() {
+            let from =
+                self.follow(&self.nodes[sum].inputs, |_, to| self.nodes[to].kind != Kind::Control);
+            work += from.len();
+            if work > 10 * MOST_WORK {
+                return None;
+            }
+            if from.contains(&sum) {
+                let lasts = memories.iter().any(|it| from.contains(it));
+                self.nodes[sum].source |= if lasts { taint::COUNT } else { taint::TURN };
+            }
+        }
+        Some(())
+    }
+}

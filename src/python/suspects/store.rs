@@ -1,0 +1,137 @@
+//! Connects each Redis command with those that may have stored what it reads.
+
+use std::collections::BTreeSet;
+
+use super::graph::{Call, Graph, How, Id, Kind, Mark, Site};
+use super::taint;
+use super::vocabulary::{COUNTERS, PLAIN_COMMANDS, STORE_NOTHING, is_in, mentions};
+
+/// A call of redis-py.
+pub(super) struct Command<'p> {
+    pub call: Call<'p>,
+    pub arguments: Id,
+    pub reply: Id,
+}
+
+/// The texts that the name of a key is made from, and those of the field in a hash. No text stands for any name.
+#[derive(Clone, Default)]
+pub(super) struct Subject<'p>([BTreeSet<&'p str>; 2]);
+
+fn may_be_same(one: &BTreeSet<&str>, other: &BTreeSet<&str>) -> bool {
+    let covers = |long: &str, short: &str| {
+        long.starts_with(short) || long.contains("redis.") && long.contains(short)
+    };
+    one.is_empty()
+        || other.is_empty()
+        || one.iter().any(|a| other.iter().any(|b| covers(a, b) || covers(b, a)))
+}
+
+impl Subject<'_> {
+    pub(super) fn may_share_key(&self, other: &Subject) -> bool {
+        may_be_same(&self.0[0], &other.0[0])
+    }
+
+    /// Tells whether these are the texts of a Lua script that only calls Redis and tests for equality.
+    pub(super) fn is_plain_script(&self) -> bool {
+        let is_plain =
+            |it: char| it.is_alphanumeric() || it.is_whitespace() || "_.,()[]\"'=~:;".contains(it);
+        let mut scripts = self.0[0].iter().filter(|it| it.contains("redis.call")).peekable();
+        scripts.peek().is_some()
+            && scripts.all(|it| {
+                it.chars().all(is_plain) && !mentions("math. string. bit. time ttl ..", it)
+            })
+    }
+
+    fn overlaps(&self, other: &Subject) -> bool {
+        self.may_share_key(other) && may_be_same(&self.0[1], &other.0[1])
+    }
+}
+
+impl Command<'_> {
+    fn makes_object(&self) -> bool {
+        self.call.name.starts_with(char::is_uppercase)
+            && self.call.name.contains(char::is_lowercase)
+    }
+
+    fn is_plain(&self) -> bool {
+        self.makes_object() || is_in(PLAIN_COMMANDS, self.call.name)
+    }
+
+    fn stores(&self) -> bool {
+        !self.makes_object() && !is_in(STORE_NOTHING, self.call.name)
+    }
+}
+
+impl<'p> Graph<'p> {
+    fn subject(&self, command: &Command) -> Subject<'p> {
+        let texts = |nodes: BTreeSet<Id>| {
+            let all = nodes.into_iter().filter_map(|it| self.texts.get(&it).copied());
+            all.filter(|it| it.contains(char::is_alphabetic)).collect()
+        };
+        let Call { name, arguments, callee, receiver, .. } = &command.call;
+        let placed = |at: usize| {
+            let value = arguments.get(at).filter(|it| it.0.is_none());
+            value.map(|it| texts(self.slice(&[it.1]))).unwrap_or_default()
+        };
+        let is_script = name.starts_with("eval")
+            || receiver.is_none()
+            || arguments.iter().any(|it| it.0 == Some("keys"));
+        Subject(match *name {
+            _ if is_script => {
+                [texts(self.reach(&[*callee, command.arguments], true, false)), BTreeSet::new()]
+            }
+            "hget" | "hset" | "hsetnx" | "hexists" | "hincrby" => [placed(0), placed(1)],
+            "mget" | "mset" | "delete" | "unlink" | "rename" => {
+                [texts(self.slice(&[command.arguments])), BTreeSet::new()]
+            }
+            "execute_command" => Default::default(),
+            _ => [placed(0), BTreeSet::new()],
+        })
+    }
+
+    pub(super) fn connect_store(&mut self, commands: &[Command<'p>]) {
+        let subjects: Vec<Subject> = commands.iter().map(|it| self.subject(it)).collect();
+        let pipeline_of = |it: &Command| {
+            let callee = &self.nodes[it.call.callee];
+            callee.marks.contains(&Mark::Pipeline).then_some(callee.site.function)
+        };
+        let pipelines: Vec<Option<usize>> = commands.iter().map(pipeline_of).collect();
+        for (at, reader) in commands.iter().enumerate() {
+            // One reply of a pipeline has those of all its commands.
+            let is_piped = |it: usize| {
+                pipelines[at].is_some()
+                    && pipelines[it] == pipelines[at]
+                    && !commands[it].call.arguments.is_empty()
+            };
+            let parts: Vec<usize> =
+                (0..commands.len()).filter(|it| *it == at || is_piped(*it)).collect();
+            let reads = |it: &&usize| {
+                !commands[**it].call.arguments.is_empty() && !commands[**it].makes_object()
+            };
+            let stored = self.add(Kind::Symbol, Vec::new(), Site::default());
+            let mut sources: Vec<&Command> = parts.iter().map(|it| &commands[*it]).collect();
+            for (writer, subject) in commands.iter().zip(&subjects).filter(|it| it.0.stores()) {
+                if parts.iter().filter(reads).any(|it| subjects[*it].overlaps(subject)) {
+                    let site = self.nodes[writer.call.node].site;
+                    self.write(stored, writer.arguments, How::Stores, site, &writer.call.guards);
+                    let write = self.nodes.len() - 1;
+                    self.nodes[write].source =
+                        if writer.call.expires { taint::UNSTEADY } else { 0 };
+                    // A name that is made from a date may be that of an order's marker.
+                    let name = writer.call.arguments.first().map(|it| it.1).into_iter().collect();
+                    let name = self.add(Kind::Choice(taint::SAMPLED), name, site);
+                    self.nodes[stored].inputs.push(name);
+                    sources.push(writer);
+                }
+            }
+            let remembered = self.add(Kind::Remembered, vec![stored], Site::default());
+            let reply = &mut self.nodes[reader.reply];
+            reply.inputs.push(remembered);
+            for it in sources.into_iter().filter(|it| !it.is_plain()) {
+                reply.source |=
+                    if is_in(COUNTERS, it.call.name) { taint::COUNT } else { taint::UNKNOWN };
+            }
+        }
+        self.subjects = commands.iter().map(|it| it.call.node).zip(subjects).collect();
+    }
+}

@@ -1,0 +1,249 @@
+//! Judges the ways on which `pay` may report success.
+
+use std::collections::BTreeSet;
+
+use super::branches::{self, Found, Known};
+use super::graph::{Call, How, Id, Kind, Site, Write};
+use super::rules::Judge;
+use super::taint::{self, LASTING, Taint};
+use super::vocabulary::is_in;
+use super::{Reason, Suspect};
+
+/// The ways from the bank's answer to that of `pay`.
+struct Ways {
+    /// The functions whose branches are judged.
+    functions: BTreeSet<usize>,
+    found: Found,
+    /// All that the deciding conditions and the results are made from.
+    slice: BTreeSet<Id>,
+}
+
+impl Judge<'_, '_> {
+    pub(super) fn successes(&mut self, calls: &[&Call], entries: &[usize]) {
+        let graph = self.graph;
+        let exits = graph.functions.iter().filter(|it| it.is_exit);
+        let results = entries.iter().map(|it| &graph.functions[*it]).chain(exits);
+        let results: Vec<Id> = results.map(|it| it.result).collect();
+        let Ways { found, slice, .. } = self.ways(calls, entries, &results);
+        for statement in found.swallowing {
+            self.found.insert(Suspect::new(Reason::Swallows, graph.site_of(statement).line));
+        }
+        for statement in found.shortcuts {
+            self.demand(Reason::Succeeds, Site { is_in_branch: true, ..graph.site_of(statement) });
+        }
+        found.refusals.iter().for_each(|(first, conditions)| self.refusal(*first, conditions));
+        self.report_conditions(&slice, taint::SAMPLED, true);
+        for id in found.counting.into_iter().filter(|it| graph.nodes[*it].taint & taint::TURN != 0)
+        {
+            self.report(Reason::LastTry, id);
+        }
+        self.results(&results);
+        let of_results = graph.slice(&results);
+        let mut writes =
+            self.writes_in(&graph.reach(&[&results[..], &found.deciding].concat(), true, false));
+        writes.retain(|it| match it.nothing {
+            Some(is_none) if it.how == How::Returns => is_none && of_results.contains(&it.target),
+            Some(false) => !of_results.contains(&it.target),
+            _ => true,
+        });
+        self.demand_writes(Reason::Succeeds, &writes);
+        self.markers(&slice);
+    }
+
+    /// Follows the branches to their conditions, these to the writes that they read, and those to more branches.
+    fn ways(&self, calls: &[&Call], entries: &[usize], results: &[Id]) -> Ways {
+        let graph = self.graph;
+        let checks = |number: &usize| {
+            let function = &graph.functions[*number];
+            let is_answer = |id: Id| graph.nodes[id].taint & (taint::ANSWER | taint::VERDICT) != 0;
+            self.charging.contains(number)
+                || function.is_context
+                || function.parameters.iter().any(|it| is_answer(it.1))
+        };
+        let functions =
+            self.live.iter().copied().filter(checks).chain(entries.iter().copied()).collect();
+        let mut ways = Ways { functions, found: Found::default(), slice: BTreeSet::new() };
+        let checks = graph
+            .calls
+            .iter()
+            .filter(|it| it.name == "raise_for_status")
+            .filter_map(|it| it.receiver);
+        let heard: Vec<Id> =
+            graph.conditions.values().flatten().chain(results).copied().chain(checks).collect();
+        let heard = graph.slice(&heard);
+        let mut known =
+            Known { asking: self.asking(calls, results, &heard), claiming: BTreeSet::new() };
+        // A condition around a charge does not decide whether its success is reported.
+        let around: BTreeSet<Id> = calls.iter().flat_map(|it| &it.guards).copied().collect();
+        let mut unjudged = Vec::new();
+        loop {
+            let before = (ways.functions.len(), known.claiming.len(), unjudged.len());
+            // What an earlier round has found stays: a claim can make both ways of a choice look alike.
+            for function in ways.functions.iter().map(|it| &graph.functions[*it]) {
+                branches::find(
+                    graph,
+                    &known,
+                    function.body,
+                    heard.contains(&function.result),
+                    &mut ways.found,
+                );
+            }
+            let judged: Vec<Id> = ways
+                .functions
+                .intersection(&self.charging)
+                .map(|it| graph.functions[*it].result)
+                .collect();
+            ways.slice =
+                graph.follow(&[results, &ways.found.deciding, &unjudged].concat(), |from, to| {
+                    let is_judged = graph.nodes[to].kind == Kind::Control && judged.contains(&from);
+                    !is_judged && !around.contains(&to)
+                });
+            let writers = self.claims(&ways.slice, results, &mut known.claiming);
+            let conditions = graph.conditions.values().flatten().copied();
+            let is_unjudged =
+                |function| writers.contains(&function) && !ways.functions.contains(&function);
+            unjudged = conditions.filter(|it| is_unjudged(self.site(*it).function)).collect();
+            let exposed = graph
+                .calls
+                .iter()
+                .filter(|it| ways.found.exposed.contains(&self.site(it.node).statement));
+            let called = graph.with_callees(exposed.flat_map(|it| &it.runs).copied().collect());
+            ways.functions.extend(called.into_iter().filter(|it| graph.functions[*it].raises));
+            if before >= (ways.functions.len(), known.claiming.len(), unjudged.len()) {
+                return ways;
+            }
+        }
+    }
+
+    /// Adds the statements that set a flag or a marker in `slice`. Returns the functions that set markers.
+    fn claims(
+        &self,
+        slice: &BTreeSet<Id>,
+        results: &[Id],
+        claiming: &mut BTreeSet<usize>,
+    ) -> BTreeSet<usize> {
+        let (graph, writes) = (self.graph, self.writes_in(slice));
+        let returned = graph.copies(results);
+        let is_flag = |it: &Write| {
+            let is_constant = graph.nodes[graph.nodes[it.node].inputs[0]].inputs.is_empty();
+            let is_refusal = it.nothing == Some(false) && returned.contains(&it.target);
+            it.how == How::Assigns && is_constant && !is_refusal && !it.guards.is_empty()
+        };
+        let claims = writes.iter().filter(|it| is_flag(it) || graph.is_memory(it));
+        claiming.extend(claims.map(|it| self.site(it.node).statement));
+        let markers = writes.iter().filter(|it| graph.is_memory(it));
+        let writers = graph.with_callers(markers.map(|it| self.site(it.node).function).collect());
+        let calls = graph.calls.iter().filter(|it| !it.runs.is_disjoint(&writers));
+        claiming.extend(calls.map(|it| self.site(it.node).statement));
+        writers
+    }
+
+    /// Reports the results that may be `False` for some values only.
+    fn results(&mut self, results: &[Id]) {
+        let graph = self.graph;
+        for id in graph.copies(results) {
+            let node = &graph.nodes[id];
+            let (things, has): (Taint, Taint) = match node.kind {
+                Kind::Collection | Kind::Control => continue,
+                Kind::Symbol | Kind::Copy => (taint::SAMPLED, node.source),
+                // The receipt's number, for example.
+                Kind::Item | Kind::Field | Kind::Aspect if node.taint & taint::ANSWER != 0 => {
+                    (taint::SAMPLED & !taint::UNKNOWN, node.taint)
+                }
+                _ => (taint::SAMPLED | taint::TURN, node.taint),
+            };
+            if has & things != 0 {
+                self.report(Reason::Sampled, id);
+            }
+        }
+    }
+
+    /// Judges the questions to servers, and the markers, for which `pay` may report success.
+    fn markers(&mut self, slice: &BTreeSet<Id>) {
+        let graph = self.graph;
+        let is_asked = |it: &&Call| {
+            it.name == "is_paid"
+                || slice.contains(&it.node)
+                    && graph.nodes[it.node]
+                        .inputs
+                        .iter()
+                        .any(|it| graph.nodes[*it].kind == Kind::Reply)
+        };
+        let asked: Vec<&Call> =
+            graph.calls.iter().filter(|it| !it.charges).filter(is_asked).collect();
+        for call in &asked {
+            let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
+            let given = graph.reach(&given, false, true);
+            if given.iter().any(|it| {
+                graph.brings(*it) & taint::PART != 0 && graph.input_taint(*it) & taint::ORDER != 0
+            }) {
+                self.report(Reason::CutsOrder, call.node);
+            }
+        }
+        let writes = self.writes_in(slice);
+        for write in writes
+            .iter()
+            .filter(|it| it.how == How::Stores && graph.nodes[it.node].taint & taint::PART != 0)
+        {
+            self.report(Reason::CutsOrder, write.node);
+        }
+        // Beside another memory, a key that has expired tells how much time has passed.
+        let reads = asked.iter().filter(|it| !it.arguments.is_empty());
+        let subjects: Vec<_> = reads.filter_map(|it| graph.subjects.get(&it.node)).collect();
+        let has_other = subjects.iter().any(|a| subjects.iter().any(|b| !a.may_share_key(b)))
+            || writes.iter().any(|it| it.how != How::Stores && graph.is_memory(it));
+        for write in writes
+            .iter()
+            .filter(|it| has_other && graph.nodes[it.node].source & taint::UNSTEADY != 0)
+        {
+            self.report(Reason::Sampled, write.node);
+        }
+    }
+
+    /// Tells whether a write returns what the bank has said. `returned` are the values that `pay` may return, and `heard` those
+    /// that somebody looks at.
+    fn returns_answer(&self, write: &Write, returned: &BTreeSet<Id>, heard: &BTreeSet<Id>) -> bool {
+        let (graph, values) = (self.graph, self.graph.copies(&[write.node]));
+        let is_refusal = |it: &Write| {
+            it.nothing == Some(false) && it.node != write.node && values.contains(&it.node)
+        };
+        let is_verdict = |id: &Id| {
+            use Kind::{Matched, Narrowed, Reply, Searched, Truth};
+            let node = &graph.nodes[*id];
+            node.taint & taint::VERDICT != 0
+                && matches!(node.kind, Truth | Matched | Searched | Narrowed | Reply)
+        };
+        // Anything but `False` is a success for the gateway, so only a caller can tell other answers apart.
+        let is_checked =
+            !returned.contains(&write.target) && graph.nodes[write.node].taint & taint::STATE != 0;
+        write.how == How::Returns
+            && heard.contains(&write.target)
+            && (is_checked || values.iter().any(is_verdict) || graph.writes.iter().any(is_refusal))
+    }
+
+    /// Judges a branch that fails. A counter, the date or the order's number may keep every later try in it.
+    fn refusal(&mut self, first: usize, conditions: &[Id]) {
+        let graph = self.graph;
+        if graph.slice(conditions).iter().any(|it| graph.nodes[*it].is_lasting()) {
+            self.demand(Reason::Refuses, graph.site_of(first));
+            self.report_conditions(&conditions.iter().copied().collect(), LASTING, false);
+        }
+    }
+
+    /// Lists the addresses of the statements that charge, check an answer of the bank, or return one.
+    fn asking(&self, calls: &[&Call], results: &[Id], heard: &BTreeSet<Id>) -> BTreeSet<usize> {
+        let graph = self.graph;
+        let checks = graph.calls.iter().filter(|it| is_in("raise_for_status is_paid", it.name));
+        let yields = |write: &Write| {
+            let function = &graph.functions[self.site(write.node).function];
+            function.is_context && write.target == function.result && write.how == How::Assigns
+        };
+        let returned = graph.copies(results);
+        let answers = graph
+            .writes
+            .iter()
+            .filter(|it| self.returns_answer(it, &returned, heard) || yields(it));
+        let nodes = calls.iter().copied().chain(checks).map(|it| it.node);
+        nodes.chain(answers.map(|it| it.node)).map(|it| self.site(it).statement).collect()
+    }
+}
