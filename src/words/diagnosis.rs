@@ -171,8 +171,8 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
                 "第 {0} 行之后，pay 因为另一个订单已付款，就把这个订单也当成已付款。",
             ),
             Text::new(
-                "put the order’s whole number into every key and marker, and compare it as a whole.",
-                "每个幂等键和标记里都要带上完整的订单号，并按完整的订单号比较。",
+                "put the order’s whole number into every key and marker, with no digit beside it, and keep no result in a variable for the next order.",
+                "每个幂等键和标记里都要带上完整的订单号，且前后不要紧挨数字；也不要把上一个订单的结果留在变量里。",
             ),
         ),
         Flaw::ReturnsUnpaid(line) => (

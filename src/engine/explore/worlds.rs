@@ -8,7 +8,6 @@ use std::ops::RangeInclusive;
 
 use super::{Bounds, Chosen, Fault, Faults, Question, Way, after_script, at_the_start};
 use crate::catalog::Setup;
-use crate::engine::program::longest_timer;
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::ledger::Law;
@@ -22,9 +21,6 @@ use crate::protocols::program::settings::{
 /// The time in which two orders overtake each other by a pause.
 const OVERLAP: Span = Span::s(3);
 
-/// After a crash, a shorter lease does not put a retry off until the bank has forgotten its key.
-const LONG_WAIT: Span = Span::s(12 * 3600);
-
 /// The statuses of failures that other worlds have.
 const TRIED: [u16; 6] = [402, 429, 500, 502, 503, 504];
 
@@ -33,6 +29,7 @@ const STATUSES: [RangeInclusive<u16>; 8] =
     [400..=418, 421..=426, 428..=428, 431..=431, 451..=451, 499..=508, 510..=511, 520..=524];
 
 const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
+const TWO_ORDERS_DONE: &str = "at 0s submit order 43\nplay until 60s";
 const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
 
 /// Redis restarts at each of a worker's first calls, up to this one.
@@ -115,6 +112,12 @@ impl Worlds<'_> {
         self.ask_with(&[(ORDERS.name, "3")], None, &|bounds| {
             Some(Bounds { any_time: true, ..faultless(bounds) })
         });
+        // The third order meets what the first has left in its worker.
+        if let Some(setup) = self.with(&[(ORDERS.name, "3")]) {
+            self.ask(&|| after(&setup, TWO_ORDERS_DONE), None, &|bounds| {
+                Some(Bounds { way: Way::Timed { faults: 1 }, ..only(bounds, &[Fault::Drop])? })
+            });
+        }
         for far in FAR_ORDERS {
             let settings = [(ORDERS.name, "2"), (SECOND_ORDER.name, &far.to_string())];
             self.ask_with(&settings, None, &|bounds| {
@@ -170,13 +173,9 @@ impl Worlds<'_> {
         }
         // While the gateway is down, any program would outwait its key.
         let workers = self.from.world().nodes_as(Role::Worker);
-        let has_long_lease = longest_timer(self.from.setup()) >= LONG_WAIT;
-        // After a lost answer, a program may wait for a day in many short sleeps.
-        let faults: &[Fault] =
-            if has_long_lease { &[Fault::Drop, Fault::Crash] } else { &[Fault::Drop] };
         self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
             let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
-            Some(Bounds { victims: Some(victims), ..only(bounds, faults)? })
+            Some(Bounds { victims: Some(victims), ..only(bounds, &[Fault::Drop, Fault::Crash])? })
         });
     }
 
@@ -220,12 +219,9 @@ impl Worlds<'_> {
             statuses.extend(STATUSES.into_iter().flatten());
         }
         for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
-            self.outage(
-                Role::Bank,
-                FIRST_MINUTE,
-                &[(REFUSAL.name, &status.to_string())],
-                PAID_IF_SAID,
-            );
+            // An error of the server is no reason to give an order up.
+            let law = PAID_IF_SAID.filter(|_| *status < 500);
+            self.outage(Role::Bank, FIRST_MINUTE, &[(REFUSAL.name, &status.to_string())], law);
         }
         // A gateway that still listens when the program has used up its tries.
         for symptom in ["time-out", "reset", "503"] {
@@ -246,7 +242,7 @@ fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
     (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
 }
 
-fn after(setup: &Setup, outage: &str) -> Option<Timeline> {
-    let script = format!("run lock/python\nat 0s submit order 42\n{outage}\n");
+fn after(setup: &Setup, opening: &str) -> Option<Timeline> {
+    let script = format!("run lock/python\nat 0s submit order 42\n{opening}\n");
     after_script(&Script::parse_in(&script, setup).ok()?, Way::Timed { faults: 0 }).ok()
 }

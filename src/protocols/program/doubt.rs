@@ -62,6 +62,16 @@ fn words(reason: Reason) -> Text {
              False after the last try",
             "重试次数用完后 pay 可能报告成功，而搜索未必走到了那一步。请在最后一次重试之后抛出异常或返回 False",
         ),
+        Reason::MayLeak => Text::new(
+            "this takes a lock, a place or a connection of the process. If one way keeps it, a later order waits for ever, and \
+             the search has only three. Take it in a with statement",
+            "这里占用了进程内的锁、名额或连接。只要有一条路径没有归还，后面的订单就会一直等下去，而搜索只有三个订单。请用 with 语句占用",
+        ),
+        Reason::Remembers => Text::new(
+            "pay may report success for what another order has left here. Keep each order’s state under its whole number, \
+             with no digit beside it",
+            "pay 可能因为别的订单留在这里的状态而报告成功。请把每个订单的状态存在完整的订单号下，且订单号前后不要紧挨数字",
+        ),
         Reason::Unknown => Text::new(
             "a charge or its result depends on a package, a Lua script, a Redis command or a part of the bank’s answer, and \
              the search may not have seen all that it can be. Make the key from the order alone, and let only the bank’s \

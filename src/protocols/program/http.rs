@@ -85,6 +85,16 @@ pub(super) fn route(
     let (mut head, mut fields) = (Fields::default(), Fields::default());
     headers.iter().for_each(|(name, value)| head.add(name, value));
     fields.add_form(query.as_bytes());
+    let is_other_form = |it: &str| it.contains("multipart") || it.contains("xml");
+    if head.get(&["contentencoding"]).is_some()
+        || head.get(&["contenttype"]).is_some_and(is_other_form)
+        || body.starts_with(b"<")
+    {
+        return Err(
+            "a body that is compressed, XML or multipart is not simulated: send JSON or a form"
+                .into(),
+        );
+    }
     let is_json = head.get(&["contenttype"]).is_some_and(|it| it.contains("json"));
     match serde_json::from_slice(body) {
         Ok(json) => fields.add_json("", &json),
@@ -207,6 +217,16 @@ mod tests {
         ] {
             assert!(post(url, &[], "").is_err(), "{url}");
         }
+    }
+
+    #[test]
+    fn a_body_that_the_bank_cannot_read_is_a_gap() {
+        for header in [("Content-Encoding", "gzip"), ("Content-Type", "multipart/form-data")] {
+            assert!(post("http://bank/charges", &[header], "").is_err(), "{header:?}");
+        }
+        assert!(
+            post("http://bank/charges", &[], "<xml><out_trade_no>7</out_trade_no></xml>").is_err()
+        );
     }
 
     #[test]

@@ -107,7 +107,8 @@ pub(super) struct Node {
 impl Node {
     /// Tells whether it may keep an order from being charged for days. The condition of a `try` has too much to tell.
     pub(super) fn is_lasting(&self) -> bool {
-        self.taint & taint::LASTING != 0 && self.source & taint::UNSTEADY == 0
+        let is_unknown = self.taint & (taint::UNKNOWN | taint::ANSWER) == taint::UNKNOWN;
+        (self.taint & taint::LASTING != 0 || is_unknown) && self.source & taint::UNSTEADY == 0
     }
 }
 
@@ -195,6 +196,8 @@ pub(super) struct Graph<'p> {
     pub verbs: Vec<(Id, Id, &'p str)>,
     /// The texts that are written out.
     pub texts: BTreeMap<Id, &'p str>,
+    /// The numbers that are written out, and the texts that begin or end with a digit.
+    pub numerals: BTreeMap<Id, &'p str>,
     /// The results of `%` and `format`, each with its template. They narrow unless the template is a plain one.
     pub formats: Vec<(Id, Id)>,
     /// The values that are turned into texts.
@@ -213,6 +216,8 @@ pub(super) struct Graph<'p> {
     pub statements: BTreeMap<usize, Site>,
     /// The conditions of each `if`, `match`, `assert`, `try` and loop, by its address.
     pub conditions: BTreeMap<usize, Vec<Id>>,
+    /// The addresses of the statements that give back what they take: by `with`, or in the `finally` of a `try` right below.
+    pub released: BTreeSet<usize>,
     /// The `run` of each subclass of `Thread`.
     pub threads: Vec<usize>,
     /// The nodes that run code which is not in the text.

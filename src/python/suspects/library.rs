@@ -20,7 +20,6 @@ fn meaning(call: &Call) -> (Kind, Taint) {
         "int" => (Kind::Parsed, 0),
         "dumps" | "urlencode" => (Kind::Copy, taint::TEXT),
         "cache" | "lru_cache" => (Kind::Owner, taint::STORED),
-        "Semaphore" | "BoundedSemaphore" => (Kind::Owner, taint::COUNT),
         name if is_in(WRAPPERS, name) => (Kind::Copy, 0),
         name if is_in(WHOLE, name) => (Kind::Computed, 0),
         name if is_in(HARMLESS, name) => (Kind::Owner, 0),

@@ -5,7 +5,7 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. [`rules`] judges the charges, and [`success`] the [`branches`] on which `pay` may report one.
+//! value depends on. [`rules`] judges the charges, [`waits`] what may put them off, and [`success`] the [`branches`] on which `pay` may report one.
 
 mod branches;
 mod graph;
@@ -17,6 +17,7 @@ mod store;
 mod success;
 mod taint;
 mod vocabulary;
+mod waits;
 
 use std::collections::BTreeSet;
 
@@ -50,6 +51,10 @@ pub(crate) enum Reason {
     LastTry,
     /// A charge or a success depends on something that the vocabulary does not have.
     Unknown,
+    /// The line takes something of which the process has only so many, and may not give it back.
+    MayLeak,
+    /// A success depends on a variable or a key that several orders may share.
+    Remembers,
     /// A thread writes something that a charge depends on.
     SharedByThreads,
     /// The line starts a thread. That is harmless unless several threads charge at once.
@@ -62,7 +67,7 @@ pub(crate) enum Reason {
     KeyIsStored,
 }
 
-const REASONS: [Reason; 16] = [
+const REASONS: [Reason; 18] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -74,6 +79,8 @@ const REASONS: [Reason; 16] = [
     Reason::HidesKey,
     Reason::LastTry,
     Reason::Unknown,
+    Reason::MayLeak,
+    Reason::Remembers,
     Reason::SharedByThreads,
     Reason::StartsThread,
     Reason::Unseen,

@@ -207,31 +207,6 @@ impl<'g> Judge<'g, '_> {
         calls.iter().flat_map(|it| &it.guards).copied().collect()
     }
 
-    /// Judges the calls that put a charge off.
-    fn waits(&mut self) {
-        let graph = self.graph;
-        for call in &graph.calls {
-            let site = self.site(call.node);
-            let given = call.arguments.iter().map(|it| it.1).chain(call.receiver);
-            let given = given.fold(0, |all, it| all | graph.nodes[it].taint);
-            let mut conditions = graph.conditions.values().flatten().map(|it| &graph.nodes[*it]);
-            match call.name {
-                "sleep" if given & taint::CALENDAR != 0 => self.report(Reason::Sampled, call.node),
-                "sleep"
-                    if conditions
-                        .any(|it| it.site.function == site.function && it.is_lasting()) =>
-                {
-                    self.demand(Reason::Refuses, site);
-                }
-                // Nothing shows whether a semaphore runs out after many orders.
-                "acquire" if given & taint::COUNT != 0 && call.runs.is_empty() => {
-                    self.report(Reason::Sampled, call.node)
-                }
-                _ => {}
-            }
-        }
-    }
-
     fn threads(&mut self, roots: &[Id], keys: &BTreeSet<Id>) {
         let graph = self.graph;
         let mut started: BTreeSet<usize> = graph.threads.iter().copied().collect();

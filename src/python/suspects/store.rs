@@ -13,9 +13,14 @@ pub(super) struct Command<'p> {
     pub reply: Id,
 }
 
-/// The texts that the name of a key is made from, and those of the field in a hash. No text stands for any name.
+/// The texts that the name of a key is made from, and those of a field in it. No text stands for any name.
 #[derive(Clone, Default)]
-pub(super) struct Subject<'p>([BTreeSet<&'p str>; 2]);
+pub(super) struct Subject<'p> {
+    key: BTreeSet<&'p str>,
+    field: BTreeSet<&'p str>,
+    /// The digits that may stand beside an order's number in them.
+    numerals: BTreeSet<&'p str>,
+}
 
 fn may_be_same(one: &BTreeSet<&str>, other: &BTreeSet<&str>) -> bool {
     let covers = |long: &str, short: &str| {
@@ -28,22 +33,27 @@ fn may_be_same(one: &BTreeSet<&str>, other: &BTreeSet<&str>) -> bool {
 
 impl Subject<'_> {
     pub(super) fn may_share_key(&self, other: &Subject) -> bool {
-        may_be_same(&self.0[0], &other.0[0])
+        may_be_same(&self.key, &other.key)
     }
 
     /// Tells whether these are the texts of a Lua script that only calls Redis and tests for equality.
     pub(super) fn is_plain_script(&self) -> bool {
         let is_plain =
             |it: char| it.is_alphanumeric() || it.is_whitespace() || "_.,()[]\"'=~:;".contains(it);
-        let mut scripts = self.0[0].iter().filter(|it| it.contains("redis.call")).peekable();
+        let mut scripts = self.key.iter().filter(|it| it.contains("redis.call")).peekable();
         scripts.peek().is_some()
             && scripts.all(|it| {
                 it.chars().all(is_plain) && !mentions("math. string. bit. time ttl ..", it)
             })
     }
 
+    /// Tells whether two names may be the same for different orders, as `paid2{order}` and `paid{order}` are.
+    pub(super) fn may_confuse_orders(&self, other: &Subject) -> bool {
+        self.overlaps(other) && self.numerals != other.numerals
+    }
+
     fn overlaps(&self, other: &Subject) -> bool {
-        self.may_share_key(other) && may_be_same(&self.0[1], &other.0[1])
+        self.may_share_key(other) && may_be_same(&self.field, &other.field)
     }
 }
 
@@ -64,29 +74,33 @@ impl Command<'_> {
 
 impl<'p> Graph<'p> {
     fn subject(&self, command: &Command) -> Subject<'p> {
-        let texts = |nodes: BTreeSet<Id>| {
-            let all = nodes.into_iter().filter_map(|it| self.texts.get(&it).copied());
-            all.filter(|it| it.contains(char::is_alphabetic)).collect()
-        };
         let Call { name, arguments, callee, receiver, .. } = &command.call;
         let placed = |at: usize| {
             let value = arguments.get(at).filter(|it| it.0.is_none());
-            value.map(|it| texts(self.slice(&[it.1]))).unwrap_or_default()
+            value.map(|it| self.slice(&[it.1])).unwrap_or_default()
         };
         let is_script = name.starts_with("eval")
             || receiver.is_none()
             || arguments.iter().any(|it| it.0 == Some("keys"));
-        Subject(match *name {
+        let (key, field) = match *name {
             _ if is_script => {
-                [texts(self.reach(&[*callee, command.arguments], true, false)), BTreeSet::new()]
+                (self.reach(&[*callee, command.arguments], true, false), BTreeSet::new())
             }
-            "hget" | "hset" | "hsetnx" | "hexists" | "hincrby" => [placed(0), placed(1)],
-            "mget" | "mset" | "delete" | "unlink" | "rename" => {
-                [texts(self.slice(&[command.arguments])), BTreeSet::new()]
+            "hget" | "hset" | "hsetnx" | "hexists" | "hincrby" | "sadd" | "sismember" => {
+                (placed(0), placed(1))
+            }
+            "mget" | "mset" | "exists" | "delete" | "unlink" | "rename" => {
+                (self.slice(&[command.arguments]), BTreeSet::new())
             }
             "execute_command" => Default::default(),
-            _ => [placed(0), BTreeSet::new()],
-        })
+            _ => (placed(0), BTreeSet::new()),
+        };
+        let texts = |nodes: &BTreeSet<Id>| {
+            let all = nodes.iter().filter_map(|it| self.texts.get(it).copied());
+            all.filter(|it| it.contains(char::is_alphabetic)).collect()
+        };
+        let numerals = key.union(&field).filter_map(|it| self.numerals.get(it).copied()).collect();
+        Subject { key: texts(&key), field: texts(&field), numerals }
     }
 
     pub(super) fn connect_store(&mut self, commands: &[Command<'p>]) {

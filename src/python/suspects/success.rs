@@ -187,6 +187,22 @@ impl Judge<'_, '_> {
         {
             self.report(Reason::CutsOrder, write.node);
         }
+        for write in writes.iter().filter(|it| it.how == How::Assigns && graph.is_memory(it)) {
+            self.report(Reason::Remembers, write.node);
+        }
+        for read in asked.iter().filter(|it| is_in("get exists hget hexists sismember", it.name)) {
+            let Some(subject) = graph.subjects.get(&read.node) else { continue };
+            let mut others =
+                graph.calls.iter().filter(|it| is_in("set setex setnx hset sadd", it.name));
+            let is_confused = |it: &Call| {
+                graph.subjects.get(&it.node).is_some_and(|it| it.may_confuse_orders(subject))
+            };
+            let names_order =
+                read.arguments.iter().any(|it| graph.nodes[it.1].taint & taint::ORDER != 0);
+            if !names_order || others.any(is_confused) {
+                self.report(Reason::Remembers, read.node);
+            }
+        }
         // Beside another memory, a key that has expired tells how much time has passed.
         let reads = asked.iter().filter(|it| !it.arguments.is_empty());
         let subjects: Vec<_> = reads.filter_map(|it| graph.subjects.get(&it.node)).collect();

@@ -44,6 +44,9 @@ pub(super) const DIGEST: Taint = 1 << 16;
 /// The hour or the date, for which a program may wait longer than the bank keeps a key.
 pub(super) const CALENDAR: Taint = 1 << 17;
 
+/// A lock, a semaphore or a queue of the process.
+pub(super) const BLOCKING: Taint = 1 << 18;
+
 /// The things that may keep an order from being charged for days.
 pub(super) const LASTING: Taint = COUNT | PART | CALENDAR;
 

@@ -2,7 +2,7 @@ use super::Reason::{self, *};
 use super::find;
 
 const HEAD: &str = "import bank, hashlib, json, os, package, random, redis, requests, threading, time, uuid; \
-    r = redis.Redis(); kept = [1] * 40; tries = 1\n";
+    r = redis.Redis(); kept = [1] * 40; tries = 1; paid = set(); guard = threading.Lock()\n";
 
 /// Lists the suspects of the body of `pay`, whose first line is line 1. `PAYS` and `POSTS` stand for charges with a good key.
 fn suspects(body: &str) -> Vec<(Reason, u32)> {
@@ -189,6 +189,12 @@ fn no_sampled_value_decides_on_success() {
             1,
             "for delay in (1, 86400):\n try:\n  PAYS\n  break\n except OSError:\n  time.sleep(delay)",
         ),
+        (Remembers, 1, "if not r.get(f'paid{order}'):\n PAYS\n r.set(f'paid2{order}', 1)"),
+        (
+            Remembers,
+            4,
+            "global done\ntry:\n PAYS\n done = True\nexcept OSError:\n pass\nreturn bool(done)",
+        ),
         (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
     ]);
@@ -199,7 +205,8 @@ fn threads_long_waits_and_loaded_code_leave_a_doubt() {
     assert_found(&[
         (SharedByThreads, 3, "a = []\ndef f():\n a.append(1)\nthreading.Timer(1, f)\nif a:\n PAYS"),
         (Sampled, 1, "time.sleep(86400 * time.gmtime().tm_wday)\nPAYS"),
-        (Sampled, 2, "places = threading.Semaphore(100)\nplaces.acquire()\nPAYS"),
+        (MayLeak, 1, "guard.acquire()\nPAYS"),
+        (MayLeak, 1, "requests.post('u', stream=True)"),
         (Unseen, 1, "exec('pass')\nPAYS"),
     ]);
 }
@@ -227,7 +234,8 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "answer = POSTS\nanswer.raise_for_status()\nreturn answer.json()['id']",
         "if r.hget(f'o:{order}', 'state') == 'paid':\n return True\nr.hincrby(f'o:{order}', 'tries')\nPAYS\nr.hset(f'o:{order}', 'state', 'paid')",
         "r.set(f'lock:{order}', os.getpid(), ex=9)\nif not r.get(f'paid:{order}'):\n PAYS\n r.set(f'paid:{order}', time.time(), ex=9)\nr.eval('x', 1, f'lock:{order}')",
-        "if str(order) not in kept:\n PAYS\n kept.append(str(order))",
+        "if str(order) not in paid:\n PAYS\n paid.add(str(order))",
+        "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
     ] {
         assert_eq!(doubts(body), [], "{body}");
     }

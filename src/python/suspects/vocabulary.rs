@@ -94,9 +94,15 @@ const PURE: &str = "__future__ abc base64 binascii collections concurrent contex
     enum functools hashlib hmac http itertools json math operator re string struct types typing urllib uuid zlib \
     time.sleep secrets.compare_digest socket.timeout asyncio.run asyncio.gather asyncio.wait asyncio.wait_for \
     asyncio.create_task asyncio.ensure_future asyncio.shield asyncio.to_thread asyncio.sleep asyncio.timeout \
-    asyncio.as_completed asyncio.TaskGroup asyncio.Lock asyncio.Semaphore asyncio.Event asyncio.TimeoutError \
+    asyncio.as_completed asyncio.TaskGroup asyncio.TimeoutError \
     asyncio.get_event_loop asyncio.get_running_loop asyncio.new_event_loop \
-    threading.Lock threading.RLock threading.Event threading.Semaphore threading.local";
+    threading.local";
+
+/// Methods of locks, queues and pools that may wait or fail until somebody gives something back.
+pub(super) const TAKES: &str = "acquire __enter__ get get_nowait put put_nowait wait wait_for join";
+
+/// Options and methods that keep a connection out of its pool.
+pub(super) const HOLDS_CONNECTION: &str = "stream preload_content get_connection";
 
 pub(super) const THREADS: &str = "Thread Timer submit map to_thread run_in_executor start_new_thread apply_async \
     map_async imap starmap add_done_callback";
@@ -140,10 +146,18 @@ pub(super) fn source(path: &str) -> Taint {
         "sys" if is_in("argv platform version version_info executable flags", name) => {
             taint::SETTING
         }
-        "os" | "platform" | "getpass" | "multiprocessing" => taint::LOCAL,
+        "os" | "platform" | "getpass" => taint::LOCAL,
+        "multiprocessing" => taint::LOCAL | taint::BLOCKING,
         "socket" if name.starts_with("get") => taint::LOCAL,
         "threading" if is_in("get_ident get_native_id current_thread", name) => taint::LOCAL,
         "uuid" if name == "getnode" => taint::LOCAL,
+        "queue" => taint::BLOCKING | taint::UNKNOWN,
+        "threading" | "asyncio"
+            if mentions("lock semaphore event condition barrier queue", name)
+                && !name.contains('_') =>
+        {
+            taint::BLOCKING
+        }
         "" if is_in("id hash object vars dir locals", name) => taint::LOCAL,
         "" if is_in("range enumerate", name) => taint::TURN,
         "" if is_in("set frozenset", name) => taint::UNSTEADY,

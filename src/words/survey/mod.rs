@@ -162,6 +162,9 @@ fn with(lang: Lang, finding: &Finding) -> String {
             return fill(words.say(lang), &[takes, settings()]);
         }
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
+        Purpose::World if from.len() > 1 && used != Faults::NONE => {
+            Text::new("{} after two other orders", "在另外两个订单之后，{}")
+        }
         Purpose::World if from.len() > 1 => {
             return Text::new("after an outage", "在服务中断之后").say(lang).to_owned();
         }

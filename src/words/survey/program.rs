@@ -26,7 +26,9 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
     for (fault, it) in alone {
         match it.run.as_ref().filter(|_| it.gap.is_none()) {
             Some(run) => enough.extend(diagnose(run, law).map(|found| takes(lang, run, &found))),
-            None if it.answer.outcome == Outcome::Holds => harmless.push(fault),
+            None if it.answer.outcome == Outcome::Holds && survey.first_gap().is_none() => {
+                harmless.push(fault)
+            }
             None => {}
         }
     }
@@ -118,8 +120,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     let settings = values.into_iter().map(setting).collect();
     note(
         Text::new(
-            "Also tried, one at a time: {}. More orders met only some faults. Resets and errors followed lost and late messages, and a minute’s outage of a server.",
-            "还分别尝试了：{}。多个订单时只尝试了部分故障。连接重置和错误发生在消息丢失、迟到或服务中断一分钟时。",
+            "Also tried, one at a time: {}. Each met only some faults. After a decline, a refusal with 4xx or a long outage, only a false “paid” counted; with other clocks or forgotten keys, only a double charge.",
+            "还分别尝试了：{}。每项只尝试了部分故障。扣款被拒、4xx 拒绝或长时间中断时，只检查是否误报“已付款”；时钟不同或幂等键过期时，只检查是否重复扣款。",
         ),
         settings,
     );

@@ -112,13 +112,25 @@ impl<'p> Reader<'_, 'p> {
         id
     }
 
+    fn note_text(&mut self, id: Id, text: &'p str) {
+        self.graph.texts.insert(id, text);
+        let is_digit = |it: char| it.is_ascii_digit();
+        if text.split(['{', '}', '%']).any(|it| it.starts_with(is_digit) || it.ends_with(is_digit))
+        {
+            self.graph.numerals.insert(id, text);
+        }
+    }
+
     pub(super) fn value(&mut self, expression: &'p Expr) -> Id {
         let (line, guards) = (self.line(expression), self.guards.len());
         let outside = std::mem::replace(&mut self.site.line, line);
         let id = self.compute(expression);
         self.site.line = outside;
         self.guards.truncate(guards);
-        self.graph.texts.extend(text_of(expression).map(|text| (id, text)));
+        text_of(expression).into_iter().for_each(|text| self.note_text(id, text));
+        if expression.is_number_literal_expr() {
+            self.graph.numerals.insert(id, &self.program.clean[expression.range()]);
+        }
         let Some(path) = self.path(expression) else { return id };
         self.graph.loaders.extend(is_in(LOADERS, &path).then_some(id));
         self.with_source(id, source(&path))
@@ -195,7 +207,7 @@ impl<'p> Reader<'_, 'p> {
         for element in it.value.elements() {
             let Some(field) = element.as_interpolation() else {
                 let text = self.add(Kind::Computed, Vec::new());
-                self.graph.texts.extend(element.as_literal().map(|it| (text, &*it.value)));
+                element.as_literal().into_iter().for_each(|it| self.note_text(text, &it.value));
                 parts.push(text);
                 continue;
             };

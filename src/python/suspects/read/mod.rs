@@ -170,7 +170,10 @@ impl<'p> Reader<'_, 'p> {
 
     fn block(&mut self, body: &'p [Stmt]) {
         let outside = self.site;
-        for statement in body {
+        for (at, statement) in body.iter().enumerate() {
+            if statement.is_with_stmt() || body.get(at + 1).is_some_and(names::ends_with_release) {
+                self.graph.released.insert(address(statement));
+            }
             let line = self.line(statement);
             self.site =
                 Site { line, statement_line: line, statement: address(statement), ..outside };

@@ -83,6 +83,13 @@ pub(in super::super) fn last(expression: &Expr) -> &str {
     }
 }
 
+/// Tells whether a statement is a `try` whose `finally` begins by giving something back.
+pub(super) fn ends_with_release(statement: &Stmt) -> bool {
+    let first = statement.as_try_stmt().and_then(|it| it.finalbody.first()?.as_expr_stmt());
+    let call = first.and_then(|it| it.value.as_call_expr());
+    call.is_some_and(|it| matches!(last(&it.func), "release" | "close" | "put"))
+}
+
 /// Returns the exceptions that a `with suppress(…)` swallows.
 pub(in super::super) fn suppressed(statement: &StmtWith) -> Option<&[Expr]> {
     let mut calls = statement.items.iter().filter_map(|it| it.context_expr.as_call_expr());
