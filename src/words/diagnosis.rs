@@ -189,12 +189,12 @@ fn flaw(lang: Lang, found: &Diagnosis) -> (String, Text) {
         Flaw::EndlessLock(line) => (
             line,
             Text::new(
-                "The key that line {0} sets is never free again.",
-                "第 {0} 行写入的键再也不会被释放。",
+                "The key that line {0} sets is never free again, or only after weeks.",
+                "第 {0} 行写入的键再也不会被释放，或者要等几个星期。",
             ),
             Text::new(
-                "set the key and its expiry in one command, as set(name, token, nx=True, ex=30). A later set() needs keepttl=True.",
-                "用一条命令同时写入键和过期时间，例如 set(name, token, nx=True, ex=30)；之后再 set() 要加 keepttl=True。",
+                "set the key and a short expiry in one command, as set(name, token, nx=True, ex=30). A later set() needs keepttl=True.",
+                "用一条命令同时写入键和较短的过期时间，例如 set(name, token, nx=True, ex=30)；之后再 set() 要加 keepttl=True。",
             ),
         ),
         Flaw::Hangs(line) => (

@@ -198,8 +198,11 @@ impl Worlds<'_> {
         }
         self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
         for nth in 2..=RESTARTS_UNTIL {
-            let restart = format!("when worker-a calls-redis #{nth} crash {{}} 1s\nplay until 5s");
-            self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
+            // redis-py's own retries bridge the short one.
+            for time in ["1s\nplay until 5s", "30s\nplay until 35s"] {
+                let restart = format!("when worker-a calls-redis #{nth} crash {{}} {time}");
+                self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
+            }
         }
     }
 

@@ -38,7 +38,7 @@ fn words(reason: Reason) -> Text {
             "this may charge or change a charge, and no search with faults ran it. Make it run, or remove it",
             "这一行可能扣款或改变扣款请求，但带故障的搜索从未执行到它。请让它能执行到，或者删掉",
         ),
-        Reason::Succeeds | Reason::Swallows => Text::new(
+        Reason::Succeeds => Text::new(
             "the search never took this way, on which pay may report success. Raise or return False here, or remove it",
             "搜索从未走过这条路径，而 pay 可能由此报告成功。请在这里抛出异常或返回 False，或者删掉",
         ),
@@ -66,6 +66,21 @@ fn words(reason: Reason) -> Text {
             "this takes a lock, a place or a connection of the process. If one way keeps it, a later order waits for ever, and \
              the search has only three. Take it in a with statement",
             "这里占用了进程内的锁、名额或连接。只要有一条路径没有归还，后面的订单就会一直等下去，而搜索只有三个订单。请用 with 语句占用",
+        ),
+        Reason::MayRaise => Text::new(
+            "this may raise for some orders, dates or values of a counter, and the search tries only a few. Such an order \
+             might never be paid. Treat all orders alike",
+            "对某些订单、日期或计数器的取值，这一行可能抛出异常，而搜索只尝试了少数取值；这样的订单可能永远付不了款。请对所有订单一视同仁",
+        ),
+        Reason::CounterRestarts => Text::new(
+            "after a crash of Redis this counter may begin again, and the bank then refuses its tokens for long. Count per \
+             order, or use an idempotency key",
+            "Redis 崩溃后这个计数器可能从头开始，之后银行会长时间拒绝它发出的令牌。请按订单分别计数，或改用幂等键",
+        ),
+        Reason::Swallows => Text::new(
+            "this swallows exceptions on the way to success, and no line shows which of them the search has met. Catch each \
+             kind in an except of its own, and raise or return False unless the order is paid",
+            "这里在通往成功的路径上吞掉了异常，而看不出搜索遇到过其中哪些。请用单独的 except 捕获每一种异常，订单未付款时抛出异常或返回 False",
         ),
         Reason::Remembers => Text::new(
             "pay may report success for what another order has left here. Keep each order’s state under its whole number, \

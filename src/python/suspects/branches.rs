@@ -10,11 +10,14 @@ use super::taint;
 use super::vocabulary::mentions;
 
 /// The addresses of the statements that a search for such branches must know.
+#[derive(Default)]
 pub(super) struct Known {
     /// The statements that charge, check an answer of the bank, or return one.
     pub asking: BTreeSet<usize>,
     /// The statements that write something for which `pay` may report success later.
     pub claiming: BTreeSet<usize>,
+    /// Whether charges have a key. Without one, it matters when the bank is not asked.
+    pub has_key: bool,
 }
 
 #[derive(Default)]
@@ -93,7 +96,7 @@ impl Search<'_, '_> {
     fn block(&mut self, body: &[Stmt], mut exits: Exits) -> bool {
         for (at, statement) in body.iter().enumerate().rev() {
             let is_honest = self.statement(statement, body.get(at + 1), exits);
-            let Known { asking, claiming } = self.known;
+            let Known { asking, claiming, .. } = self.known;
             exits.next = is_honest && !claiming.contains(&address(statement))
                 || asking.contains(&address(statement));
         }
@@ -119,7 +122,8 @@ impl Search<'_, '_> {
                 is_honest
             }
             Stmt::If(it) => {
-                let first = is_confirmed(&it.test) || self.block(&it.body, exits);
+                let first =
+                    self.known.has_key && is_confirmed(&it.test) || self.block(&it.body, exits);
                 let others = it
                     .elif_else_clauses
                     .iter()

@@ -21,7 +21,7 @@ pub(super) enum Kind {
     Item,
     /// An item of its input, found by a number or a loop. Of a text, that is only a letter.
     Piece,
-    /// The first 16 or more items of its input. They are enough only of a hash.
+    /// Something that keeps enough only of a hash, such as its first 16 letters.
     Head,
     /// A field of its input. The search does not vary it if that is the bank's answer.
     Field,
@@ -38,6 +38,8 @@ pub(super) enum Kind {
     Computed,
     /// The result of any other operation. It may be the same for many inputs.
     Narrowed,
+    /// The result of `<` and its kin.
+    Ordered,
     /// The comparison of a variable with 0 or 1. It narrows any value but an order's number.
     Bounded,
     /// The result of `is None`. A clock, chance or an order is never `None`.
@@ -164,6 +166,8 @@ pub(super) struct Call<'p> {
     pub receiver: Option<Id>,
     /// With their keywords. That of `*args` and `**kwargs` is `*`.
     pub arguments: Vec<(Option<&'p str>, Id)>,
+    /// The values of the options that do not change what a request means.
+    pub options: Vec<Id>,
     pub guards: Vec<Id>,
     /// Whether `self` is the first argument.
     pub passes_self: bool,
@@ -202,6 +206,10 @@ pub(super) struct Graph<'p> {
     pub formats: Vec<(Id, Id)>,
     /// The values that are turned into texts.
     pub printed: Vec<Id>,
+    /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
+    pub partial: Vec<Id>,
+    /// The expressions that make a generator.
+    pub generators: Vec<Id>,
     /// The results of arithmetic. One that feeds itself is a counter.
     pub sums: Vec<Id>,
     /// The objects whose attributes are read, each with the attribute's name.

@@ -17,6 +17,8 @@ fn meaning(call: &Call) -> (Kind, Taint) {
         "format" if call.receiver.is_some() => (Kind::Narrowed, 0),
         "get" | "join" => (Kind::Item, 0),
         "bool" | "any" | "all" | "isinstance" => (Kind::Truth, 0),
+        // In other letters or another case, it may be that of another text.
+        "b64encode" | "urlsafe_b64encode" => (Kind::Head, 0),
         "int" => (Kind::Parsed, 0),
         "dumps" | "urlencode" => (Kind::Copy, taint::TEXT),
         "cache" | "lru_cache" => (Kind::Owner, taint::STORED),

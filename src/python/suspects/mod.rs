@@ -53,6 +53,10 @@ pub(crate) enum Reason {
     Unknown,
     /// The line takes something of which the process has only so many, and may not give it back.
     MayLeak,
+    /// The line may raise for some orders, dates or values of a counter.
+    MayRaise,
+    /// A charge carries a number from a counter of all orders, which Redis may forget.
+    CounterRestarts,
     /// A success depends on a variable or a key that several orders may share.
     Remembers,
     /// A thread writes something that a charge depends on.
@@ -67,7 +71,7 @@ pub(crate) enum Reason {
     KeyIsStored,
 }
 
-const REASONS: [Reason; 18] = [
+const REASONS: [Reason; 20] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -80,6 +84,8 @@ const REASONS: [Reason; 18] = [
     Reason::LastTry,
     Reason::Unknown,
     Reason::MayLeak,
+    Reason::MayRaise,
+    Reason::CounterRestarts,
     Reason::Remembers,
     Reason::SharedByThreads,
     Reason::StartsThread,

@@ -14,6 +14,8 @@ pub(super) struct Judge<'g, 'p> {
     pub live: BTreeSet<usize>,
     /// The functions that may charge.
     pub charging: BTreeSet<usize>,
+    /// Whether a value is known to be an idempotency key.
+    pub has_key: bool,
     pub found: Suspects,
 }
 
@@ -26,7 +28,7 @@ pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
     let function_of = |call: &Call| graph.nodes[call.node].site.function;
     let senders = graph.calls.iter().filter(|it| it.charges).map(function_of);
     let charging = graph.with_callers(senders.collect());
-    let mut judge = Judge { graph, live, charging, found: Suspects::new() };
+    let mut judge = Judge { graph, live, charging, has_key: false, found: Suspects::new() };
     let calls: Vec<&Call> = graph.calls.iter().filter(|it| judge.may_charge(it)).collect();
     let keys = judge.keys();
     let sent = judge.arguments(&calls, &keys);
@@ -44,6 +46,12 @@ pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
 impl<'g> Judge<'g, '_> {
     pub(super) fn site(&self, id: Id) -> Site {
         self.graph.nodes[id].site
+    }
+
+    /// Tells whether an argument or an option of a call depends on one of `things`.
+    pub(super) fn is_given(&self, call: &Call, things: Taint) -> bool {
+        let mut all = call.arguments.iter().map(|it| &it.1).chain(&call.options);
+        all.any(|it| self.graph.nodes[*it].taint & things != 0)
     }
 
     fn may_charge(&self, call: &Call) -> bool {
@@ -111,19 +119,17 @@ impl<'g> Judge<'g, '_> {
         }
         keys.retain(|it| self.live.contains(&self.site(*it).function));
         let graph = self.graph;
+        self.has_key = !keys.is_empty();
         let slice = graph.follow(&keys, |_, _| true);
         if let (true, Some(charge)) = (keys.is_empty(), graph.calls.iter().find(|it| it.charges)) {
             self.report(Reason::HidesKey, charge.node);
         }
         for &id in &slice {
-            let (brings, given) = (graph.brings(id), graph.input_taint(id));
-            let cuts = brings & taint::PART != 0;
+            let brings = graph.brings(id);
             let reason = match graph.nodes[id].kind {
                 _ if brings & taint::VARYING == taint::UNKNOWN => Reason::Unknown,
-                _ if brings & taint::VARYING != 0 || cuts && given & taint::UNIQUE != 0 => {
-                    Reason::KeyVaries
-                }
-                _ if cuts => Reason::CutsOrder,
+                _ if brings & taint::VARYING != 0 => Reason::KeyVaries,
+                _ if graph.cuts_order(id) => Reason::CutsOrder,
                 Kind::Reply => Reason::KeyIsStored,
                 _ => continue,
             };
@@ -159,17 +165,31 @@ impl<'g> Judge<'g, '_> {
         self.report_conditions(&of_addresses, !taint::SETTING, true);
         self.demand_writes(Reason::FeedsCharge, &self.writes_in(&(&of_parts | &of_addresses)));
         for &id in (&of_parts | &of_addresses).difference(keys) {
-            let narrows = matches!(self.graph.nodes[id].kind, Kind::Narrowed | Kind::Aspect);
+            let narrows =
+                matches!(self.graph.nodes[id].kind, Kind::Narrowed | Kind::Aspect | Kind::Ordered);
             let wraps = narrows
                 && self.graph.input_taint(id) & (taint::CLOCK | taint::COUNT | taint::LOCAL) != 0;
-            if wraps
-                || self.graph.brings(id) & taint::PART != 0
-                    && self.graph.input_taint(id) & taint::ORDER != 0
-            {
+            if wraps || self.graph.cuts_order(id) {
                 self.report(Reason::Sampled, id);
             }
         }
+        for write in self.writes_in(&of_parts).into_iter().filter(|it| self.graph.is_memory(it)) {
+            // It grows with each order, as a function does that is wrapped again and again.
+            if write.how == How::Assigns
+                && self
+                    .graph
+                    .follow(&[write.node], |_, to| self.graph.nodes[to].kind != Kind::Control)
+                    .contains(&write.target)
+            {
+                self.report(Reason::MayRaise, write.node);
+            }
+        }
         for call in self.graph.calls.iter().filter(|it| of_parts.contains(&it.node)) {
+            let is_counter = self.graph.subjects.contains_key(&call.node)
+                && self.graph.nodes[call.node].taint & taint::COUNT != 0;
+            if is_counter && !self.is_given(call, taint::ORDER) {
+                self.report(Reason::CounterRestarts, call.node);
+            }
             let is_unknown = self.graph.nodes[call.node].taint & taint::UNKNOWN != 0;
             if is_unknown
                 && self.graph.subjects.get(&call.node).is_some_and(|it| !it.is_plain_script())
@@ -185,12 +205,9 @@ impl<'g> Judge<'g, '_> {
         for call in calls {
             self.demand(Reason::Charges, self.site(call.node));
             // A cache may take two calls with the same arguments for one.
-            let is_cut = |it: &(_, Id)| {
-                self.graph.nodes[it.1].taint & (taint::PART | taint::UNIQUE) == taint::PART
-            };
             if !call.charges
-                && call.arguments.iter().any(is_cut)
                 && self.graph.nodes[call.callee].taint & taint::STORED != 0
+                && self.is_given(call, taint::PART)
             {
                 self.report(Reason::CutsOrder, call.node);
             }

@@ -31,7 +31,16 @@ impl Judge<'_, '_> {
         for statement in found.shortcuts {
             self.demand(Reason::Succeeds, Site { is_in_branch: true, ..graph.site_of(statement) });
         }
-        found.refusals.iter().for_each(|(first, conditions)| self.refusal(*first, conditions));
+        // Any function may turn an order down by an exception.
+        let (mut others, known) = (Found::default(), Known::default());
+        for function in self.live.iter().map(|it| &graph.functions[*it]).filter(|it| it.raises) {
+            branches::find(graph, &known, function.body, false, &mut others);
+        }
+        found
+            .refusals
+            .iter()
+            .chain(&others.refusals)
+            .for_each(|(first, conditions)| self.refusal(*first, conditions));
         self.report_conditions(&slice, taint::SAMPLED, true);
         for id in found.counting.into_iter().filter(|it| graph.nodes[*it].taint & taint::TURN != 0)
         {
@@ -71,8 +80,11 @@ impl Judge<'_, '_> {
         let heard: Vec<Id> =
             graph.conditions.values().flatten().chain(results).copied().chain(checks).collect();
         let heard = graph.slice(&heard);
-        let mut known =
-            Known { asking: self.asking(calls, results, &heard), claiming: BTreeSet::new() };
+        let mut known = Known {
+            asking: self.asking(calls, results, &heard),
+            claiming: BTreeSet::new(),
+            has_key: self.has_key,
+        };
         // A condition around a charge does not decide whether its success is reported.
         let around: BTreeSet<Id> = calls.iter().flat_map(|it| &it.guards).copied().collect();
         let mut unjudged = Vec::new();
@@ -174,10 +186,11 @@ impl Judge<'_, '_> {
         for call in &asked {
             let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
             let given = graph.reach(&given, false, true);
-            if given.iter().any(|it| {
-                graph.brings(*it) & taint::PART != 0 && graph.input_taint(*it) & taint::ORDER != 0
-            }) {
+            if given.iter().any(|it| graph.cuts_order(*it)) {
                 self.report(Reason::CutsOrder, call.node);
+            }
+            if !self.has_key {
+                self.report_conditions(&graph.slice(&call.guards), taint::SAMPLED, true);
             }
         }
         let writes = self.writes_in(slice);
@@ -197,9 +210,7 @@ impl Judge<'_, '_> {
             let is_confused = |it: &Call| {
                 graph.subjects.get(&it.node).is_some_and(|it| it.may_confuse_orders(subject))
             };
-            let names_order =
-                read.arguments.iter().any(|it| graph.nodes[it.1].taint & taint::ORDER != 0);
-            if !names_order || others.any(is_confused) {
+            if !self.is_given(read, taint::ORDER) || others.any(is_confused) {
                 self.report(Reason::Remembers, read.node);
             }
         }
@@ -224,10 +235,10 @@ impl Judge<'_, '_> {
             it.nothing == Some(false) && it.node != write.node && values.contains(&it.node)
         };
         let is_verdict = |id: &Id| {
-            use Kind::{Matched, Narrowed, Reply, Searched, Truth};
+            use Kind::{Matched, Ordered, Reply, Searched, Truth};
             let node = &graph.nodes[*id];
             node.taint & taint::VERDICT != 0
-                && matches!(node.kind, Truth | Matched | Searched | Narrowed | Reply)
+                && matches!(node.kind, Truth | Matched | Searched | Ordered | Reply)
         };
         // Anything but `False` is a success for the gateway, so only a caller can tell other answers apart.
         let is_checked =

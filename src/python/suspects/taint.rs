@@ -8,7 +8,7 @@ use super::graph::{Graph, Id, Kind, Mark};
 pub(super) type Taint = u32;
 
 pub(super) const CLOCK: Taint = 1;
-/// Chance, the process or the host.
+/// Chance, a part of a unique value, the process or the host.
 pub(super) const LOCAL: Taint = 1 << 1;
 /// The environment or a file.
 pub(super) const SETTING: Taint = 1 << 2;
@@ -18,7 +18,7 @@ pub(super) const UNKNOWN: Taint = 1 << 3;
 pub(super) const ORDER: Taint = 1 << 4;
 /// A random value that never comes again, as a whole.
 pub(super) const UNIQUE: Taint = 1 << 5;
-/// A part of an order's number or of a unique value, or a fact about one.
+/// A part of an order's number, or a fact about it.
 pub(super) const PART: Taint = 1 << 6;
 /// A counter that outlives a call, or a measure of something that was stored.
 pub(super) const COUNT: Taint = 1 << 7;
@@ -44,6 +44,9 @@ pub(super) const DIGEST: Taint = 1 << 16;
 /// The hour or the date, for which a program may wait longer than the bank keeps a key.
 pub(super) const CALENDAR: Taint = 1 << 17;
 
+/// The reading of a clock, as it is.
+pub(super) const INSTANT: Taint = 1 << 19;
+
 /// A lock, a semaphore or a queue of the process.
 pub(super) const BLOCKING: Taint = 1 << 18;
 
@@ -63,17 +66,26 @@ fn if_any(given: Taint, things: Taint, then: Taint) -> Taint {
     if given & things == 0 { 0 } else { then }
 }
 
+fn part_of(given: Taint) -> Taint {
+    if_any(given, ORDER, PART) | if_any(given, UNIQUE, LOCAL)
+}
+
 /// Returns what a narrowed value depends on. A time that was remembered is no counter.
 fn narrowed(given: Taint) -> Taint {
-    given & !(WHOLE | DIGEST)
-        | if_any(given, WHOLE, PART)
+    given & !(WHOLE | DIGEST | INSTANT)
+        | part_of(given)
         | if_any(given, STORED, COUNT) & !if_any(given, CLOCK, COUNT)
         | if_any(given, ANSWER, UNKNOWN)
 }
 
+/// Returns [`CALENDAR`] if a clock is compared with something that no clock has given.
+fn fixed_date(clock: Taint, other: Taint) -> Taint {
+    if other & (CLOCK | STORED) == 0 { if_any(clock, INSTANT, CALENDAR) } else { 0 }
+}
+
 fn matched(given: Taint) -> Taint {
     // To find an order among those that were stored is the same for every order.
-    let part = if given & STORED == 0 { if_any(given, WHOLE, PART) } else { 0 };
+    let part = if given & STORED == 0 { part_of(given) } else { 0 };
     given & !(WHOLE | TEXT) | part | if_any(given, STORED_SAMPLE | ANSWER, UNKNOWN)
 }
 
@@ -88,6 +100,11 @@ impl Graph<'_> {
     /// Returns the things that a node has, and its inputs have not.
     pub(super) fn brings(&self, id: Id) -> Taint {
         self.nodes[id].source | self.nodes[id].taint & !self.input_taint(id)
+    }
+
+    /// Tells whether a node makes a part of the order's number from the whole.
+    pub(super) fn cuts_order(&self, id: Id) -> bool {
+        self.brings(id) & PART != 0
     }
 
     /// Returns whether anything has changed.
@@ -107,6 +124,9 @@ impl Graph<'_> {
                 Kind::Item => given | TEXT,
                 Kind::Computed => given & !DIGEST | TEXT,
                 Kind::Narrowed => narrowed(given) | TEXT,
+                Kind::Ordered => {
+                    narrowed(given) | fixed_date(first, last) | fixed_date(last, first)
+                }
                 Kind::Aspect => narrowed(given) | if_any(given, CLOCK, CALENDAR) | TEXT,
                 Kind::Piece => narrowed_if(given & TEXT != 0) | TEXT,
                 Kind::Head => narrowed_if(given & DIGEST == 0) | TEXT,
@@ -120,7 +140,7 @@ impl Graph<'_> {
                 Kind::Exists => given & !(WHOLE | CLOCK | LOCAL | ANSWER | STORED_SAMPLE),
                 Kind::Parsed => given & !TEXT | if_any(given, STORED, COUNT),
                 Kind::Searched if first & last & TEXT != 0 => narrowed_if(true) & !TEXT,
-                Kind::Searched | Kind::Matched => matched(given),
+                Kind::Searched | Kind::Matched => matched(given) | fixed_date(first, last),
                 Kind::State => given & (STATE | STORED),
                 Kind::Remembered => if_any(given, SAMPLED | TURN, STORED_SAMPLE),
                 Kind::Causes => given & SAMPLED,

@@ -1,8 +1,8 @@
 use super::Reason::{self, *};
 use super::find;
 
-const HEAD: &str = "import bank, hashlib, json, os, package, random, redis, requests, threading, time, uuid; \
-    r = redis.Redis(); kept = [1] * 40; tries = 1; paid = set(); guard = threading.Lock()\n";
+const HEAD: &str = "import bank, datetime, hashlib, json, os, package, random, redis, requests, threading, time, uuid; \
+    r = redis.Redis(); kept = [1] * 40; tries = 1; paid = set(); delays = iter(kept); guard = threading.Lock()\n";
 
 /// Lists the suspects of the body of `pay`, whose first line is line 1. `PAYS` and `POSTS` stand for charges with a good key.
 fn suspects(body: &str) -> Vec<(Reason, u32)> {
@@ -201,10 +201,31 @@ fn no_sampled_value_decides_on_success() {
 }
 
 #[test]
-fn threads_long_waits_and_loaded_code_leave_a_doubt() {
+fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
     assert_found(&[
         (SharedByThreads, 3, "a = []\ndef f():\n a.append(1)\nthreading.Timer(1, f)\nif a:\n PAYS"),
         (Sampled, 1, "time.sleep(86400 * time.gmtime().tm_wday)\nPAYS"),
+        (MayRaise, 1, "shard = kept[order % 41]\nPAYS"),
+        (MayRaise, 1, "print(order.to_bytes(4))\nPAYS"),
+        (MayRaise, 1, "assert order < 10 ** 9\nPAYS"),
+        (MayRaise, 1, "r.set('a', 1, ex=order % 60)\nPAYS"),
+        (Refuses, 3, "def check():\n if order > 10 ** 9:\n  raise ValueError\ncheck()\nPAYS"),
+        (
+            Sampled,
+            1,
+            "if order % 1000:\n if bank.is_paid(order):\n  return True\nbank.charge(order, token=r.incr('n'))",
+        ),
+        (MayRaise, 2, "day = datetime.date.today()\nday.replace(year=day.year + 1)\nPAYS"),
+        (MayRaise, 1, "kept.pop()\nPAYS"),
+        (
+            MayRaise,
+            2,
+            "global send\nsend = package.retry(send or bank.charge)\nsend(order, key=order)",
+        ),
+        (Refuses, 2, "if time.time() > 1900000000:\n return False\nPAYS"),
+        (Sampled, 1, "for delay in delays:\n return PAYS\nreturn False"),
+        (CounterRestarts, 1, "bank.charge(order, token=r.incr('fence'))"),
+        (MayLeak, 1, "package.stack.enter_context(guard)\nPAYS"),
         (MayLeak, 1, "guard.acquire()\nPAYS"),
         (MayLeak, 1, "requests.post('u', stream=True)"),
         (Unseen, 1, "exec('pass')\nPAYS"),

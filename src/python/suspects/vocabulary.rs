@@ -61,7 +61,7 @@ pub(super) const COUNTERS: &str = "incr incrby decr decrby hincrby llen scard hl
 
 /// Functions whose result is another for other arguments.
 pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lower strip zfill loads quote quote_plus \
-    urljoin b16encode b32encode b64encode urlsafe_b64encode md5 sha1 sha224 sha256 sha384 sha512 sha3_256 blake2b new \
+    urljoin b16encode b32encode md5 sha1 sha224 sha256 sha384 sha512 sha3_256 blake2b new \
     digest hexdigest UUID uuid3 uuid4 uuid5 token_hex token_urlsafe urandom asdict isoformat timestamp total_seconds now utcnow time monotonic";
 
 /// Functions whose result is a hash.
@@ -97,6 +97,17 @@ const PURE: &str = "__future__ abc base64 binascii collections concurrent contex
     asyncio.as_completed asyncio.TaskGroup asyncio.TimeoutError \
     asyncio.get_event_loop asyncio.get_running_loop asyncio.new_event_loop \
     threading.local";
+
+/// Functions that fail for no order and no date, although they narrow them.
+pub(super) const TOTAL: &str = "print len min max abs round hash sorted reversed split rsplit partition rpartition \
+    startswith endswith strip lstrip rstrip ljust rjust format crc32 adler32 getattr vars pop discard strftime mktime timedelta Exception Random SimpleNamespace Decimal";
+
+/// Functions that return an iterator.
+pub(super) const LAZY: &str =
+    "iter map zip filter enumerate reversed islice chain repeat takewhile accumulate";
+
+/// Functions that fail once their iterator or collection is empty.
+pub(super) const DRAINS: &str = "next pop popleft popitem";
 
 /// Methods of locks, queues and pools that may wait or fail until somebody gives something back.
 pub(super) const TAKES: &str = "acquire __enter__ get get_nowait put put_nowait wait wait_for join";

@@ -1,10 +1,10 @@
-//! Judges the calls that may put a charge off for days, or for ever.
+//! Judges the calls and the exceptions that may put a charge off for days, or for ever.
 
 use super::Reason;
-use super::graph::{Call, Mark};
+use super::graph::{Call, How, Id, Kind, Mark};
 use super::rules::Judge;
-use super::taint;
-use super::vocabulary::{HOLDS_CONNECTION, TAKES, is_in};
+use super::taint::{self, Taint};
+use super::vocabulary::{DRAINS, HOLDS_CONNECTION, LAZY, TAKES, TOTAL, is_in};
 
 impl Judge<'_, '_> {
     pub(super) fn waits(&mut self) {
@@ -15,42 +15,102 @@ impl Judge<'_, '_> {
             } else if self.takes(call) && !graph.released.contains(&self.site(call.node).statement)
             {
                 self.report(Reason::MayLeak, call.node);
+            } else if self.may_fail_some_day(call) {
+                self.report(Reason::MayRaise, call.node);
             }
         }
+        for &id in graph.partial.iter().filter(|it| graph.nodes[**it].taint & taint::LASTING != 0) {
+            self.report(Reason::MayRaise, id);
+        }
+        let loops = graph
+            .conditions
+            .values()
+            .flatten()
+            .filter(|it| graph.nodes[**it].source & taint::TURN != 0);
+        for &id in loops {
+            if self.has(id, taint::COUNT) || self.may_run_out(id) {
+                self.report(Reason::Sampled, id);
+            }
+        }
+    }
+
+    fn has(&self, id: Id, things: Taint) -> bool {
+        self.graph.nodes[id].taint & things != 0
     }
 
     fn sleep(&mut self, call: &Call) {
         let (graph, site) = (self.graph, self.site(call.node));
         let mut conditions = graph.conditions.values().flatten().map(|it| &graph.nodes[*it]);
-        if call.arguments.iter().any(|it| graph.nodes[it.1].taint & taint::CALENDAR != 0) {
+        if self.is_given(call, taint::CALENDAR | taint::PART) {
             self.report(Reason::Sampled, call.node);
         } else if conditions.any(|it| it.site.function == site.function && it.is_lasting()) {
             self.demand(Reason::Refuses, site);
         }
     }
 
+    /// Tells whether a value may be one that serves all orders of the process, and is made by a node that `is_made` accepts.
+    fn outlives_call(&self, value: Id, is_made: impl Fn(Id) -> bool) -> bool {
+        let (graph, from) = (self.graph, self.graph.slice(&[value]));
+        let is_kept = graph.writes.iter().any(|it| from.contains(&it.node) && graph.is_shared(it));
+        from.iter().any(|it| is_made(*it) && (is_kept || self.site(*it).function == 0))
+    }
+
+    /// Tells whether a sequence may be an iterator that serves all orders of the process.
+    fn may_run_out(&self, sequence: Id) -> bool {
+        let graph = self.graph;
+        let yields = |number: &usize| {
+            graph
+                .writes
+                .iter()
+                .any(|it| it.how == How::Assigns && it.target == graph.functions[*number].result)
+        };
+        let lazy =
+            graph.calls.iter().filter(|it| is_in(LAZY, it.name) || it.runs.iter().any(yields));
+        let lazy: Vec<Id> =
+            lazy.map(|it| it.node).chain(graph.generators.iter().copied()).collect();
+        let copies = graph.copies(&graph.nodes[sequence].inputs);
+        let is_kept =
+            graph.writes.iter().any(|it| copies.contains(&it.node) && graph.is_shared(it));
+        lazy.iter().any(|it| copies.contains(it) && (is_kept || self.site(*it).function == 0))
+    }
+
     /// Tells whether a call takes something of which the process has only so many for all its orders.
     fn takes(&self, call: &Call) -> bool {
-        let (graph, function) = (self.graph, self.site(call.node).function);
+        let graph = self.graph;
         let marks = &graph.nodes[call.callee].marks;
         let mut names = call.arguments.iter().filter_map(|it| it.0).chain([call.name]);
         if marks.contains(&Mark::Bank) || marks.contains(&Mark::Redis) {
             return names.any(|it| is_in(HOLDS_CONNECTION, it));
         }
-        let Some(receiver) = call.receiver.filter(|_| is_in(TAKES, call.name) && function != 0)
-        else {
-            return false;
-        };
+        let blocks =
+            |it: Id| self.outlives_call(it, |it| graph.nodes[it].source & taint::BLOCKING != 0);
         // A dictionary of locks is no queue.
         let is_lookup =
             call.name == "get" && call.arguments.first().is_some_and(|it| it.0.is_none());
-        let from = graph.slice(&[receiver]);
-        let lasts = |made_in: usize| {
-            made_in == 0
-                || graph.writes.iter().any(|it| from.contains(&it.node) && graph.is_shared(it))
+        let is_taken = is_in(TAKES, call.name) && !is_lookup && call.receiver.is_some_and(blocks);
+        let is_handed_on =
+            call.name.starts_with("enter_") && call.arguments.iter().any(|it| blocks(it.1));
+        self.site(call.node).function != 0 && (is_taken || is_handed_on)
+    }
+
+    /// Tells whether a library may refuse its arguments for some orders or dates, or once something is used up.
+    fn may_fail_some_day(&self, call: &Call) -> bool {
+        let graph = self.graph;
+        let drained = match (call.receiver, &call.arguments[..]) {
+            (Some(all), []) | (None, &[(_, all)]) if is_in(DRAINS, call.name) => Some(all),
+            _ => None,
         };
-        let mut sources =
-            from.iter().map(|it| &graph.nodes[*it]).filter(|it| it.source & taint::BLOCKING != 0);
-        !is_lookup && sources.any(|it| lasts(it.site.function))
+        let mut results = graph.nodes[call.node].inputs.iter();
+        let result = results.find(|it| graph.nodes[**it].kind == Kind::Narrowed);
+        // Loggers and exceptions take any value.
+        let takes_any = self.has(call.callee, taint::UNKNOWN)
+            || call.name.ends_with("Error")
+            || is_in(TOTAL, call.name);
+        let is_text = call.name == "replace" && !self.has(call.callee, taint::CLOCK);
+        let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
+        call.options.iter().any(|it| self.has(*it, taint::PART | taint::CALENDAR))
+            || result.is_some_and(is_picky) && !takes_any && !is_text
+            || drained
+                .is_some_and(|it| self.outlives_call(it, |it| graph.nodes[it].kind != Kind::Symbol))
     }
 }

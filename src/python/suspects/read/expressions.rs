@@ -60,7 +60,7 @@ fn comparison(it: &ExprCompare) -> Kind {
         ([_], limit) if number_of(limit).is_some_and(|it| it <= 1) && !it.left.is_bin_op_expr() => {
             Kind::Bounded
         }
-        _ => Kind::Narrowed,
+        _ => Kind::Ordered,
     }
 }
 
@@ -108,7 +108,10 @@ impl<'p> Reader<'_, 'p> {
     }
 
     fn with_source(&mut self, id: Id, source: Taint) -> Id {
-        self.graph.nodes[id].source |= source;
+        // What a clock showed when the module was loaded grows old.
+        let reading = taint::INSTANT | if self.site.function == 0 { taint::CALENDAR } else { 0 };
+        self.graph.nodes[id].source |=
+            source | if source & taint::CLOCK == 0 { 0 } else { reading };
         id
     }
 
@@ -167,7 +170,12 @@ impl<'p> Reader<'_, 'p> {
             }
             Expr::ListComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
             Expr::SetComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
-            Expr::Generator(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
+            Expr::Generator(it) => {
+                let items = self.collect(&it.generators, None, &it.elt);
+                let all = self.add(Kind::Collection, items);
+                self.graph.generators.push(all);
+                return all;
+            }
             Expr::DictComp(it) => {
                 (Kind::Collection, self.collect(&it.generators, it.key.as_deref(), &it.value))
             }
@@ -298,6 +306,9 @@ impl<'p> Reader<'_, 'p> {
         };
         let result = self.add(kind, inputs.clone());
         self.graph.sums.push(result);
+        if matches!(operator, Operator::Div | Operator::FloorDiv) {
+            self.graph.partial.push(inputs[1]);
+        }
         match operator {
             Operator::Mod => {
                 self.graph.formats.push((result, inputs[0]));
@@ -357,6 +368,9 @@ impl<'p> Reader<'_, 'p> {
             _ => Kind::Piece,
         };
         let part = self.add(kind, vec![all]);
+        if !it.slice.is_slice_expr() {
+            self.graph.partial.extend([index, part].into_iter().filter(|_| kind == Kind::Piece));
+        }
         let inputs = [part].into_iter().chain(self.lookup(all, &it.slice, index)).collect();
         let is_flag = text_of(&it.slice).is_some_and(|it| is_in(FLAGS, it));
         self.add(if is_flag { Kind::Truth } else { Kind::Item }, inputs)
@@ -407,9 +421,11 @@ impl<'p> Reader<'_, 'p> {
         }
         let expires = is_in(EXPIRY, name)
             || arguments.iter().any(|it| it.0.is_some_and(|it| is_in(EXPIRY, it)));
-        if is_library || !self.graph.defined.contains(name) && receiver.is_some() {
-            arguments.retain(|it| !it.0.is_some_and(|name| is_in(OPTIONS, name)));
-        }
+        let has_options = is_library || !self.graph.defined.contains(name) && receiver.is_some();
+        let is_option = |it: &mut (Option<&str>, Id)| {
+            has_options && it.0.is_some_and(|name| is_in(OPTIONS, name))
+        };
+        let options = arguments.extract_if(.., is_option).map(|it| it.1).collect();
         let is_notice = name != "charge" && plain.first().is_some_and(|it| self.is_notice(it));
         let node = self.add(Kind::Copy, Vec::new());
         let guards = self.guards.clone();
@@ -426,7 +442,8 @@ impl<'p> Reader<'_, 'p> {
         let narrows = has_narrowing_arguments(it);
         let name =
             if only_rearranges(it) && !self.graph.defined.contains(name) { "copy" } else { name };
-        let call = Call { node, callee, name, receiver, arguments, guards, ..Call::default() };
+        let call =
+            Call { node, callee, name, receiver, arguments, options, guards, ..Call::default() };
         let passes_self = plain.first().is_some_and(names::is_self)
             && (receiver.is_none() || name.starts_with("__"));
         self.graph.calls.push(Call { is_notice, passes_self, expires, narrows, ..call });

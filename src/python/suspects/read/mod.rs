@@ -257,7 +257,8 @@ impl<'p> Reader<'_, 'p> {
                 self.graph.functions[self.site.function].raises = true;
             }
             Stmt::Assert(it) => {
-                self.guard(&it.test, std::slice::from_ref(statement));
+                let test = self.guard(&it.test, std::slice::from_ref(statement));
+                self.graph.partial.push(test);
                 self.graph.functions[self.site.function].raises = true;
             }
             Stmt::Expr(it) => _ = self.value(&it.value),
