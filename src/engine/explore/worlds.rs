@@ -18,8 +18,8 @@ use crate::protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
 
-/// The time in which two orders overtake each other by a pause.
-const OVERLAP: Span = Span::s(3);
+/// The time for faults in the worlds that have too many states for more.
+const FIRST_TRY: Span = Span::s(3);
 
 /// The statuses of failures that other worlds have.
 const TRIED: [u16; 6] = [402, 429, 500, 502, 503, 504];
@@ -64,9 +64,10 @@ pub(super) fn others(
     worlds.all
 }
 
-/// Tells whether a search can lose a reply, which is what shows a charge with a wrong key.
+/// Tells whether a search can lose a reply and looks for a second charge, which is what shows a charge with a wrong key.
 pub(super) fn has_faults(question: &Question) -> bool {
     question.bounds.faults.of(Fault::Drop) > 0
+        && question.laws.contains(&Law::AN_ORDER_IS_CHARGED_ONCE)
 }
 
 impl Worlds<'_> {
@@ -125,15 +126,8 @@ impl Worlds<'_> {
             });
         }
         self.ask_with(&[(ORDERS.name, "2")], None, &|bounds| {
-            let pauses = only(bounds, &[Fault::Pause])?;
-            Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..pauses })
+            early(bounds, &[Fault::Pause, Fault::Drop, Fault::Crash])
         });
-        if self.from.setup().settings.program().is_some_and(|it| it.stores_keys()) {
-            self.ask_with(&[(ORDERS.name, "2")], CHARGED_ONCE, &|bounds| {
-                let drops = only(bounds, &[Fault::Drop])?;
-                Some(Bounds { way: Way::Timed { faults: 1 }, within: OVERLAP, ..drops })
-            });
-        }
     }
 
     /// Lists what may come in place of the bank's answer, before or after the charge.
@@ -208,7 +202,9 @@ impl Worlds<'_> {
 
     /// Turns charges down. A program may then give up, but it must not report success.
     fn refusals(&mut self) {
-        self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| Some(faultless(bounds)));
+        self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| {
+            Some(early(bounds, &[Fault::Drop, Fault::Crash]).unwrap_or_else(|| faultless(bounds)))
+        });
         let source = self.from.setup().settings.program().map_or("", |it| it.source());
         let numbers =
             source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
@@ -243,6 +239,11 @@ fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
     let faults =
         kinds.iter().fold(Faults::NONE, |kept, kind| kept.with(*kind, bounds.faults.of(*kind)));
     (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
+}
+
+/// Allows one fault of these kinds, during the first try.
+fn early(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
+    Some(Bounds { way: Way::Timed { faults: 1 }, within: FIRST_TRY, ..only(bounds, kinds)? })
 }
 
 fn after(setup: &Setup, opening: &str) -> Option<Timeline> {

@@ -46,7 +46,7 @@ fn words(reason: Reason) -> Text {
             "this never ran, and a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
             "这一行从未执行，而计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
-        Reason::Sampled | Reason::KeyVaries | Reason::KeyIsStored => Text::new(
+        Reason::Sampled | Reason::KeyVaries => Text::new(
             "a charge or its result depends on chance, a clock, a counter, the process or the order’s number, and the \
              search tries only some values. Charge in one way, with a key made from the order alone, and let no such value decide it",
             "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定，是否扣款也不要取决于这些值",
@@ -64,8 +64,8 @@ fn words(reason: Reason) -> Text {
         ),
         Reason::MayLeak => Text::new(
             "this takes a lock, a place or a connection of the process. If one way keeps it, a later order waits for ever, and \
-             the search has only three. Take it in a with statement",
-            "这里占用了进程内的锁、名额或连接。只要有一条路径没有归还，后面的订单就会一直等下去，而搜索只有三个订单。请用 with 语句占用",
+             the search has only three. Take it in a with statement, or do without it",
+            "这里占用了进程内的锁、名额或连接。只要有一条路径没有归还，后面的订单就会一直等下去，而搜索只有三个订单。请用 with 语句占用，或者不用它",
         ),
         Reason::MayRaise => Text::new(
             "this may raise for some orders, dates or values of a counter, and the search tries only a few. Such an order \
@@ -111,11 +111,6 @@ fn words(reason: Reason) -> Text {
 }
 
 impl Program {
-    /// Tells whether an idempotency key may be made from something in Redis.
-    pub(crate) fn stores_keys(&self) -> bool {
-        self.suspects().iter().any(|it| it.reason() == Reason::KeyIsStored)
-    }
-
     /// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
     fn trusts_script_cache(&self) -> Option<u32> {
         let source = self.source().to_ascii_lowercase();
@@ -138,7 +133,6 @@ impl Coverage {
                 Reason::Charges | Reason::FeedsCharge => {
                     self.lines.contains(&line) && !self.ran_with_faults.contains(&line)
                 }
-                Reason::KeyIsStored => false,
                 Reason::Succeeds | Reason::Refuses => {
                     self.lines.contains(&line) && !self.ran.contains(&line)
                 }

@@ -5,12 +5,13 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. [`rules`] judges the charges, [`waits`] what may put them off, and [`success`] the [`branches`] on which `pay` may report one.
+//! value depends on. [`rules`] judges the charges, [`waits`] what may put them off, and [`success`] the [`branches`] and [`markers`] for which `pay` may report one.
 
 mod branches;
 mod graph;
 mod library;
 mod link;
+mod markers;
 mod read;
 mod rules;
 mod store;
@@ -67,11 +68,9 @@ pub(crate) enum Reason {
     Unseen,
     /// The program and its modules are more than the analysis can follow.
     TooLarge,
-    /// The key is made from something in Redis. That is harmless unless another order changes it.
-    KeyIsStored,
 }
 
-const REASONS: [Reason; 20] = [
+const REASONS: [Reason; 19] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -91,7 +90,6 @@ const REASONS: [Reason; 20] = [
     Reason::StartsThread,
     Reason::Unseen,
     Reason::TooLarge,
-    Reason::KeyIsStored,
 ];
 
 /// A reason with its line, in a number that fits into the arguments of a call.

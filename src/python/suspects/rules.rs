@@ -48,6 +48,10 @@ impl<'g> Judge<'g, '_> {
         self.graph.nodes[id].site
     }
 
+    pub(super) fn has(&self, id: Id, things: Taint) -> bool {
+        self.graph.nodes[id].taint & things != 0
+    }
+
     /// Tells whether an argument or an option of a call depends on one of `things`.
     pub(super) fn is_given(&self, call: &Call, things: Taint) -> bool {
         let mut all = call.arguments.iter().map(|it| &it.1).chain(&call.options);
@@ -125,13 +129,11 @@ impl<'g> Judge<'g, '_> {
             self.report(Reason::HidesKey, charge.node);
         }
         for &id in &slice {
-            let brings = graph.brings(id);
-            let reason = match graph.nodes[id].kind {
-                _ if brings & taint::VARYING == taint::UNKNOWN => Reason::Unknown,
-                _ if brings & taint::VARYING != 0 => Reason::KeyVaries,
-                _ if graph.cuts_order(id) => Reason::CutsOrder,
-                Kind::Reply => Reason::KeyIsStored,
-                _ => continue,
+            let reason = match graph.brings(id) & taint::VARYING {
+                0 if graph.cuts_order(id) => Reason::CutsOrder,
+                0 => continue,
+                taint::UNKNOWN => Reason::Unknown,
+                _ => Reason::KeyVaries,
             };
             self.report(reason, id);
         }
@@ -173,31 +175,21 @@ impl<'g> Judge<'g, '_> {
                 self.report(Reason::Sampled, id);
             }
         }
-        for write in self.writes_in(&of_parts).into_iter().filter(|it| self.graph.is_memory(it)) {
-            // It grows with each order, as a function does that is wrapped again and again.
-            if write.how == How::Assigns
-                && self
-                    .graph
-                    .follow(&[write.node], |_, to| self.graph.nodes[to].kind != Kind::Control)
-                    .contains(&write.target)
-            {
-                self.report(Reason::MayRaise, write.node);
-            }
-        }
-        for call in self.graph.calls.iter().filter(|it| of_parts.contains(&it.node)) {
-            let is_counter = self.graph.subjects.contains_key(&call.node)
-                && self.graph.nodes[call.node].taint & taint::COUNT != 0;
-            if is_counter && !self.is_given(call, taint::ORDER) {
+        self.commands_in(&of_parts);
+        [parts, addresses].concat()
+    }
+
+    /// Judges the Redis commands whose replies go to the bank, such as that for a fencing token.
+    fn commands_in(&mut self, sent: &BTreeSet<Id>) {
+        for call in self.graph.calls.iter().filter(|it| sent.contains(&it.node)) {
+            let Some(subject) = self.graph.subjects.get(&call.node) else { continue };
+            if self.has(call.node, taint::COUNT) && !self.is_given(call, taint::ORDER) {
                 self.report(Reason::CounterRestarts, call.node);
             }
-            let is_unknown = self.graph.nodes[call.node].taint & taint::UNKNOWN != 0;
-            if is_unknown
-                && self.graph.subjects.get(&call.node).is_some_and(|it| !it.is_plain_script())
-            {
+            if self.has(call.node, taint::UNKNOWN) && !subject.is_plain_script() {
                 self.report(Reason::Unknown, call.node);
             }
         }
-        [parts, addresses].concat()
     }
 
     /// Judges the conditions around the calls that may charge, and returns them.

@@ -133,7 +133,7 @@ impl<'p> Graph<'p> {
                         if writer.call.expires { taint::UNSTEADY } else { 0 };
                     // A name that is made from a date may be that of an order's marker.
                     let name = writer.call.arguments.first().map(|it| it.1).into_iter().collect();
-                    let name = self.add(Kind::Choice(taint::SAMPLED), name, site);
+                    let name = self.add(Kind::Choice(taint::SAMPLED & !taint::PART), name, site);
                     self.nodes[stored].inputs.push(name);
                     sources.push(writer);
                 }

@@ -170,63 +170,6 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Judges the questions to servers, and the markers, for which `pay` may report success.
-    fn markers(&mut self, slice: &BTreeSet<Id>) {
-        let graph = self.graph;
-        let is_asked = |it: &&Call| {
-            it.name == "is_paid"
-                || slice.contains(&it.node)
-                    && graph.nodes[it.node]
-                        .inputs
-                        .iter()
-                        .any(|it| graph.nodes[*it].kind == Kind::Reply)
-        };
-        let asked: Vec<&Call> =
-            graph.calls.iter().filter(|it| !it.charges).filter(is_asked).collect();
-        for call in &asked {
-            let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
-            let given = graph.reach(&given, false, true);
-            if given.iter().any(|it| graph.cuts_order(*it)) {
-                self.report(Reason::CutsOrder, call.node);
-            }
-            if !self.has_key {
-                self.report_conditions(&graph.slice(&call.guards), taint::SAMPLED, true);
-            }
-        }
-        let writes = self.writes_in(slice);
-        for write in writes
-            .iter()
-            .filter(|it| it.how == How::Stores && graph.nodes[it.node].taint & taint::PART != 0)
-        {
-            self.report(Reason::CutsOrder, write.node);
-        }
-        for write in writes.iter().filter(|it| it.how == How::Assigns && graph.is_memory(it)) {
-            self.report(Reason::Remembers, write.node);
-        }
-        for read in asked.iter().filter(|it| is_in("get exists hget hexists sismember", it.name)) {
-            let Some(subject) = graph.subjects.get(&read.node) else { continue };
-            let mut others =
-                graph.calls.iter().filter(|it| is_in("set setex setnx hset sadd", it.name));
-            let is_confused = |it: &Call| {
-                graph.subjects.get(&it.node).is_some_and(|it| it.may_confuse_orders(subject))
-            };
-            if !self.is_given(read, taint::ORDER) || others.any(is_confused) {
-                self.report(Reason::Remembers, read.node);
-            }
-        }
-        // Beside another memory, a key that has expired tells how much time has passed.
-        let reads = asked.iter().filter(|it| !it.arguments.is_empty());
-        let subjects: Vec<_> = reads.filter_map(|it| graph.subjects.get(&it.node)).collect();
-        let has_other = subjects.iter().any(|a| subjects.iter().any(|b| !a.may_share_key(b)))
-            || writes.iter().any(|it| it.how != How::Stores && graph.is_memory(it));
-        for write in writes
-            .iter()
-            .filter(|it| has_other && graph.nodes[it.node].source & taint::UNSTEADY != 0)
-        {
-            self.report(Reason::Sampled, write.node);
-        }
-    }
-
     /// Tells whether a write returns what the bank has said. `returned` are the values that `pay` may return, and `heard` those
     /// that somebody looks at.
     fn returns_answer(&self, write: &Write, returned: &BTreeSet<Id>, heard: &BTreeSet<Id>) -> bool {

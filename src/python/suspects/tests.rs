@@ -22,9 +22,7 @@ fn assert_found(cases: &[(Reason, u32, &str)]) {
 
 /// Lists the suspects that no search can clear.
 fn doubts(body: &str) -> Vec<(Reason, u32)> {
-    let stays = |it: &(Reason, u32)| {
-        !matches!(it.0, Charges | FeedsCharge | Succeeds | Refuses | KeyIsStored)
-    };
+    let stays = |it: &(Reason, u32)| !matches!(it.0, Charges | FeedsCharge | Succeeds | Refuses);
     suspects(body).into_iter().filter(stays).collect()
 }
 

@@ -1,9 +1,9 @@
 //! Judges the calls and the exceptions that may put a charge off for days, or for ever.
 
 use super::Reason;
-use super::graph::{Call, How, Id, Kind, Mark};
+use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
 use super::rules::Judge;
-use super::taint::{self, Taint};
+use super::taint;
 use super::vocabulary::{DRAINS, HOLDS_CONNECTION, LAZY, TAKES, TOTAL, is_in};
 
 impl Judge<'_, '_> {
@@ -22,6 +22,11 @@ impl Judge<'_, '_> {
         for &id in graph.partial.iter().filter(|it| graph.nodes[**it].taint & taint::LASTING != 0) {
             self.report(Reason::MayRaise, id);
         }
+        for write in &graph.writes {
+            if self.may_nest(write) {
+                self.report(Reason::MayRaise, write.node);
+            }
+        }
         let loops = graph
             .conditions
             .values()
@@ -34,8 +39,17 @@ impl Judge<'_, '_> {
         }
     }
 
-    fn has(&self, id: Id, things: Taint) -> bool {
-        self.graph.nodes[id].taint & things != 0
+    /// Tells whether a write may wrap a function or a client once more with each order, until the stack is full.
+    fn may_nest(&self, write: &Write) -> bool {
+        let (graph, node) = (self.graph, &self.graph.nodes[write.node]);
+        let is_read = |it: &Node| {
+            it.site.statement == node.site.statement && it.inputs.contains(&write.target)
+        };
+        let is_function = |it: &Mark| matches!(it, Mark::Function(_) | Mark::Charge);
+        write.how == How::Assigns
+            && !node.marks.is_empty()
+            && graph.is_memory(write)
+            && (node.marks.iter().any(is_function) || graph.nodes.iter().any(is_read))
     }
 
     fn sleep(&mut self, call: &Call) {

@@ -1,0 +1,67 @@
+//! Judges the questions to servers, and the markers, for which `pay` may report success without a charge.
+
+use std::collections::BTreeSet;
+
+use super::Reason;
+use super::graph::{Call, How, Id, Kind, Write};
+use super::rules::Judge;
+use super::taint;
+use super::vocabulary::is_in;
+
+impl Judge<'_, '_> {
+    /// Judges the questions and the writes in `deciding`, which is all that decides on success.
+    pub(super) fn markers(&mut self, deciding: &BTreeSet<Id>) {
+        let graph = self.graph;
+        let has_reply = |call: &Call| {
+            graph.nodes[call.node].inputs.iter().any(|it| graph.nodes[*it].kind == Kind::Reply)
+        };
+        let is_question = |it: &&Call| {
+            it.name == "is_paid" || deciding.contains(&it.node) && has_reply(it) && !it.charges
+        };
+        let questions: Vec<&Call> = graph.calls.iter().filter(is_question).collect();
+        questions.iter().for_each(|it| self.question(it));
+        let writes = self.writes_in(deciding);
+        // Beside another memory, a key that has expired tells how much time has passed.
+        let tells_time = self.has_several_memories(&questions, &writes);
+        for write in writes {
+            match write.how {
+                How::Stores if self.has(write.node, taint::PART) => {
+                    self.report(Reason::CutsOrder, write.node)
+                }
+                How::Stores if tells_time && self.has(write.node, taint::UNSTEADY) => {
+                    self.report(Reason::Sampled, write.node);
+                }
+                How::Assigns if graph.is_memory(write) => {
+                    self.report(Reason::Remembers, write.node)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn question(&mut self, call: &Call) {
+        let graph = self.graph;
+        let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
+        if graph.reach(&given, false, true).iter().any(|it| graph.cuts_order(*it)) {
+            self.report(Reason::CutsOrder, call.node);
+        }
+        // Without a key, a question that is left out costs a second charge.
+        if !self.has_key {
+            self.report_conditions(&graph.slice(&call.guards), taint::SAMPLED, true);
+        }
+        let is_read = is_in("get exists hget hexists sismember", call.name);
+        let Some(read) = graph.subjects.get(&call.node).filter(|_| is_read) else { return };
+        let stores = graph.calls.iter().filter(|it| is_in("set setex setnx hset sadd", it.name));
+        let mut stored = stores.filter_map(|it| graph.subjects.get(&it.node));
+        if !self.is_given(call, taint::ORDER) || stored.any(|it| it.may_confuse_orders(read)) {
+            self.report(Reason::Remembers, call.node);
+        }
+    }
+
+    fn has_several_memories(&self, questions: &[&Call], writes: &[&Write]) -> bool {
+        let reads = questions.iter().filter(|it| !it.arguments.is_empty());
+        let subjects: Vec<_> = reads.filter_map(|it| self.graph.subjects.get(&it.node)).collect();
+        subjects.iter().any(|one| subjects.iter().any(|other| !one.may_share_key(other)))
+            || writes.iter().any(|it| it.how != How::Stores && self.graph.is_memory(it))
+    }
+}
