@@ -60,7 +60,7 @@ pub(super) const EXPIRY: &str = "ex px exat pxat setex psetex expire pexpire exp
 pub(super) const COUNTERS: &str = "incr incrby decr decrby hincrby llen scard hlen lpush rpush next count pop popleft popitem remove rotate";
 
 /// Functions whose result is another for other arguments.
-pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lower strip zfill loads quote quote_plus \
+pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lower strip zfill load loads quote quote_plus \
     urljoin b16encode b32encode md5 sha1 sha224 sha256 sha384 sha512 sha3_256 blake2b new \
     digest hexdigest UUID uuid3 uuid4 uuid5 token_hex token_urlsafe urandom asdict isoformat timestamp total_seconds now utcnow time monotonic";
 
@@ -80,7 +80,7 @@ pub(super) const HARMLESS: &str = "super run_until_complete run_in_executor setd
 
 /// Attributes that have all of their object. A method among them may still narrow when it is called.
 pub(super) const WHOLE_ATTRIBUTES: &str =
-    "hex int bytes urn value response json raise_for_status get replace";
+    "hex int bytes urn value response json raise_for_status get read replace";
 
 /// Fields of the bank's answers that the search varies.
 pub(super) const STATUSES: &str = "status_code http_status ok is_success is_error is_client_error is_server_error \

@@ -60,6 +60,7 @@ def fork(address: str) -> bool:
     is_forking = True
     try:
         connection = _Socket(_socket.AF_UNIX)
+        connection.settimeout(None)  # The program may have set a default.
         connection.connect(address)
     except OSError:
         leave()
