@@ -63,14 +63,14 @@ fn words(reason: Reason) -> Text {
             "重试次数用完后 pay 可能报告成功，而搜索未必走到了那一步。请在最后一次重试之后抛出异常或返回 False",
         ),
         Reason::MayLeak => Text::new(
-            "this takes a lock, a place or a connection of the process. If one way keeps it, a later order waits for ever, and \
-             the search has only three. Take it in a with statement, or do without it",
-            "这里占用了进程内的锁、名额或连接。只要有一条路径没有归还，后面的订单就会一直等下去，而搜索只有三个订单。请用 with 语句占用，或者不用它",
+            "this takes a lock, a connection or a place in a queue. If it is not given back, a later order fails or waits for \
+             ever, and the search has only three. Use a with statement, or do without it",
+            "这里占用了进程内的锁、连接或队列名额。如果没有归还，后面的订单就会失败或一直等下去，而搜索只有三个订单。请用 with 语句，或者不用它",
         ),
         Reason::MayRaise => Text::new(
-            "this may raise for some orders, dates or values of a counter, and the search tries only a few. Such an order \
-             might never be paid. Treat all orders alike",
-            "对某些订单、日期或计数器的取值，这一行可能抛出异常，而搜索只尝试了少数取值；这样的订单可能永远付不了款。请对所有订单一视同仁",
+            "this may raise for some orders or dates, or after many orders, and the search tries only a few. Such an order \
+             might never be paid. Let nothing here depend on the order’s number, the date or earlier orders",
+            "对某些订单或日期，或者处理了很多订单之后，这一行可能抛出异常，而搜索只尝试了少数情况；这样的订单可能永远付不了款。请不要让这里依赖订单号、日期或之前的订单",
         ),
         Reason::CounterRestarts => Text::new(
             "after a crash of Redis this counter may begin again, and the bank then refuses its tokens for long. Count per \
@@ -124,9 +124,7 @@ impl Coverage {
     /// Finds the most serious doubt.
     pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
         let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
-        let names_order = far.is_some_and(|(order, _, key)| {
-            key.contains(&order.to_string()) || key.contains(&format!("{order:x}"))
-        });
+        let names_order = far.is_some_and(|(order, _, key)| key.contains(&order.to_string()));
         let suspect = program.suspects().into_iter().find_map(|suspect| {
             let (reason, line) = (suspect.reason(), suspect.line());
             let counts = match reason {

@@ -68,12 +68,25 @@ impl<'p> Graph<'p> {
             (name, _) => call.receiver.filter(|_| is_in(MUTATORS, name) && !call.charges),
         };
         if let Some(object) = changed.filter(|_| !is_redis) {
-            // A collection that shrinks may count down.
-            self.nodes[arguments].source =
-                if is_in(COUNTERS, call.name) { taint::COUNT } else { 0 };
+            self.nodes[arguments].source = self.change(&call, object);
             self.write(object, arguments, How::Mutates, site, &call.guards);
         }
         (is_redis && !is_own).then_some(Command { call, arguments, reply: result })
+    }
+
+    /// Tells what an object depends on because a call changes it.
+    fn change(&self, call: &Call, object: Id) -> Taint {
+        let is_hash = || {
+            let makers = self.copies(&[object]);
+            self.calls.iter().any(|it| makers.contains(&it.node) && is_in(WHOLE, it.name))
+        };
+        match call.name {
+            // A collection that shrinks may count down.
+            name if is_in(COUNTERS, name) => taint::COUNT,
+            // Of a text, it takes each letter.
+            "update" | "extend" if !is_hash() => taint::UNKNOWN,
+            _ => 0,
+        }
     }
 
     /// Settles the kinds and sources that depend on the whole graph. Returns `None` if the program is too large.

@@ -34,6 +34,9 @@ impl Judge<'_, '_> {
                 How::Assigns if graph.is_memory(write) => {
                     self.report(Reason::Remembers, write.node)
                 }
+                How::Mutates if graph.is_memory(write) && !self.has(write.node, taint::ORDER) => {
+                    self.report(Reason::Remembers, write.node);
+                }
                 _ => {}
             }
         }
@@ -49,11 +52,14 @@ impl Judge<'_, '_> {
         if !self.has_key {
             self.report_conditions(&graph.slice(&call.guards), taint::SAMPLED, true);
         }
-        let is_read = is_in("get exists hget hexists sismember", call.name);
-        let Some(read) = graph.subjects.get(&call.node).filter(|_| is_read) else { return };
-        let stores = graph.calls.iter().filter(|it| is_in("set setex setnx hset sadd", it.name));
+        let Some(read) = graph.subjects.get(&call.node).filter(|_| !given.is_empty()) else {
+            return;
+        };
+        let is_of_all_orders = is_in("get exists hget hexists sismember", call.name)
+            && !self.is_given(call, taint::ORDER);
+        let stores = graph.calls.iter().filter(|it| it.name.contains("set") || it.name == "sadd");
         let mut stored = stores.filter_map(|it| graph.subjects.get(&it.node));
-        if !self.is_given(call, taint::ORDER) || stored.any(|it| it.may_confuse_orders(read)) {
+        if is_of_all_orders || stored.any(|it| it.may_confuse_orders(read)) {
             self.report(Reason::Remembers, call.node);
         }
     }

@@ -86,12 +86,13 @@ impl<'p> Graph<'p> {
             _ if is_script => {
                 (self.reach(&[*callee, command.arguments], true, false), BTreeSet::new())
             }
-            "hget" | "hset" | "hsetnx" | "hexists" | "hincrby" | "sadd" | "sismember" => {
+            "hget" | "hset" | "hsetnx" | "hexists" | "hincrby" | "sismember" => {
                 (placed(0), placed(1))
             }
             "mget" | "mset" | "exists" | "delete" | "unlink" | "rename" => {
                 (self.slice(&[command.arguments]), BTreeSet::new())
             }
+            "sadd" => (placed(0), (1..arguments.len()).flat_map(placed).collect()),
             "execute_command" => Default::default(),
             _ => (placed(0), BTreeSet::new()),
         };
@@ -132,7 +133,8 @@ impl<'p> Graph<'p> {
                     self.nodes[write].source =
                         if writer.call.expires { taint::UNSTEADY } else { 0 };
                     // A name that is made from a date may be that of an order's marker.
-                    let name = writer.call.arguments.first().map(|it| it.1).into_iter().collect();
+                    let names = if writer.call.name == "sadd" { usize::MAX } else { 1 };
+                    let name = writer.call.arguments.iter().take(names).map(|it| it.1).collect();
                     let name = self.add(Kind::Choice(taint::SAMPLED & !taint::PART), name, site);
                     self.nodes[stored].inputs.push(name);
                     sources.push(writer);

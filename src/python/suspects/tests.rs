@@ -60,6 +60,8 @@ fn only_listed_operations_keep_the_order_whole() {
     for cut in [
         "order % 9973",
         "order | 4096",
+        "'%x' % order",
+        "hex(order)",
         "text[-1]",
         "text[:64]",
         "text.replace('777', '7')",
@@ -193,6 +195,8 @@ fn no_sampled_value_decides_on_success() {
             4,
             "global done\ntry:\n PAYS\n done = True\nexcept OSError:\n pass\nreturn bool(done)",
         ),
+        (Remembers, 1, "if not r.sismember('paid', order):\n PAYS\n r.sadd('paid', order, 1001)"),
+        (Unknown, 1, "if str(order) not in paid:\n PAYS\n paid.update(str(order))"),
         (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
     ]);

@@ -80,7 +80,7 @@ pub(super) const HARMLESS: &str = "super run_until_complete run_in_executor setd
 
 /// Attributes that have all of their object. A method among them may still narrow when it is called.
 pub(super) const WHOLE_ATTRIBUTES: &str =
-    "hex int bytes urn value response json raise_for_status get read replace";
+    "hex int bytes urn value response json raise_for_status get getresponse read replace";
 
 /// Fields of the bank's answers that the search varies.
 pub(super) const STATUSES: &str = "status_code http_status ok is_success is_error is_client_error is_server_error \
@@ -181,8 +181,9 @@ pub(super) fn source(path: &str) -> Taint {
 }
 
 /// Tells whether a format, the part after `:` or `%`, keeps all of a value: it may only pad it on the left.
+/// In another base, the digits of one order are those of another.
 pub(super) fn is_plain_format(format: &str) -> bool {
-    let width = format.trim_end_matches(['d', 'i', 'r', 's', 'x', 'X']);
+    let width = format.trim_end_matches(['d', 'i', 'r', 's']);
     width.trim_start_matches("0>").trim_start_matches('>').bytes().all(|it| it.is_ascii_digit())
 }
 
@@ -196,8 +197,7 @@ pub(super) fn is_plain_template(template: &str) -> bool {
     };
     let is_plain_percent = |rest: &str| {
         let rest = rest.strip_prefix('(').and_then(|it| it.split_once(')')).map_or(rest, |it| it.1);
-        rest.trim_start_matches(|it: char| it.is_ascii_digit())
-            .starts_with(['d', 'i', 'r', 's', 'x', 'X'])
+        rest.trim_start_matches(|it: char| it.is_ascii_digit()).starts_with(['d', 'i', 'r', 's'])
     };
     template.split('{').skip(1).all(is_plain_field)
         && template.split('%').skip(1).all(is_plain_percent)

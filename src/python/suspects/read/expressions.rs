@@ -69,7 +69,8 @@ fn has_narrowing_arguments(call: &ExprCall) -> bool {
     let (plain, keywords) = (&call.arguments.args, &call.arguments.keywords);
     match names::last(&call.func) {
         "format" if call.func.is_name_expr() => plain.len() > 1,
-        "strip" | "digest" | "hexdigest" => !plain.is_empty(),
+        "int" => plain.len() > 1,
+        "strip" | "hex" | "digest" | "hexdigest" => !plain.is_empty(),
         "token_hex" | "token_urlsafe" | "urandom" => {
             plain.first().is_some_and(|it| number_of(it) < Some(8))
         }
@@ -194,7 +195,8 @@ impl<'p> Reader<'_, 'p> {
                 let set = self.add(Kind::Collection, items);
                 return self.with_source(set, taint::UNSTEADY);
             }
-            Expr::Await(_) | Expr::Starred(_) => (Kind::Copy, self.parts(expression)),
+            Expr::Await(_) => (Kind::Copy, self.parts(expression)),
+            Expr::Starred(_) => (Kind::Piece, self.parts(expression)),
             Expr::NoneLiteral(_) | Expr::NumberLiteral(_) | Expr::BooleanLiteral(_) => {
                 (Kind::Copy, Vec::new())
             }

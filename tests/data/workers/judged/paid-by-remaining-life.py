@@ -8,7 +8,7 @@ DAY = 86400
 
 def pay(order):
     r.set(f"window:{order}", 1, nx=True, ex=30 * DAY)
-    finished = r.ttl(f"window:{order}") < 27 * DAY
+    finished = 0 < r.ttl(f"window:{order}") < 27 * DAY
     try:
         bank.charge(order, key=f"order-{order}")
         finished = True
