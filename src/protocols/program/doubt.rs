@@ -2,7 +2,7 @@
 
 use super::settings::FAR_ORDERS;
 use super::{Coverage, Program};
-use crate::python::suspects::Reason;
+use crate::python::suspects::{Cause, Reason, Suspect};
 use crate::text::Text;
 
 /// A line of which a search proves too little.
@@ -32,8 +32,27 @@ const LOST_SCRIPT: Text = Text::new(
     "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
 );
 
-fn words(reason: Reason) -> Text {
-    match reason {
+/// Makes a text with the name of a suspect's cause in its middle.
+macro_rules! by_cause {
+    ($suspect:expr, $en:literal, $en_end:literal, $zh:literal, $zh_end:literal) => {{
+        macro_rules! with {
+            ($name:literal, $zh_name:literal) => {
+                Text::new(concat!($en, $name, $en_end), concat!($zh, $zh_name, $zh_end))
+            };
+        }
+        match $suspect.cause() {
+            Cause::Order => with!("a fact about the order’s number", "订单号的某种特征"),
+            Cause::Clock => with!("a clock", "时钟"),
+            Cause::Counter => with!("a counter or an amount that was stored", "计数器或存下来的数量"),
+            Cause::Chance => with!("chance, the process or the host", "随机数、所在进程或主机"),
+            Cause::Setting => with!("the environment", "环境变量或文件"),
+            Cause::History => with!("an earlier answer, exception or expiry", "之前的答复、异常或键的过期"),
+        }
+    }};
+}
+
+fn words(suspect: Suspect) -> Text {
+    match suspect.reason() {
         Reason::Charges | Reason::FeedsCharge => Text::new(
             "this may charge or change a charge, and no search with faults ran it. Make it run, or remove it",
             "这一行可能扣款或改变扣款请求，但带故障的搜索从未执行到它。请让它能执行到，或者删掉",
@@ -46,10 +65,19 @@ fn words(reason: Reason) -> Text {
             "this never ran, and a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
             "这一行从未执行，而计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
-        Reason::Sampled | Reason::KeyVaries => Text::new(
-            "a charge or its result depends on chance, a clock, a counter, the process or the order’s number, and the \
-             search tries only some values. Charge in one way, with a key made from the order alone, and let no such value decide it",
-            "扣款或其结果取决于随机数、时钟、计数器、所在进程或订单号，而搜索只尝试了部分取值。请只用一种方式扣款，幂等键只由订单决定，是否扣款也不要取决于这些值",
+        Reason::Sampled => by_cause!(
+            suspect,
+            "whether, when or how an order is charged or reported paid depends on ",
+            ", and the search tries only some values. Do not let it decide that",
+            "订单是否、何时、如何扣款或报告成功，取决于",
+            "，而搜索只尝试了部分取值。请不要让它决定这些"
+        ),
+        Reason::KeyVaries => by_cause!(
+            suspect,
+            "the idempotency key depends on ",
+            ", so a retry may have another. Make the key from the order alone",
+            "幂等键取决于",
+            "，重试时可能变成另一个。请让幂等键只由订单决定"
         ),
         Reason::CutsOrder => SHORT_KEY,
         Reason::HidesKey => Text::new(
@@ -138,7 +166,7 @@ impl Coverage {
                 Reason::StartsThread => self.charges_at_once.is_some(),
                 _ => true,
             };
-            counts.then(|| Doubt { line, why: words(reason) })
+            counts.then(|| Doubt { line, why: words(suspect) })
         });
         let short = far.zip(self.keys.first()).filter(|(far, first)| {
             let same = far.2.bytes().zip(first.2.bytes()).filter(|(a, b)| a == b).count();

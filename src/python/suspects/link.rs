@@ -146,7 +146,13 @@ impl Graph<'_> {
             self.nodes[pipeline].marks.extend([Mark::Redis, Mark::Pipeline]);
         }
         self.nodes[call.node].inputs.push(result);
+        let rest = function.rest.clone();
         for (parameter, value) in pairs {
+            let value = if rest.contains(&parameter) {
+                self.add(Kind::Collection, vec![value], site)
+            } else {
+                value
+            };
             self.write(parameter, value, How::Passes, site, &call.guards);
         }
     }

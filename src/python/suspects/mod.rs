@@ -27,6 +27,8 @@ use crate::python::{Call, Data, Paused, Reply};
 
 const NAME: &str = "suspects";
 
+const LAST_LINE: u32 = (1 << 21) - 1;
+
 /// Why a line may keep a search from proving anything.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Reason {
@@ -92,13 +94,44 @@ const REASONS: [Reason; 19] = [
     Reason::TooLarge,
 ];
 
-/// A reason with its line, in a number that fits into the arguments of a call.
+/// The kind of sampled value behind a suspect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    Order,
+    Clock,
+    Counter,
+    Chance,
+    Setting,
+    /// An answer of the bank, an exception, an expiry or the memory of the process.
+    History,
+}
+
+const CAUSES: [Cause; 6] =
+    [Cause::Order, Cause::Clock, Cause::Counter, Cause::Chance, Cause::Setting, Cause::History];
+
+impl Cause {
+    fn of(things: taint::Taint) -> Cause {
+        let each =
+            [taint::PART, taint::CLOCK, taint::COUNT | taint::TURN, taint::LOCAL, taint::SETTING];
+        CAUSES[each.iter().take_while(|it| things & **it == 0).count()]
+    }
+}
+
+/// A reason with its cause and its line, in a number that fits into the arguments of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Suspect(pub u32);
 
 impl Suspect {
     fn new(reason: Reason, line: u32) -> Suspect {
-        Suspect((reason as u32) << 24 | line)
+        Suspect((reason as u32) << 24 | line.min(LAST_LINE) << 3)
+    }
+
+    fn because_of(self, cause: Cause) -> Suspect {
+        Suspect(self.0 | cause as u32)
+    }
+
+    pub(crate) fn cause(self) -> Cause {
+        CAUSES.get(self.0 as usize & 7).copied().unwrap_or(Cause::History)
     }
 
     pub(crate) fn reason(self) -> Reason {
@@ -106,7 +139,7 @@ impl Suspect {
     }
 
     pub(crate) fn line(self) -> u32 {
-        self.0 & 0xff_ffff
+        self.0 >> 3 & LAST_LINE
     }
 }
 

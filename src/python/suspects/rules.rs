@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::graph::{Call, Graph, How, Id, Kind, Site, Write, shared};
 use super::taint::{self, Taint};
 use super::vocabulary::{THREADS, is_in};
-use super::{File, Reason, Suspect, Suspects, read};
+use super::{Cause, File, Reason, Suspect, Suspects, read};
 use crate::python::program::Program;
 
 pub(super) struct Judge<'g, 'p> {
@@ -66,10 +66,11 @@ impl<'g> Judge<'g, '_> {
     pub(super) fn report(&mut self, reason: Reason, id: Id) {
         let site = self.site(id);
         if self.live.contains(&site.function) {
-            let is_unknown = reason == Reason::Sampled
-                && self.graph.nodes[id].taint & taint::SAMPLED == taint::UNKNOWN;
-            self.found
-                .insert(Suspect::new(if is_unknown { Reason::Unknown } else { reason }, site.line));
+            let things = self.graph.nodes[id].taint;
+            let is_unknown = reason == Reason::Sampled && things & taint::SAMPLED == taint::UNKNOWN;
+            let suspect =
+                Suspect::new(if is_unknown { Reason::Unknown } else { reason }, site.line);
+            self.found.insert(suspect.because_of(Cause::of(things)));
         }
     }
 

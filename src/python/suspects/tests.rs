@@ -1,5 +1,5 @@
 use super::Reason::{self, *};
-use super::find;
+use super::{Cause, find};
 
 const HEAD: &str = "import bank, datetime, hashlib, json, os, package, random, redis, requests, threading, time, uuid; \
     r = redis.Redis(); kept = [1] * 40; tries = 1; paid = set(); delays = iter(kept); guard = threading.Lock()\n";
@@ -203,6 +203,22 @@ fn no_sampled_value_decides_on_success() {
 }
 
 #[test]
+fn a_suspect_names_its_cause() {
+    for (cause, condition) in [
+        (Cause::Order, "order % 7"),
+        (Cause::Clock, "time.time() > 5"),
+        (Cause::Counter, "r.incr('n') > 5"),
+        (Cause::Chance, "random.random() < 0.1"),
+        (Cause::Setting, "os.getenv('DRY')"),
+    ] {
+        let text =
+            format!("{HEAD}def pay(order):\n if {condition}:\n  bank.charge(order, key=order)\n");
+        let sampled = find(&text, &|_| None).into_iter().find(|it| it.reason() == Sampled);
+        assert_eq!(sampled.map(|it| (it.cause(), it.line())), Some((cause, 3)), "{condition}");
+    }
+}
+
+#[test]
 fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
     assert_found(&[
         (SharedByThreads, 3, "a = []\ndef f():\n a.append(1)\nthreading.Timer(1, f)\nif a:\n PAYS"),
@@ -228,6 +244,7 @@ fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
         (Sampled, 1, "for delay in delays:\n return PAYS\nreturn False"),
         (CounterRestarts, 1, "bank.charge(order, token=r.incr('fence'))"),
         (MayLeak, 1, "package.stack.enter_context(guard)\nPAYS"),
+        (Sampled, 2, "global tries\ntime.sleep(tries)\ntries *= 2\nPAYS"),
         (MayLeak, 1, "guard.acquire()\nPAYS"),
         (MayLeak, 1, "requests.post('u', stream=True)"),
         (Unseen, 1, "exec('pass')\nPAYS"),
@@ -258,6 +275,8 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "if r.hget(f'o:{order}', 'state') == 'paid':\n return True\nr.hincrby(f'o:{order}', 'tries')\nPAYS\nr.hset(f'o:{order}', 'state', 'paid')",
         "r.set(f'lock:{order}', os.getpid(), ex=9)\nif not r.get(f'paid:{order}'):\n PAYS\n r.set(f'paid:{order}', time.time(), ex=9)\nr.eval('x', 1, f'lock:{order}')",
         "if str(order) not in paid:\n PAYS\n paid.add(str(order))",
+        "time.sleep(min(2 ** r.incr('n'), 30))\nPAYS",
+        "def send(*all):\n bank.charge(*all)\nsend(order, f'o-{order}')",
         "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
     ] {
         assert_eq!(doubts(body), [], "{body}");

@@ -52,10 +52,28 @@ impl Judge<'_, '_> {
             && (node.marks.iter().any(is_function) || graph.nodes.iter().any(is_read))
     }
 
+    /// Tells whether a time follows a counter that outlives a call, with no `min` to stop it.
+    fn may_grow(&self, time: Id) -> bool {
+        let graph = self.graph;
+        let capped: Vec<Id> =
+            graph.calls.iter().filter(|it| it.name == "min").map(|it| it.node).collect();
+        let from = graph.follow(&[time], |from, to| {
+            !capped.contains(&from)
+                && graph.nodes[from].kind != Kind::Reply
+                && graph.nodes[to].kind != Kind::Control
+        });
+        let counts = |it: &Id| graph.nodes[*it].source & taint::COUNT != 0;
+        let measures =
+            graph.calls.iter().filter(|it| it.name == "len" && self.has(it.node, taint::COUNT));
+        from.iter().any(counts) || measures.map(|it| it.node).any(|it| from.contains(&it))
+    }
+
     fn sleep(&mut self, call: &Call) {
         let (graph, site) = (self.graph, self.site(call.node));
         let mut conditions = graph.conditions.values().flatten().map(|it| &graph.nodes[*it]);
-        if self.is_given(call, taint::CALENDAR | taint::PART) {
+        if self.is_given(call, taint::CALENDAR | taint::PART)
+            || call.arguments.iter().any(|it| self.may_grow(it.1))
+        {
             self.report(Reason::Sampled, call.node);
         } else if conditions.any(|it| it.site.function == site.function && it.is_lasting()) {
             self.demand(Reason::Refuses, site);
@@ -124,6 +142,7 @@ impl Judge<'_, '_> {
         let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
         call.options.iter().any(|it| self.has(*it, taint::PART | taint::CALENDAR))
             || result.is_some_and(is_picky) && !takes_any && !is_text
+            || call.options.iter().any(|it| self.may_grow(*it))
             || drained
                 .is_some_and(|it| self.outlives_call(it, |it| graph.nodes[it].kind != Kind::Symbol))
     }

@@ -66,6 +66,18 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         ),
         program.versions().into_iter().collect(),
     );
+    note(
+        Text::new(
+            "The run that comes with this answer is no flaw of the program: it only shows that {} stays down.",
+            "随附的运行不是程序的缺陷：它只是展示 {} 一直没有恢复的情况。",
+        ),
+        survey
+            .blocking()
+            .filter(|_| survey.breaches().next().is_none() && survey.first_gap().is_none())
+            .map(|(node, _)| survey.from.world().names()[node.index()].clone())
+            .into_iter()
+            .collect(),
+    );
     if survey.answer().is_none_or(|answer| answer.outcome != Outcome::Holds) {
         let later = Text::new(
             "Resets, errors 5xx and a second order are tried in full only once every law holds.",
@@ -99,17 +111,6 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
             met.raised.iter().map(raised).collect(),
         );
     }
-    note(
-        Text::new(
-            "The run that comes with this answer is no flaw of the program: it only shows that {} stays down.",
-            "随附的运行不是程序的缺陷：它只是展示 {} 一直没有恢复的情况。",
-        ),
-        survey
-            .blocking()
-            .map(|(node, _)| survey.from.world().names()[node.index()].clone())
-            .into_iter()
-            .collect(),
-    );
     let own = setup.settings.changed();
     let worlds = survey.findings.iter().filter(|it| it.part.purpose == Purpose::World);
     let settings = worlds

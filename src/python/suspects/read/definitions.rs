@@ -114,7 +114,7 @@ impl<'p> Reader<'_, 'p> {
             } else if name.starts_with("__") || !bases.is_empty() {
                 self.graph.functions[number].implied.push(method);
             }
-            if name.starts_with("__") {
+            if name.starts_with("__") && name != "__call__" {
                 let gives = self.graph.functions[method].result;
                 self.graph.nodes[result].inputs.push(gives);
             }
