@@ -112,8 +112,10 @@ pub(super) fn route(
     let names_bystander = |text: &String| BYSTANDERS.iter().any(|word| text.contains(word));
     let is_stripe = host.ends_with("stripe.com");
     let charges = path.last().is_some_and(|it| is_among(CHARGES, it));
-    let is_notice = path.last().is_some_and(names_bystander)
-        || !charges && (names_bystander(&host) || path.iter().any(names_bystander));
+    let has_bystander = names_bystander(&host) || path.iter().any(names_bystander);
+    // `/webhooks/payments` and `/charge-with-receipt` may be either.
+    let may_charge = path.last().is_some_and(|it| it.contains("charge") || it.contains("pay"));
+    let is_notice = has_bystander && !may_charge;
     let noun = path.iter().rposition(|it| is_among(ORDERS, it) || is_among(CHARGES, it));
     let after_noun = |names| path.windows(2).find(|it| is_among(names, &it[0])).map(|it| &*it[1]);
     let mut api = if is_stripe { Api::Stripe } else { Api::Http };
@@ -121,7 +123,7 @@ pub(super) fn route(
         fields.get(ORDER_FIELDS).or(after_noun(ORDERS).filter(|it| !CHARGES.contains(it)));
     let charge = match method {
         "POST" | "PUT" if is_notice && !is_stripe => return Ok(Start::Elsewhere(200)),
-        "POST" if charges && !names_bystander(&host) => {
+        "POST" if charges && !has_bystander => {
             let is_intent = path.last().is_some_and(|it| it == "paymentintents");
             let is = |name, value: &str| {
                 fields.get(&[name]).is_some_and(|it| it.eq_ignore_ascii_case(value))
@@ -144,10 +146,10 @@ pub(super) fn route(
             let terms = if is_stripe { xxh3_64(body) } else { amount.map_or(0, f64::to_bits) };
             Some(Charge { key, terms: Some(terms) })
         }
-        "POST" if charges => {
+        "POST" if may_charge && has_bystander => {
             return Err(format!(
-                "POST {address} may be a charge, by its path, or a notice, by its host: give the bank a host such as \
-                 bank.example, or end the notice's path with a word such as /events"
+                "POST {address} may be a charge or a notice: give a charge an address such as bank.example/charges, and \
+                 end that of a notice with a word such as /events"
             ));
         }
         "GET" if !is_stripe && noun.is_some() && !is_notice => {
@@ -213,6 +215,8 @@ mod tests {
             "https://backup.example/debit",
             "https://bank.example/refunds",
             "https://hooks.example/payments",
+            "https://bank.example/webhooks/payments",
+            "https://bank.example/charge-with-receipt",
             "https://api.stripe.com/v1/payment_intents",
         ] {
             assert!(post(url, &[], "").is_err(), "{url}");
