@@ -96,9 +96,9 @@ fn words(suspect: Suspect) -> Text {
             "这里占用了进程内的锁、连接或队列名额。如果没有归还，后面的订单就会失败或一直等下去，而搜索只有三个订单。请用 with 语句，或者不用它",
         ),
         Reason::MayRaise => Text::new(
-            "this may raise for some orders or dates, or after many orders, and the search tries only a few. Such an order \
+            "this may raise or block for some orders or dates, or after many orders, and the search tries only a few. Such an order \
              might never be paid. Let nothing here depend on the order’s number, the date or earlier orders",
-            "对某些订单或日期，或者处理了很多订单之后，这一行可能抛出异常，而搜索只尝试了少数情况；这样的订单可能永远付不了款。请不要让这里依赖订单号、日期或之前的订单",
+            "对某些订单或日期，或者处理了很多订单之后，这一行可能抛出异常或造成阻塞，而搜索只尝试了少数情况；这样的订单可能永远付不了款。请不要让这里依赖订单号、日期或之前的订单",
         ),
         Reason::CounterRestarts => Text::new(
             "after a crash of Redis this counter may begin again, and the bank then refuses its tokens for long. Count per \

@@ -166,7 +166,7 @@ pub(super) struct Call<'p> {
     pub receiver: Option<Id>,
     /// With their keywords. That of `*args` and `**kwargs` is `*`.
     pub arguments: Vec<(Option<&'p str>, Id)>,
-    /// The values of the options that do not change what a request means.
+    /// The values of the times, and of the other options that do not change what a request means.
     pub options: Vec<Id>,
     pub guards: Vec<Id>,
     /// Whether `self` is the first argument.

@@ -245,6 +245,7 @@ fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
         (CounterRestarts, 1, "bank.charge(order, token=r.incr('fence'))"),
         (MayLeak, 1, "package.stack.enter_context(guard)\nPAYS"),
         (Sampled, 2, "global tries\ntime.sleep(tries)\ntries *= 2\nPAYS"),
+        (MayRaise, 1, "r.setex('busy', order, 30)\nPAYS"),
         (MayLeak, 1, "guard.acquire()\nPAYS"),
         (MayLeak, 1, "requests.post('u', stream=True)"),
         (Unseen, 1, "exec('pass')\nPAYS"),

@@ -57,6 +57,13 @@ pub(super) const LISTINGS: &str = "mget hmget hgetall smembers execute";
 /// Commands and options that give a key a time to live.
 pub(super) const EXPIRY: &str = "ex px exat pxat setex psetex expire pexpire expireat pexpireat";
 
+/// Tells which argument of a function is a time, if it has no keyword.
+pub(super) fn place_of_time(function: &str) -> Option<usize> {
+    let by_place =
+        ["sleep Timer", "setex psetex expire pexpire expireat pexpireat lock wait_for", "set"];
+    by_place.iter().position(|it| is_in(it, function))
+}
+
 pub(super) const COUNTERS: &str = "incr incrby decr decrby hincrby llen scard hlen lpush rpush next count pop popleft popitem remove rotate";
 
 /// Functions whose result is another for other arguments.

@@ -3,8 +3,11 @@
 use super::Reason;
 use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
 use super::rules::Judge;
-use super::taint;
+use super::taint::{self, Taint};
 use super::vocabulary::{DRAINS, HOLDS_CONNECTION, LAZY, TAKES, TOTAL, is_in};
+
+/// The things that can make a sleep, a time-out or an expiry zero or endless.
+const UNBOUNDED: Taint = taint::ORDER | taint::PART | taint::CALENDAR;
 
 impl Judge<'_, '_> {
     pub(super) fn waits(&mut self) {
@@ -71,9 +74,7 @@ impl Judge<'_, '_> {
     fn sleep(&mut self, call: &Call) {
         let (graph, site) = (self.graph, self.site(call.node));
         let mut conditions = graph.conditions.values().flatten().map(|it| &graph.nodes[*it]);
-        if self.is_given(call, taint::CALENDAR | taint::PART)
-            || call.arguments.iter().any(|it| self.may_grow(it.1))
-        {
+        if self.is_given(call, UNBOUNDED) || call.arguments.iter().any(|it| self.may_grow(it.1)) {
             self.report(Reason::Sampled, call.node);
         } else if conditions.any(|it| it.site.function == site.function && it.is_lasting()) {
             self.demand(Reason::Refuses, site);
@@ -140,7 +141,7 @@ impl Judge<'_, '_> {
             || is_in(TOTAL, call.name);
         let is_text = call.name == "replace" && !self.has(call.callee, taint::CLOCK);
         let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
-        call.options.iter().any(|it| self.has(*it, taint::PART | taint::CALENDAR))
+        call.options.iter().any(|it| self.has(*it, UNBOUNDED))
             || result.is_some_and(is_picky) && !takes_any && !is_text
             || call.options.iter().any(|it| self.may_grow(*it))
             || drained

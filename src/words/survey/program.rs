@@ -68,8 +68,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     );
     note(
         Text::new(
-            "The run that comes with this answer is no flaw of the program: it only shows that {} stays down.",
-            "随附的运行不是程序的缺陷：它只是展示 {} 一直没有恢复的情况。",
+            "The run that comes with this answer has no bearing on the verdict: it shows the order waiting while {} stays down.",
+            "随附的运行与结论无关：它展示的是 {} 一直没有恢复时，订单只能等待。",
         ),
         survey
             .blocking()

@@ -11,7 +11,7 @@ use super::super::graph::{ATTRIBUTES, Call, How, Id, Kind};
 use super::super::taint::{self, Taint};
 use super::super::vocabulary::{
     CHARGES, CLOCKS, COUNTERS, DIGESTS, EXPIRY, FLAGS, KEYS, LOADERS, NOTICES, OPTIONS,
-    READ_BY_BANK, STATUSES, is_in, is_plain_format, mentions, source,
+    READ_BY_BANK, STATUSES, is_in, is_plain_format, mentions, place_of_time, source,
 };
 use super::{Reader, names};
 
@@ -427,7 +427,18 @@ impl<'p> Reader<'_, 'p> {
         let is_option = |it: &mut (Option<&str>, Id)| {
             has_options && it.0.is_some_and(|name| is_in(OPTIONS, name))
         };
-        let options = arguments.extract_if(.., is_option).map(|it| it.1).collect();
+        let mut options: Vec<Id> = arguments.extract_if(.., is_option).map(|it| it.1).collect();
+        let is_time = |(at, it): &(usize, &(Option<&str>, Id))| {
+            it.0.map_or(place_of_time(name) == Some(*at), |it| it.starts_with("time"))
+        };
+        options.extend(
+            arguments
+                .iter()
+                .enumerate()
+                .filter(is_time)
+                .filter(|_| place_of_time(name).is_some())
+                .map(|it| it.1.1),
+        );
         let is_notice = name != "charge" && plain.first().is_some_and(|it| self.is_notice(it));
         let node = self.add(Kind::Copy, Vec::new());
         let guards = self.guards.clone();
