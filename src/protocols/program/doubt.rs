@@ -46,7 +46,7 @@ macro_rules! by_cause {
             Cause::Counter => with!("a counter or an amount that was stored", "计数器或存下来的数量"),
             Cause::Chance => with!("chance, the process or the host", "随机数、所在进程或主机"),
             Cause::Setting => with!("the environment", "环境变量或文件"),
-            Cause::History => with!("an earlier answer, exception or expiry", "之前的答复、异常或键的过期"),
+            Cause::History => with!("an earlier answer, exception, expiry or order", "之前的答复、异常、键的过期或之前的订单"),
         }
     }};
 }
@@ -62,8 +62,8 @@ fn words(suspect: Suspect) -> Text {
             "搜索从未走过这条路径，而 pay 可能由此报告成功。请在这里抛出异常或返回 False，或者删掉",
         ),
         Reason::Refuses => Text::new(
-            "this never ran, and a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
-            "这一行从未执行，而计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
+            "this never ran, and a marker, a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
+            "这一行从未执行，而标记、计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
         Reason::Sampled => by_cause!(
             suspect,

@@ -40,7 +40,7 @@ pub(crate) enum Reason {
     Succeeds,
     /// The statement swallows some exceptions of a charge, and no line shows whether one came.
     Swallows,
-    /// The statement turns an order down or puts it off, because of a counter, the date or its number. It must have run.
+    /// The statement turns an order down or puts it off, because of a marker, a counter, the date or its number. It must have run.
     Refuses,
     /// A condition depends on something of which the search tries only some values.
     Sampled,

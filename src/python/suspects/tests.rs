@@ -47,6 +47,12 @@ fn a_line_that_charges_succeeds_or_refuses_must_run() {
             7,
             "for n in range(9):\n try:\n  PAYS\n  break\n except OSError:\n  if n == 8:\n   raise",
         ),
+        (Refuses, 2, "if r.sismember('a', order):\n return False\nPAYS\nr.sadd('a', 1001)"),
+        (
+            CutsOrder,
+            4,
+            "if r.sismember('a', order):\n return False\nPAYS\nr.sadd('a', *str(order))",
+        ),
         (Refuses, 2, "if r.incr('n') > 50:\n return False\nPAYS"),
         (Refuses, 2, "if time.gmtime().tm_wday > 4:\n return False\nPAYS"),
         (Refuses, 2, "while r.incr('n') > 1000:\n time.sleep(1)\nPAYS"),
