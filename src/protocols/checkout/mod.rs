@@ -2,7 +2,7 @@
 //!
 //! The customer, on a **phone**, orders at one of two **shop servers**, and pays at the **provider**. The provider notifies the shop. The
 //! shop keeps the order in its **database**, and ships by adding a row to the table of parcels. A **job** cancels the order if
-//! it stays unpaid. [`handler`] has the shop's code with all its mistakes, and [`provider`] the sources of the provider's rules.
+//! it stays unpaid. `handler` has the shop's code with all its mistakes, and `provider` the sources of the provider's rules.
 //!
 //! # What is not modelled
 //! Signatures, amounts, a payment that fails after it has begun, and more than one order. The job's times count from its own
