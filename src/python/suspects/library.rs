@@ -17,7 +17,7 @@ fn meaning(call: &Call) -> (Kind, Taint) {
         "format" if call.receiver.is_some() => (Kind::Narrowed, 0),
         "get" | "join" => (Kind::Item, 0),
         "bool" | "any" | "all" | "isinstance" => (Kind::Truth, 0),
-        // In other letters or another case, it may be that of another text.
+        // Two short texts may have encodings that differ only in case.
         "b64encode" | "urlsafe_b64encode" => (Kind::Head, 0),
         "int" => (Kind::Parsed, 0),
         "dumps" | "urlencode" => (Kind::Copy, taint::TEXT),

@@ -11,7 +11,7 @@ use crate::words::explore::{kind, sep};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-/// Of more values of a setting, only the first and the last are named.
+/// The most values of a setting that are listed between its first and its last.
 const MOST_LISTED: usize = 8;
 
 /// Says what the breach of `law` takes and what cures it, and which other single faults break the law too.
