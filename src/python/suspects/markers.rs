@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Reason;
 use super::graph::{Call, How, Id, Kind, Write};
-use super::rules::Judge;
+use super::judge::Judge;
 use super::taint;
 use super::vocabulary::is_in;
 

@@ -5,15 +5,17 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. [`rules`] judges the charges, [`waits`] what may put them off, and [`success`] the [`branches`] and [`markers`] for which `pay` may report one.
+//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`] that may put them off, and at the [`branches`] and
+//! [`markers`] for which `pay` may report [`success`].
 
 mod branches;
+mod charges;
 mod graph;
+mod judge;
 mod library;
 mod link;
 mod markers;
 mod read;
-mod rules;
 mod store;
 mod success;
 mod taint;
@@ -163,7 +165,7 @@ pub(super) fn is_request(replies: &[Reply]) -> bool {
 
 /// Lists the suspects of a program of one file, as the arguments of a call.
 pub(super) fn answer(program: &Program) -> Paused {
-    let arguments = rules::judge(program, &[]).iter().map(|it| Data::Int(it.0.into())).collect();
+    let arguments = judge::judge(program, &[]).iter().map(|it| Data::Int(it.0.into())).collect();
     Paused { call: Some(Call { name: NAME.into(), arguments }), ended: None, ..Paused::dead("") }
 }
 
@@ -182,7 +184,7 @@ pub(crate) fn find(text: &str, module: &dyn Fn(&str) -> Option<String>) -> Vec<S
         wanted.extend(read::imports(&program, &name).into_iter().map(|it| (it.0, imported_at)));
         helpers.push(File { program, name, imported_at });
     }
-    rules::judge(&program, &helpers).into_iter().collect()
+    judge::judge(&program, &helpers).into_iter().collect()
 }
 
 type Suspects = BTreeSet<Suspect>;

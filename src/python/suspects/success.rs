@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::branches::{self, Found, Known};
 use super::graph::{Call, How, Id, Kind, Site, Write};
-use super::rules::Judge;
+use super::judge::Judge;
 use super::taint::{self, LASTING, Taint};
 use super::vocabulary::is_in;
 use super::{Reason, Suspect};

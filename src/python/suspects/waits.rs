@@ -1,8 +1,10 @@
 //! Judges the calls and the exceptions that may put a charge off for days, or for ever.
 
+use std::collections::BTreeSet;
+
 use super::Reason;
 use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
-use super::rules::Judge;
+use super::judge::Judge;
 use super::taint::{self, Taint};
 use super::vocabulary::{DRAINS, HOLDS_CONNECTION, LAZY, TAKES, TOTAL, is_in};
 
@@ -81,9 +83,9 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Tells whether a value may be one that serves all orders of the process, and is made by a node that `is_made` accepts.
-    fn outlives_call(&self, value: Id, is_made: impl Fn(Id) -> bool) -> bool {
-        let (graph, from) = (self.graph, self.graph.slice(&[value]));
+    /// Tells whether one of the nodes that `is_made` accepts in `from` may make a value that serves all orders of the process.
+    fn outlives_call(&self, from: &BTreeSet<Id>, is_made: impl Fn(Id) -> bool) -> bool {
+        let graph = self.graph;
         let is_kept = graph.writes.iter().any(|it| from.contains(&it.node) && graph.is_shared(it));
         from.iter().any(|it| is_made(*it) && (is_kept || self.site(*it).function == 0))
     }
@@ -101,10 +103,7 @@ impl Judge<'_, '_> {
             graph.calls.iter().filter(|it| is_in(LAZY, it.name) || it.runs.iter().any(yields));
         let lazy: Vec<Id> =
             lazy.map(|it| it.node).chain(graph.generators.iter().copied()).collect();
-        let copies = graph.copies(&graph.nodes[sequence].inputs);
-        let is_kept =
-            graph.writes.iter().any(|it| copies.contains(&it.node) && graph.is_shared(it));
-        lazy.iter().any(|it| copies.contains(it) && (is_kept || self.site(*it).function == 0))
+        self.outlives_call(&graph.copies(&graph.nodes[sequence].inputs), |it| lazy.contains(&it))
     }
 
     /// Tells whether a call takes something of which the process has only so many for all its orders.
@@ -115,8 +114,11 @@ impl Judge<'_, '_> {
         if marks.contains(&Mark::Bank) || marks.contains(&Mark::Redis) {
             return names.any(|it| is_in(HOLDS_CONNECTION, it));
         }
-        let blocks =
-            |it: Id| self.outlives_call(it, |it| graph.nodes[it].source & taint::BLOCKING != 0);
+        let blocks = |it: Id| {
+            self.outlives_call(&graph.slice(&[it]), |it| {
+                graph.nodes[it].source & taint::BLOCKING != 0
+            })
+        };
         // A dictionary of locks is no queue.
         let is_lookup =
             call.name == "get" && call.arguments.first().is_some_and(|it| it.0.is_none());
@@ -144,7 +146,8 @@ impl Judge<'_, '_> {
         call.options.iter().any(|it| self.has(*it, UNBOUNDED))
             || result.is_some_and(is_picky) && !takes_any && !is_text
             || call.options.iter().any(|it| self.may_grow(*it))
-            || drained
-                .is_some_and(|it| self.outlives_call(it, |it| graph.nodes[it].kind != Kind::Symbol))
+            || drained.is_some_and(|it| {
+                self.outlives_call(&graph.slice(&[it]), |it| graph.nodes[it].kind != Kind::Symbol)
+            })
     }
 }

@@ -2,16 +2,16 @@
 
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
-    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCall, ExprCompare, ExprFString,
-    ExprSubscript, Operator,
+    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCompare, ExprFString, ExprSubscript,
+    Operator,
 };
 use ruff_text_size::Ranged;
 
-use super::super::graph::{ATTRIBUTES, Call, How, Id, Kind};
+use super::super::graph::{ATTRIBUTES, How, Id, Kind};
 use super::super::taint::{self, Taint};
 use super::super::vocabulary::{
-    CHARGES, CLOCKS, COUNTERS, DIGESTS, EXPIRY, FLAGS, KEYS, LOADERS, NOTICES, OPTIONS,
-    READ_BY_BANK, STATUSES, is_in, is_plain_format, mentions, place_of_time, source,
+    CHARGES, CLOCKS, FLAGS, KEYS, LOADERS, READ_BY_BANK, STATUSES, is_in, is_plain_format,
+    mentions, source,
 };
 use super::{Reader, names};
 
@@ -34,16 +34,16 @@ impl<'p> Visitor<'p> for Parts<'p> {
     }
 }
 
-fn text_of(expression: &Expr) -> Option<&str> {
+pub(super) fn text_of(expression: &Expr) -> Option<&str> {
     expression.as_string_literal_expr().map(|it| it.value.to_str())
 }
 
-fn number_of(expression: &Expr) -> Option<u64> {
+pub(super) fn number_of(expression: &Expr) -> Option<u64> {
     expression.as_number_literal_expr()?.value.as_int()?.as_u64()
 }
 
 /// Tells which kind of node reads a field of this name.
-fn field_kind(name: &str) -> Kind {
+pub(super) fn field_kind(name: &str) -> Kind {
     if is_in(STATUSES, name) { Kind::Status } else { Kind::Field }
 }
 
@@ -61,32 +61,6 @@ fn comparison(it: &ExprCompare) -> Kind {
             Kind::Bounded
         }
         _ => Kind::Ordered,
-    }
-}
-
-/// Tells whether the arguments of a call make a function narrow that is otherwise whole.
-fn has_narrowing_arguments(call: &ExprCall) -> bool {
-    let (plain, keywords) = (&call.arguments.args, &call.arguments.keywords);
-    match names::last(&call.func) {
-        "format" if call.func.is_name_expr() => plain.len() > 1,
-        "int" => plain.len() > 1,
-        "strip" | "hex" | "digest" | "hexdigest" => !plain.is_empty(),
-        "token_hex" | "token_urlsafe" | "urandom" => {
-            plain.first().is_some_and(|it| number_of(it) < Some(8))
-        }
-        "blake2b" | "new" => {
-            keywords.iter().any(|it| it.arg.as_deref().is_none_or(|it| it == "digest_size"))
-        }
-        _ => false,
-    }
-}
-
-/// Tells whether a call only puts the entries of a dictionary in order, or replaces a sign in a text.
-fn only_rearranges(call: &ExprCall) -> bool {
-    match (names::last(&call.func), &*call.arguments.args) {
-        ("sorted", [Expr::Call(all)]) => names::last(&all.func) == "items",
-        ("replace", [old, _]) => text_of(old).is_some_and(|it| !it.contains(char::is_alphanumeric)),
-        _ => false,
     }
 }
 
@@ -108,7 +82,7 @@ impl<'p> Reader<'_, 'p> {
         }
     }
 
-    fn with_source(&mut self, id: Id, source: Taint) -> Id {
+    pub(super) fn with_source(&mut self, id: Id, source: Taint) -> Id {
         // What a clock showed when the module was loaded grows old.
         let reading = taint::INSTANT | if self.site.function == 0 { taint::CALENDAR } else { 0 };
         self.graph.nodes[id].source |=
@@ -236,7 +210,7 @@ impl<'p> Reader<'_, 'p> {
     }
 
     /// Reads a tuple or arguments, in which a value may follow the name of the key's header.
-    fn sequence(&mut self, items: &'p [Expr]) -> Vec<Id> {
+    pub(super) fn sequence(&mut self, items: &'p [Expr]) -> Vec<Id> {
         let values: Vec<Id> = items.iter().map(|it| self.value(it)).collect();
         if let ([name, _], [_, value]) = (items, &values[..])
             && text_of(name).is_some_and(|it| mentions(KEYS, it) && !it.contains([' ', ':']))
@@ -338,7 +312,7 @@ impl<'p> Reader<'_, 'p> {
         if mentions(READ_BY_BANK, text) { value } else { self.add(Kind::Extra, vec![value]) }
     }
 
-    fn attribute(&mut self, owner: &'p Expr, name: &'p str) -> Id {
+    pub(super) fn attribute(&mut self, owner: &'p Expr, name: &'p str) -> Id {
         let object = self.value(owner);
         let kind = if names::is_self(owner) { Kind::Computed } else { Kind::Owner };
         let mut inputs = vec![self.add(kind, vec![object])];
@@ -378,7 +352,7 @@ impl<'p> Reader<'_, 'p> {
         self.add(if is_flag { Kind::Truth } else { Kind::Item }, inputs)
     }
 
-    fn lookup(&mut self, all: Id, index: &Expr, value: Id) -> Option<Id> {
+    pub(super) fn lookup(&mut self, all: Id, index: &Expr, value: Id) -> Option<Id> {
         if index.is_literal_expr() {
             return None;
         }
@@ -386,86 +360,5 @@ impl<'p> Reader<'_, 'p> {
         let state = self.add(Kind::State, vec![all]);
         let found = self.add(Kind::Matched, vec![value, state]);
         Some(self.add(CHOICE, vec![found]))
-    }
-
-    /// Tells whether an address, or the line that defines it, looks like that of a service that moves no money.
-    fn is_notice(&self, address: &Expr) -> bool {
-        let (text, written) = (&self.program.clean, &self.program.clean[address.range()]);
-        let address = text.lines().find(|it| it.starts_with(written)).unwrap_or(written);
-        let address = address.split('?').next().unwrap_or_default();
-        let end = address.rsplit_once('/').map_or("", |it| it.1);
-        mentions(NOTICES, end) || mentions(NOTICES, address) && !mentions("charge pay", address)
-    }
-
-    fn call(&mut self, it: &'p ExprCall) -> Id {
-        if let ("getattr", [object, Expr::StringLiteral(name), default @ ..]) =
-            (names::last(&it.func), &*it.arguments.args)
-        {
-            let mut inputs = self.sequence(default);
-            inputs.push(self.attribute(object, name.value.to_str()));
-            return self.add(Kind::Copy, inputs);
-        }
-        let (callee, name) = (self.value(&it.func), names::last(&it.func));
-        let owner = it.func.is_attribute_expr().then(|| self.graph.nodes[callee].inputs[0]);
-        let receiver = owner.map(|it| self.graph.nodes[it].inputs[0]);
-        let (plain, is_library) =
-            (&it.arguments.args, self.path(&it.func).is_some_and(|it| it.contains('.')));
-        let stars = plain.iter().map(|it| it.is_starred_expr().then_some("*"));
-        let mut arguments: Vec<_> = stars.zip(self.sequence(plain)).collect();
-        for keyword in &it.arguments.keywords {
-            let (name, value) = (keyword.arg.as_deref().unwrap_or("*"), self.value(&keyword.value));
-            self.graph.keys.extend(mentions(KEYS, name).then_some(value));
-            arguments.push((Some(name), value));
-        }
-        if let ("get", Some(all), Some(index)) = (name, receiver, plain.first()) {
-            let choice = self.lookup(all, index, arguments[0].1);
-            arguments.extend(choice.map(|it| (Some("index"), it)));
-        }
-        let expires = is_in(EXPIRY, name)
-            || arguments.iter().any(|it| it.0.is_some_and(|it| is_in(EXPIRY, it)));
-        let has_options = is_library || !self.graph.defined.contains(name) && receiver.is_some();
-        let is_option = |it: &mut (Option<&str>, Id)| {
-            has_options && it.0.is_some_and(|name| is_in(OPTIONS, name))
-        };
-        let mut options: Vec<Id> = arguments.extract_if(.., is_option).map(|it| it.1).collect();
-        let is_time = |(at, it): &(usize, &(Option<&str>, Id))| {
-            it.0.map_or(place_of_time(name) == Some(*at), |it| it.starts_with("time"))
-        };
-        options.extend(
-            arguments
-                .iter()
-                .enumerate()
-                .filter(is_time)
-                .filter(|_| place_of_time(name).is_some())
-                .map(|it| it.1.1),
-        );
-        let is_notice = name != "charge" && plain.first().is_some_and(|it| self.is_notice(it));
-        let node = self.add(Kind::Copy, Vec::new());
-        let guards = self.guards.clone();
-        let receiver = receiver.filter(|_| !is_library);
-        let source = match name {
-            "Random" if arguments.is_empty() => taint::LOCAL,
-            _ if is_in(COUNTERS, name) => taint::COUNT,
-            _ if is_in(DIGESTS, name) => taint::DIGEST,
-            _ => 0,
-        };
-        if is_in("str repr format", name) {
-            self.graph.printed.extend(arguments.iter().map(|it| it.1));
-        }
-        let narrows = has_narrowing_arguments(it);
-        let name =
-            if only_rearranges(it) && !self.graph.defined.contains(name) { "copy" } else { name };
-        let call =
-            Call { node, callee, name, receiver, arguments, options, guards, ..Call::default() };
-        let passes_self = plain.first().is_some_and(names::is_self)
-            && (receiver.is_none() || name.starts_with("__"));
-        self.graph.calls.push(Call { is_notice, passes_self, expires, narrows, ..call });
-        let field = plain.first().and_then(text_of).filter(|_| name == "get" && !is_library);
-        let result = self.add(Kind::Copy, vec![node]);
-        let result = self.with_source(result, source);
-        match field.filter(|it| !it.contains('/')) {
-            Some(field) => self.add(field_kind(field), vec![result]),
-            None => result,
-        }
     }
 }

@@ -1,5 +1,6 @@
 //! Reads the statements of a file into a graph.
 
+mod calls;
 mod definitions;
 mod expressions;
 mod names;
