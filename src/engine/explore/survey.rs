@@ -308,9 +308,10 @@ impl Survey {
         })
     }
 
-    /// Lists the nodes that crashed alone, each with its last finding.
+    /// Lists the nodes that crashed alone, each with its last finding. A gap or a doubt leaves nothing to say of them.
     pub(crate) fn outages(&self) -> impl Iterator<Item = (NodeId, &Finding)> {
-        self.findings.iter().filter(|it| it.gap.is_none()).filter_map(|it| match it.part.purpose {
+        let certain = self.findings.iter().filter(|it| it.gap.is_none() && self.doubt.is_none());
+        certain.filter_map(|it| match it.part.purpose {
             Purpose::Outage { node, in_doubt } if !in_doubt || it.found().is_some() => {
                 Some((node, it))
             }

@@ -52,14 +52,37 @@ pub(crate) enum Start {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct BankRequest {
-    /// `None`: the one that the program works on.
-    pub order: Option<PaymentId>,
+    pub order: Order,
     pub token: Option<u64>,
     /// `None`: it only asks whether the order is paid.
     pub charge: Option<Charge>,
     pub api: Api,
     /// Empty for the module `bank`.
     pub host: String,
+}
+
+/// The way in which a request names its order.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Order {
+    /// Not at all: it is the one that the program works on.
+    Current,
+    Number(PaymentId),
+    /// By a name with several numbers, such as `EU1-42`.
+    Among(Vec<PaymentId>),
+}
+
+impl Order {
+    /// Returns the order that is meant while the program works on `current`.
+    pub(crate) fn at(&self, current: PaymentId) -> Result<PaymentId, String> {
+        match self {
+            Order::Number(number) => Ok(*number),
+            Order::Among(numbers) if !numbers.contains(&current) => Err(format!(
+                "the bank knows orders by their number, and this name has several, but not {}",
+                current.0
+            )),
+            Order::Current | Order::Among(_) => Ok(current),
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -164,7 +187,7 @@ fn starts(items: &[Data]) -> Result<Vec<(Channel, Start)>, String> {
 
 fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
     let bank = |order, token, charge| {
-        let (order, token) = (Some(order_of(order)?), token_of(token)?);
+        let (order, token) = (Order::Number(order_of(order)?), token_of(token)?);
         Ok(Start::Bank(BankRequest { order, token, charge, api: Api::Module, host: String::new() }))
     };
     match (name, arguments) {

@@ -5,7 +5,7 @@
 use serde_json::Value;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::call::{Api, BankRequest, Charge, Start};
+use super::call::{Api, BankRequest, Charge, Order, Start};
 use crate::ledger::PaymentId;
 
 /// Ends of paths that charge. Names are compared without case, `-` and `_`.
@@ -160,18 +160,20 @@ pub(super) fn route(
         }
         _ => return Err(unknown()),
     };
-    let order = order.map(order_in).transpose()?;
+    let order = order.map_or(Ok(Order::Current), order_in)?;
     let token = head.get(TOKENS).or(fields.get(TOKENS)).map(str::parse).transpose();
     let Ok(token) = token else { return Ok(Start::Elsewhere(400)) };
     Ok(Start::Bank(BankRequest { order, token, charge, api, host }))
 }
 
-/// Reads `42`, `order-42` or `ORD00042`.
-fn order_in(name: &str) -> Result<PaymentId, String> {
-    let number = name.trim_matches(|c: char| !c.is_ascii_digit()).parse();
-    number.map(PaymentId).map_err(|_| {
-        format!("the bank knows orders by their number, and '{name}' has none or several")
-    })
+/// Reads `42`, `order-42`, `ORD00042` or `EU1-42`.
+fn order_in(name: &str) -> Result<Order, String> {
+    let numbers = name.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
+    match &numbers.map(|it| it.parse().ok().map(PaymentId)).collect::<Vec<_>>()[..] {
+        [Some(only)] => Ok(Order::Number(*only)),
+        [] | [None] => Err(format!("the bank knows orders by their number, and '{name}' has none")),
+        several => Ok(Order::Among(several.iter().flatten().copied().collect())),
+    }
 }
 
 #[cfg(test)]
@@ -184,11 +186,11 @@ mod tests {
     }
 
     /// Returns the order and the key of a charge.
-    fn charge(routed: Result<Start, String>) -> (Option<u32>, Option<String>) {
+    fn charge(routed: Result<Start, String>) -> (Order, Option<String>) {
         let Ok(Start::Bank(BankRequest { order, charge: Some(charge), .. })) = routed else {
             panic!("{routed:?} is no charge")
         };
-        (order.map(|it| it.0), charge.key)
+        (order, charge.key)
     }
 
     #[test]
@@ -200,10 +202,17 @@ mod tests {
             post(URL, &[], r#"{"idempotencyKey": "k", "metadata": {"orderId": "7"}}"#),
             post("http://psp/orders/7/pay/?idempotency_key=k", &[], ""),
         ] {
-            assert_eq!(charge(routed), (Some(7), Some("k".into())));
+            assert_eq!(charge(routed), (Order::Number(PaymentId(7)), Some("k".into())));
         }
         let other_names = post(URL, &[("X-Request-Id", "k"), ("Idempotency-Key", "")], "");
-        assert_eq!(charge(other_names), (None, None));
+        assert_eq!(charge(other_names), (Order::Current, None));
+    }
+
+    #[test]
+    fn a_name_with_several_numbers_must_have_that_of_the_current_order() {
+        let (order, _) = charge(post("http://bank/charges?order=EU1-00000042", &[], ""));
+        assert_eq!(order.at(PaymentId(42)), Ok(PaymentId(42)));
+        assert!(order.at(PaymentId(43)).is_err());
     }
 
     #[test]

@@ -5,7 +5,7 @@
 use std::sync::{Arc, Mutex};
 
 use super::answers::from_bank;
-use super::call::{Api, BankRequest, Event, Need, Start, data};
+use super::call::{Api, BankRequest, Event, Need, Order, Start, data};
 use super::{Ending, Next, Place, Program, lock};
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
@@ -111,10 +111,13 @@ fn call_at(place: &Place) -> Option<Call> {
         (_, Some(Start::Redis { requests, .. })) if requests.len() == 1 => {
             Call::Redis(requests[0].clone())
         }
-        (_, Some(&Start::Bank(BankRequest { order, token, ref charge, .. }))) => match charge {
-            Some(charge) => Call::Charge { order, key: charge.key.clone(), token },
-            None => Call::IsPaid { order, token },
-        },
+        (_, Some(&Start::Bank(BankRequest { ref order, token, ref charge, .. }))) => {
+            let order = if let Order::Number(number) = order { Some(*number) } else { None };
+            match charge {
+                Some(charge) => Call::Charge { order, key: charge.key.clone(), token },
+                None => Call::IsPaid { order, token },
+            }
+        }
         _ => return None,
     })
 }

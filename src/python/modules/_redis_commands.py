@@ -14,7 +14,7 @@ _YES_OR_NO = (
 
 
 def check(name: Any) -> None:
-    if f" {name} ".upper() not in _AS_IT_IS + _YES_OR_NO + "SET HGETALL SMEMBERS INCRBYFLOAT ":
+    if f" {name} ".upper() not in _AS_IT_IS + _YES_OR_NO + "SET HGETALL SMEMBERS INCRBYFLOAT TIME ":
         gap(f"the Redis command {name}")
 
 
@@ -86,6 +86,10 @@ class Commands:
 
     def ping(self) -> Any:
         return self.execute_command("PING")
+
+    # The server refuses it, so the answer does not point to `--python`.
+    def time(self) -> Any:
+        return self.execute_command("TIME")
 
     def set(
         self,

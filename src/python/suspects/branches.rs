@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use ruff_python_ast::{BoolOp, ExceptHandler, Expr, Stmt, StmtTry};
+use ruff_python_ast::{BoolOp, CmpOp, ExceptHandler, Expr, Stmt, StmtTry};
 
 use super::graph::{Graph, Id, Kind, address};
 use super::read::{each, last, suppressed};
@@ -28,6 +28,8 @@ pub(super) struct Found {
     pub exposed: BTreeSet<usize>,
     /// The conditions that choose between such a branch and another.
     pub deciding: Vec<Id>,
+    /// The deciding conditions that lead to success only if something is in a collection.
+    pub recalling: BTreeSet<Id>,
     /// The deciding conditions that count tries, where no line shows that the search has reached the last.
     pub counting: Vec<Id>,
     /// The addresses of the statements that swallow several kinds of exceptions, where no line shows which came.
@@ -124,6 +126,10 @@ impl Search<'_, '_> {
             Stmt::If(it) => {
                 let first =
                     self.known.has_key && is_confirmed(&it.test) || self.block(&it.body, exits);
+                let recalls = it.test.as_compare_expr().is_some_and(|it| *it.ops == [CmpOp::In]);
+                if recalls && !first && exits.next && it.elif_else_clauses.is_empty() {
+                    self.found.recalling.extend(self.conditions(statement));
+                }
                 let others = it
                     .elif_else_clauses
                     .iter()

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::graph::{Call, How, Id, Kind, shared};
 use super::judge::Judge;
 use super::taint::{self, Taint};
-use super::vocabulary::{THREADS, is_in};
+use super::vocabulary::{THREADS, is_in, names_account};
 use super::{Reason, Suspect};
 
 impl Judge<'_, '_> {
@@ -26,7 +26,15 @@ impl Judge<'_, '_> {
         if let (true, Some(charge)) = (keys.is_empty(), graph.calls.iter().find(|it| it.charges)) {
             self.report(Reason::HidesKey, charge.node);
         }
-        for &id in &slice {
+        let reads_account = |call: &&Call| {
+            let name = call.arguments.first().filter(|_| is_in("get getenv", call.name));
+            name.is_some_and(|it| graph.is_written_out(it.1, names_account))
+        };
+        let readers: Vec<Id> =
+            graph.calls.iter().filter(reads_account).map(|it| it.callee).collect();
+        let mut account = graph.slice(&readers);
+        account.retain(|it| graph.nodes[*it].source == taint::SETTING);
+        for &id in slice.difference(&account) {
             let reason = match graph.brings(id) & taint::VARYING {
                 0 if graph.cuts_order(id) => Reason::CutsOrder,
                 0 => continue,

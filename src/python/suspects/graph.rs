@@ -208,6 +208,8 @@ pub(super) struct Graph<'p> {
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
+    /// The items that are read by an index or a variable, each with that.
+    pub items: Vec<(Id, Id)>,
     /// The expressions that make a generator.
     pub generators: Vec<Id>,
     /// The results of arithmetic. One that feeds itself is a counter.

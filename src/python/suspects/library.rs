@@ -93,15 +93,14 @@ impl<'p> Graph<'p> {
     pub(super) fn classify(&mut self) -> Option<()> {
         self.classify_attributes();
         for (result, template) in self.formats.clone() {
-            let is_plain = |id: Id| match self.nodes[id].kind {
-                Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control => true,
-                _ => self.texts.get(&id).is_some_and(|it| is_plain_template(it)),
-            };
-            let all = self.copies(&[template]);
-            if all.iter().all(|it| is_plain(*it))
-                && all.iter().any(|it| self.texts.contains_key(it))
-            {
+            if self.is_written_out(template, is_plain_template) {
                 self.nodes[result].kind = Kind::Computed;
+            }
+        }
+        // An entry with a fixed name is there, whatever the others are.
+        for (item, index) in self.items.clone() {
+            if !self.is_written_out(index, |_| true) {
+                self.partial.push(item);
             }
         }
         for (name, value) in self.fields.clone() {
@@ -122,6 +121,16 @@ impl<'p> Graph<'p> {
             self.writes.iter().filter(|it| self.is_memory(it)).map(|it| it.node).collect();
         memories.iter().for_each(|it| self.nodes[*it].source |= taint::STORED);
         self.find_counters(&memories)
+    }
+
+    /// Tells whether a value is always one of the texts that are written out and that `fits` accepts.
+    pub(super) fn is_written_out(&self, value: Id, fits: fn(&str) -> bool) -> bool {
+        let is_fitting = |id: &Id| match self.nodes[*id].kind {
+            Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control | Kind::Choice(_) => true,
+            _ => self.texts.get(id).is_some_and(|it| fits(it)),
+        };
+        let all = self.copies(&[value]);
+        all.iter().all(is_fitting) && all.iter().any(|it| self.texts.contains_key(it))
     }
 
     fn classify_attributes(&mut self) {

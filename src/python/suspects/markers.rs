@@ -55,7 +55,7 @@ impl Judge<'_, '_> {
         let Some(read) = graph.subjects.get(&call.node).filter(|_| !given.is_empty()) else {
             return;
         };
-        let is_of_all_orders = is_in("get exists hget hexists sismember", call.name)
+        let is_of_all_orders = is_in("get exists hget hexists sismember lpop rpop", call.name)
             && !self.is_given(call, taint::ORDER);
         let stores = graph.calls.iter().filter(|it| it.name.contains("set") || it.name == "sadd");
         let mut stored = stores.filter_map(|it| graph.subjects.get(&it.node));

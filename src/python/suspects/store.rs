@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::graph::{Call, Graph, How, Id, Kind, Mark, Site};
+use super::graph::{Call, Graph, How, Id, Kind, Mark, Node, Site};
 use super::taint;
-use super::vocabulary::{COUNTERS, PLAIN_COMMANDS, STORE_NOTHING, is_in, mentions};
+use super::vocabulary::{COUNTERS, PLAIN_COMMANDS, POPS, STORE_NOTHING, is_in, mentions};
 
 /// A call of redis-py.
 pub(super) struct Command<'p> {
@@ -104,6 +104,19 @@ impl<'p> Graph<'p> {
         Subject { key: texts(&key), field: texts(&field), numerals }
     }
 
+    /// Tells whether a command takes from a list, or adds nothing to one but the order's number.
+    fn queues_orders(&self, command: &Command) -> bool {
+        let Call { name, arguments, .. } = &command.call;
+        let values: Vec<Id> = arguments.iter().skip(1).map(|it| it.1).collect();
+        let is_order = |it: &Id| {
+            let Node { kind, inputs, source, .. } = &self.nodes[*it];
+            matches!(kind, Kind::Symbol | Kind::Copy)
+                && (!inputs.is_empty() || *source == taint::ORDER)
+        };
+        is_in(POPS, name) && values.is_empty()
+            || is_in("lpush rpush", name) && self.copies(&values).iter().all(is_order)
+    }
+
     pub(super) fn connect_store(&mut self, commands: &[Command<'p>]) {
         let subjects: Vec<Subject> = commands.iter().map(|it| self.subject(it)).collect();
         let pipeline_of = |it: &Command| {
@@ -141,9 +154,11 @@ impl<'p> Graph<'p> {
                 }
             }
             let remembered = self.add(Kind::Remembered, vec![stored], Site::default());
+            let gives_order =
+                is_in(POPS, reader.call.name) && sources.iter().all(|it| self.queues_orders(it));
             let reply = &mut self.nodes[reader.reply];
             reply.inputs.push(remembered);
-            for it in sources.into_iter().filter(|it| !it.is_plain()) {
+            for it in sources.into_iter().filter(|it| !it.is_plain() && !gives_order) {
                 reply.source |=
                     if is_in(COUNTERS, it.call.name) { taint::COUNT } else { taint::UNKNOWN };
             }

@@ -10,12 +10,15 @@ use super::vocabulary::is_in;
 use super::{Reason, Suspect};
 
 /// The ways from the bank's answer to that of `pay`.
+#[derive(Default)]
 struct Ways {
     /// The functions whose branches are judged.
     functions: BTreeSet<usize>,
     found: Found,
     /// All that the deciding conditions and the results are made from.
     slice: BTreeSet<Id>,
+    /// The writes that only forget a success, with their conditions.
+    forgetting: BTreeSet<Id>,
 }
 
 impl Judge<'_, '_> {
@@ -24,7 +27,7 @@ impl Judge<'_, '_> {
         let exits = graph.functions.iter().filter(|it| it.is_exit);
         let results = entries.iter().map(|it| &graph.functions[*it]).chain(exits);
         let results: Vec<Id> = results.map(|it| it.result).collect();
-        let Ways { found, slice, .. } = self.ways(calls, entries, &results);
+        let Ways { found, slice, forgetting, .. } = self.ways(calls, entries, &results);
         for statement in found.swallowing {
             self.found.insert(Suspect::new(Reason::Swallows, graph.site_of(statement).line));
         }
@@ -51,6 +54,7 @@ impl Judge<'_, '_> {
         let mut writes =
             self.writes_in(&graph.reach(&[&results[..], &found.deciding].concat(), true, false));
         writes.retain(|it| match it.nothing {
+            _ if forgetting.contains(&it.node) => false,
             Some(is_none) if it.how == How::Returns => is_none && of_results.contains(&it.target),
             Some(false) => !of_results.contains(&it.target),
             _ => true,
@@ -71,7 +75,7 @@ impl Judge<'_, '_> {
         };
         let functions =
             self.live.iter().copied().filter(checks).chain(entries.iter().copied()).collect();
-        let mut ways = Ways { functions, found: Found::default(), slice: BTreeSet::new() };
+        let mut ways = Ways { functions, ..Ways::default() };
         let checks = graph
             .calls
             .iter()
@@ -105,11 +109,12 @@ impl Judge<'_, '_> {
                 .intersection(&self.charging)
                 .map(|it| graph.functions[*it].result)
                 .collect();
-            ways.slice =
-                graph.follow(&[results, &ways.found.deciding, &unjudged].concat(), |from, to| {
-                    let is_judged = graph.nodes[to].kind == Kind::Control && judged.contains(&from);
-                    !is_judged && !around.contains(&to)
-                });
+            let roots = [results, &ways.found.deciding, &unjudged].concat();
+            ways.forgetting = self.forgetting(&roots, &ways.found.recalling);
+            ways.slice = graph.follow(&roots, |from, to| {
+                let is_judged = graph.nodes[to].kind == Kind::Control && judged.contains(&from);
+                !is_judged && !around.contains(&to) && !ways.forgetting.contains(&to)
+            });
             let writers = self.claims(&ways.slice, results, &mut known.claiming);
             let conditions = graph.conditions.values().flatten().copied();
             let is_unjudged =
@@ -125,6 +130,22 @@ impl Judge<'_, '_> {
                 return ways;
             }
         }
+    }
+
+    /// Lists the writes that empty a collection which only the `recalling` ones among `roots` read, with their conditions.
+    fn forgetting(&self, roots: &[Id], recalling: &BTreeSet<Id>) -> BTreeSet<Id> {
+        let graph = self.graph;
+        let others: Vec<Id> = roots.iter().copied().filter(|it| !recalling.contains(it)).collect();
+        let read = graph.follow(&others, |_, to| !recalling.contains(&to));
+        let clearing = graph.calls.iter().filter(|it| it.name == "clear" && it.runs.is_empty());
+        let clearing: Vec<usize> = clearing.map(|it| self.site(it.node).statement).collect();
+        let forgets = |it: &&Write| {
+            it.how == How::Mutates
+                && clearing.contains(&self.site(it.node).statement)
+                && !read.contains(&it.target)
+        };
+        let writes = graph.writes.iter().filter(forgets);
+        writes.flat_map(|it| it.guards.iter().copied().chain([it.node])).collect()
     }
 
     /// Adds the statements that set a flag or a marker in `slice`. Returns the functions that set markers.

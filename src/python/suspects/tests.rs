@@ -116,6 +116,9 @@ fn a_key_depends_on_nothing_but_the_order() {
         (KeyVaries, 1, "bank.charge(order, key=(order, r.incr('n') // 50))"),
         (KeyVaries, 1, "bank.charge(order, key=(order, time.timezone))"),
         (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
+        (KeyVaries, 1, "bank.charge(order, key=(order, os.getenv('SHOP_POD')))"),
+        (Sampled, 1, "bank.charge(order, key=None if os.getenv('MERCHANT_ID') else order)"),
+        (KeyVaries, 2, "r.rpush('q', 'a', order)\nbank.charge(order, key=r.lpop('q'))"),
         (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
         (KeyVaries, 1, "requests.post(f'u?idempotency_key={os.getenv(\"POD\")}')"),
         (
@@ -203,6 +206,12 @@ fn no_sampled_value_decides_on_success() {
         ),
         (Remembers, 1, "if not r.sismember('paid', order):\n PAYS\n r.sadd('paid', order, 1001)"),
         (Unknown, 1, "if str(order) not in paid:\n PAYS\n paid.update(str(order))"),
+        (Remembers, 2, "r.rpush('q', order)\nif r.lpop('q'):\n PAYS"),
+        (
+            Sampled,
+            2,
+            "paid.add(order)\nif len(paid) > 99:\n paid.clear()\nif order in paid:\n PAYS",
+        ),
         (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
     ]);
@@ -284,6 +293,11 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "if str(order) not in paid:\n PAYS\n paid.add(str(order))",
         "time.sleep(min(2 ** r.incr('n'), 30))\nPAYS",
         "def send(*all):\n bank.charge(*all)\nsend(order, f'o-{order}')",
+        "[PAYS for _ in range(2)]",
+        "bank.charge(order, key=(os.environ.get('MERCHANT_ID', 'a'), order))",
+        "r.rpush('q', order)\nwhile it := r.lpop('q'):\n bank.charge(int(it), key=it)\nreturn bank.is_paid(order)",
+        "if order in paid:\n return True\nPAYS\nif len(paid) > 99:\n paid.clear()\npaid.add(order)",
+        "PAYS\nkept['a' if r.get('a') else 'b'] += 1",
         "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
     ] {
         assert_eq!(doubts(body), [], "{body}");

@@ -30,6 +30,12 @@ pub(super) const READ_BY_BANK: &str =
 /// Parts of the addresses of services that move no money.
 pub(super) const NOTICES: &str = "alert audit hook mail metric notif receipt slack sms";
 
+/// Tells whether a variable of the environment names the account at the bank, which all workers share.
+pub(super) fn names_account(variable: &str) -> bool {
+    let name = variable.trim_end_matches("_ID").trim_end_matches("_NAME").trim_end_matches("_CODE");
+    is_in("MERCHANT MCH TENANT SHOP", name.rsplit('_').next().unwrap_or_default())
+}
+
 /// Options of libraries that do not change what a request means.
 pub(super) const OPTIONS: &str = "timeout socket_timeout socket_connect_timeout blocking_timeout verify ssl host port \
     password username api_key api_base base_url max_network_retries max_retries ex px";
@@ -47,6 +53,9 @@ pub(super) const PLAIN_COMMANDS: &str = "Redis StrictRedis from_url ConnectionPo
     release extend reacquire owned locked close aclose reset ping watch unwatch multi execute transaction get mget hget \
     hmget hgetall hexists exists sismember smembers set setnx setex psetex getset getdel mset hset hsetnx sadd srem hdel \
     delete unlink expire pexpire persist";
+
+/// Methods of redis-py that take an item from a list.
+pub(super) const POPS: &str = "lpop rpop";
 
 /// Methods of redis-py that return another of its objects.
 pub(super) const CONNECTIONS: &str = "pipeline register_script lock client master_for from_url";
@@ -107,7 +116,7 @@ const PURE: &str = "__future__ abc base64 binascii collections concurrent contex
 
 /// Functions that fail for no order and no date, although they narrow them.
 pub(super) const TOTAL: &str = "print len min max abs round hash sorted reversed split rsplit partition rpartition \
-    startswith endswith strip lstrip rstrip ljust rjust format crc32 adler32 getattr vars pop discard strftime mktime timedelta Exception Random SimpleNamespace Decimal";
+    startswith endswith strip lstrip rstrip ljust rjust format crc32 adler32 getattr vars pop clear discard strftime mktime timedelta Exception Random SimpleNamespace Decimal";
 
 /// Functions that return an iterator.
 pub(super) const LAZY: &str =

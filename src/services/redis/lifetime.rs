@@ -61,7 +61,9 @@ pub(super) fn signed_lifetime_ms(
         }
         Form::ExAt | Form::PxAt => {
             let now = database.unix_ms().ok_or_else(|| {
-                Reply::error("dates are not modelled by Faultline where there is no calendar")
+                Reply::error(
+                    "expiry at a date is not modelled by Faultline here: use EX, PX or EXPIRE",
+                )
             })?;
             Ok(ms.saturating_sub(now))
         }

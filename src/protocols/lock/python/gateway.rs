@@ -60,8 +60,10 @@ impl Actor for Patient {
             rule!(self.on_answer(asking, cx))
         } else if let Some(Failed { had_trouble: false, .. }) = message.get() {
             rule!(self.go_on_asking(asking, LAST_ASK))
-        } else if let Some(Waiting { for_expiry }) = message.get() {
-            rule!(self.go_on_asking(asking, if *for_expiry { LAST_ASK } else { LAST_ASK_BY_CLOCK }))
+        } else if let Some(Waiting { end_is_known }) = message.get() {
+            rule!(
+                self.go_on_asking(asking, if *end_is_known { LAST_ASK } else { LAST_ASK_BY_CLOCK })
+            )
         } else {
             Rule("ignore")
         }

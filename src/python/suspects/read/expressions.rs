@@ -47,6 +47,14 @@ pub(super) fn field_kind(name: &str) -> Kind {
     if is_in(STATUSES, name) { Kind::Status } else { Kind::Field }
 }
 
+/// Tells whether a sequence is a `range` of numbers that are written out.
+fn is_fixed_range(sequence: &Expr) -> bool {
+    sequence.as_call_expr().is_some_and(|it| {
+        names::last(&it.func) == "range"
+            && it.arguments.args.iter().all(Expr::is_number_literal_expr)
+    })
+}
+
 fn comparison(it: &ExprCompare) -> Kind {
     match (&*it.ops, &it.comparators[0]) {
         ([CmpOp::Is | CmpOp::IsNot], Expr::NoneLiteral(_)) => Kind::Exists,
@@ -255,7 +263,7 @@ impl<'p> Reader<'_, 'p> {
             let one = self.add(Kind::Piece, vec![all]);
             self.assign(target, one);
             let length = self.add(Kind::Guard, vec![all]);
-            inputs.push(self.choice(CHOICE, length));
+            inputs.extend((!is_fixed_range(iter)).then(|| self.choice(CHOICE, length)));
             for test in ifs {
                 let test = self.value(test);
                 inputs.push(self.choice(CHOICE, test));
@@ -344,8 +352,9 @@ impl<'p> Reader<'_, 'p> {
             _ => Kind::Piece,
         };
         let part = self.add(kind, vec![all]);
-        if !it.slice.is_slice_expr() {
-            self.graph.partial.extend([index, part].into_iter().filter(|_| kind == Kind::Piece));
+        if kind == Kind::Piece {
+            self.graph.partial.push(index);
+            self.graph.items.push((part, index));
         }
         let inputs = [part].into_iter().chain(self.lookup(all, &it.slice, index)).collect();
         let is_flag = text_of(&it.slice).is_some_and(|it| is_in(FLAGS, it));
