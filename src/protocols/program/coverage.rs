@@ -27,6 +27,8 @@ pub(crate) struct Coverage {
     pub(super) ran_with_faults: BTreeSet<u32>,
     /// Each order, with the line and the key of its first charge that had one.
     pub(super) keys: Vec<(u32, u32, String)>,
+    /// Whether an order was charged with another key, in this run or in another.
+    pub(super) changes_key: bool,
     /// The terms of each charge, by a hash of its order and key.
     terms: LiteMap<u64, u64>,
     /// A line that has sent an order's key with other terms than before, in this run or in another.
@@ -93,8 +95,9 @@ impl Coverage {
         {
             self.changes_terms.get_or_insert(line);
         }
-        if self.keys.iter().all(|it| it.0 != order) {
-            self.keys.push((order, line, key.into()));
+        match self.keys.iter().find(|it| it.0 == order) {
+            Some(first) => self.changes_key |= first.2 != key,
+            None => self.keys.push((order, line, key.into())),
         }
     }
 

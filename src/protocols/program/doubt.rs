@@ -65,6 +65,11 @@ fn words(suspect: Suspect) -> Text {
             "this never ran, and a marker, a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
             "这一行从未执行，而标记、计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
+        Reason::Renews => Text::new(
+            "a try that is turned down also renews this expiry, so the key never ends while tries come often enough. Set it \
+             only with the key, as set(name, value, nx=True, ex=60) does",
+            "被拒绝的重试也会刷新这里的过期时间，只要重试够频繁，这个键就永远不会过期。请只在创建键时设置过期时间，例如 set(name, value, nx=True, ex=60)",
+        ),
         Reason::Sampled => by_cause!(
             suspect,
             "whether, when or how an order is charged or reported paid depends on ",
@@ -72,7 +77,7 @@ fn words(suspect: Suspect) -> Text {
             "订单是否、何时、如何扣款或报告成功，取决于",
             "，而搜索只尝试了部分取值。请不要让它决定这些"
         ),
-        Reason::KeyVaries => by_cause!(
+        Reason::KeyVaries | Reason::KeyExpires | Reason::SharesSetting => by_cause!(
             suspect,
             "the idempotency key depends on ",
             ", so a retry may have another. Make the key from the order alone",
@@ -139,6 +144,12 @@ fn words(suspect: Suspect) -> Text {
 }
 
 impl Program {
+    /// Lists the lines that read a setting for the idempotency key, which all workers are taken to share.
+    pub(crate) fn shared_settings(&self) -> Vec<u32> {
+        let all = self.suspects().into_iter().filter(|it| it.reason() == Reason::SharesSetting);
+        all.map(Suspect::line).collect()
+    }
+
     /// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
     fn trusts_script_cache(&self) -> Option<u32> {
         let source = self.source().to_ascii_lowercase();
@@ -152,7 +163,9 @@ impl Coverage {
     /// Finds the most serious doubt.
     pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
         let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
-        let names_order = far.is_some_and(|(order, _, key)| key.contains(&order.to_string()));
+        let names_order = far.is_some_and(|(order, _, key)| {
+            key.contains(&order.to_string()) || key.to_lowercase().contains(&format!("{order:x}"))
+        });
         let suspect = program.suspects().into_iter().find_map(|suspect| {
             let (reason, line) = (suspect.reason(), suspect.line());
             let counts = match reason {
@@ -163,6 +176,8 @@ impl Coverage {
                     self.lines.contains(&line) && !self.ran.contains(&line)
                 }
                 Reason::HidesKey => !self.keys.is_empty(),
+                Reason::KeyExpires => self.changes_key,
+                Reason::SharesSetting => false,
                 Reason::StartsThread => self.charges_at_once.is_some(),
                 _ => true,
             };

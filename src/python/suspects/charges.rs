@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::graph::{Call, How, Id, Kind, shared};
+use super::graph::{Call, How, Id, Kind, Mark, shared};
 use super::judge::Judge;
 use super::taint::{self, Taint};
-use super::vocabulary::{THREADS, is_in, names_account};
+use super::vocabulary::{THREADS, is_in};
 use super::{Reason, Suspect};
 
 impl Judge<'_, '_> {
@@ -26,19 +26,29 @@ impl Judge<'_, '_> {
         if let (true, Some(charge)) = (keys.is_empty(), graph.calls.iter().find(|it| it.charges)) {
             self.report(Reason::HidesKey, charge.node);
         }
-        let reads_account = |call: &&Call| {
-            let name = call.arguments.first().filter(|_| is_in("get getenv", call.name));
-            name.is_some_and(|it| graph.is_written_out(it.1, names_account))
+        let is_text = |it: &Id| {
+            !matches!(
+                graph.nodes[*it].kind,
+                Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control
+            ) && graph.functions_in(*it).is_empty()
         };
-        let readers: Vec<Id> =
-            graph.calls.iter().filter(reads_account).map(|it| it.callee).collect();
-        let mut account = graph.slice(&readers);
-        account.retain(|it| graph.nodes[*it].source == taint::SETTING);
-        for &id in slice.difference(&account) {
+        // Two texts may agree for the orders of the search, and differ in a part of another's number.
+        let is_one_text = graph.copies(&keys).iter().filter(|it| is_text(it)).count() == 1;
+        let telling =
+            graph.follow(&keys, |_, to| !is_one_text || graph.nodes[to].kind != Kind::Beside);
+        let stores = self
+            .writes_in(&slice)
+            .iter()
+            .filter(|it| it.how == How::Stores)
+            .map(|it| it.node)
+            .collect::<Vec<_>>();
+        for &id in &slice {
             let reason = match graph.brings(id) & taint::VARYING {
-                0 if graph.cuts_order(id) => Reason::CutsOrder,
+                0 if graph.cuts_order(id) && telling.contains(&id) => Reason::CutsOrder,
+                0 if graph.nodes[id].source & taint::PREFIX != 0 => Reason::SharesSetting,
                 0 => continue,
                 taint::UNKNOWN => Reason::Unknown,
+                taint::UNSTEADY if stores == [id] => Reason::KeyExpires,
                 _ => Reason::KeyVaries,
             };
             self.report(reason, id);
@@ -87,9 +97,16 @@ impl Judge<'_, '_> {
 
     /// Judges the Redis commands whose replies go to the bank, such as that for a fencing token.
     fn commands_in(&mut self, sent: &BTreeSet<Id>) {
+        let graph = self.graph;
+        let asks = |it: &&Call| !it.charges && graph.nodes[it.callee].marks.contains(&Mark::Bank);
+        let questions = graph.calls.iter().filter(asks).flat_map(|it| &it.arguments);
+        let asked = graph.reach(&questions.map(|it| it.1).collect::<Vec<_>>(), false, true);
         for call in self.graph.calls.iter().filter(|it| sent.contains(&it.node)) {
             let Some(subject) = self.graph.subjects.get(&call.node) else { continue };
-            if self.has(call.node, taint::COUNT) && !self.is_given(call, taint::ORDER) {
+            let is_of_all_orders =
+                self.has(call.node, taint::COUNT) && !self.is_given(call, taint::ORDER);
+            // A charge that raises the bank's fence also pays its order. A question does not.
+            if is_of_all_orders && asked.contains(&call.node) {
                 self.report(Reason::CounterRestarts, call.node);
             }
             if self.has(call.node, taint::UNKNOWN) && !subject.is_plain_script() {
@@ -144,7 +161,7 @@ impl Judge<'_, '_> {
         for write in writes.iter().filter(|it| !is_in_thread(it.target)) {
             let is_rewritten = writes.iter().filter(|it| it.target == write.target).count() > 1;
             let is_read_meanwhile = threads_charge && is_rewritten && keys.contains(&write.target);
-            if is_in_thread(write.node) && graph.is_memory(write) || is_read_meanwhile {
+            if is_in_thread(write.node) && graph.outlasts_function(write) || is_read_meanwhile {
                 self.report(Reason::SharedByThreads, write.node);
             }
         }

@@ -36,6 +36,8 @@ pub(super) enum Kind {
     Aspect,
     /// A new value that is another for other inputs: a text made of them, or their hash.
     Computed,
+    /// A field of a text that also has the order's whole number, between signs.
+    Beside,
     /// The result of any other operation. It may be the same for many inputs.
     Narrowed,
     /// The result of `<` and its kin.
@@ -80,6 +82,10 @@ pub(super) enum Mark {
     Pipeline,
     /// Any object of the module `bank` or of an HTTP library.
     Bank,
+    /// An object of the user's class without a base, which has no methods but the user's. The node has all its fields.
+    Instance(Id),
+    /// What the result of the user's function has from the function itself, such as from its decorators.
+    Callee,
     /// An object of the user's class that prints as its address in memory.
     Object,
 }
@@ -194,6 +200,10 @@ pub(super) struct Graph<'p> {
     pub writes: Vec<Write>,
     pub functions: Vec<Function<'p>>,
     pub calls: Vec<Call<'p>>,
+    /// The symbols that may outlast a call: variables that another function uses, and results of decorated functions and defaults.
+    pub lasting: BTreeSet<Id>,
+    /// The writes of attributes, each with its object. Linking keeps those whose object ends with the call of `pay`.
+    pub local_fields: BTreeMap<Id, Id>,
     /// The names of the user's functions and classes.
     pub defined: BTreeSet<&'p str>,
     /// Attributes with a name that may charge, each with its object.
@@ -204,12 +214,18 @@ pub(super) struct Graph<'p> {
     pub numerals: BTreeMap<Id, &'p str>,
     /// The results of `%` and `format`, each with its template. They narrow unless the template is a plain one.
     pub formats: Vec<(Id, Id)>,
+    /// The fields of each f-string, and whether no letter or digit may touch them.
+    pub interpolations: Vec<Vec<(Id, bool)>>,
     /// The values that are turned into texts.
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
     /// The items that are read by an index or a variable, each with that.
     pub items: Vec<(Id, Id)>,
+    /// The tuples that are written out.
+    pub tuples: BTreeSet<Id>,
+    /// The items that an assignment takes from a sequence, each with its place and the number of all.
+    pub unpacked: Vec<(Id, usize, usize)>,
     /// The expressions that make a generator.
     pub generators: Vec<Id>,
     /// The results of arithmetic. One that feeds itself is a counter.
@@ -273,6 +289,12 @@ impl<'p> Graph<'p> {
         marks.filter_map(|it| if let Mark::Function(it) = it { Some(*it) } else { None }).collect()
     }
 
+    /// Lists the nodes with all fields of the user's objects that a value may be or hold.
+    pub(super) fn fields_in(&self, id: Id) -> Vec<Id> {
+        let marks = self.nodes[id].marks.iter();
+        marks.filter_map(|it| if let Mark::Instance(it) = it { Some(*it) } else { None }).collect()
+    }
+
     pub(super) fn input_taint(&self, id: Id) -> Taint {
         self.nodes[id].inputs.iter().fold(0, |all, input| all | self.nodes[*input].taint)
     }
@@ -284,8 +306,23 @@ impl<'p> Graph<'p> {
             || write.how != How::Passes && function_of(write.target) != function_of(write.node)
     }
 
-    /// Tells whether a write is a memory of one call for the next, and no part of the making of a module or an object.
+    /// Tells whether a write is a memory of one call of `pay` for the next.
     pub(super) fn is_memory(&self, write: &Write) -> bool {
+        // A change shows in all variables that have held the object. One of them must last.
+        let lasts = match write.how {
+            How::Mutates => self.lasts(write.target),
+            _ => !self.local_fields.contains_key(&write.node),
+        };
+        lasts && self.outlasts_function(write)
+    }
+
+    /// Tells whether a symbol may keep its value from one call of `pay` to the next.
+    pub(super) fn lasts(&self, symbol: Id) -> bool {
+        self.nodes[symbol].site.function == ATTRIBUTES || self.lasting.contains(&symbol)
+    }
+
+    /// Tells whether a write outlasts the call of its function, and is no part of the making of a module or an object.
+    pub(super) fn outlasts_function(&self, write: &Write) -> bool {
         let function = self.nodes[write.node].site.function;
         let is_it = |name| {
             let all = self.symbols.get(&(ATTRIBUTES, name));
@@ -319,6 +356,14 @@ impl<'p> Graph<'p> {
     /// Collects the values that `roots` may be, unchanged.
     pub(super) fn copies(&self, roots: &[Id]) -> BTreeSet<Id> {
         self.follow(roots, |from, _| matches!(self.nodes[from].kind, Kind::Symbol | Kind::Copy))
+    }
+
+    /// Tells whether a value is always the number that `pay` was given.
+    pub(super) fn is_order(&self, value: Id) -> bool {
+        self.copies(&[value]).iter().map(|it| &self.nodes[*it]).all(|it| match it.kind {
+            Kind::Symbol | Kind::Copy => !it.inputs.is_empty() || it.source == taint::ORDER,
+            kind => matches!(kind, Kind::Owner | Kind::Control),
+        })
     }
 
     /// Collects what `roots` are made from. `past_replies` includes the requests behind replies, and all that was stored in

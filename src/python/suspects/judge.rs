@@ -51,10 +51,13 @@ impl<'g> Judge<'g, '_> {
         self.graph.nodes[id].taint & things != 0
     }
 
-    /// Tells whether an argument or an option of a call depends on one of `things`.
+    /// Tells whether an argument or an option of a call, or one of its fields, depends on one of `things`.
     pub(super) fn is_given(&self, call: &Call, things: Taint) -> bool {
         let mut all = call.arguments.iter().map(|it| &it.1).chain(&call.options);
-        all.any(|it| self.graph.nodes[*it].taint & things != 0)
+        all.any(|it| {
+            self.has(*it, things)
+                || self.graph.fields_in(*it).iter().any(|it| self.has(*it, things))
+        })
     }
 
     fn may_charge(&self, call: &Call) -> bool {

@@ -1,12 +1,12 @@
 //! Gives the calls and attributes of libraries their meaning, as the [vocabulary](super::vocabulary) has it.
 
-use super::graph::{ATTRIBUTES, Call, Graph, How, Id, Kind, Mark};
+use super::graph::{ATTRIBUTES, Call, Graph, How, Id, Kind, Mark, Node};
 use super::link::MOST_WORK;
 use super::store::Command;
 use super::taint::{self, Taint};
 use super::vocabulary::{
     CHARGES, COLLECTIONS, COUNTERS, HARMLESS, KEYS, LISTINGS, MUTATORS, STATUSES, WHOLE,
-    WHOLE_ATTRIBUTES, WRAPPERS, is_in, is_plain_template, mentions,
+    WHOLE_ATTRIBUTES, WRAPPERS, is_in, mentions, template_taint,
 };
 
 /// Tells what a library's function does with its arguments, and what else its result depends on.
@@ -50,14 +50,20 @@ impl<'p> Graph<'p> {
         if kind == Kind::Collection {
             arguments = self.add(Kind::Piece, vec![arguments], site);
         }
-        let inputs = if is_own && kind == Kind::Copy {
-            vec![call.callee]
-        } else {
-            vec![call.callee, arguments]
-        };
+        let stays_own = is_own && kind == Kind::Copy;
+        let inputs = if stays_own { vec![call.callee] } else { vec![call.callee, arguments] };
+        for &(_, given) in call.arguments.iter().filter(|_| !stays_own) {
+            let fields = self.fields_in(given);
+            self.nodes[given].inputs.extend(fields);
+        }
         let result = self.add(kind, inputs, site);
         self.nodes[result].source = source;
-        let marks = [(is_redis, Mark::Redis), (is_bank, Mark::Bank), (call.charges, Mark::Charge)];
+        let marks = [
+            (is_redis, Mark::Redis),
+            (is_bank, Mark::Bank),
+            (call.charges, Mark::Charge),
+            (stays_own, Mark::Callee),
+        ];
         self.nodes[result].marks.extend(marks.into_iter().filter(|it| it.0).map(|it| it.1));
         self.nodes[call.node].inputs.push(result);
         if let ("format", Kind::Narrowed, Some(template)) = (call.name, kind, call.receiver) {
@@ -67,7 +73,8 @@ impl<'p> Graph<'p> {
             ("setattr" | "shuffle" | "heappush", Some(first)) => Some(first.1),
             (name, _) => call.receiver.filter(|_| is_in(MUTATORS, name) && !call.charges),
         };
-        if let Some(object) = changed.filter(|_| !is_redis) {
+        let has_own_method = |it: &Id| is_own && !self.fields_in(*it).is_empty();
+        if let Some(object) = changed.filter(|it| !is_redis && !has_own_method(it)) {
             self.nodes[arguments].source = self.change(&call, object);
             self.write(object, arguments, How::Mutates, site, &call.guards);
         }
@@ -92,14 +99,26 @@ impl<'p> Graph<'p> {
     /// Settles the kinds and sources that depend on the whole graph. Returns `None` if the program is too large.
     pub(super) fn classify(&mut self) -> Option<()> {
         self.classify_attributes();
+        self.connect_fields();
         for (result, template) in self.formats.clone() {
-            if self.is_written_out(template, is_plain_template) {
-                self.nodes[result].kind = Kind::Computed;
+            let added =
+                |all: Vec<&str>| all.iter().try_fold(0, |all, it| Some(all | template_taint(it)?));
+            if let Some(added) = self.written_out(template).and_then(added) {
+                (self.nodes[result].kind, self.nodes[result].source) = (Kind::Computed, added);
+            }
+        }
+        for fields in self.interpolations.clone() {
+            if fields.iter().any(|(id, is_apart)| *is_apart && self.is_order(*id)) {
+                for (id, _) in fields {
+                    if self.nodes[id].kind == Kind::Copy && !self.is_order(id) {
+                        self.nodes[id].kind = Kind::Beside;
+                    }
+                }
             }
         }
         // An entry with a fixed name is there, whatever the others are.
         for (item, index) in self.items.clone() {
-            if !self.is_written_out(index, |_| true) {
+            if self.written_out(index).is_none() {
                 self.partial.push(item);
             }
         }
@@ -123,14 +142,15 @@ impl<'p> Graph<'p> {
         self.find_counters(&memories)
     }
 
-    /// Tells whether a value is always one of the texts that are written out and that `fits` accepts.
-    pub(super) fn is_written_out(&self, value: Id, fits: fn(&str) -> bool) -> bool {
-        let is_fitting = |id: &Id| match self.nodes[*id].kind {
-            Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control | Kind::Choice(_) => true,
-            _ => self.texts.get(id).is_some_and(|it| fits(it)),
-        };
-        let all = self.copies(&[value]);
-        all.iter().all(is_fitting) && all.iter().any(|it| self.texts.contains_key(it))
+    /// Lists the texts that a value may be, if all are written out.
+    fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
+        use Kind::{Choice, Control, Copy, Owner, Symbol};
+        let mut all = self.copies(&[value]);
+        all.retain(|it| {
+            !matches!(self.nodes[*it].kind, Symbol | Copy | Owner | Control | Choice(_))
+        });
+        let texts: Option<Vec<_>> = all.iter().map(|it| self.texts.get(it).copied()).collect();
+        texts.filter(|it| !it.is_empty())
     }
 
     fn classify_attributes(&mut self) {
@@ -146,6 +166,21 @@ impl<'p> Graph<'p> {
                 _ if is_method => Kind::Copy,
                 _ => Kind::Aspect,
             };
+        }
+    }
+
+    /// Makes an operation on one of the user's objects depend on all its fields. To read one field takes only that.
+    fn connect_fields(&mut self) {
+        use Kind::{Collection, Copy, Extra, Field, Item, Owner, Piece, Status, Symbol};
+        for id in 0..self.nodes.len() {
+            let Node { kind, inputs, .. } = &self.nodes[id];
+            if !matches!(
+                kind,
+                Symbol | Copy | Collection | Extra | Field | Item | Piece | Owner | Status
+            ) {
+                let fields: Vec<Id> = inputs.iter().flat_map(|it| self.fields_in(*it)).collect();
+                self.nodes[id].inputs.extend(fields);
+            }
         }
     }
 

@@ -38,6 +38,15 @@ impl Graph<'_> {
             let first = function.parameters.iter().map(|it| &it.1).chain(&function.rest).next();
             first.into_iter().for_each(|it| self.nodes[*it].source |= taint::ORDER);
         }
+        self.unpacked
+            .clone()
+            .into_iter()
+            .for_each(|(item, at, of)| _ = self.connect_item(item, at, of));
+        let mut fields = std::mem::take(&mut self.local_fields);
+        fields.retain(|_, it| {
+            !self.fields_in(*it).is_empty() && !self.aliases(*it).iter().any(|it| self.lasts(*it))
+        });
+        self.local_fields = fields;
         self.connect_mutations();
         self.connect_store(&commands);
         self.connect_guards();
@@ -157,6 +166,29 @@ impl Graph<'_> {
         }
     }
 
+    /// Makes an item of a call's result depend only on its own place, if the user's function always returns such a tuple.
+    fn connect_item(&mut self, item: Id, at: usize, of: usize) -> Option<()> {
+        let first = |id: Id| self.nodes[id].inputs.first().copied();
+        let node = first(first(item)?)?;
+        let callee = self.calls.iter().find(|it| it.node == node)?.callee;
+        let [function] = self.functions_in(callee)[..] else { return None };
+        let result = self.functions[function].result;
+        let returns = self.writes.iter().filter(|it| it.target == result && it.nothing.is_none());
+        let item_of = |write: &Write| {
+            let tuple = first(first(write.node)?).filter(|it| self.tuples.contains(it))?;
+            let items = &self.nodes[tuple].inputs;
+            (write.how == How::Returns && items.len() == of).then(|| (items[at], write.clone()))
+        };
+        let items: Vec<(Id, Write)> = returns.map(item_of).collect::<Option<_>>()?;
+        let part = self.add(Kind::Symbol, Vec::new(), self.nodes[result].site);
+        self.lasting.extend(self.lasting.contains(&result).then_some(part));
+        for (value, write) in items {
+            self.write(part, value, How::Returns, self.nodes[write.node].site, &write.guards);
+        }
+        (self.nodes[item].kind, self.nodes[item].inputs) = (Kind::Copy, vec![part, callee]);
+        Some(())
+    }
+
     /// Lists the symbols that may hold an object, or something that contains it.
     fn aliases(&self, object: Id) -> Vec<Id> {
         let (mut todo, mut seen) = (vec![object], BTreeSet::new());
@@ -164,6 +196,11 @@ impl Graph<'_> {
             let node = &self.nodes[id];
             // A collection is a new object, and what is in it does not change with it.
             let inputs = match node.kind {
+                _ if node.marks.contains(&Mark::Callee) => continue,
+                // A field of the user's object has a symbol of its own.
+                Kind::Owner if node.inputs.iter().all(|it| !self.fields_in(*it).is_empty()) => {
+                    continue;
+                }
                 Kind::Symbol | Kind::Copy | Kind::Owner => &node.inputs[..],
                 Kind::Item | Kind::Piece | Kind::Field => &node.inputs[..1],
                 _ => continue,

@@ -25,6 +25,9 @@ impl Judge<'_, '_> {
         let tells_time = self.has_several_memories(&questions, &writes);
         for write in writes {
             match write.how {
+                How::Stores | How::Mutates if self.has(write.node, taint::HEX) => {
+                    self.report(Reason::CutsOrder, write.node)
+                }
                 How::Stores if self.has(write.node, taint::PART) => {
                     self.report(Reason::CutsOrder, write.node)
                 }
@@ -45,7 +48,14 @@ impl Judge<'_, '_> {
     fn question(&mut self, call: &Call) {
         let graph = self.graph;
         let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
-        if graph.reach(&given, false, true).iter().any(|it| graph.cuts_order(*it)) {
+        // The bank reads any number in a name as the order's.
+        let is_name = |it: Id| {
+            graph.nodes[it].kind == Kind::Beside && graph.subjects.contains_key(&call.node)
+        };
+        let beside: Vec<Id> = graph.slice(&given).into_iter().filter(|it| is_name(*it)).collect();
+        let (all, telling) = (graph.slice(&beside), graph.follow(&given, |_, to| !is_name(to)));
+        let cuts = |it: &Id| graph.cuts_order(*it) && (telling.contains(it) || !all.contains(it));
+        if graph.reach(&given, false, true).iter().any(cuts) || self.is_given(call, taint::HEX) {
             self.report(Reason::CutsOrder, call.node);
         }
         // Without a key, a question that is left out costs a second charge.

@@ -5,7 +5,7 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`] that may put them off, and at the [`branches`] and
+//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`] and [`refusals`] that may put them off, and at the [`branches`] and
 //! [`markers`] for which `pay` may report [`success`].
 
 mod branches;
@@ -16,6 +16,7 @@ mod library;
 mod link;
 mod markers;
 mod read;
+mod refusals;
 mod store;
 mod success;
 mod taint;
@@ -44,10 +45,16 @@ pub(crate) enum Reason {
     Swallows,
     /// The statement turns an order down or puts it off, because of a marker, a counter, the date or its number. It must have run.
     Refuses,
+    /// The line renews the expiry of a key for which the same try is then turned down.
+    Renews,
     /// A condition depends on something of which the search tries only some values.
     Sampled,
     /// The idempotency key depends on such a thing.
     KeyVaries,
+    /// The idempotency key is kept in Redis for a time. That is harmless if it is the same whenever Redis has forgotten it.
+    KeyExpires,
+    /// The idempotency key has a setting that all workers are taken to share. That is no doubt, but the answer says it.
+    SharesSetting,
     /// A key or a marker may have only a part of the order's number.
     CutsOrder,
     /// No value in the program is known to be an idempotency key. That is harmless unless a charge has one.
@@ -74,14 +81,17 @@ pub(crate) enum Reason {
     TooLarge,
 }
 
-const REASONS: [Reason; 19] = [
+const REASONS: [Reason; 22] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
     Reason::Swallows,
     Reason::Refuses,
+    Reason::Renews,
     Reason::Sampled,
     Reason::KeyVaries,
+    Reason::KeyExpires,
+    Reason::SharesSetting,
     Reason::CutsOrder,
     Reason::HidesKey,
     Reason::LastTry,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::graph::{Call, Graph, How, Id, Kind, Mark, Node, Site};
+use super::graph::{Call, Graph, How, Id, Kind, Mark, Site};
 use super::taint;
 use super::vocabulary::{COUNTERS, PLAIN_COMMANDS, POPS, STORE_NOTHING, is_in, mentions};
 
@@ -45,6 +45,24 @@ impl Subject<'_> {
             && scripts.all(|it| {
                 it.chars().all(is_plain) && !mentions("math. string. bit. time ttl ..", it)
             })
+    }
+
+    /// Tells whether it is a plain script that only keeps markers: it has no loop, no number in a text and no counter.
+    fn is_marker_script(&self) -> bool {
+        let is_plain_call = |rest: &str| {
+            let name = rest.split(['"', '\'']).nth(1).unwrap_or_default().to_ascii_lowercase();
+            rest.trim_start_matches(['(', ' ']).starts_with(['"', '\''])
+                && (name == "del" || is_in(PLAIN_COMMANDS, &name))
+        };
+        let keeps_markers = |script: &&str| {
+            let mut words = script.split(|it: char| !it.is_alphanumeric());
+            let mut texts = script.split(['"', '\'']).skip(1).step_by(2);
+            script.split("redis.call").skip(1).all(is_plain_call)
+                && !words.any(|it| is_in("for while repeat function tonumber pcall", it))
+                && !texts.any(|it| it.contains(|it: char| it.is_ascii_digit()))
+        };
+        self.is_plain_script()
+            && self.key.iter().filter(|it| it.contains("redis.call")).all(keeps_markers)
     }
 
     /// Tells whether two names may be the same for different orders, as `paid2{order}` and `paid{order}` are.
@@ -100,21 +118,23 @@ impl<'p> Graph<'p> {
             let all = nodes.iter().filter_map(|it| self.texts.get(it).copied());
             all.filter(|it| it.contains(char::is_alphabetic)).collect()
         };
-        let numerals = key.union(&field).filter_map(|it| self.numerals.get(it).copied()).collect();
+        // A script also gets numbers that are no part of a name.
+        let is_name = |id: &&Id| {
+            !is_script || self.texts.get(id).is_some_and(|it| !it.contains("redis.call"))
+        };
+        let numerals = key
+            .union(&field)
+            .filter(is_name)
+            .filter_map(|it| self.numerals.get(it).copied())
+            .collect();
         Subject { key: texts(&key), field: texts(&field), numerals }
     }
 
     /// Tells whether a command takes from a list, or adds nothing to one but the order's number.
     fn queues_orders(&self, command: &Command) -> bool {
         let Call { name, arguments, .. } = &command.call;
-        let values: Vec<Id> = arguments.iter().skip(1).map(|it| it.1).collect();
-        let is_order = |it: &Id| {
-            let Node { kind, inputs, source, .. } = &self.nodes[*it];
-            matches!(kind, Kind::Symbol | Kind::Copy)
-                && (!inputs.is_empty() || *source == taint::ORDER)
-        };
-        is_in(POPS, name) && values.is_empty()
-            || is_in("lpush rpush", name) && self.copies(&values).iter().all(is_order)
+        is_in(POPS, name) && arguments.len() == 1
+            || is_in("lpush rpush", name) && arguments.iter().skip(1).all(|it| self.is_order(it.1))
     }
 
     pub(super) fn connect_store(&mut self, commands: &[Command<'p>]) {
@@ -137,23 +157,33 @@ impl<'p> Graph<'p> {
                 !commands[**it].call.arguments.is_empty() && !commands[**it].makes_object()
             };
             let stored = self.add(Kind::Symbol, Vec::new(), Site::default());
-            let mut sources: Vec<&Command> = parts.iter().map(|it| &commands[*it]).collect();
-            for (writer, subject) in commands.iter().zip(&subjects).filter(|it| it.0.stores()) {
+            let mut sources = parts.clone();
+            for (number, writer) in commands.iter().enumerate().filter(|it| it.1.stores()) {
+                let subject = &subjects[number];
                 if parts.iter().filter(reads).any(|it| subjects[*it].overlaps(subject)) {
                     let site = self.nodes[writer.call.node].site;
                     self.write(stored, writer.arguments, How::Stores, site, &writer.call.guards);
                     let write = self.nodes.len() - 1;
-                    self.nodes[write].source =
-                        if writer.call.expires { taint::UNSTEADY } else { 0 };
+                    self.nodes[write].source = if writer.call.expires || subject.is_plain_script() {
+                        taint::UNSTEADY
+                    } else {
+                        0
+                    };
                     // A name that is made from a date may be that of an order's marker.
                     let names = if writer.call.name == "sadd" { usize::MAX } else { 1 };
                     let name = writer.call.arguments.iter().take(names).map(|it| it.1).collect();
-                    let name = self.add(Kind::Choice(taint::SAMPLED & !taint::PART), name, site);
+                    let name = self.add(
+                        Kind::Choice(taint::SAMPLED & !(taint::PART | taint::PREFIX)),
+                        name,
+                        site,
+                    );
                     self.nodes[stored].inputs.push(name);
-                    sources.push(writer);
+                    sources.push(number);
                 }
             }
             let remembered = self.add(Kind::Remembered, vec![stored], Site::default());
+            sources.retain(|it| !subjects[*it].is_marker_script());
+            let sources: Vec<&Command> = sources.iter().map(|it| &commands[*it]).collect();
             let gives_order =
                 is_in(POPS, reader.call.name) && sources.iter().all(|it| self.queues_orders(it));
             let reply = &mut self.nodes[reader.reply];

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::branches::{self, Found, Known};
 use super::graph::{Call, How, Id, Kind, Site, Write};
 use super::judge::Judge;
-use super::taint::{self, LASTING, Taint};
+use super::taint::{self, Taint};
 use super::vocabulary::is_in;
 use super::{Reason, Suspect};
 
@@ -210,23 +210,6 @@ impl Judge<'_, '_> {
         write.how == How::Returns
             && heard.contains(&write.target)
             && (is_checked || values.iter().any(is_verdict) || graph.writes.iter().any(is_refusal))
-    }
-
-    /// Judges a branch that fails. A marker, a counter, the date or the order's number may keep every later try in it.
-    fn refusal(&mut self, first: usize, conditions: &[Id]) {
-        let graph = self.graph;
-        let stores = self.writes_in(&graph.follow(conditions, |_, _| true));
-        let stores: Vec<Id> =
-            stores.iter().filter(|it| it.how == How::Stores).map(|it| it.node).collect();
-        for &store in stores.iter().filter(|it| graph.nodes[**it].taint & taint::PART != 0) {
-            self.report(Reason::CutsOrder, store);
-        }
-        if !stores.is_empty()
-            || graph.slice(conditions).iter().any(|it| graph.nodes[*it].is_lasting())
-        {
-            self.demand(Reason::Refuses, graph.site_of(first));
-            self.report_conditions(&conditions.iter().copied().collect(), LASTING, false);
-        }
     }
 
     /// Lists the addresses of the statements that charge, check an answer of the bank, or return one.

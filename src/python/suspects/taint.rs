@@ -11,7 +11,9 @@ pub(super) const CLOCK: Taint = 1;
 /// Chance, a part of a unique value, the process or the host.
 pub(super) const LOCAL: Taint = 1 << 1;
 /// The environment or a file.
-pub(super) const SETTING: Taint = 1 << 2;
+pub(super) const SETTING: Taint = 1 << 2 | PREFIX;
+/// A setting that all workers share, such as a prefix of keys.
+pub(super) const PREFIX: Taint = 1 << 20;
 /// A library, a Redis command, a Lua script or a part of an answer that the vocabulary does not have.
 pub(super) const UNKNOWN: Taint = 1 << 3;
 /// The order's number as a whole.
@@ -47,6 +49,9 @@ pub(super) const CALENDAR: Taint = 1 << 17;
 /// The reading of a clock, as it is.
 pub(super) const INSTANT: Taint = 1 << 19;
 
+/// A number in base 16, whose digits are those of another in base 10.
+pub(super) const HEX: Taint = 1 << 21;
+
 /// A lock, a semaphore or a queue of the process.
 pub(super) const BLOCKING: Taint = 1 << 18;
 
@@ -57,7 +62,7 @@ pub(super) const LASTING: Taint = COUNT | PART | CALENDAR;
 pub(super) const SAMPLED: Taint = CLOCK | LOCAL | SETTING | UNKNOWN | PART | COUNT;
 
 /// The things that may differ between two tries for one order, even if the search has not seen that.
-pub(super) const VARYING: Taint = SAMPLED & !PART | TURN | ANSWER | VERDICT | UNSTEADY;
+pub(super) const VARYING: Taint = SAMPLED & !(PART | PREFIX) | TURN | ANSWER | VERDICT | UNSTEADY;
 
 const WHOLE: Taint = ORDER | UNIQUE;
 
@@ -140,10 +145,13 @@ impl Graph<'_> {
                 Kind::Exists => given & !(WHOLE | CLOCK | LOCAL | ANSWER | STORED_SAMPLE),
                 Kind::Parsed => given & !TEXT | if_any(given, STORED, COUNT),
                 Kind::Searched if first & last & TEXT != 0 => narrowed_if(true) & !TEXT,
-                Kind::Searched | Kind::Matched => matched(given) | fixed_date(first, last),
+                Kind::Searched | Kind::Matched => {
+                    matched(given) | fixed_date(first, last) | if_any(given, HEX, PART)
+                }
                 Kind::State => given & (STATE | STORED),
-                Kind::Remembered => if_any(given, SAMPLED | TURN, STORED_SAMPLE),
-                Kind::Causes => given & SAMPLED,
+                Kind::Remembered => if_any(given, SAMPLED & !PREFIX | TURN, STORED_SAMPLE),
+                Kind::Causes => given & SAMPLED & !PREFIX,
+                Kind::Beside => given & !PART,
                 Kind::Control => 0,
                 Kind::Reply if node.marks.contains(&Mark::Redis) => {
                     STATE | STORED | last & STORED_SAMPLE

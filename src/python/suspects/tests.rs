@@ -66,7 +66,6 @@ fn only_listed_operations_keep_the_order_whole() {
     for cut in [
         "order % 9973",
         "order | 4096",
-        "'%x' % order",
         "hex(order)",
         "text[-1]",
         "text[:64]",
@@ -91,6 +90,7 @@ fn only_listed_operations_keep_the_order_whole() {
     }
     for whole in [
         "'o-%d' % order",
+        "f'{order % 16}:{order}'",
         "'o-{:012d}'.format(order)",
         "f'{order:08}-{9.5:.2f}'.replace('-', ':')",
         "':'.join(['paid', text.zfill(12)]).upper()",
@@ -103,6 +103,13 @@ fn only_listed_operations_keep_the_order_whole() {
         }
     }
     assert_found(&[
+        (CutsOrder, 1, "if not r.get('%x' % order):\n PAYS"),
+        (CutsOrder, 3, "if str(order) not in paid:\n PAYS\n paid.add(f'{order:x}')"),
+        (
+            CutsOrder,
+            1,
+            "bank.charge(order, key=f'{order % 64}:{order}')\nbank.charge(order, key=f'{order}:{order}')",
+        ),
         (CutsOrder, 2, "a, *_ = str(order)\nif not r.get(a):\n PAYS"),
         (CutsOrder, 1, "if bank.is_paid(order % 9973):\n return True\nPAYS"),
         (Sampled, 1, "if f'{order},' in r.get('all'):\n return True\nPAYS"),
@@ -118,6 +125,17 @@ fn a_key_depends_on_nothing_but_the_order() {
         (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
         (KeyVaries, 1, "bank.charge(order, key=(order, os.getenv('SHOP_POD')))"),
         (Sampled, 1, "bank.charge(order, key=None if os.getenv('MERCHANT_ID') else order)"),
+        (SharesSetting, 1, "bank.charge(order, key=(os.environ.get('KEY_PREFIX', 'a'), order))"),
+        (
+            KeyVaries,
+            4,
+            "@dataclass\nclass A:\n pid: int\nbank.charge(order, key=f'{A(os.getpid())}{order}')",
+        ),
+        (
+            KeyVaries,
+            2,
+            "def f():\n return 1, os.getpid()\na, b = f()\nbank.charge(order, key=(order, b))",
+        ),
         (KeyVaries, 2, "r.rpush('q', 'a', order)\nbank.charge(order, key=r.lpop('q'))"),
         (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
         (KeyVaries, 1, "requests.post(f'u?idempotency_key={os.getenv(\"POD\")}')"),
@@ -137,7 +155,7 @@ fn a_key_depends_on_nothing_but_the_order() {
             "a = 1\ntry:\n a = kept[0]\nexcept LookupError:\n pass\nbank.charge(order, key=(order, a))",
         ),
         (
-            KeyVaries,
+            KeyExpires,
             1,
             "r.set('k', uuid.uuid4().hex, nx=True, ex=60)\nbank.charge(order, key=r.get('k'))",
         ),
@@ -212,6 +230,16 @@ fn no_sampled_value_decides_on_success() {
             2,
             "paid.add(order)\nif len(paid) > 99:\n paid.clear()\nif order in paid:\n PAYS",
         ),
+        (
+            Unknown,
+            1,
+            "if r.eval(\"return redis.call('get', 'a') or ARGV[1] == '77'\", 0, order):\n return True\nPAYS",
+        ),
+        (
+            Remembers,
+            3,
+            "def f(seen={}):\n def g():\n  seen['ok'] = 1\n g()\n return seen\nif not f()['ok']:\n PAYS",
+        ),
         (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
     ]);
@@ -257,10 +285,15 @@ fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
         ),
         (Refuses, 2, "if time.time() > 1900000000:\n return False\nPAYS"),
         (Sampled, 1, "for delay in delays:\n return PAYS\nreturn False"),
-        (CounterRestarts, 1, "bank.charge(order, token=r.incr('fence'))"),
+        (
+            CounterRestarts,
+            1,
+            "n = r.incr('fence')\nif not bank.is_paid(order, token=n):\n bank.charge(order, token=n)",
+        ),
         (MayLeak, 1, "package.stack.enter_context(guard)\nPAYS"),
         (Sampled, 2, "global tries\ntime.sleep(tries)\ntries *= 2\nPAYS"),
         (MayRaise, 1, "r.setex('busy', order, 30)\nPAYS"),
+        (Renews, 2, "ok = r.setnx('l', 1)\nr.expire('l', 60)\nif not ok:\n return False\nPAYS"),
         (MayLeak, 1, "guard.acquire()\nPAYS"),
         (MayLeak, 1, "requests.post('u', stream=True)"),
         (Unseen, 1, "exec('pass')\nPAYS"),
@@ -294,7 +327,11 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "time.sleep(min(2 ** r.incr('n'), 30))\nPAYS",
         "def send(*all):\n bank.charge(*all)\nsend(order, f'o-{order}')",
         "[PAYS for _ in range(2)]",
-        "bank.charge(order, key=(os.environ.get('MERCHANT_ID', 'a'), order))",
+        "bank.charge(order, key=f'{order:012x}', token=r.incr('fence'))",
+        "@dataclass\nclass A:\n name: str\n pid: int\nbank.charge(order, key=(A('a', os.getpid()).name, order))",
+        "if not r.setnx(f'l:{order}', 1):\n return False\nr.expire(f'l:{order}', 60)\nPAYS",
+        "def send():\n answer = POSTS\n return answer.ok, answer.text\nok, text = send()\nreturn ok",
+        "if r.eval(\"return redis.call('get', KEYS[1]) == 'done'\", 1, f'o:{order}'):\n return True\nPAYS\nr.set(f'o:{order}', 'done')",
         "r.rpush('q', order)\nwhile it := r.lpop('q'):\n bank.charge(int(it), key=it)\nreturn bank.is_paid(order)",
         "if order in paid:\n return True\nPAYS\nif len(paid) > 99:\n paid.clear()\npaid.add(order)",
         "PAYS\nkept['a' if r.get('a') else 'b'] += 1",

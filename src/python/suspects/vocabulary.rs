@@ -30,10 +30,15 @@ pub(super) const READ_BY_BANK: &str =
 /// Parts of the addresses of services that move no money.
 pub(super) const NOTICES: &str = "alert audit hook mail metric notif receipt slack sms";
 
-/// Tells whether a variable of the environment names the account at the bank, which all workers share.
-pub(super) fn names_account(variable: &str) -> bool {
-    let name = variable.trim_end_matches("_ID").trim_end_matches("_NAME").trim_end_matches("_CODE");
-    is_in("MERCHANT MCH TENANT SHOP", name.rsplit('_').next().unwrap_or_default())
+/// Tells whether a variable of the environment is one that all workers of a service share, such as `KEY_PREFIX`.
+pub(super) fn is_shared_setting(variable: &str) -> bool {
+    const SHARED: &str = "PREFIX NAMESPACE ENV ENVIRONMENT STAGE MERCHANT MCH TENANT SHOP";
+    const NEUTRAL: &str =
+        "APP SERVICE KEY IDEMPOTENCY IDEM REDIS LOCK PAYMENT PAYMENTS BILLING CHARGE ID NAME CODE";
+    let words = || variable.split('_');
+    is_in("APP_NAME SERVICE_NAME", variable)
+        || words().any(|it| is_in(SHARED, it))
+            && words().all(|it| is_in(SHARED, it) || is_in(NEUTRAL, it))
 }
 
 /// Options of libraries that do not change what a request means.
@@ -84,8 +89,7 @@ pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lowe
 pub(super) const DIGESTS: &str = "digest hexdigest uuid3 uuid4 uuid5 token_hex";
 
 /// Functions that hand on the fields of their argument.
-pub(super) const WRAPPERS: &str =
-    "dict dumps encode urlencode copy deepcopy list tuple items keys values partial";
+pub(super) const WRAPPERS: &str = "dict dumps encode urlencode copy deepcopy list tuple items keys values partial property cached_property";
 
 pub(super) const COLLECTIONS: &str = "set frozenset deque defaultdict OrderedDict Counter";
 
@@ -196,27 +200,29 @@ pub(super) fn source(path: &str) -> Taint {
     }
 }
 
-/// Tells whether a format, the part after `:` or `%`, keeps all of a value: it may only pad it on the left.
-/// In another base, the digits of one order are those of another.
-pub(super) fn is_plain_format(format: &str) -> bool {
-    let width = format.trim_end_matches(['d', 'i', 'r', 's']);
-    width.trim_start_matches("0>").trim_start_matches('>').bytes().all(|it| it.is_ascii_digit())
+/// Tells what a format, the part after `:` or `%`, adds to a value. `None` unless it keeps all of it: it may only pad it on
+/// the left.
+pub(super) fn format_taint(format: &str) -> Option<Taint> {
+    let width = format.trim_end_matches(['d', 'i', 'r', 's', 'x', 'X']);
+    let width = width.trim_start_matches("0>").trim_start_matches('>');
+    let base = if format.ends_with(['x', 'X']) { taint::HEX } else { 0 };
+    width.bytes().all(|it| it.is_ascii_digit()).then_some(base)
 }
 
-/// Tells whether all fields of a template for `%` or `format` keep their values whole.
-pub(super) fn is_plain_template(template: &str) -> bool {
+/// Tells the same of all fields of a template for `%` or `format`.
+pub(super) fn template_taint(template: &str) -> Option<Taint> {
     let is_name = |name: &str| name.chars().all(|it| it.is_alphanumeric() || "_!".contains(it));
-    let is_plain_field = |rest: &str| {
+    let of_field = |rest: &str| {
         let field = rest.split('}').next().unwrap_or_default();
         let (name, format) = field.split_once(':').unwrap_or((field, ""));
-        is_name(name) && is_plain_format(format)
+        format_taint(format).filter(|_| is_name(name))
     };
-    let is_plain_percent = |rest: &str| {
+    let of_percent = |rest: &str| {
         let rest = rest.strip_prefix('(').and_then(|it| it.split_once(')')).map_or(rest, |it| it.1);
-        rest.trim_start_matches(|it: char| it.is_ascii_digit()).starts_with(['d', 'i', 'r', 's'])
+        format_taint(rest.trim_start_matches(|it: char| it.is_ascii_digit()).get(..1)?)
     };
-    template.split('{').skip(1).all(is_plain_field)
-        && template.split('%').skip(1).all(is_plain_percent)
+    let fields = template.split('{').skip(1).map(of_field);
+    fields.chain(template.split('%').skip(1).map(of_percent)).try_fold(0, |all, it| Some(all | it?))
 }
 
 /// Exceptions of Python that only a call over the network raises.

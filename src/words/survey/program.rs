@@ -111,6 +111,13 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
             met.raised.iter().map(raised).collect(),
         );
     }
+    note(
+        Text::new(
+            "Lines that read a part of the key from the environment: {}. It must be the same in every worker, also during a deployment.",
+            "从环境变量读取幂等键一部分的行：{}。它在每个 worker 上都必须相同，发布期间也一样。",
+        ),
+        program.shared_settings().iter().map(u32::to_string).collect(),
+    );
     let own = setup.settings.changed();
     let worlds = survey.findings.iter().filter(|it| it.part.purpose == Purpose::World);
     let settings = worlds

@@ -6,7 +6,8 @@ use ruff_text_size::Ranged;
 use super::super::graph::{Call, Id, Kind};
 use super::super::taint;
 use super::super::vocabulary::{
-    COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, mentions, place_of_time,
+    COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, is_shared_setting, mentions,
+    place_of_time,
 };
 use super::expressions::{field_kind, number_of, text_of};
 use super::{Reader, names};
@@ -74,6 +75,14 @@ impl<'p> Reader<'_, 'p> {
             let mut inputs = self.sequence(default);
             inputs.push(self.attribute(object, name.value.to_str()));
             return self.add(Kind::Copy, inputs);
+        }
+        if let [Expr::StringLiteral(variable), default @ ..] = plain
+            && is_shared_setting(variable.value.to_str())
+            && self.path(&it.func).is_some_and(|it| is_in("os.getenv os.environ.get", &it))
+        {
+            let default = self.sequence(default);
+            let setting = self.add(Kind::Computed, default);
+            return self.with_source(setting, taint::PREFIX);
         }
         let callee = self.value(&it.func);
         let is_library = self.path(&it.func).is_some_and(|it| it.contains('.'));

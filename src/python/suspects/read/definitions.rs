@@ -32,6 +32,7 @@ impl<'p> Reader<'_, 'p> {
             if let Some(default) = parameter.default() {
                 let default = self.value(default);
                 self.write(symbol, default, How::Passes);
+                self.graph.lasting.insert(symbol);
             }
             if mentions(KEYS, name) {
                 self.graph.keys.push(symbol);
@@ -58,11 +59,13 @@ impl<'p> Reader<'_, 'p> {
 
     pub(super) fn define(&mut self, it: &'p StmtFunctionDef) {
         let (number, mut value) = self.function(Some(&it.parameters), &it.body, None);
+        let result = self.graph.functions[number].result;
         let text = |it: &Decorator| &self.program.clean[it.range];
         if it.decorator_list.iter().any(|it| mentions("property", text(it))) {
             self.graph.functions[number].is_property = true;
-            value = self.graph.functions[number].result;
+            value = result;
         }
+        self.graph.lasting.extend((!it.decorator_list.is_empty()).then_some(result));
         self.graph.functions[number].is_context =
             it.decorator_list.iter().any(|it| mentions("contextmanager", text(it)));
         self.graph.functions[number].is_exit = is_in("__exit__ __aexit__", &it.name);
@@ -96,7 +99,11 @@ impl<'p> Reader<'_, 'p> {
             fields.map(|it| (it.id.as_str(), self.graph.symbol(ATTRIBUTES, &it.id))).collect();
         let (result, all) = (self.graph.functions[number].result, fields.iter().map(|it| it.1));
         let all = self.add(Kind::Computed, all.collect());
-        self.graph.nodes[result].inputs.push(all);
+        if it.bases().is_empty() {
+            self.graph.nodes[result].marks.insert(Mark::Instance(all));
+        } else {
+            self.graph.nodes[result].inputs.push(all);
+        }
         self.graph.functions[number].parameters = fields;
         let bases: Vec<Id> = it.bases().iter().map(|it| self.value(it)).collect();
         let is_thread = it.bases().iter().any(|it| is_in("Thread Timer", names::last(it)));

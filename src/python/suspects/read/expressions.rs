@@ -3,15 +3,15 @@
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
     BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCompare, ExprFString, ExprSubscript,
-    Operator,
+    InterpolatedElement, Operator,
 };
 use ruff_text_size::Ranged;
 
 use super::super::graph::{ATTRIBUTES, How, Id, Kind};
 use super::super::taint::{self, Taint};
 use super::super::vocabulary::{
-    CHARGES, CLOCKS, FLAGS, KEYS, LOADERS, READ_BY_BANK, STATUSES, is_in, is_plain_format,
-    mentions, source,
+    CHARGES, CLOCKS, FLAGS, KEYS, LOADERS, READ_BY_BANK, STATUSES, format_taint, is_in, mentions,
+    source,
 };
 use super::{Reader, names};
 
@@ -170,7 +170,12 @@ impl<'p> Reader<'_, 'p> {
             }
             Expr::UnaryOp(it) if it.op.is_not() => (Kind::Truth, self.parts(expression)),
             Expr::FString(it) => (Kind::Computed, self.interpolations(it)),
-            Expr::Tuple(it) => (Kind::Collection, self.sequence(&it.elts)),
+            Expr::Tuple(it) => {
+                let items = self.sequence(&it.elts);
+                let tuple = self.add(Kind::Collection, items);
+                self.graph.tuples.extend((!it.iter().any(Expr::is_starred_expr)).then_some(tuple));
+                return tuple;
+            }
             Expr::List(_) => (Kind::Collection, self.parts(expression)),
             Expr::Set(_) => {
                 let items = self.parts(expression);
@@ -195,26 +200,37 @@ impl<'p> Reader<'_, 'p> {
 
     /// Reads the texts and the fields of an f-string.
     fn interpolations(&mut self, it: &'p ExprFString) -> Vec<Id> {
-        let mut parts = Vec::new();
-        for element in it.value.elements() {
+        let (mut parts, mut fields) = (Vec::new(), Vec::new());
+        let elements: Vec<_> = it.value.elements().collect();
+        let is_sign = |letter: Option<char>| letter.is_some_and(|it| !it.is_alphanumeric());
+        for (at, element) in elements.iter().enumerate() {
             let Some(field) = element.as_interpolation() else {
                 let text = self.add(Kind::Computed, Vec::new());
                 element.as_literal().into_iter().for_each(|it| self.note_text(text, &it.value));
                 parts.push(text);
                 continue;
             };
-            let mut inputs = vec![self.value(&field.expression)];
-            let mut is_plain = true;
-            for part in field.format_spec.iter().flat_map(|it| &it.elements) {
-                is_plain &= part.as_literal().is_some_and(|it| is_plain_format(&it.value));
-                inputs.extend(part.as_interpolation().map(|it| self.value(&it.expression)));
-            }
-            let printed = self.add(if is_plain { Kind::Copy } else { Kind::Narrowed }, inputs);
-            self.graph.printed.push(printed);
+            let printed = self.formatted(field);
             self.graph.fields.extend(parts.last().map(|before| (*before, printed)));
             parts.push(printed);
+            let before = elements[..at].last().map(|it| it.as_literal()?.chars().last());
+            let after = elements.get(at + 1).map(|it| it.as_literal()?.chars().next());
+            fields.push((printed, before.into_iter().chain(after).all(is_sign)));
         }
+        self.graph.interpolations.push(fields);
         parts
+    }
+
+    fn formatted(&mut self, field: &'p InterpolatedElement) -> Id {
+        let mut inputs = vec![self.value(&field.expression)];
+        let mut kept = Some(0);
+        for part in field.format_spec.iter().flat_map(|it| &it.elements) {
+            kept = kept.and(part.as_literal().and_then(|it| format_taint(&it.value)));
+            inputs.extend(part.as_interpolation().map(|it| self.value(&it.expression)));
+        }
+        let printed = self.add(if kept.is_some() { Kind::Copy } else { Kind::Narrowed }, inputs);
+        self.graph.printed.push(printed);
+        self.with_source(printed, kept.unwrap_or(0))
     }
 
     /// Reads a tuple or arguments, in which a value may follow the name of the key's header.

@@ -79,7 +79,9 @@ impl<'p> Reader<'_, 'p> {
 
     fn variable(&mut self, name: &'p str) -> Id {
         let owner = self.scopes.iter().rfind(|it| it.1.contains(name)).map_or(0, |it| it.0);
-        self.graph.symbol(owner, name)
+        let symbol = self.graph.symbol(owner, name);
+        self.graph.lasting.extend((owner == 0 || owner != self.site.function).then_some(symbol));
+        symbol
     }
 
     fn write(&mut self, target: Id, value: Id, how: How) {
@@ -113,10 +115,11 @@ impl<'p> Reader<'_, 'p> {
             Expr::Attribute(it) if is_in(OPTIONS, &it.attr) && self.path(target).is_some() => {}
             Expr::Attribute(it) => {
                 let attribute = self.graph.symbol(ATTRIBUTES, &it.attr);
+                let object = self.value(&it.value);
                 self.write(attribute, value, How::Assigns);
+                self.graph.local_fields.insert(self.graph.nodes.len() - 1, object);
                 if !names::is_self(&it.value) {
-                    let (object, value) =
-                        (self.value(&it.value), self.add(Kind::Computed, vec![value]));
+                    let value = self.add(Kind::Computed, vec![value]);
                     self.write(object, value, How::Mutates);
                 }
             }
@@ -127,8 +130,12 @@ impl<'p> Reader<'_, 'p> {
             Expr::Tuple(ExprTuple { elts, .. }) | Expr::List(ExprList { elts, .. }) => {
                 // Beside a star, a name may get one letter of a text.
                 let has_star = elts.iter().any(Expr::is_starred_expr);
-                let item = self.add(if has_star { Kind::Piece } else { Kind::Item }, vec![value]);
-                elts.iter().for_each(|it| self.assign(it, item));
+                for (at, name) in elts.iter().enumerate() {
+                    let item =
+                        self.add(if has_star { Kind::Piece } else { Kind::Item }, vec![value]);
+                    self.graph.unpacked.extend((!has_star).then_some((item, at, elts.len())));
+                    self.assign(name, item);
+                }
             }
             Expr::Starred(it) => self.assign(&it.value, value),
             _ => {}
