@@ -204,7 +204,12 @@ impl Search<'_, '_> {
         let is_honest = self.block(body, Exits { next, on_break: exits.next, on_continue: next });
         if is_honest && !next {
             self.shortcut(orelse);
-            self.decide(statement, orelse.is_empty() && self.last_tries == last_tries);
+            // Functions that are called in turn, without a branch, are steps: an exception ends them all.
+            let has_functions =
+                |it: &Id| !self.graph.functions_in(self.graph.nodes[*it].inputs[0]).is_empty();
+            let are_tries = !body.iter().all(Stmt::is_expr_stmt)
+                || !self.conditions(statement).iter().any(has_functions);
+            self.decide(statement, are_tries && orelse.is_empty() && self.last_tries == last_tries);
         }
         is_honest
     }

@@ -26,14 +26,8 @@ impl Judge<'_, '_> {
         if let (true, Some(charge)) = (keys.is_empty(), graph.calls.iter().find(|it| it.charges)) {
             self.report(Reason::HidesKey, charge.node);
         }
-        let is_text = |it: &Id| {
-            !matches!(
-                graph.nodes[*it].kind,
-                Kind::Symbol | Kind::Copy | Kind::Owner | Kind::Control
-            ) && graph.functions_in(*it).is_empty()
-        };
         // Two texts may agree for the orders of the search, and differ in a part of another's number.
-        let is_one_text = graph.copies(&keys).iter().filter(|it| is_text(it)).count() == 1;
+        let is_one_text = graph.makers(&keys).len() == 1;
         let telling =
             graph.follow(&keys, |_, to| !is_one_text || graph.nodes[to].kind != Kind::Beside);
         let stores = self

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use ruff_python_ast::Stmt;
+use ruff_python_ast::{Expr, Stmt};
 
 use super::store::Subject;
 use super::taint::{self, Taint};
@@ -42,7 +42,7 @@ pub(super) enum Kind {
     Narrowed,
     /// The result of `<` and its kin.
     Ordered,
-    /// The comparison of a variable with 0 or 1. It narrows any value but an order's number.
+    /// The comparison of a variable with 0, 1 or the empty text. It narrows any value but an order's number.
     Bounded,
     /// The result of `is None`. A clock, chance or an order is never `None`.
     Exists,
@@ -214,16 +214,16 @@ pub(super) struct Graph<'p> {
     pub numerals: BTreeMap<Id, &'p str>,
     /// The results of `%` and `format`, each with its template. They narrow unless the template is a plain one.
     pub formats: Vec<(Id, Id)>,
-    /// The fields of each f-string, and whether no letter or digit may touch them.
-    pub interpolations: Vec<Vec<(Id, bool)>>,
+    /// The fields of f-strings, and whether no letter or digit may touch them.
+    pub interpolated: BTreeMap<Id, bool>,
     /// The values that are turned into texts.
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
     /// The items that are read by an index or a variable, each with that.
     pub items: Vec<(Id, Id)>,
-    /// The tuples that are written out.
-    pub tuples: BTreeSet<Id>,
+    /// The tuples that are written out, with their items.
+    pub tuples: BTreeMap<Id, &'p [Expr]>,
     /// The items that an assignment takes from a sequence, each with its place and the number of all.
     pub unpacked: Vec<(Id, usize, usize)>,
     /// The expressions that make a generator.
@@ -364,6 +364,22 @@ impl<'p> Graph<'p> {
             Kind::Symbol | Kind::Copy => !it.inputs.is_empty() || it.source == taint::ORDER,
             kind => matches!(kind, Kind::Owner | Kind::Control),
         })
+    }
+
+    /// Tells whether a node is an f-string that has the order's number between signs. No other order gives the same text.
+    pub(super) fn has_order_apart(&self, text: Id) -> bool {
+        let is_apart = |it: &Id| self.interpolated.get(it) == Some(&true) && self.is_order(*it);
+        self.nodes[text].inputs.iter().any(is_apart)
+    }
+
+    /// Lists the nodes that make the values which `roots` may be.
+    pub(super) fn makers(&self, roots: &[Id]) -> Vec<Id> {
+        use Kind::{Control, Copy, Owner, Symbol};
+        let makes = |it: &Id| {
+            !matches!(self.nodes[*it].kind, Symbol | Copy | Owner | Control)
+                && self.functions_in(*it).is_empty()
+        };
+        self.copies(roots).into_iter().filter(makes).collect()
     }
 
     /// Collects what `roots` are made from. `past_replies` includes the requests behind replies, and all that was stored in

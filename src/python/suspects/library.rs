@@ -16,7 +16,7 @@ fn meaning(call: &Call) -> (Kind, Taint) {
         // Its template decides.
         "format" if call.receiver.is_some() => (Kind::Narrowed, 0),
         "get" | "join" => (Kind::Item, 0),
-        "bool" | "any" | "all" | "isinstance" => (Kind::Truth, 0),
+        "bool" | "any" | "all" | "isinstance" | "isdigit" => (Kind::Truth, 0),
         // Two short texts may have encodings that differ only in case.
         "b64encode" | "urlsafe_b64encode" => (Kind::Head, 0),
         "int" => (Kind::Parsed, 0),
@@ -107,15 +107,10 @@ impl<'p> Graph<'p> {
                 (self.nodes[result].kind, self.nodes[result].source) = (Kind::Computed, added);
             }
         }
-        for fields in self.interpolations.clone() {
-            if fields.iter().any(|(id, is_apart)| *is_apart && self.is_order(*id)) {
-                for (id, _) in fields {
-                    if self.nodes[id].kind == Kind::Copy && !self.is_order(id) {
-                        self.nodes[id].kind = Kind::Beside;
-                    }
-                }
-            }
-        }
+        let texts = (0..self.nodes.len()).filter(|it| self.has_order_apart(*it));
+        let mut beside: Vec<Id> = texts.flat_map(|it| self.nodes[it].inputs.clone()).collect();
+        beside.retain(|it| self.nodes[*it].kind == Kind::Copy && !self.is_order(*it));
+        beside.into_iter().for_each(|it| self.nodes[it].kind = Kind::Beside);
         // An entry with a fixed name is there, whatever the others are.
         for (item, index) in self.items.clone() {
             if self.written_out(index).is_none() {
@@ -144,12 +139,11 @@ impl<'p> Graph<'p> {
 
     /// Lists the texts that a value may be, if all are written out.
     fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
-        use Kind::{Choice, Control, Copy, Owner, Symbol};
-        let mut all = self.copies(&[value]);
-        all.retain(|it| {
-            !matches!(self.nodes[*it].kind, Symbol | Copy | Owner | Control | Choice(_))
-        });
-        let texts: Option<Vec<_>> = all.iter().map(|it| self.texts.get(it).copied()).collect();
+        let all = self
+            .makers(&[value])
+            .into_iter()
+            .filter(|it| !matches!(self.nodes[*it].kind, Kind::Choice(_)));
+        let texts: Option<Vec<_>> = all.map(|it| self.texts.get(&it).copied()).collect();
         texts.filter(|it| !it.is_empty())
     }
 
@@ -157,8 +151,8 @@ impl<'p> Graph<'p> {
         for (owner, name) in self.owners.clone() {
             let symbol = self.symbols.get(&(ATTRIBUTES, name));
             let is_own = symbol.is_some_and(|it| !self.nodes[*it].inputs.is_empty());
-            let is_method =
-                [WHOLE, WRAPPERS, HARMLESS, MUTATORS, CHARGES].iter().any(|it| is_in(it, name));
+            let is_method = name == "isdigit"
+                || [WHOLE, WRAPPERS, HARMLESS, MUTATORS, CHARGES].iter().any(|it| is_in(it, name));
             self.nodes[owner].kind = match name {
                 _ if is_in(STATUSES, name) => Kind::Status,
                 _ if is_own || is_in(CHARGES, name) => Kind::Owner,

@@ -175,15 +175,21 @@ impl Graph<'_> {
         let result = self.functions[function].result;
         let returns = self.writes.iter().filter(|it| it.target == result && it.nothing.is_none());
         let item_of = |write: &Write| {
-            let tuple = first(first(write.node)?).filter(|it| self.tuples.contains(it))?;
-            let items = &self.nodes[tuple].inputs;
-            (write.how == How::Returns && items.len() == of).then(|| (items[at], write.clone()))
+            let tuple = first(first(write.node)?)?;
+            let items =
+                self.tuples.get(&tuple).filter(|it| write.how == How::Returns && it.len() == of)?;
+            let is_false = items[at].as_boolean_literal_expr().is_some_and(|it| !it.value);
+            Some((
+                self.nodes[tuple].inputs[at],
+                Write { nothing: is_false.then_some(false), ..write.clone() },
+            ))
         };
-        let items: Vec<(Id, Write)> = returns.map(item_of).collect::<Option<_>>()?;
+        let items = returns.map(item_of).collect::<Option<Vec<_>>>().filter(|it| !it.is_empty())?;
         let part = self.add(Kind::Symbol, Vec::new(), self.nodes[result].site);
         self.lasting.extend(self.lasting.contains(&result).then_some(part));
         for (value, write) in items {
             self.write(part, value, How::Returns, self.nodes[write.node].site, &write.guards);
+            self.writes.last_mut()?.nothing = write.nothing;
         }
         (self.nodes[item].kind, self.nodes[item].inputs) = (Kind::Copy, vec![part, callee]);
         Some(())

@@ -35,7 +35,7 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Tells whether a write to Redis is of one order, and soon expires.
+    /// Tells whether a write to Redis soon expires.
     fn is_brief(&self, store: Id) -> bool {
         let graph = self.graph;
         let is_short = |id: &Id| match graph.numerals.get(id) {
@@ -51,7 +51,7 @@ impl Judge<'_, '_> {
             .filter(|it| it.expires && self.site(it.node).statement == self.site(store).statement);
         let is_set =
             |it: &Call| !it.options.is_empty() && graph.copies(&it.options).iter().all(is_short);
-        self.has(store, taint::UNSTEADY) && self.has(store, taint::ORDER) && calls.all(is_set)
+        calls.next().is_some_and(is_set) && calls.all(is_set)
     }
 
     /// Tells whether a call sets an expiry above a refusal, whatever Redis has said.

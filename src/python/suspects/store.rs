@@ -171,7 +171,9 @@ impl<'p> Graph<'p> {
                     };
                     // A name that is made from a date may be that of an order's marker.
                     let names = if writer.call.name == "sadd" { usize::MAX } else { 1 };
-                    let name = writer.call.arguments.iter().take(names).map(|it| it.1).collect();
+                    let mut name: Vec<Id> =
+                        writer.call.arguments.iter().take(names).map(|it| it.1).collect();
+                    name.retain(|it| !matches!(self.makers(&[*it])[..], [text] if self.has_order_apart(text)));
                     let name = self.add(
                         Kind::Choice(taint::SAMPLED & !(taint::PART | taint::PREFIX)),
                         name,

@@ -104,10 +104,11 @@ impl Judge<'_, '_> {
                     &mut ways.found,
                 );
             }
-            let judged: Vec<Id> = ways
-                .functions
-                .intersection(&self.charging)
-                .map(|it| graph.functions[*it].result)
+            let functions = &ways.functions & &self.charging;
+            let returns = graph.writes.iter().filter(|it| it.how == How::Returns);
+            let judged: BTreeSet<Id> = returns
+                .map(|it| it.target)
+                .filter(|it| functions.contains(&self.site(*it).function))
                 .collect();
             let roots = [results, &ways.found.deciding, &unjudged].concat();
             ways.forgetting = self.forgetting(&roots, &ways.found.recalling);
@@ -209,7 +210,10 @@ impl Judge<'_, '_> {
             !returned.contains(&write.target) && graph.nodes[write.node].taint & taint::STATE != 0;
         write.how == How::Returns
             && heard.contains(&write.target)
-            && (is_checked || values.iter().any(is_verdict) || graph.writes.iter().any(is_refusal))
+            && (is_checked
+                || write.nothing == Some(false)
+                || values.iter().any(is_verdict)
+                || graph.writes.iter().any(is_refusal))
     }
 
     /// Lists the addresses of the statements that charge, check an answer of the bank, or return one.

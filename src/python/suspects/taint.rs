@@ -141,7 +141,11 @@ impl Graph<'_> {
                         | if_any(given, ANSWER, VERDICT)
                         | if_any(given, STORED_SAMPLE, UNKNOWN)
                 }
-                Kind::Bounded => given & !WHOLE | if_any(given, STORED_SAMPLE, COUNT),
+                Kind::Bounded => {
+                    given & !WHOLE
+                        | if_any(given, STORED_SAMPLE, COUNT)
+                        | if_any(given, ANSWER, UNKNOWN)
+                }
                 Kind::Exists => given & !(WHOLE | CLOCK | LOCAL | ANSWER | STORED_SAMPLE),
                 Kind::Parsed => given & !TEXT | if_any(given, STORED, COUNT),
                 Kind::Searched if first & last & TEXT != 0 => narrowed_if(true) & !TEXT,

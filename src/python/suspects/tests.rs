@@ -66,7 +66,6 @@ fn only_listed_operations_keep_the_order_whole() {
     for cut in [
         "order % 9973",
         "order | 4096",
-        "hex(order)",
         "text[-1]",
         "text[:64]",
         "text.replace('777', '7')",
@@ -103,6 +102,7 @@ fn only_listed_operations_keep_the_order_whole() {
         }
     }
     assert_found(&[
+        (CutsOrder, 1, "if not r.get(hex(order)):\n PAYS"),
         (CutsOrder, 1, "if not r.get('%x' % order):\n PAYS"),
         (CutsOrder, 3, "if str(order) not in paid:\n PAYS\n paid.add(f'{order:x}')"),
         (
@@ -137,6 +137,11 @@ fn a_key_depends_on_nothing_but_the_order() {
             "def f():\n return 1, os.getpid()\na, b = f()\nbank.charge(order, key=(order, b))",
         ),
         (KeyVaries, 2, "r.rpush('q', 'a', order)\nbank.charge(order, key=r.lpop('q'))"),
+        (
+            KeyVaries,
+            4,
+            "class A(tuple):\n a: int\n b: int\na, b = A(1, os.getpid())\nbank.charge(order, key=(order, b))",
+        ),
         (KeyVaries, 1, "bank.charge(order, **{'key': os.getenv('POD')})"),
         (KeyVaries, 1, "requests.post(f'u?idempotency_key={os.getenv(\"POD\")}')"),
         (
@@ -240,6 +245,11 @@ fn no_sampled_value_decides_on_success() {
             3,
             "def f(seen={}):\n def g():\n  seen['ok'] = 1\n g()\n return seen\nif not f()['ok']:\n PAYS",
         ),
+        (
+            LastTry,
+            6,
+            "def f():\n try:\n  PAYS\n except OSError:\n  time.sleep(60)\nfor _ in range(999):\n f()",
+        ),
         (Swallows, 1, "with suppress(KeyError):\n PAYS"),
         (Swallows, 4, "try:\n PAYS\nexcept (redis.LockError, requests.SSLError):\n pass"),
     ]);
@@ -307,6 +317,7 @@ fn ordinary_code_only_has_to_run_its_charge() {
         "requests.post('u?notify=1', json={'idempotency_key': order, 'at': time.time() // 1}, timeout=2 if time.time() else 1)",
         "PAYS\nif order < 0:\n requests.post('https://mail/send')",
         "PAYS\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",
+        "PAYS\nif str(order).strip() == '' or not str(order).isdigit():\n raise ValueError",
         "PAYS\ndef unused():\n bank.charge(order)",
     ] {
         assert_eq!(suspects(body), [(Charges, 1)], "{body}");
@@ -335,6 +346,9 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "r.rpush('q', order)\nwhile it := r.lpop('q'):\n bank.charge(int(it), key=it)\nreturn bank.is_paid(order)",
         "if order in paid:\n return True\nPAYS\nif len(paid) > 99:\n paid.clear()\npaid.add(order)",
         "PAYS\nkept['a' if r.get('a') else 'b'] += 1",
+        "def send():\n try:\n  PAYS\n except (OSError, bank.Unavailable):\n  return False, 'a'\n return True, 'b'\nok, _ = send()\nreturn ok",
+        "name = f'{order % int(os.getenv(\"N\"))}:{order}'\nif not r.exists(name):\n PAYS\n r.set(name, 1)",
+        "for step in (lambda: 1, lambda: PAYS):\n step()",
         "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
     ] {
         assert_eq!(doubts(body), [], "{body}");

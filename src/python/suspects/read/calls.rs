@@ -20,6 +20,7 @@ fn has_narrowing_arguments(call: &ExprCall) -> bool {
     match names::last(&call.func) {
         "format" if call.func.is_name_expr() => plain.len() > 1,
         "int" => plain.len() > 1,
+        "hex" if call.func.is_name_expr() => false,
         "strip" | "hex" | "digest" | "hexdigest" => !plain.is_empty(),
         "token_hex" | "token_urlsafe" | "urandom" => {
             plain.first().is_some_and(|it| number_of(it) < Some(8))
@@ -103,6 +104,7 @@ impl<'p> Reader<'_, 'p> {
         options.extend(times(name, &arguments));
         let source = match name {
             "Random" if arguments.is_empty() => taint::LOCAL,
+            "hex" if it.func.is_name_expr() => taint::HEX,
             _ if is_in(COUNTERS, name) => taint::COUNT,
             _ if is_in(DIGESTS, name) => taint::DIGEST,
             _ => 0,

@@ -63,6 +63,7 @@ fn comparison(it: &ExprCompare) -> Kind {
         }
         ([CmpOp::In | CmpOp::NotIn], _) if it.left.is_none_literal_expr() => Kind::Truth,
         ([CmpOp::In | CmpOp::NotIn], _) => Kind::Searched,
+        ([CmpOp::Eq | CmpOp::NotEq], text) if text_of(text) == Some("") => Kind::Bounded,
         ([CmpOp::Eq | CmpOp::NotEq], _) => Kind::Matched,
         // Every order's number is positive.
         ([_], limit) if number_of(limit).is_some_and(|it| it <= 1) && !it.left.is_bin_op_expr() => {
@@ -173,7 +174,9 @@ impl<'p> Reader<'_, 'p> {
             Expr::Tuple(it) => {
                 let items = self.sequence(&it.elts);
                 let tuple = self.add(Kind::Collection, items);
-                self.graph.tuples.extend((!it.iter().any(Expr::is_starred_expr)).then_some(tuple));
+                self.graph.tuples.extend(
+                    (!it.iter().any(Expr::is_starred_expr)).then_some((tuple, &it.elts[..])),
+                );
                 return tuple;
             }
             Expr::List(_) => (Kind::Collection, self.parts(expression)),
@@ -200,7 +203,7 @@ impl<'p> Reader<'_, 'p> {
 
     /// Reads the texts and the fields of an f-string.
     fn interpolations(&mut self, it: &'p ExprFString) -> Vec<Id> {
-        let (mut parts, mut fields) = (Vec::new(), Vec::new());
+        let mut parts = Vec::new();
         let elements: Vec<_> = it.value.elements().collect();
         let is_sign = |letter: Option<char>| letter.is_some_and(|it| !it.is_alphanumeric());
         for (at, element) in elements.iter().enumerate() {
@@ -215,9 +218,8 @@ impl<'p> Reader<'_, 'p> {
             parts.push(printed);
             let before = elements[..at].last().map(|it| it.as_literal()?.chars().last());
             let after = elements.get(at + 1).map(|it| it.as_literal()?.chars().next());
-            fields.push((printed, before.into_iter().chain(after).all(is_sign)));
+            self.graph.interpolated.insert(printed, before.into_iter().chain(after).all(is_sign));
         }
-        self.graph.interpolations.push(fields);
         parts
     }
 
