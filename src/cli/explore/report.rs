@@ -11,6 +11,7 @@ use crate::engine::Timeline;
 use crate::engine::explore::{self, Finding, Found, Happened, Purpose, Question, Survey, Way};
 use crate::kernel::NodeId;
 use crate::ledger::Law;
+use crate::protocols::program::Language;
 use crate::words::{Lang, survey as say};
 
 /// `explore --json` prints this.
@@ -58,6 +59,9 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) script: Option<String>,
     /// The run in which one crash of a server leaves a payment open, although every law holds as far as it was asked.
     pub(super) blocking: Option<String>,
+    /// Whether the text leaves that run out. Below “safe” for somebody's Python, it would read like a counterexample.
+    #[serde(skip)]
+    pub(super) hides_blocking: bool,
     #[serde(skip)]
     pub(super) json: bool,
 }
@@ -189,6 +193,7 @@ impl ExploreReport {
             not_judged: timeless.map(|law| law.name).collect(),
             not_reached: unasked.flat_map(|it| names(&it.question.laws)).collect(),
             blocking: blocking.transpose()?,
+            hides_blocking: survey.from.setup().settings.program_in(Language::Python).is_some(),
             ..ExploreReport::default()
         };
         if survey.cannot_tell() {
@@ -242,7 +247,8 @@ impl ExploreReport {
         if !self.not_judged.is_empty() {
             lines.push(format!("Not judged without clocks: {}.", self.not_judged.join(", ")));
         }
-        let script = self.script.as_ref().or(self.blocking.as_ref());
+        let script =
+            self.script.as_ref().or(self.blocking.as_ref().filter(|_| !self.hides_blocking));
         let sign = if script.is_some() { "# " } else { "" };
         lines
             .iter()

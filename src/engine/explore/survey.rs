@@ -13,8 +13,9 @@ use std::rc::Rc;
 use super::workloads::Mistake;
 use super::{
     Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question, Team,
-    Way, explore, explore_past_gaps, worlds,
+    Way, exaggeration, explore, explore_past_gaps, worlds,
 };
+use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::engine::program::{Raised, gap};
 use crate::engine::timeline::Timeline;
@@ -37,6 +38,14 @@ pub(crate) struct Chosen {
     pub(crate) start: bool,
     /// Settings that were named, even if with their defaults.
     pub(crate) settings: Vec<String>,
+}
+
+impl Chosen {
+    /// Tells whether the user has named a setting, or changed it in `setup`.
+    pub(super) fn has(&self, setup: &Setup, setting: &str) -> bool {
+        self.settings.iter().any(|it| it == setting)
+            || setup.settings.changed().iter().any(|it| it.name == setting)
+    }
 }
 
 /// The reason for a search.
@@ -75,11 +84,18 @@ pub(crate) struct Finding {
     pub(crate) run: Option<Timeline>,
     /// The first thing in that run that is not simulated.
     pub(crate) gap: Option<Raised>,
+    /// The reason why that run may not happen to the real program.
+    doubt: Option<Doubt>,
 }
 
 impl Finding {
     pub(crate) fn found(&self) -> Option<&Found> {
         if let Outcome::Broken(found) = &self.answer.outcome { Some(found) } else { None }
+    }
+
+    /// Tells whether the real program could do what the run shows.
+    fn is_real(&self) -> bool {
+        self.gap.is_none() && self.doubt.is_none()
     }
 
     /// Tells whether the verdict of the survey depends on it.
@@ -98,7 +114,7 @@ pub(crate) struct Survey {
     pub(crate) planned: VecDeque<Part>,
     /// The record of a Python program in all runs, unless the search begins after a script.
     pub(crate) coverage: Option<Coverage>,
-    /// The reason why it proves too little that no law breaks.
+    /// The reason why the searches of a program prove too little.
     pub(crate) doubt: Option<Doubt>,
     current: Option<(Part, Exploration)>,
     chosen: Chosen,
@@ -181,12 +197,19 @@ impl Survey {
     fn end_current(&mut self) {
         let Some((part, search)) = self.current.take() else { return };
         let (answer, cut_off) = (search.answer(), search.cut_off());
-        let mut finding = Finding { part, answer, cut_off, run: None, gap: None };
+        let mut finding = Finding { part, answer, cut_off, run: None, gap: None, doubt: None };
         let from = Rc::clone(&finding.part.from);
         if let Some(program) = program_of(&from) {
             let script = finding.found().and_then(|it| it.small_script(&from, it.laws[0], "").ok());
-            finding.run = script.map(|script| script.play().timeline);
+            finding.run = script.as_ref().map(|script| script.play().timeline);
             finding.gap = finding.run.as_ref().and_then(gap);
+            let stays_open =
+                finding.found().is_some_and(|it| it.laws == [Law::EVERY_ORDER_IS_SETTLED]);
+            let is_judged =
+                stays_open && (finding.decides() || finding.part.purpose == Purpose::Rest);
+            finding.doubt = script.filter(|_| is_judged).and_then(|script| {
+                exaggeration::doubt(&script, |name| self.chosen.has(self.from.setup(), name))
+            });
             // A run that does not end may well leave its order open.
             let is_of_the_end = finding.part.question.laws.iter().any(|law| law.is_of_the_end);
             if is_of_the_end && cut_off.endless > 0 && finding.answer.outcome == Outcome::Holds {
@@ -198,7 +221,7 @@ impl Survey {
         }
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
-            if finding.run.is_some() && finding.gap.is_none() && self.breaches().next().is_none() {
+            if finding.run.is_some() && finding.is_real() && self.breaches().next().is_none() {
                 self.planned.extend(each_fault_alone(&finding.part, found));
             }
         }
@@ -207,8 +230,11 @@ impl Survey {
         self.doubt = self.find_doubt();
     }
 
-    /// Finds a reason to withhold “holds” from a program that may only have been lucky.
+    /// Finds a reason to withhold the verdict from a program that may only have been lucky, or unlucky.
     fn find_doubt(&self) -> Option<Doubt> {
+        if let Some(doubt) = self.findings.iter().find_map(|it| it.doubt) {
+            return self.breaches().next().is_none().then_some(doubt);
+        }
         let holds = self.planned.is_empty() && self.answer()?.outcome == Outcome::Holds;
         self.coverage.as_ref().filter(|_| holds)?.doubt(program_of(&self.from)?)
     }
@@ -295,8 +321,7 @@ impl Survey {
     pub(crate) fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
         all.filter(|(it, _)| {
-            it.gap.is_none()
-                && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
+            it.is_real() && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
         })
     }
 

@@ -74,10 +74,8 @@ impl Worlds<'_> {
     /// Changes settings, unless the user has chosen one of them.
     fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
         let mut setup = self.from.setup().clone();
-        let changed = setup.settings.changed();
         for (name, value) in settings {
-            let is_chosen = self.chosen.settings.iter().any(|it| it == name)
-                || changed.iter().any(|it| it.name == *name);
+            let is_chosen = self.chosen.has(self.from.setup(), name);
             setup.settings.set(name, value).ok().filter(|()| !is_chosen)?;
         }
         Some(setup)

@@ -66,9 +66,9 @@ fn words(suspect: Suspect) -> Text {
             "这一行从未执行，而标记、计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
         ),
         Reason::Renews => Text::new(
-            "a try that is turned down also renews this expiry, so the key never ends while tries come often enough. Set it \
-             only with the key, as set(name, value, nx=True, ex=60) does",
-            "被拒绝的重试也会刷新这里的过期时间，只要重试够频繁，这个键就永远不会过期。请只在创建键时设置过期时间，例如 set(name, value, nx=True, ex=60)",
+            "other orders, or tries that are turned down, also renew this expiry, so a claim may never end while they come. \
+             Give each order a key, and set the expiry only with it, as set(name, value, nx=True, ex=60) does",
+            "别的订单或被拒绝的重试也会刷新这里的过期时间，只要它们不断到来，占用就可能永远不过期。请给每个订单单独的键，并且只在创建时设置过期时间，例如 set(name, value, nx=True, ex=60)",
         ),
         Reason::Sampled => by_cause!(
             suspect,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::Reason;
-use super::graph::{Call, How, Id, Kind, Write};
+use super::graph::{Call, How, Id, Kind, Mark, Write};
 use super::judge::Judge;
 use super::taint;
 use super::vocabulary::is_in;
@@ -16,7 +16,10 @@ impl Judge<'_, '_> {
             graph.nodes[call.node].inputs.iter().any(|it| graph.nodes[*it].kind == Kind::Reply)
         };
         let is_question = |it: &&Call| {
-            it.name == "is_paid" || deciding.contains(&it.node) && has_reply(it) && !it.charges
+            // The way from a request to the methods of its answer is not in `deciding`.
+            let asks_bank = graph.nodes[it.callee].marks.contains(&Mark::Bank) && !it.is_notice;
+            it.name == "is_paid"
+                || (asks_bank || deciding.contains(&it.node)) && has_reply(it) && !it.charges
         };
         let questions: Vec<&Call> = graph.calls.iter().filter(is_question).collect();
         questions.iter().for_each(|it| self.question(it));

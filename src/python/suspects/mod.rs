@@ -45,7 +45,7 @@ pub(crate) enum Reason {
     Swallows,
     /// The statement turns an order down or puts it off, because of a marker, a counter, the date or its number. It must have run.
     Refuses,
-    /// The line renews the expiry of a key for which the same try is then turned down.
+    /// The line renews the expiry of a key for which a try is turned down: in that try, or for another order.
     Renews,
     /// A condition depends on something of which the search tries only some values.
     Sampled,

@@ -4,7 +4,7 @@ use super::Reason;
 use super::graph::{Call, How, Id, Kind, Site};
 use super::judge::Judge;
 use super::taint::{self, LASTING};
-use super::vocabulary::is_in;
+use super::vocabulary::{is_in, mentions};
 
 /// The most seconds of a marker that is gone before the gateway's next try.
 const BRIEF: f64 = 10.0;
@@ -21,9 +21,13 @@ impl Judge<'_, '_> {
         {
             self.report(Reason::CutsOrder, store);
         }
+        let is_of_order = stores.iter().any(|it| self.has(*it, taint::ORDER));
         for call in &graph.calls {
             let is_call = |it: &Id| self.site(*it).statement == self.site(call.node).statement;
-            if self.renews_before(call, graph.site_of(first)) && stores.iter().any(is_call) {
+            if stores.iter().any(is_call)
+                && (self.renews_before(call, graph.site_of(first))
+                    || is_of_order && self.renews_for_all(call))
+            {
                 self.report(Reason::Renews, call.node);
             }
         }
@@ -57,10 +61,27 @@ impl Judge<'_, '_> {
     /// Tells whether a call sets an expiry above a refusal, whatever Redis has said.
     fn renews_before(&self, call: &Call, refusal: Site) -> bool {
         let site = self.site(call.node);
-        is_in("expire pexpire", call.name)
+        let always_renews =
+            |script: &str| mentions("expire", script.split("then").next().unwrap_or_default());
+        (is_in("expire pexpire", call.name) || self.scripts_of(call).any(always_renews))
             && call.arguments.iter().all(|it| it.0 != Some("nx"))
             && site.function == refusal.function
             && site.line < refusal.line
             && !call.guards.iter().any(|it| self.has(*it, taint::STORED))
+    }
+
+    /// Tells whether a call sets the expiry of a key that all orders share, also if it has one.
+    fn renews_for_all(&self, call: &Call) -> bool {
+        let renews = call.expires && call.arguments.iter().all(|it| it.0 != Some("nx"))
+            || self
+                .scripts_of(call)
+                .any(|it| mentions("expire", it) && mentions("sadd hset push", it));
+        let named = call.arguments.iter().find(|it| it.0.is_some_and(|it| is_in("name keys", it)));
+        let key = named.or(call.arguments.get(if call.name.starts_with("eval") { 2 } else { 0 }));
+        renews && key.is_none_or(|it| !self.has(it.1, taint::ORDER))
+    }
+
+    fn scripts_of(&self, call: &Call) -> impl Iterator<Item = &str> {
+        self.graph.subjects.get(&call.node).into_iter().flat_map(|it| it.scripts())
     }
 }

@@ -36,11 +36,16 @@ impl Subject<'_> {
         may_be_same(&self.key, &other.key)
     }
 
+    /// Lists the Lua scripts among the texts.
+    pub(super) fn scripts(&self) -> impl Iterator<Item = &str> {
+        self.key.iter().copied().filter(|it| it.contains("redis.call"))
+    }
+
     /// Tells whether these are the texts of a Lua script that only calls Redis and tests for equality.
     pub(super) fn is_plain_script(&self) -> bool {
         let is_plain =
             |it: char| it.is_alphanumeric() || it.is_whitespace() || "_.,()[]\"'=~:;".contains(it);
-        let mut scripts = self.key.iter().filter(|it| it.contains("redis.call")).peekable();
+        let mut scripts = self.scripts().peekable();
         scripts.peek().is_some()
             && scripts.all(|it| {
                 it.chars().all(is_plain) && !mentions("math. string. bit. time ttl ..", it)
@@ -54,15 +59,14 @@ impl Subject<'_> {
             rest.trim_start_matches(['(', ' ']).starts_with(['"', '\''])
                 && (name == "del" || is_in(PLAIN_COMMANDS, &name))
         };
-        let keeps_markers = |script: &&str| {
+        let keeps_markers = |script: &str| {
             let mut words = script.split(|it: char| !it.is_alphanumeric());
             let mut texts = script.split(['"', '\'']).skip(1).step_by(2);
             script.split("redis.call").skip(1).all(is_plain_call)
                 && !words.any(|it| is_in("for while repeat function tonumber pcall", it))
                 && !texts.any(|it| it.contains(|it: char| it.is_ascii_digit()))
         };
-        self.is_plain_script()
-            && self.key.iter().filter(|it| it.contains("redis.call")).all(keeps_markers)
+        self.is_plain_script() && self.scripts().all(keeps_markers)
     }
 
     /// Tells whether two names may be the same for different orders, as `paid2{order}` and `paid{order}` are.

@@ -230,3 +230,6 @@ pub(super) const NETWORK_ERRORS: &str = "TimeoutError ConnectionError Connection
 
 /// Attributes of any object that read a clock.
 pub(super) const CLOCKS: &str = "now utcnow today time elapsed";
+
+/// Functions whose result depends on the time zone of the host.
+pub(super) const BY_TIME_ZONE: &str = "timestamp fromtimestamp astimezone mktime tzname utcoffset";

@@ -66,18 +66,6 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         ),
         program.versions().into_iter().collect(),
     );
-    note(
-        Text::new(
-            "The run that comes with this answer has no bearing on the verdict: it shows the order waiting while {} stays down.",
-            "随附的运行与结论无关：它展示的是 {} 一直没有恢复时，订单只能等待。",
-        ),
-        survey
-            .blocking()
-            .filter(|_| survey.breaches().next().is_none() && survey.first_gap().is_none())
-            .map(|(node, _)| survey.from.world().names()[node.index()].clone())
-            .into_iter()
-            .collect(),
-    );
     if survey.answer().is_none_or(|answer| answer.outcome != Outcome::Holds) {
         let later = Text::new(
             "Resets, errors 5xx and a second order are tried in full only once every law holds.",

@@ -6,8 +6,8 @@ use ruff_text_size::Ranged;
 use super::super::graph::{Call, Id, Kind};
 use super::super::taint;
 use super::super::vocabulary::{
-    COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, is_shared_setting, mentions,
-    place_of_time,
+    BY_TIME_ZONE, COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, is_shared_setting,
+    mentions, place_of_time,
 };
 use super::expressions::{field_kind, number_of, text_of};
 use super::{Reader, names};
@@ -105,6 +105,7 @@ impl<'p> Reader<'_, 'p> {
         let source = match name {
             "Random" if arguments.is_empty() => taint::LOCAL,
             "hex" if it.func.is_name_expr() => taint::HEX,
+            _ if is_in(BY_TIME_ZONE, name) => taint::LOCAL,
             _ if is_in(COUNTERS, name) => taint::COUNT,
             _ if is_in(DIGESTS, name) => taint::DIGEST,
             _ => 0,
