@@ -218,6 +218,8 @@ impl Survey {
             let Part { purpose, question, .. } = &finding.part;
             program.end_search(*purpose == Purpose::Asked || worlds::has_faults(question));
             self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
+            let second_bank = finding.found().and_then(|_| self.coverage.as_ref()?.second_bank());
+            finding.doubt = finding.doubt.or(second_bank);
         }
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);

@@ -21,6 +21,10 @@ pub(crate) struct Coverage {
     pub uses_clock: bool,
     /// A line at which it has sent several charges at once.
     pub(super) charges_at_once: Option<u32>,
+    /// Whether it has charged through the module `bank`.
+    pub(super) charges_by_module: bool,
+    /// A line that has charged at a host whose name does not say that it is the bank.
+    pub(super) charges_elsewhere: Option<u32>,
     /// The statements that have run since [`Coverage::end_search`].
     ran_lately: BTreeSet<u32>,
     /// The statements that have run in a search with faults.
@@ -76,11 +80,14 @@ impl Coverage {
         }
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
-        let charges = next
-            .place
-            .starts
-            .iter()
-            .filter(|it| matches!(&it.1, Start::Bank(it) if it.charge.is_some()));
+        let charges = next.place.starts.iter().filter_map(|(_, start)| match start {
+            Start::Bank(request) if request.charge.is_some() => Some(request),
+            _ => None,
+        });
+        self.charges_by_module |= charges.clone().any(|it| it.api == Api::Module);
+        if charges.clone().any(|it| it.api == Api::Http && !it.host.contains("bank")) {
+            self.charges_elsewhere.get_or_insert(next.place.line);
+        }
         if charges.count() > 1 {
             self.charges_at_once = self.charges_at_once.max(Some(next.place.line));
         }

@@ -32,6 +32,12 @@ const LOST_SCRIPT: Text = Text::new(
     "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
 );
 
+const SECOND_BANK: Text = Text::new(
+    "this request looks like a charge, but the program also charges through the module bank. Put “bank” into the host of a \
+     charge, or end the address of a notice with a word such as /events",
+    "这个请求看起来是扣款，但程序还通过 bank 模块扣款。如果是扣款，请在主机名里带上 bank；如果只是通知，请让地址以 /events 这类词结尾",
+);
+
 /// Makes a text with the name of a suspect's cause in its middle.
 macro_rules! by_cause {
     ($suspect:expr, $en:literal, $en_end:literal, $zh:literal, $zh_end:literal) => {{
@@ -160,6 +166,12 @@ impl Program {
 }
 
 impl Coverage {
+    /// Finds a request that the bank may have taken for a charge by mistake. No verdict stands then.
+    pub(crate) fn second_bank(&self) -> Option<Doubt> {
+        let line = self.charges_elsewhere.filter(|_| self.charges_by_module)?;
+        Some(Doubt { line, why: SECOND_BANK })
+    }
+
     /// Finds the most serious doubt.
     pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
         let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
@@ -189,6 +201,7 @@ impl Coverage {
         });
         (suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY })))
             .or(self.changes_terms.map(|line| Doubt { line, why: OTHER_TERMS }))
+            .or(self.second_bank())
             .or(program.trusts_script_cache().map(|line| Doubt { line, why: LOST_SCRIPT }))
     }
 }

@@ -50,7 +50,8 @@ impl Judge<'_, '_> {
 
     fn question(&mut self, call: &Call) {
         let graph = self.graph;
-        let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
+        let written = call.arguments.iter().filter(|it| it.0 != Some("index"));
+        let given: Vec<Id> = written.map(|it| it.1).collect();
         // The bank reads any number in a name as the order's.
         let is_name = |it: Id| {
             graph.nodes[it].kind == Kind::Beside && graph.subjects.contains_key(&call.node)
@@ -58,8 +59,9 @@ impl Judge<'_, '_> {
         let beside: Vec<Id> = graph.slice(&given).into_iter().filter(|it| is_name(*it)).collect();
         let (all, telling) = (graph.slice(&beside), graph.follow(&given, |_, to| !is_name(to)));
         let cuts = |it: &Id| graph.cuts_order(*it) && (telling.contains(it) || !all.contains(it));
-        if graph.reach(&given, false, true).iter().any(cuts) || self.is_given(call, taint::HEX) {
-            self.report(Reason::CutsOrder, call.node);
+        let cut = graph.reach(&given, false, true).into_iter().find(cuts);
+        if let Some(cut) = cut.or(self.is_given(call, taint::HEX).then_some(call.node)) {
+            self.report(Reason::CutsOrder, cut);
         }
         // Without a key, a question that is left out costs a second charge.
         if !self.has_key {

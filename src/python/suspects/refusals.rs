@@ -65,6 +65,8 @@ impl Judge<'_, '_> {
             |script: &str| mentions("expire", script.split("then").next().unwrap_or_default());
         (is_in("expire pexpire", call.name) || self.scripts_of(call).any(always_renews))
             && call.arguments.iter().all(|it| it.0 != Some("nx"))
+            // With the time in its name, it is soon another key.
+            && !call.arguments.first().is_some_and(|it| self.has(it.1, taint::CLOCK))
             && site.function == refusal.function
             && site.line < refusal.line
             && !call.guards.iter().any(|it| self.has(*it, taint::STORED))

@@ -111,7 +111,7 @@ fn only_listed_operations_keep_the_order_whole() {
             "bank.charge(order, key=f'{order % 64}:{order}')\nbank.charge(order, key=f'{order}:{order}')",
         ),
         (CutsOrder, 2, "POSTS\nreturn requests.get(f'u/{order % 9973}').json()['paid']"),
-        (CutsOrder, 2, "a, *_ = str(order)\nif not r.get(a):\n PAYS"),
+        (CutsOrder, 1, "a, *_ = str(order)\nif not r.get(a):\n PAYS"),
         (CutsOrder, 1, "if bank.is_paid(order % 9973):\n return True\nPAYS"),
         (Sampled, 1, "if f'{order},' in r.get('all'):\n return True\nPAYS"),
     ]);
@@ -361,6 +361,7 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
         "def send():\n try:\n  PAYS\n except (OSError, bank.Unavailable):\n  return False, 'a'\n return True, 'b'\nok, _ = send()\nreturn ok",
         "name = f'{order % int(os.getenv(\"N\"))}:{order}'\nif not r.exists(name):\n PAYS\n r.set(name, 1)",
         "for step in (lambda: 1, lambda: PAYS):\n step()",
+        "if not requests.get(f'u/{order}').json()['paid']:\n POSTS.raise_for_status()",
         "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
     ] {
         assert_eq!(doubts(body), [], "{body}");
