@@ -263,6 +263,8 @@ impl Job for Search {
             sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
             buttons.insert(0, why_button(lang, law, place.run));
+        } else if let Some(line) = say::doubted_line(lang, &self.survey) {
+            sheet = sheet.saying(Tone::Plain, line);
         } else if !self.survey.cannot_tell() {
             buttons.push(random::button(lang));
         }

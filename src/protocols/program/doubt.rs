@@ -16,6 +16,17 @@ pub(crate) struct Doubt {
 /// Two keys that differ in fewer letters, and do not name their orders, are the same for some other two orders.
 const ENOUGH_LETTERS: usize = 12;
 
+const MISTAKES: [&str; 8] = [
+    "AttributeError",
+    "IndexError",
+    "KeyError",
+    "NameError",
+    "TypeError",
+    "UnboundLocalError",
+    "ValueError",
+    "ZeroDivisionError",
+];
+
 const SHORT_KEY: Text = Text::new(
     "two orders may get the same key or marker. Put the order’s whole number into it, or at least 16 digits of its hash",
     "两个订单可能得到相同的幂等键或标记。请带上完整的订单号，或至少 16 位哈希",
@@ -70,6 +81,11 @@ fn words(suspect: Suspect) -> Text {
         Reason::Refuses => Text::new(
             "this never ran, and a marker, a counter, the date or the order’s number may lead here with every try. Let a later try succeed",
             "这一行从未执行，而标记、计数器、日期或订单号可能让每次重试都走到这里。请让之后的重试能够成功",
+        ),
+        Reason::Rare => Text::new(
+            "this runs only for some orders, dates or counts, and the search has not seen it succeed. If it raises, such orders \
+             are never paid. Make it run, or move it out of pay",
+            "这一行只在某些订单、日期或计数下执行，而搜索没有见到它成功执行。如果它抛出异常，这些订单就永远付不了款。请让它能执行到，或者把它移出 pay",
         ),
         Reason::Renews => Text::new(
             "other orders, or tries that are turned down, also renew this expiry, so a claim may never end while they come. \
@@ -172,6 +188,11 @@ impl Coverage {
         Some(Doubt { line, why: SECOND_BANK })
     }
 
+    /// Tells whether a line has raised an exception that no server is to blame for.
+    fn has_mistake_in(&self, line: u32) -> bool {
+        MISTAKES.iter().any(|class| self.raised.get(*class).is_some_and(|it| it.contains(&line)))
+    }
+
     /// Finds the most serious doubt.
     pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
         let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
@@ -186,6 +207,10 @@ impl Coverage {
                 }
                 Reason::Succeeds | Reason::Refuses => {
                     self.lines.contains(&line) && !self.ran.contains(&line)
+                }
+                Reason::Rare => {
+                    self.lines.contains(&line) && !self.ran.contains(&line)
+                        || self.has_mistake_in(line)
                 }
                 Reason::HidesKey => !self.keys.is_empty(),
                 Reason::KeyExpires => self.changes_key,

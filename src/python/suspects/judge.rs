@@ -34,6 +34,7 @@ pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
     let guards = judge.charges(&calls);
     judge.threads(&[&sent[..], &guards].concat(), &keys);
     judge.waits();
+    judge.rare_branches();
     judge.successes(&calls, &entries);
     graph.loaders.iter().for_each(|it| judge.report(Reason::Unseen, *it));
     if let (true, Some(pay)) = (calls.is_empty(), entries.first()) {

@@ -5,7 +5,7 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`] and [`refusals`] that may put them off, and at the [`branches`] and
+//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`] and
 //! [`markers`] for which `pay` may report [`success`].
 
 mod branches;
@@ -15,6 +15,7 @@ mod judge;
 mod library;
 mod link;
 mod markers;
+mod rare;
 mod read;
 mod refusals;
 mod store;
@@ -45,6 +46,8 @@ pub(crate) enum Reason {
     Swallows,
     /// The statement turns an order down or puts it off, because of a marker, a counter, the date or its number. It must have run.
     Refuses,
+    /// The statement runs only for some orders, dates or counts. It must have run, and without a mistake.
+    Rare,
     /// The line renews the expiry of a key for which a try is turned down: in that try, or for another order.
     Renews,
     /// A condition depends on something of which the search tries only some values.
@@ -81,12 +84,13 @@ pub(crate) enum Reason {
     TooLarge,
 }
 
-const REASONS: [Reason; 22] = [
+const REASONS: [Reason; 23] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
     Reason::Swallows,
     Reason::Refuses,
+    Reason::Rare,
     Reason::Renews,
     Reason::Sampled,
     Reason::KeyVaries,

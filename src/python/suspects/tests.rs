@@ -22,7 +22,8 @@ fn assert_found(cases: &[(Reason, u32, &str)]) {
 
 /// Lists the suspects that no search can clear.
 fn doubts(body: &str) -> Vec<(Reason, u32)> {
-    let stays = |it: &(Reason, u32)| !matches!(it.0, Charges | FeedsCharge | Succeeds | Refuses);
+    let stays =
+        |it: &(Reason, u32)| !matches!(it.0, Charges | FeedsCharge | Succeeds | Refuses | Rare);
     suspects(body).into_iter().filter(stays).collect()
 }
 
@@ -52,6 +53,12 @@ fn a_line_that_charges_succeeds_or_refuses_must_run() {
             CutsOrder,
             4,
             "if r.sismember('a', order):\n return False\nPAYS\nr.sadd('a', *str(order))",
+        ),
+        (Rare, 2, "if order > 99999:\n print('large ' + order)\nPAYS"),
+        (
+            Rare,
+            2,
+            "def flush():\n print(','.join(kept))\nkept.append(order)\nif len(kept) > 99:\n flush()\nPAYS",
         ),
         (Refuses, 2, "if r.incr('n') > 50:\n return False\nPAYS"),
         (Refuses, 2, "if time.gmtime().tm_wday > 4:\n return False\nPAYS"),

@@ -233,3 +233,6 @@ pub(super) const CLOCKS: &str = "now utcnow today time elapsed";
 
 /// Functions whose result depends on the time zone of the host.
 pub(super) const BY_TIME_ZONE: &str = "timestamp fromtimestamp astimezone mktime tzname utcoffset";
+
+/// Functions and methods that take any plain values without an exception.
+pub(super) const NEVER_FAIL: &str = "print debug info warn warning error exception critical clear";

@@ -5,7 +5,7 @@ mod program;
 mod rows;
 
 pub(crate) use notes::{known_mistakes, notes};
-pub(crate) use program::remedy;
+pub(crate) use program::{doubted_line, remedy};
 pub(crate) use rows::{Row, Standing, rows};
 
 use super::diagnosis::cannot_tell;

@@ -51,6 +51,14 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
     notes
 }
 
+/// Quotes the line that a gap or a doubt is about.
+pub(crate) fn doubted_line(lang: Lang, survey: &Survey) -> Option<String> {
+    let line = survey.gap().map(|it| it.1.line).or(survey.doubt.map(|it| it.line))?;
+    let text = survey.from.setup().settings.program()?.line(line);
+    let words = Text::new("Line {}: {}", "第 {} 行：{}").say(lang);
+    (!text.is_empty()).then(|| fill(words, &[&line.to_string(), text]))
+}
+
 /// Names the engine and, if no law breaks, the other worlds, the lines that never ran and the exceptions.
 pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     let setup = survey.from.setup();
@@ -101,8 +109,8 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
     }
     note(
         Text::new(
-            "Lines that read a part of the key from the environment: {}. It must be the same in every worker, also during a deployment.",
-            "从环境变量读取幂等键一部分的行：{}。它在每个 worker 上都必须相同，发布期间也一样。",
+            "The key has a setting from line {}. It must be the same in every worker, also during a deployment.",
+            "幂等键用到了第 {} 行读取的配置。它在每个 worker 上都必须相同，发布期间也一样。",
         ),
         program.shared_settings().iter().map(u32::to_string).collect(),
     );
