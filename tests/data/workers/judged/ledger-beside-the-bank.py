@@ -1,5 +1,6 @@
 # Exit 2: the shop's own ledger is no bank, but its address looks like that of a charge.
-import bank, requests
+import bank
+import requests
 def pay(order):
     bank.charge(order, key=f"order-{order}")
     try:

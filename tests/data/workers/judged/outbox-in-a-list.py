@@ -1,5 +1,6 @@
 # Exit 0: an outbox set drained by whoever comes; stable keys, and the answer is the bank's own
-import bank, redis
+import bank
+import redis
 r = redis.Redis(host="redis.example", socket_timeout=2, decode_responses=True)
 
 def pay(order):
