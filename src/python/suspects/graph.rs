@@ -36,7 +36,7 @@ pub(super) enum Kind {
     Aspect,
     /// A new value that is another for other inputs: a text made of them, or their hash.
     Computed,
-    /// A field of a text that also has the order's whole number, between signs.
+    /// A field of an f-string in which the order's whole number stands apart: `shard` in `f"{shard}:{order}"`.
     Beside,
     /// The result of any other operation. It may be the same for many inputs.
     Narrowed,
@@ -84,7 +84,7 @@ pub(super) enum Mark {
     Bank,
     /// An object of the user's class without a base, which has no methods but the user's. The node has all its fields.
     Instance(Id),
-    /// What the result of the user's function has from the function itself, such as from its decorators.
+    /// The node that links the result of a call to the user's function, and so to its decorators.
     Callee,
     /// An object of the user's class that prints as its address in memory.
     Object,
@@ -220,7 +220,7 @@ pub(super) struct Graph<'p> {
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
-    /// The items that are read by an index or a variable, each with that.
+    /// The items that are read by a number or a variable, each with its index.
     pub items: Vec<(Id, Id)>,
     /// The tuples that are written out, with their items.
     pub tuples: BTreeMap<Id, &'p [Expr]>,
