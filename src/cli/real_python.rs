@@ -13,7 +13,7 @@ use crate::engine::why::why;
 use crate::ledger::Verdict;
 use crate::protocols::program::recording::Recording;
 use crate::protocols::program::{Lines, Program, RealPython, use_real_python};
-use crate::python::suspects::{self, Suspect};
+use crate::python::suspects::{self, Analysis};
 use crate::python::{Call, Data, Paused, Reply};
 
 #[derive(Args)]
@@ -31,7 +31,7 @@ struct Recorded {
     /// Pythons whose sets have other orders. They must make the same first calls.
     witnesses: Vec<CPython>,
     calls: AtomicUsize,
-    suspects: Vec<Suspect>,
+    analysis: Analysis,
     /// While a run is being recorded.
     recording: Mutex<Option<Recording>>,
 }
@@ -97,8 +97,8 @@ impl RealPython for Recorded {
         self.python.versions()
     }
 
-    fn suspects(&self) -> Vec<Suspect> {
-        self.suspects.clone()
+    fn analysis(&self) -> Analysis {
+        self.analysis.clone()
     }
 }
 
@@ -122,11 +122,11 @@ impl PythonOption {
             .filter(|_| may_make_sets(source))
             .map(start)
             .collect::<Result<_, _>>()?;
-        let suspects = suspects::find(source, &|name| own_module(Path::new(file), name));
+        let analysis = suspects::find(source, &|name| own_module(Path::new(file), name));
         let recorded = Recorded {
             python,
             witnesses,
-            suspects,
+            analysis,
             calls: AtomicUsize::new(0),
             recording: Mutex::default(),
         };

@@ -10,6 +10,7 @@ use super::timeline::Timeline;
 use crate::catalog::{self, Setup};
 use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
+use crate::protocols::program::settings::UNPAID;
 use crate::protocols::program::{Language, NOT_PAID, Program};
 use crate::protocols::wallet::{self, ENGINE};
 
@@ -18,6 +19,17 @@ const UNDISTURBED: &str = "run lock/python\n\nat 0s submit order 42\n\nplay unti
 /// The script of a program that comes alone.
 pub fn script_of(program: &str) -> String {
     format!("{UNDISTURBED}\nprogram\n{program}")
+}
+
+/// Writes the script of a program that comes alone and fails, if it works with a bank that finds an unpaid payment.
+/// Banks differ in that, and a program is written for one of them.
+pub(crate) fn script_for_other_bank(setup: &Setup) -> Option<String> {
+    let program = setup.settings.program_in(Language::Python)?;
+    let mut other = setup.clone();
+    other.settings.set(UNPAID.name, "200").ok()?;
+    let fits = fails_undisturbed(setup).is_some() && fails_undisturbed(&other).is_none();
+    let setting = format!("\nset {} 200\n", UNPAID.name);
+    fits.then(|| script_of(program.text()).replacen('\n', &setting, 1))
 }
 
 /// Writes the script of SQL that comes alone: its calls begin together, in the first engine that reads it.
@@ -73,10 +85,7 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
         return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
     }
     let broken = judge(&run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
-    let charged = (1..=run.len()).find(|step| {
-        run.record(*step)
-            .is_some_and(|record| record.events.iter().any(|event| event.verb.name == "charges"))
-    });
+    let charged = first_step_that(&run, "charges");
     let first = |step| {
         let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(&run, step));
         exception(&run, step).or(denied)
@@ -85,6 +94,20 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     // To charge twice without a fault is a verdict, which the search gives.
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
     (!is_verdict).then_some(Failure { law: broken.law, raised })
+}
+
+/// Tells whether a program raises an exception without faults, and never calls the bank.
+pub(crate) fn raises_before_the_bank(setup: &Setup) -> bool {
+    undisturbed(setup).is_some_and(|run| {
+        let has = |verb| first_step_that(&run, verb).is_some();
+        has("raises") && !has("calls-bank") && gap(&run).is_none()
+    })
+}
+
+fn first_step_that(run: &Timeline, verb: &str) -> Option<usize> {
+    (1..=run.len()).find(|step| {
+        run.record(*step).is_some_and(|it| it.events.iter().any(|event| event.verb.name == verb))
+    })
 }
 
 /// Returns the line from which a worker went on in a step.

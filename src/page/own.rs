@@ -6,7 +6,9 @@ use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 pub use crate::engine::program::line_of;
-use crate::engine::program::{self, Failure, Raised, fails_undisturbed, script_of, script_of_sql};
+use crate::engine::program::{
+    self, Failure, Raised, fails_undisturbed, script_for_other_bank, script_of, script_of_sql,
+};
 use crate::ledger::Law;
 use crate::protocols::wallet;
 use crate::words::diagnosis::cannot_tell;
@@ -20,8 +22,10 @@ const FAILS: Text = Text::new(
 
 /// The run of a program without faults, if it pays the order. One that never pays would pass every search.
 pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
-    let (run, _) =
-        scripts::open(lang, &script_of(program)).map_err(|mut all| all.swap_remove(0))?;
+    let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
+    let (run, _) = open(&script_of(program))?;
+    let other = script_for_other_bank(run.look().setup());
+    let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
     let failure = fails_undisturbed(run.look().setup());
     match failure {
         None => Ok(run),

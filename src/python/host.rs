@@ -42,6 +42,10 @@ impl<'p> Interpreter<'p> {
     fn work(&mut self) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
+        if let Value::List(_) = order {
+            self.builtins.variables.set("_environment", order);
+            order = self.host(NEXT_ORDER, &[])?;
+        }
         let program = self.program;
         let body = match &program.body {
             Ok(body) => body,

@@ -35,6 +35,9 @@ pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option
     EXAGGERATIONS.into_iter().filter(|it| !is_chosen(it.0)).find_map(|(name, value, why)| {
         let mut plain = script.clone();
         plain.setup.settings.set(name, value).ok()?;
+        if plain.setup == script.setup {
+            return None;
+        }
         let played = plain.play();
         let holds = judge(&played.timeline).iter().all(|it| it.verdict == Verdict::Holds);
         (holds && played.error.is_none()).then_some(Doubt { line: 0, why })

@@ -117,6 +117,9 @@ pub(crate) struct Survey {
     /// The reason why the searches of a program prove too little.
     pub(crate) doubt: Option<Doubt>,
     current: Option<(Part, Exploration)>,
+    /// The starts of a program in its other environments, once their searches are planned.
+    environments: Option<Vec<Rc<Timeline>>>,
+    has_worlds: bool,
     chosen: Chosen,
     is_stopped: bool,
 }
@@ -152,6 +155,8 @@ impl Survey {
             doubt: None,
             planned,
             current: None,
+            environments: None,
+            has_worlds: false,
             chosen: chosen.clone(),
             is_stopped: false,
         };
@@ -200,7 +205,10 @@ impl Survey {
         let mut finding = Finding { part, answer, cut_off, run: None, gap: None, doubt: None };
         let from = Rc::clone(&finding.part.from);
         if let Some(program) = program_of(&from) {
-            let script = finding.found().and_then(|it| it.small_script(&from, it.laws[0], "").ok());
+            // No script says what the environment is.
+            let by_environment = finding.found().and_then(|_| program.doubt_environment());
+            let found = finding.found().filter(|_| by_environment.is_none());
+            let script = found.and_then(|it| it.small_script(&from, it.laws[0], "").ok());
             finding.run = script.as_ref().map(|script| script.play().timeline);
             finding.gap = finding.run.as_ref().and_then(gap);
             let stays_open =
@@ -218,8 +226,7 @@ impl Survey {
             let Part { purpose, question, .. } = &finding.part;
             program.end_search(*purpose == Purpose::Asked || worlds::has_faults(question));
             self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
-            let second_bank = finding.found().and_then(|_| self.coverage.as_ref()?.second_bank());
-            finding.doubt = finding.doubt.or(second_bank);
+            finding.doubt = by_environment.or(finding.doubt);
         }
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
@@ -237,24 +244,37 @@ impl Survey {
         if let Some(doubt) = self.findings.iter().find_map(|it| it.doubt) {
             return self.breaches().next().is_none().then_some(doubt);
         }
+        let faults = match self.question.bounds.way {
+            Way::Timed { faults } => faults,
+            _ => self.question.bounds.faults.total(),
+        };
         let holds = self.planned.is_empty() && self.answer()?.outcome == Outcome::Holds;
-        self.coverage.as_ref().filter(|_| holds)?.doubt(program_of(&self.from)?)
+        self.coverage.as_ref().filter(|_| holds)?.doubt(program_of(&self.from)?, faults)
     }
 
-    /// Plans the other worlds once, when a program has survived every question that was asked.
+    /// Plans the other environments of a program that has survived every question that was asked, and then the other worlds.
     fn plan_other_worlds(&mut self) {
-        let survives =
-            |it: &Finding| it.part.purpose == Purpose::Asked && it.answer.outcome == Outcome::Holds;
-        let is_next = self.planned.iter().all(|it| it.purpose != Purpose::Asked)
-            && self.findings.iter().all(survives);
+        let is_next = !self.has_worlds
+            && self.planned.iter().all(|it| !matches!(it.purpose, Purpose::Asked | Purpose::World))
+            && self.findings.iter().all(|it| it.answer.outcome == Outcome::Holds);
         let is_timed = matches!(self.question.bounds.way, Way::Timed { .. });
         let Some(met) = self.coverage.as_ref().filter(|_| is_next && is_timed) else { return };
-        let asked: Vec<Question> =
-            self.findings.iter().map(|it| it.part.question.clone()).collect();
-        for (from, question) in
-            worlds::others(&self.from, &asked, met, &self.chosen).into_iter().rev()
-        {
-            let from = from.into();
+        let asked = self.findings.iter().filter(|it| it.part.purpose == Purpose::Asked);
+        let asked: Vec<Question> = asked.map(|it| it.part.question.clone()).collect();
+        let mut searches = Vec::new();
+        let environments = self.environments.get_or_insert_with(|| {
+            let all: Vec<_> = worlds::environments(&self.from).into_iter().map(Rc::new).collect();
+            for from in &all {
+                searches.extend(asked.iter().map(|it| (Rc::clone(from), it.clone())));
+            }
+            all
+        });
+        self.has_worlds = searches.is_empty();
+        for from in [&self.from].into_iter().chain(&*environments).filter(|_| self.has_worlds) {
+            let others = worlds::others(from, &asked, met, &self.chosen);
+            searches.extend(others.into_iter().map(|(from, question)| (from.into(), question)));
+        }
+        for (from, question) in searches.into_iter().rev() {
             self.planned.push_front(Part { purpose: Purpose::World, question, from });
         }
         // The starts of some worlds were played just now.

@@ -1,13 +1,14 @@
 //! The other worlds in which a Python program is searched, once it has survived the usual one.
 //!
 //! The kernel only loses and delays messages. The program's view of that is a setting, and so are its luck, its clocks, its
-//! orders and the bank's moods. Each is tried alone, and only if the program could notice it.
+//! orders and the bank's moods. Each is tried alone, in each environment that makes a difference, and only if the program could notice it.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use super::{Bounds, Chosen, Fault, Faults, Question, Way, after_script, at_the_start};
 use crate::catalog::Setup;
+use crate::engine::program::raises_before_the_bank;
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
 use crate::ledger::Law;
@@ -17,6 +18,7 @@ use crate::protocols::program::Coverage;
 use crate::protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
+use crate::python::suspects::ANY_OTHER;
 
 /// The time for faults in the worlds that have too many states for more.
 const FIRST_TRY: Span = Span::s(3);
@@ -62,6 +64,19 @@ pub(super) fn others(
     worlds.outages();
     worlds.refusals();
     worlds.all
+}
+
+/// Lists the starts of a program in its other environments. One in which it refuses a made-up value at once is left out.
+pub(super) fn environments(from: &Timeline) -> Vec<Timeline> {
+    let program = from.setup().settings.program().into_iter();
+    let starts = program.flat_map(|it| it.in_other_environments()).filter_map(|program| {
+        let is_made_up = program.environment().iter().any(|it| it.1 == ANY_OTHER);
+        let mut setup = from.setup().clone();
+        setup.settings.bring(program);
+        let is_refused = is_made_up && raises_before_the_bank(&setup);
+        (!is_refused).then(|| at_the_start(&setup, Way::Timed { faults: 0 }))
+    });
+    starts.collect()
 }
 
 /// Tells whether a search can lose a reply and looks for a second charge, which is what shows a charge with a wrong key.

@@ -2,7 +2,8 @@
 //! `cli/cpython/`.
 //!
 //! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
-//! something on a `Channel`, and their reply is the first `Event` on any channel.
+//! something on a `Channel`, and their reply is the first `Event` on any channel. If a program has an environment, that is the
+//! reply to its first `order`: a list of names and values.
 
 use super::http;
 pub use super::walk::{Call, exception, from_redis, nothing, text};

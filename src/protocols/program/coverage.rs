@@ -21,10 +21,6 @@ pub(crate) struct Coverage {
     pub uses_clock: bool,
     /// A line at which it has sent several charges at once.
     pub(super) charges_at_once: Option<u32>,
-    /// Whether it has charged through the module `bank`.
-    pub(super) charges_by_module: bool,
-    /// A line that has charged at a host whose name does not say that it is the bank.
-    pub(super) charges_elsewhere: Option<u32>,
     /// The statements that have run since [`Coverage::end_search`].
     ran_lately: BTreeSet<u32>,
     /// The statements that have run in a search with faults.
@@ -33,6 +29,8 @@ pub(crate) struct Coverage {
     pub(super) keys: Vec<(u32, u32, String)>,
     /// Whether an order was charged with another key, in this run or in another.
     pub(super) changes_key: bool,
+    /// Whether a charge had no key.
+    pub(super) omits_key: bool,
     /// The terms of each charge, by a hash of its order and key.
     terms: LiteMap<u64, u64>,
     /// A line that has sent an order's key with other terms than before, in this run or in another.
@@ -84,10 +82,7 @@ impl Coverage {
             Start::Bank(request) if request.charge.is_some() => Some(request),
             _ => None,
         });
-        self.charges_by_module |= charges.clone().any(|it| it.api == Api::Module);
-        if charges.clone().any(|it| it.api == Api::Http && !it.host.contains("bank")) {
-            self.charges_elsewhere.get_or_insert(next.place.line);
-        }
+        self.omits_key |= charges.clone().flat_map(|it| &it.charge).any(|it| it.key.is_none());
         if charges.count() > 1 {
             self.charges_at_once = self.charges_at_once.max(Some(next.place.line));
         }

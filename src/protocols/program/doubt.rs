@@ -2,7 +2,7 @@
 
 use super::settings::FAR_ORDERS;
 use super::{Coverage, Program};
-use crate::python::suspects::{Cause, Reason, Suspect};
+use crate::python::suspects::{Cause, Environment, Reason, Suspect};
 use crate::text::Text;
 
 /// A line of which a search proves too little.
@@ -43,10 +43,16 @@ const LOST_SCRIPT: Text = Text::new(
     "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
 );
 
-const SECOND_BANK: Text = Text::new(
-    "this request looks like a charge, but the program also charges through the module bank. Put “bank” into the host of a \
-     charge, or end the address of a notice with a word such as /events",
-    "这个请求看起来是扣款，但程序还通过 bank 模块扣款。如果是扣款，请在主机名里带上 bank；如果只是通知，请让地址以 /events 这类词结尾",
+const OTHER_ENVIRONMENT: Text = Text::new(
+    "the search finds nothing with the default of this setting, but with another value a law breaks or a line is not \
+     simulated. Make that value the default to see the run, or remove it",
+    "这项配置取默认值时，搜索没有发现问题；但取另一个值时，有不变量被违反，或有代码无法模拟。请把那个值设为默认值以查看过程，或者删掉它",
+);
+
+const MIXED_ENVIRONMENTS: Text = Text::new(
+    "workers with different values of this setting, as during a deployment, may both charge an order. Send the same \
+     idempotency key with every value",
+    "这项配置取值不同的 worker（例如发布期间）可能各扣一次款。请在每种取值下都发送同一个幂等键",
 );
 
 /// Makes a text with the name of a suspect's cause in its middle.
@@ -127,7 +133,7 @@ fn words(suspect: Suspect) -> Text {
              might never be paid. Let nothing here depend on the order’s number, the date or earlier orders",
             "对某些订单或日期，或者处理了很多订单之后，这一行可能抛出异常或造成阻塞，而搜索只尝试了少数情况；这样的订单可能永远付不了款。请不要让这里依赖订单号、日期或之前的订单",
         ),
-        Reason::CounterRestarts => Text::new(
+        Reason::CounterRestarts | Reason::LoneCounterRestarts => Text::new(
             "after a crash of Redis this counter may begin again, and the bank then refuses its tokens for long. Count per \
              order, or use an idempotency key",
             "Redis 崩溃后这个计数器可能从头开始，之后银行会长时间拒绝它发出的令牌。请按订单分别计数，或改用幂等键",
@@ -168,8 +174,22 @@ fn words(suspect: Suspect) -> Text {
 impl Program {
     /// Lists the lines that read a setting for the idempotency key, which all workers are taken to share.
     pub(crate) fn shared_settings(&self) -> Vec<u32> {
-        let all = self.suspects().into_iter().filter(|it| it.reason() == Reason::SharesSetting);
-        all.map(Suspect::line).collect()
+        let all = self.analysis().suspects.iter().filter(|it| it.reason() == Reason::SharesSetting);
+        all.map(|it| it.line()).collect()
+    }
+
+    /// Doubts a program because a search in its environment has found a breach or a gap. Nobody knows whether anybody uses
+    /// that environment.
+    pub(crate) fn doubt_environment(&self) -> Option<Doubt> {
+        Some(Doubt { line: self.line_of_setting(self.environment())?, why: OTHER_ENVIRONMENT })
+    }
+
+    /// Finds the first line that names a variable of an environment.
+    fn line_of_setting(&self, environment: &Environment) -> Option<u32> {
+        let quoted =
+            ['"', '\''].map(|it| format!("{it}{}{it}", environment.first().map_or("", |it| &it.0)));
+        let line = self.source().lines().position(|line| quoted.iter().any(|it| line.contains(it)));
+        (!environment.is_empty()).then(|| line.map_or(0, |it| it as u32 + 1))
     }
 
     /// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
@@ -182,24 +202,18 @@ impl Program {
 }
 
 impl Coverage {
-    /// Finds a request that the bank may have taken for a charge by mistake. No verdict stands then.
-    pub(crate) fn second_bank(&self) -> Option<Doubt> {
-        let line = self.charges_elsewhere.filter(|_| self.charges_by_module)?;
-        Some(Doubt { line, why: SECOND_BANK })
-    }
-
     /// Tells whether a line has raised an exception that no server is to blame for.
     fn has_mistake_in(&self, line: u32) -> bool {
         MISTAKES.iter().any(|class| self.raised.get(*class).is_some_and(|it| it.contains(&line)))
     }
 
-    /// Finds the most serious doubt.
-    pub(crate) fn doubt(&self, program: &Program) -> Option<Doubt> {
+    /// Finds the most serious doubt about searches with so many faults at once.
+    pub(crate) fn doubt(&self, program: &Program, faults: u8) -> Option<Doubt> {
         let far = self.keys.iter().find(|it| FAR_ORDERS.contains(&it.0));
         let names_order = far.is_some_and(|(order, _, key)| {
             key.contains(&order.to_string()) || key.to_lowercase().contains(&format!("{order:x}"))
         });
-        let suspect = program.suspects().into_iter().find_map(|suspect| {
+        let suspect = program.analysis().suspects.iter().find_map(|&suspect| {
             let (reason, line) = (suspect.reason(), suspect.line());
             let counts = match reason {
                 Reason::Charges | Reason::FeedsCharge => {
@@ -214,6 +228,7 @@ impl Coverage {
                 }
                 Reason::HidesKey => !self.keys.is_empty(),
                 Reason::KeyExpires => self.changes_key,
+                Reason::LoneCounterRestarts => faults > 1,
                 Reason::SharesSetting => false,
                 Reason::StartsThread => self.charges_at_once.is_some(),
                 _ => true,
@@ -224,9 +239,13 @@ impl Coverage {
             let same = far.2.bytes().zip(first.2.bytes()).filter(|(a, b)| a == b).count();
             far.0 != first.0 && !names_order && far.2.len() - same < ENOUGH_LETTERS
         });
+        // All workers of a run have the same environment. One key is what makes a mixture safe.
+        let other =
+            program.analysis().environments.first().filter(|_| self.changes_key || self.omits_key);
+        let mixed = other.and_then(|it| program.line_of_setting(it));
         (suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY })))
+            .or(mixed.map(|line| Doubt { line, why: MIXED_ENVIRONMENTS }))
             .or(self.changes_terms.map(|line| Doubt { line, why: OTHER_TERMS }))
-            .or(self.second_bank())
             .or(program.trusts_script_cache().map(|line| Doubt { line, why: LOST_SCRIPT }))
     }
 }

@@ -19,7 +19,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-use crate::python::suspects::{self, Suspect};
+use crate::python::suspects::{self, Analysis, Environment};
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;
 pub use call::Call;
@@ -94,7 +94,7 @@ pub(crate) trait RealPython: Send + Sync {
     fn versions(&self) -> String;
 
     /// Analyses the program with the modules in its folder.
-    fn suspects(&self) -> Vec<Suspect>;
+    fn analysis(&self) -> Analysis;
 }
 
 /// The source that the command line was told to run in a real Python.
@@ -172,12 +172,16 @@ pub struct Program {
     places: Mutex<HashMap<u128, Arc<Place>>>,
     start: OnceLock<Arc<Place>>,
     recording: Option<Recording>,
-    coverage: Mutex<Coverage>,
+    /// Empty unless a search tries another one.
+    environment: Environment,
+    /// Of all environments together.
+    coverage: Arc<Mutex<Coverage>>,
+    analysis: OnceLock<Analysis>,
 }
 
 impl PartialEq for Program {
     fn eq(&self, other: &Program) -> bool {
-        self.text == other.text
+        self.text == other.text && self.environment == other.environment
     }
 }
 
@@ -202,13 +206,29 @@ impl Program {
 
     /// Makes a program that remembers no step yet.
     pub(crate) fn anew(text: &str) -> Arc<Program> {
+        Program::begin(text, Environment::new(), Arc::default())
+    }
+
+    fn begin(text: &str, environment: Environment, coverage: Arc<Mutex<Coverage>>) -> Arc<Program> {
         Arc::new(Program {
             text: text.into(),
             places: Mutex::default(),
             start: OnceLock::new(),
             recording: Recording::in_text(text),
-            coverage: Mutex::default(),
+            environment,
+            coverage,
+            analysis: OnceLock::new(),
         })
+    }
+
+    /// Lists the program in each other environment that makes it take other ways.
+    pub(crate) fn in_other_environments(&self) -> impl Iterator<Item = Arc<Program>> {
+        let all = self.analysis().environments.iter();
+        all.map(|it| Program::begin(&self.text, it.clone(), Arc::clone(&self.coverage)))
+    }
+
+    pub(crate) fn environment(&self) -> &Environment {
+        &self.environment
     }
 
     pub fn text(&self) -> &str {
@@ -250,14 +270,14 @@ impl Program {
         lock(&self.coverage).note_key(order, line, key, terms);
     }
 
-    /// Lists the lines of which a search may prove too little, the most serious first.
-    fn suspects(&self) -> Vec<Suspect> {
-        if let Some(python) = self.real_python() {
-            return python.suspects();
-        }
-        let call = run(self.source(), &suspects::request()).and_then(|it| it.call);
-        let number = |it| if let Data::Int(it) = it { Some(Suspect(it as u32)) } else { None };
-        call.map(|it| it.arguments).unwrap_or_default().into_iter().filter_map(number).collect()
+    /// Analyses the text. Only a program that has run is sure to have an interpreter for that.
+    fn analysis(&self) -> &Analysis {
+        self.analysis.get_or_init(|| {
+            self.real_python().map(RealPython::analysis).unwrap_or_else(|| {
+                let call = run(self.source(), &suspects::request()).and_then(|it| it.call);
+                Analysis::from_arguments(&call.map(|it| it.arguments).unwrap_or_default())
+            })
+        })
     }
 
     /// Returns a line by its number from 1, without white space around it.
@@ -325,6 +345,14 @@ impl Program {
     }
 
     fn paused(&self, replies: &[Reply]) -> Option<Paused> {
+        let with_environment;
+        let replies = if self.environment.is_empty() {
+            replies
+        } else {
+            let environment = Reply::Value(suspects::as_data(&self.environment));
+            with_environment = [&[environment], replies].concat();
+            &with_environment
+        };
         match (self.real_python(), &self.recording) {
             (Some(python), _) => Some(python.run(replies)),
             // Its scripts in Lua need the interpreters all the same.

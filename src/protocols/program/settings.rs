@@ -177,3 +177,24 @@ pub(crate) const KEY_LIFE: Switch = Switch {
         ),
     ],
 };
+
+pub(crate) const UNPAID: Switch = Switch {
+    name: "unpaid",
+    title: Text::new("Status of an unpaid payment", "未付款时的状态码"),
+    gloss: Text::new(
+        "The bank’s answer to GET /payments/42 before the charge.",
+        "扣款之前，银行如何答复 GET /payments/42。",
+    ),
+    values: &[
+        choice(
+            "404",
+            Text::new("404 Not Found", "404 Not Found"),
+            Text::new("There is no such payment yet.", "这笔付款还不存在。"),
+        ),
+        choice(
+            "200",
+            Text::new("200 OK", "200 OK"),
+            Text::new("Only the body says that it is unpaid.", "只在响应体里说明尚未付款。"),
+        ),
+    ],
+};

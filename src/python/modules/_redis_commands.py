@@ -6,10 +6,10 @@ from redis.exceptions import DataError
 
 _AS_IT_IS = (
     " GET DEL EVAL EXISTS INCRBY DECRBY INCR DECR TTL PTTL GETSET GETDEL GETEX MGET UNLINK TYPE LPUSH RPUSH LPOP RPOP"
-    " LLEN LRANGE LREM RPOPLPUSH HSET HSETNX HGET HMGET HDEL HLEN HINCRBY SADD SREM SISMEMBER SCARD "
+    " LLEN LINDEX LRANGE LREM RPOPLPUSH HSET HSETNX HGET HMGET HDEL HLEN HINCRBY SADD SREM SISMEMBER SCARD "
 )
 _YES_OR_NO = (
-    " SETNX SETEX PSETEX EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST MSET MSETNX HEXISTS HMSET PING WATCH UNWATCH "
+    " SETNX SETEX PSETEX EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST MSET MSETNX HEXISTS HMSET LTRIM PING WATCH UNWATCH "
 )
 
 
@@ -222,6 +222,12 @@ class Commands:
 
     def lrange(self, name: Any, start: Any, end: Any) -> Any:
         return self.execute_command("LRANGE", name, start, end)
+
+    def lindex(self, name: Any, index: Any) -> Any:
+        return self.execute_command("LINDEX", name, index)
+
+    def ltrim(self, name: Any, start: Any, end: Any) -> Any:
+        return self.execute_command("LTRIM", name, start, end)
 
     def lrem(self, name: Any, count: Any, value: Any) -> Any:
         return self.execute_command("LREM", name, count, value)

@@ -3,22 +3,27 @@ from typing import Any
 import _world
 
 
-# No variable is set, so programs get their defaults.
+# Programs get their defaults, unless a search tries another value.
 class _Environ:
     def get(self, key: str, default: Any = None) -> Any:
         if not isinstance(key, str):
             raise TypeError("str expected, not " + _world.kind(key))
+        texts = _world.environment
+        for at in range(0, len(texts), 2):
+            if texts[at] == key:
+                return texts[at + 1]
         return default
 
     def __getitem__(self, key: str) -> str:
-        self.get(key)
-        raise KeyError(key)
+        if key not in self:
+            raise KeyError(key)
+        return self.get(key)
 
     def __contains__(self, key: str) -> bool:
-        return self.get(key, False)
+        return self.get(key) is not None
 
     def __len__(self) -> int:
-        return 0
+        return len(_world.environment) // 2
 
     def __setitem__(self, key: str, value: str) -> None:
         _world.gap("changing os.environ")

@@ -95,15 +95,26 @@ class Response:
         pass
 
 
+_USUAL_HEADERS = {
+    "User-Agent": "python-requests/2.34.2",
+    "Accept-Encoding": "gzip, deflate",
+    "Accept": "*/*",
+    "Connection": "keep-alive",
+}
+
+
+# A request as a function for `auth=` sees it.
+class PreparedRequest:
+    def __init__(self, method: str, url: str, headers: Any, body: Any) -> None:
+        self.method = method
+        self.url = url
+        self.headers = headers
+        self.body = body
+
+
 class Session:
     def __init__(self) -> None:
-        usual = {
-            "User-Agent": "python-requests/2.34.2",
-            "Accept-Encoding": "gzip, deflate",
-            "Accept": "*/*",
-            "Connection": "keep-alive",
-        }
-        self.headers = _requests_encoding.CaseInsensitiveDict(usual)
+        self.headers = _requests_encoding.CaseInsensitiveDict(_USUAL_HEADERS)
         self.params: Any = {}
         self.auth: Any = None
         self.verify: Any = True
@@ -165,14 +176,17 @@ def request(
     verify: Any = None,
 ) -> Response:
     url = _requests_encoding.url(url, params)
-    chosen = _requests_encoding.CaseInsensitiveDict(headers)
+    chosen = _requests_encoding.CaseInsensitiveDict(_USUAL_HEADERS if callable(auth) else None)
+    chosen.update(headers or {})
     for name, value in chosen.items():
         if value is None:
             del chosen[name]
     body, content_type = _requests_encoding.body(data, json)
     if content_type and "Content-Type" not in chosen:
         chosen["Content-Type"] = content_type
-    if auth:
+    if callable(auth):
+        chosen = _sign(auth, method.upper(), url, chosen, body.decode() if data and not isinstance(data, bytes) else body)
+    elif auth:
         chosen["Authorization"] = _requests_encoding.basic_auth(auth)
     message = ["http", _world.CHANNEL, method.upper(), url, body, *_requests_encoding.headers(chosen)]
     seconds = _read_timeout(timeout)
@@ -182,6 +196,21 @@ def request(
     if event[1] == "reset":
         raise ConnectionError("('Connection aborted.', ConnectionResetError(104, 'Connection reset by peer'))")
     return Response(url, event[2], event[3])
+
+
+# Returns the headers that a function for `auth=` leaves.
+def _sign(auth: Any, method: str, url: str, headers: Any, body: Any) -> Any:
+    _requests_encoding.headers(headers)
+    if body or method not in ("GET", "HEAD"):
+        headers["Content-Length"] = str(len(body.encode() if isinstance(body, str) else body))
+    signed = auth(PreparedRequest(method, url, headers, body or None))
+    if not isinstance(signed, PreparedRequest) or (signed.method, signed.url, signed.body) != (method, url, body or None):
+        _world.gap("an auth= that changes more than the headers")
+    # requests does not check these again, and each version of urllib3 does so in another way.
+    for name, value in signed.headers.items():
+        if not isinstance(value, str) or value != value.strip() or "\r" in value or "\n" in value:
+            _world.gap(f"the header {name!r}: {value!r} from auth=")
+    return signed.headers
 
 
 # A pair is the time to connect, which is never reached here, and the time to wait for the answer.

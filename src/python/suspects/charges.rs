@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::graph::{Call, How, Id, Kind, Mark, shared};
 use super::judge::Judge;
 use super::taint::{self, Taint};
-use super::vocabulary::{THREADS, is_in};
+use super::vocabulary::{CLIENTS, THREADS, is_in};
 use super::{Reason, Suspect};
 
 impl Judge<'_, '_> {
@@ -101,7 +101,13 @@ impl Judge<'_, '_> {
                 self.has(call.node, taint::COUNT) && !self.is_given(call, taint::ORDER);
             // A charge that raises the bank's fence also pays its order. A question does not.
             if is_of_all_orders && asked.contains(&call.node) {
-                self.report(Reason::CounterRestarts, call.node);
+                let is_command =
+                    |it: &&Call| graph.subjects.contains_key(&it.node) && !is_in(CLIENTS, it.name);
+                let reason = match graph.calls.iter().filter(is_command).count() {
+                    1 => Reason::LoneCounterRestarts,
+                    _ => Reason::CounterRestarts,
+                };
+                self.report(reason, call.node);
             }
             if self.has(call.node, taint::UNKNOWN) && !subject.is_plain_script() {
                 self.report(Reason::Unknown, call.node);

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ruff_python_ast::{Expr, Stmt};
 
 use super::store::Subject;
+use super::switches::Reading;
 use super::taint::{self, Taint};
 
 pub(super) type Id = usize;
@@ -210,6 +211,10 @@ pub(super) struct Graph<'p> {
     pub verbs: Vec<(Id, Id, &'p str)>,
     /// The texts that are written out.
     pub texts: BTreeMap<Id, &'p str>,
+    /// The keys of each dictionary and the items of each other collection, if all are texts that are written out.
+    pub members: BTreeMap<Id, Vec<&'p str>>,
+    /// The values of the environment.
+    pub readings: BTreeMap<Id, Reading<'p>>,
     /// The numbers that are written out, and the texts that begin or end with a digit.
     pub numerals: BTreeMap<Id, &'p str>,
     /// The results of `%` and `format`, each with its template. They narrow unless the template is a plain one.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::graph::{Call, Graph, How, Id, Kind, Site, Write};
 use super::taint::{self, Taint};
-use super::{Cause, File, Reason, Suspect, Suspects, read};
+use super::{Analysis, Cause, File, Reason, Suspect, Suspects, read};
 use crate::python::program::Program;
 
 pub(super) struct Judge<'g, 'p> {
@@ -18,10 +18,24 @@ pub(super) struct Judge<'g, 'p> {
     pub found: Suspects,
 }
 
-pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
+pub(super) fn judge(program: &Program, helpers: &[File]) -> Analysis {
     let mut graph = read::read(program, helpers);
-    let Some(entries) = graph.link() else { return [Suspect::new(Reason::TooLarge, 0)].into() };
-    let graph = &graph;
+    let Some(entries) = graph.link() else {
+        return Analysis::new([Suspect::new(Reason::TooLarge, 0)].into(), Vec::new());
+    };
+    let found = apply_rules(&graph, &entries);
+    let stays = |it: &Suspect| matches!(it.reason(), Reason::Sampled | Reason::KeyVaries);
+    // Other environments are searched only if that can end a doubt.
+    if let Some(environments) = found.iter().any(stays).then(|| graph.fix_switches()).flatten() {
+        let left = apply_rules(&graph, &entries);
+        if found.difference(&left).any(stays) {
+            return Analysis::new(left, environments);
+        }
+    }
+    Analysis::new(found, Vec::new())
+}
+
+fn apply_rules(graph: &Graph, entries: &[usize]) -> Suspects {
     let properties = (0..graph.functions.len()).filter(|it| graph.functions[*it].is_property);
     let live = graph.with_callees(entries.iter().copied().chain(properties).chain([0]).collect());
     let function_of = |call: &Call| graph.nodes[call.node].site.function;
@@ -35,7 +49,7 @@ pub(super) fn judge(program: &Program, helpers: &[File]) -> Suspects {
     judge.threads(&[&sent[..], &guards].concat(), &keys);
     judge.waits();
     judge.rare_branches();
-    judge.successes(&calls, &entries);
+    judge.successes(&calls, entries);
     graph.loaders.iter().for_each(|it| judge.report(Reason::Unseen, *it));
     if let (true, Some(pay)) = (calls.is_empty(), entries.first()) {
         judge.found.insert(Suspect::new(Reason::Unseen, graph.functions[*pay].site.line));

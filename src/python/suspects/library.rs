@@ -138,7 +138,7 @@ impl<'p> Graph<'p> {
     }
 
     /// Lists the texts that a value may be, if all are written out.
-    fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
+    pub(super) fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
         let all = self
             .makers(&[value])
             .into_iter()

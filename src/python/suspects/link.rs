@@ -66,6 +66,8 @@ impl Graph<'_> {
                 Kind::Symbol | Kind::Copy | Kind::Collection | Kind::Extra => true,
                 Kind::Item | Kind::Piece | Kind::Field => true,
                 Kind::Owner => matches!(mark, Mark::Redis | Mark::Pipeline | Mark::Bank),
+                // A method of the user may have the name of a flag, such as `paid`.
+                Kind::Truth => matches!(mark, Mark::Function(_)),
                 _ => false,
             };
             let marks = node.inputs.iter().flat_map(|it| &self.nodes[*it].marks);

@@ -1,12 +1,12 @@
 //! Finds the lines of a program of which a search may prove too little.
 //!
-//! A search tries some values of chance, clocks and orders, one order of threads, and an empty environment. This analysis
+//! A search tries some values of chance, clocks and orders, one order of threads, and a few environments. This analysis
 //! reads the text instead. It goes by names, ignores the order of statements, and follows the user's own functions and
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
 //! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`] and
-//! [`markers`] for which `pay` may report [`success`].
+//! [`markers`] for which `pay` may report [`success`]. The [`switches`] tell which environments the search has to try.
 
 mod branches;
 mod charges;
@@ -20,6 +20,7 @@ mod read;
 mod refusals;
 mod store;
 mod success;
+mod switches;
 mod taint;
 mod vocabulary;
 mod waits;
@@ -28,6 +29,7 @@ use std::collections::BTreeSet;
 
 use crate::python::program::Program;
 use crate::python::{Call, Data, Paused, Reply};
+pub(crate) use switches::{ANY_OTHER, Environment};
 
 const NAME: &str = "suspects";
 
@@ -72,6 +74,8 @@ pub(crate) enum Reason {
     MayRaise,
     /// A charge carries a number from a counter of all orders, which Redis may forget.
     CounterRestarts,
+    /// The same, but no other command goes to Redis. Its crash alone then cannot part a question from its charge.
+    LoneCounterRestarts,
     /// A success depends on a variable or a key that several orders may share.
     Remembers,
     /// A thread writes something that a charge depends on.
@@ -84,7 +88,7 @@ pub(crate) enum Reason {
     TooLarge,
 }
 
-const REASONS: [Reason; 23] = [
+const REASONS: [Reason; 24] = [
     Reason::Charges,
     Reason::FeedsCharge,
     Reason::Succeeds,
@@ -103,6 +107,7 @@ const REASONS: [Reason; 23] = [
     Reason::MayLeak,
     Reason::MayRaise,
     Reason::CounterRestarts,
+    Reason::LoneCounterRestarts,
     Reason::Remembers,
     Reason::SharedByThreads,
     Reason::StartsThread,
@@ -159,6 +164,46 @@ impl Suspect {
     }
 }
 
+/// All that the text of a program tells about its search.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Analysis {
+    /// The most serious first.
+    pub suspects: Vec<Suspect>,
+    /// The environments that the search must try besides the empty one.
+    pub environments: Vec<Environment>,
+}
+
+impl Analysis {
+    fn new(suspects: Suspects, environments: Vec<Environment>) -> Analysis {
+        Analysis { suspects: suspects.into_iter().collect(), environments }
+    }
+
+    /// Reads the arguments of the call that answers a [`request`].
+    pub(crate) fn from_arguments(arguments: &[Data]) -> Analysis {
+        let mut analysis = Analysis::default();
+        for argument in arguments {
+            match argument {
+                Data::Int(number) => analysis.suspects.push(Suspect(*number as u32)),
+                Data::List(texts) => {
+                    let pairs = texts.chunks_exact(2).filter_map(|it| match it {
+                        [Data::Str(name), Data::Str(value)] => Some((name.clone(), value.clone())),
+                        _ => None,
+                    });
+                    analysis.environments.push(pairs.collect());
+                }
+                _ => {}
+            }
+        }
+        analysis
+    }
+}
+
+/// Lists the names and values of an environment in turn.
+pub(crate) fn as_data(environment: &Environment) -> Data {
+    let texts = environment.iter().flat_map(|(name, value)| [name, value]);
+    Data::List(texts.map(|it| Data::Str(it.clone())).collect())
+}
+
 /// A file of the user.
 struct File {
     program: Program,
@@ -168,7 +213,7 @@ struct File {
     imported_at: u32,
 }
 
-/// Makes the reply that asks the interpreter for the suspects in place of a run. A browser has it in another module.
+/// Makes the reply that asks the interpreter for the [`Analysis`] in place of a run. A browser has it in another module.
 pub(crate) fn request() -> [Reply; 1] {
     [Reply::Value(Data::Str(NAME.into()))]
 }
@@ -177,15 +222,17 @@ pub(super) fn is_request(replies: &[Reply]) -> bool {
     matches!(replies, [Reply::Value(Data::Str(name))] if name == NAME)
 }
 
-/// Lists the suspects of a program of one file, as the arguments of a call.
+/// Gives the analysis of a program of one file as the arguments of a call.
 pub(super) fn answer(program: &Program) -> Paused {
-    let arguments = judge::judge(program, &[]).iter().map(|it| Data::Int(it.0.into())).collect();
+    let Analysis { suspects, environments } = judge::judge(program, &[]);
+    let suspects = suspects.iter().map(|it| Data::Int(it.0.into()));
+    let arguments = suspects.chain(environments.iter().map(as_data)).collect();
     Paused { call: Some(Call { name: NAME.into(), arguments }), ended: None, ..Paused::dead("") }
 }
 
 /// Analyses a program with the user's modules that it imports. `module` returns the text of one by its dotted name.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn find(text: &str, module: &dyn Fn(&str) -> Option<String>) -> Vec<Suspect> {
+pub(crate) fn find(text: &str, module: &dyn Fn(&str) -> Option<String>) -> Analysis {
     let program = Program::new(text);
     let mut wanted = read::imports(&program, "");
     let (mut helpers, mut seen) = (Vec::new(), BTreeSet::new());
@@ -198,7 +245,7 @@ pub(crate) fn find(text: &str, module: &dyn Fn(&str) -> Option<String>) -> Vec<S
         wanted.extend(read::imports(&program, &name).into_iter().map(|it| (it.0, imported_at)));
         helpers.push(File { program, name, imported_at });
     }
-    judge::judge(&program, &helpers).into_iter().collect()
+    judge::judge(&program, &helpers)
 }
 
 type Suspects = BTreeSet<Suspect>;

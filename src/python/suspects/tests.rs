@@ -9,7 +9,7 @@ fn suspects(body: &str) -> Vec<(Reason, u32)> {
     let body = (body.replace("PAYS", "bank.charge(order, key=order)"))
         .replace("POSTS", "requests.post('u', headers={'Idempotency-Key': str(order)})");
     let text = format!("{HEAD}def pay(order):\n {}\n", body.replace('\n', "\n "));
-    let all = find(&text, &|_| None).into_iter().filter(|it| it.line() > 2);
+    let all = find(&text, &|_| None).suspects.into_iter().filter(|it| it.line() > 2);
     all.map(|it| (it.reason(), it.line() - 2)).collect()
 }
 
@@ -132,7 +132,7 @@ fn a_key_depends_on_nothing_but_the_order() {
         (KeyVaries, 1, "bank.charge(order, key=(order, time.timezone))"),
         (KeyVaries, 3, "global last\nbank.charge(order, key=(order, last))\nlast = order"),
         (KeyVaries, 1, "bank.charge(order, key=(order, os.getenv('SHOP_POD')))"),
-        (Sampled, 1, "bank.charge(order, key=None if os.getenv('MERCHANT_ID') else order)"),
+        (Sampled, 1, "bank.charge(order, key=None if len(os.getenv('MERCHANT_ID')) else order)"),
         (SharesSetting, 1, "bank.charge(order, key=(os.environ.get('KEY_PREFIX', 'a'), order))"),
         (
             KeyVaries,
@@ -189,7 +189,7 @@ fn a_key_depends_on_nothing_but_the_order() {
 #[test]
 fn no_sampled_value_decides_on_success() {
     assert_found(&[
-        (Sampled, 1, "if not os.getenv('DRY'):\n PAYS"),
+        (Sampled, 1, "if not int(os.getenv('DRY')):\n PAYS"),
         (Sampled, 1, "if order == 99: return True\nPAYS"),
         (Sampled, 1, "if r.get('a') or random.random() < 0.1:\n return True\nPAYS"),
         (Sampled, 1, "time.time() > 5 and PAYS"),
@@ -275,11 +275,11 @@ fn a_suspect_names_its_cause() {
         (Cause::Clock, "time.time() > 5"),
         (Cause::Counter, "r.incr('n') > 5"),
         (Cause::Chance, "random.random() < 0.1"),
-        (Cause::Setting, "os.getenv('DRY')"),
+        (Cause::Setting, "int(os.getenv('DRY'))"),
     ] {
         let text =
             format!("{HEAD}def pay(order):\n if {condition}:\n  bank.charge(order, key=order)\n");
-        let sampled = find(&text, &|_| None).into_iter().find(|it| it.reason() == Sampled);
+        let sampled = find(&text, &|_| None).suspects.into_iter().find(|it| it.reason() == Sampled);
         assert_eq!(sampled.map(|it| (it.cause(), it.line())), Some((cause, 3)), "{condition}");
     }
 }
@@ -310,6 +310,11 @@ fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
         (Sampled, 1, "for delay in delays:\n return PAYS\nreturn False"),
         (
             CounterRestarts,
+            1,
+            "n = r.incr('fence')\nif not bank.is_paid(order, token=n):\n r.ping()\n bank.charge(order, token=n)",
+        ),
+        (
+            LoneCounterRestarts,
             1,
             "n = r.incr('fence')\nif not bank.is_paid(order, token=n):\n bank.charge(order, token=n)",
         ),
@@ -379,10 +384,56 @@ fn ordinary_retries_markers_and_locks_leave_no_doubt() {
 fn a_helper_module_is_followed_but_its_branches_are_unseen() {
     let reasons = |helper: &str| {
         let text = "import bank, keys\ndef pay(order):\n bank.charge(order, key=keys.of(order))\n";
-        let found = find(text, &|name| (name == "keys").then(|| helper.into()));
+        let found = find(text, &|name| (name == "keys").then(|| helper.into())).suspects;
         found.into_iter().filter(|it| it.line() == 1).map(|it| it.reason()).collect::<Vec<_>>()
     };
     assert_eq!(reasons("def of(order):\n return f'o-{order}'"), []);
     assert_eq!(reasons("import os\ndef of(order):\n return order, os.getpid()"), [KeyVaries]);
     assert!(reasons("def of(order):\n if A:\n  return 1\n return order").contains(&Unseen));
+}
+
+/// Lists the environments for a program that charges on two ways, as `A=1 B=x`.
+fn environments(before: &str, test: &str) -> Vec<String> {
+    let charge = "bank.charge(order, key=order)";
+    let text =
+        format!("{HEAD}{before}\ndef pay(order):\n if {test}:\n  {charge}\n else:\n  {charge}\n");
+    let shown = |all: &super::Environment| {
+        all.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
+    };
+    find(&text, &|_| None).environments.iter().map(shown).collect()
+}
+
+#[test]
+fn each_outcome_of_a_switch_gets_an_environment() {
+    for (before, test, wanted) in [
+        ("", "os.getenv('A')", &["A=1"][..]),
+        ("", "not os.environ.get('A', 'on')", &["A="]),
+        ("A = os.getenv('A', 'x').strip().lower()", "A == 'y'", &["A=y"]),
+        ("", "os.getenv('APP_ENV', 'x') == 'x'", &["APP_ENV=other"]),
+        ("YES = ('1', 'true')", "os.getenv('A') in YES", &["A=1", "A=true"]),
+        ("ALL = {'x': 1, 'y': 0}", "ALL[os.getenv('A', 'x')]", &["A=other", "A=y"]),
+        ("ALL = {'x': print, 'y': pay}", "ALL.get(os.getenv('A'))", &["A=x", "A=y"]),
+        ("", "os.getenv('A') == 'x' or os.getenv('B') is None", &["A=x", "B=1", "A=x B=1"]),
+    ] {
+        assert_eq!(environments(before, test), wanted, "{test}");
+    }
+}
+
+#[test]
+fn a_setting_whose_outcomes_cannot_be_listed_is_no_switch() {
+    for (before, test) in [
+        ("", "int(os.getenv('A', '1')) > 5"),
+        ("", "os.getenv('A', '').startswith('x')"),
+        ("", "os.getenv('A', '') in 'xyz'"),
+        ("", "os.getenv('A', str(time.time())) == 'x'"),
+        ("", "os.getenv('A') == os.getenv('B')"),
+        ("A = None\nif random.random() < 0.01:\n A = os.getenv('A')", "A"),
+        ("ALL = {'x': 1}\nALL[package.name] = 0", "os.getenv('A') in ALL"),
+        (
+            "",
+            "not os.getenv('A') and not os.getenv('B') and not os.getenv('C') and not os.getenv('D')",
+        ),
+    ] {
+        assert_eq!(environments(before, test), [""; 0], "{test}");
+    }
 }

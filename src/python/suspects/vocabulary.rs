@@ -51,13 +51,16 @@ pub(super) const MUTATORS: &str = "append appendleft extend insert pop popitem p
 /// Methods of redis-py and of its replies that store nothing but locks.
 pub(super) const STORE_NOTHING: &str = "Redis StrictRedis from_url ConnectionPool pipeline register_script lock acquire \
     release extend reacquire owned locked close aclose reset ping watch unwatch multi execute transaction get mget hget \
-    hmget hgetall hexists exists sismember smembers lrange llen scard hlen ttl pttl time keys";
+    hmget hgetall hexists exists sismember smembers lindex lrange llen scard hlen ttl pttl time keys";
 
 /// Methods of redis-py that store or return whole values, and tell nothing about time or numbers.
 pub(super) const PLAIN_COMMANDS: &str = "Redis StrictRedis from_url ConnectionPool pipeline register_script lock acquire \
     release extend reacquire owned locked close aclose reset ping watch unwatch multi execute transaction get mget hget \
     hmget hgetall hexists exists sismember smembers set setnx setex psetex getset getdel mset hset hsetnx sadd srem hdel \
     delete unlink expire pexpire persist";
+
+/// Functions of redis-py that make a client.
+pub(super) const CLIENTS: &str = "Redis StrictRedis from_url ConnectionPool";
 
 /// Methods of redis-py that take an item from a list.
 pub(super) const POPS: &str = "lpop rpop";

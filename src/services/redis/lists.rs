@@ -120,11 +120,31 @@ pub(super) fn llen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 pub(super) fn lrange(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     let items = list(database, &call.arguments[1])?.unwrap_or_default();
+    Ok(Reply::Array(between(&items, start, stop).map(|it| Reply::bulk(it)).collect()))
+}
+
+/// `LINDEX key index`
+pub(super) fn lindex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let Some(items) = list(database, &call.arguments[1])? else { return Ok(Reply::Bulk(None)) };
+    let index = integer(&call.arguments[2])?;
+    Ok(between(&items, index, index).next().map_or(Reply::Bulk(None), |it| Reply::bulk(it)))
+}
+
+/// `LTRIM key start stop`: keeps what `LRANGE` would return.
+pub(super) fn ltrim(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
+    let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
+    if let Some(items) = list(database, &call.arguments[1])? {
+        keep(database, &call.arguments[1], between(&items, start, stop).cloned().collect());
+    }
+    Ok(Reply::ok())
+}
+
+/// Lists the items from `start` to `stop`, both included. A negative index counts from the end.
+fn between(items: &[Bytes], start: i64, stop: i64) -> impl Iterator<Item = &Bytes> {
     let length = i64::try_from(items.len()).unwrap_or(i64::MAX);
     let place = |index: i64| if index < 0 { index.saturating_add(length) } else { index };
     let wanted = place(start)..=place(stop);
-    let chosen = (0..).zip(&items).filter(|(index, _)| wanted.contains(index));
-    Ok(Reply::Array(chosen.map(|(_, item)| Reply::bulk(item)).collect()))
+    (0..).zip(items).filter(move |(index, _)| wanted.contains(index)).map(|it| it.1)
 }
 
 /// `LREM key count element`: removes the first so many from the left, from the right if `count` is negative,

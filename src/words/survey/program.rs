@@ -74,6 +74,15 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         ),
         program.versions().into_iter().collect(),
     );
+    let environment = |it: &Finding| {
+        let all = it.part.from.setup().settings.program()?.environment().iter();
+        let all: Vec<String> = all.map(|(name, value)| format!("{name}={value}")).collect();
+        (!all.is_empty()).then(|| all.join(" "))
+    };
+    note(
+        Text::new("It fails with {}.", "出问题的配置：{}。"),
+        survey.findings.iter().filter(|it| it.found().is_some()).filter_map(environment).collect(),
+    );
     if survey.answer().is_none_or(|answer| answer.outcome != Outcome::Holds) {
         let later = Text::new(
             "Resets, errors 5xx and a second order are tried in full only once every law holds.",
@@ -113,6 +122,10 @@ pub(super) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
             "幂等键用到了第 {} 行读取的配置。它在每个 worker 上都必须相同，发布期间也一样。",
         ),
         program.shared_settings().iter().map(u32::to_string).collect(),
+    );
+    note(
+        Text::new("It was also searched with {}.", "还在以下环境变量下搜索过：{}。"),
+        Vec::from_iter(survey.findings.iter().filter_map(environment).collect::<BTreeSet<_>>()),
     );
     let own = setup.settings.changed();
     let worlds = survey.findings.iter().filter(|it| it.part.purpose == Purpose::World);

@@ -181,7 +181,7 @@ impl Generator<'_> {
         let [from, to] = [0; 2].map(|_| self.pick(&["LEFT", "RIGHT", "left", "Right", "up"]));
         let count = self.pick(&["0", "1", "2", "-1", "-2", "100", "x", "-9223372036854775808"]);
         let timeout = self.pick(&["0.001", "0.001", "1e-3", "-1", "soon", "1e300", ""]);
-        match self.rng.random_range(0..17) {
+        match self.rng.random_range(0..19) {
             0..3 => words(&["LPUSH", key, value]),
             3 => words(&["LPUSH", key, value, other, value]),
             4 => words(&["RPUSH", key, value]),
@@ -195,6 +195,8 @@ impl Generator<'_> {
             13 => words(&["RPOPLPUSH", key, other]),
             14 => words(&[self.pick(&["BLPOP", "BRPOP"]), key, other, timeout]),
             15 => words(&["BRPOPLPUSH", key, other, timeout]),
+            16 => words(&["LINDEX", key, count]),
+            17 => words(&["LTRIM", key, count, self.pick(&["-1", "0", "1", "9", "x"])]),
             _ => words(&["BLMOVE", key, other, from, to, timeout]),
         }
     }

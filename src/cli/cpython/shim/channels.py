@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from typing import Any
 
@@ -131,6 +132,8 @@ def exchange(waiting_at: Place) -> None:
         if take and isinstance(reply, int):
             Orders.take = None
             take(reply)
+        elif isinstance(reply[0], str):
+            os.environ.update(zip(reply[::2], reply[1::2]))
         else:
             _open[reply[0]]._deliver(reply[1:])
     except Exception as error:  # noqa: BLE001 - The program must not take it for an error of its own.

@@ -4,6 +4,7 @@ use ruff_python_ast::{Expr, ExprCall};
 use ruff_text_size::Ranged;
 
 use super::super::graph::{Call, Id, Kind};
+use super::super::switches::Reading;
 use super::super::taint;
 use super::super::vocabulary::{
     BY_TIME_ZONE, COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, is_shared_setting,
@@ -70,6 +71,17 @@ impl<'p> Reader<'_, 'p> {
         arguments
     }
 
+    /// Reads a variable of the environment.
+    fn setting(&mut self, name: &'p str, default: &'p [Expr]) -> Id {
+        let inputs = self.sequence(default);
+        let is_shared = is_shared_setting(name);
+        let setting = self.add(if is_shared { Kind::Computed } else { Kind::Narrowed }, inputs);
+        let default =
+            default.iter().find(|it| !it.is_none_literal_expr()).map_or(Some(""), text_of);
+        self.graph.readings.insert(setting, Reading { name, default });
+        self.with_source(setting, if is_shared { taint::PREFIX } else { taint::SETTING })
+    }
+
     pub(super) fn call(&mut self, it: &'p ExprCall) -> Id {
         let (name, plain) = (names::last(&it.func), &*it.arguments.args);
         if let ("getattr", [object, Expr::StringLiteral(name), default @ ..]) = (name, plain) {
@@ -78,12 +90,10 @@ impl<'p> Reader<'_, 'p> {
             return self.add(Kind::Copy, inputs);
         }
         if let [Expr::StringLiteral(variable), default @ ..] = plain
-            && is_shared_setting(variable.value.to_str())
+            && it.arguments.keywords.is_empty()
             && self.path(&it.func).is_some_and(|it| is_in("os.getenv os.environ.get", &it))
         {
-            let default = self.sequence(default);
-            let setting = self.add(Kind::Computed, default);
-            return self.with_source(setting, taint::PREFIX);
+            return self.setting(variable.value.to_str(), default);
         }
         let callee = self.value(&it.func);
         let is_library = self.path(&it.func).is_some_and(|it| it.contains('.'));

@@ -42,6 +42,17 @@ pub(super) fn number_of(expression: &Expr) -> Option<u64> {
     expression.as_number_literal_expr()?.value.as_int()?.as_u64()
 }
 
+/// Lists the keys of a dictionary or the items of another collection, if all are texts.
+fn members_of(collection: &Expr) -> Option<Vec<&str>> {
+    match collection {
+        Expr::Dict(it) => it.iter_keys().map(|key| text_of(key?)).collect(),
+        Expr::List(it) => it.iter().map(text_of).collect(),
+        Expr::Set(it) => it.iter().map(text_of).collect(),
+        Expr::Tuple(it) => it.iter().map(text_of).collect(),
+        _ => None,
+    }
+}
+
 /// Tells which kind of node reads a field of this name.
 pub(super) fn field_kind(name: &str) -> Kind {
     if is_in(STATUSES, name) { Kind::Status } else { Kind::Field }
@@ -115,6 +126,7 @@ impl<'p> Reader<'_, 'p> {
         self.site.line = outside;
         self.guards.truncate(guards);
         text_of(expression).into_iter().for_each(|text| self.note_text(id, text));
+        self.graph.members.extend(members_of(expression).map(|all| (id, all)));
         if expression.is_number_literal_expr() {
             self.graph.numerals.insert(id, &self.program.clean[expression.range()]);
         }
