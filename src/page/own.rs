@@ -97,6 +97,14 @@ mod tests {
     }
 
     #[test]
+    fn a_program_gets_the_bank_that_it_was_written_for() {
+        let program = include_str!("../../tests/data/workers/judged/unpaid-is-no-error.py");
+        let run = open(Lang::En, program).map_err(|trouble| trouble.what).unwrap();
+        let changed = run.look().setup().settings.changed();
+        assert_eq!(changed.iter().map(ToString::to_string).collect::<Vec<_>>(), ["unpaid 200"]);
+    }
+
+    #[test]
     fn a_program_that_cannot_pay_is_refused() {
         let typo = open(Lang::En, &CHARGES.replace("charge", "chrage")).err().unwrap();
         assert_eq!(typo.line, 4);

@@ -53,6 +53,44 @@ fn our_interpreter_judges_every_hard_program_rightly() {
     }
 }
 
+/// Commit 5543016 judges each of them rightly.
+#[test]
+fn everyday_programs_keep_their_verdict() {
+    let is_wrong = |file: &String| run(&["explore", file]).status.code() != right_exit(file);
+    assert_eq!(files_in("everyday").into_iter().filter(is_wrong).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn an_answer_names_the_settings_that_it_has_tried_or_trusts() {
+    for (name, sentences) in [
+        ("gateway-by-a-setting", &["It was also searched with GATEWAY=sdk."][..]),
+        ("charge-behind-a-setting", &["It fails with LEGACY=1.", "Cannot tell: line 8"]),
+        ("key-by-a-setting", &["workers with different values of this setting"]),
+        ("merchant-from-the-environment", &["It must be the same in every worker"]),
+    ] {
+        let said = said(&run(&["explore", &format!("{WORKERS}/judged/{name}.py")]));
+        assert!(sentences.iter().all(|it| said.contains(it)), "{said}");
+    }
+}
+
+#[test]
+fn a_request_that_may_be_a_second_charge_is_a_gap_in_the_run_too() {
+    let output = run(&["run", &format!("{WORKERS}/judged/ledger-beside-the-bank.py")]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("Cannot tell: line 7"), "{}", said(&output));
+    assert_eq!(stdout(&output).matches("! charges order 42").count(), 1, "{}", said(&output));
+}
+
+#[test]
+fn safe_comes_without_the_script_of_a_blocking_crash() {
+    let file = format!("{WORKERS}/judged/fence-for-all-orders.py");
+    let said = said(&run(&["explore", &file]));
+    assert!(
+        said.contains("1 crash of redis blocks") && !said.contains("run lock/python"),
+        "{said}"
+    );
+}
+
 #[test]
 fn cpython_judges_them_alike_and_runs_what_ours_refuses() {
     let Some(python) = real_python() else { return };

@@ -5,8 +5,9 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::on_click;
+use crate::engine::script::judge;
 use crate::lab::Command;
-use crate::ledger::{Books, Law};
+use crate::ledger::{Books, Law, Verdict};
 use crate::page::run::Run;
 use crate::page::say;
 use crate::page::state::Act;
@@ -52,13 +53,19 @@ pub fn board(props: &BoardProps) -> Html {
     }
     let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
     let broken = usual.or(breaks.first()).filter(|_| bad);
-    let class = if bad { "panel board bad" } else { "panel board" };
+    let (class, drawing) = if bad {
+        ("panel board bad", Icon::Bad)
+    } else if judge(&run).iter().any(|it| it.verdict == Verdict::Undecided) {
+        ("panel board unsettled", Icon::Open)
+    } else {
+        ("panel board", Icon::Good)
+    };
     let drift = say::drift(ui, books.drift());
     html! {
         <section {class} aria-labelledby="board-title">
             <h2 id="board-title">{ ui.ledger }</h2>
             <p class="headline" role="status">
-                { icon(if bad { Icon::Bad } else { Icon::Good }) }
+                { icon(drawing) }
                 <span>{ told(props.lang, arena, &books, &headline) }</span>
             </p>
             <p class="headline-link">

@@ -24,15 +24,25 @@ pub(super) fn judge(program: &Program, helpers: &[File]) -> Analysis {
         return Analysis::new([Suspect::new(Reason::TooLarge, 0)].into(), Vec::new());
     };
     let found = apply_rules(&graph, &entries);
-    let stays = |it: &Suspect| matches!(it.reason(), Reason::Sampled | Reason::KeyVaries);
-    // Other environments are searched only if that can end a doubt.
-    if let Some(environments) = found.iter().any(stays).then(|| graph.fix_switches()).flatten() {
+    let chosen = lines_behind_settings(&graph);
+    // Other environments are searched only if that can end a doubt, or run a line that must run.
+    if let Some(environments) = graph.fix_switches() {
         let left = apply_rules(&graph, &entries);
-        if found.difference(&left).any(stays) {
+        let stays = |it: &Suspect| matches!(it.reason(), Reason::Sampled | Reason::KeyVaries);
+        if found.difference(&left).any(stays) || left.iter().any(|it| chosen.contains(&it.line())) {
             return Analysis::new(left, environments);
         }
     }
     Analysis::new(found, Vec::new())
+}
+
+/// Lists the statements that call or write something under a condition with a setting.
+fn lines_behind_settings(graph: &Graph) -> BTreeSet<u32> {
+    let calls = graph.calls.iter().map(|it| (it.node, &it.guards));
+    let all = calls.chain(graph.writes.iter().map(|it| (it.node, &it.guards)));
+    let chosen =
+        all.filter(|it| it.1.iter().any(|it| graph.nodes[*it].taint & taint::SETTING != 0));
+    chosen.map(|it| graph.nodes[it.0].site.statement_line).collect()
 }
 
 fn apply_rules(graph: &Graph, entries: &[usize]) -> Suspects {
@@ -50,6 +60,7 @@ fn apply_rules(graph: &Graph, entries: &[usize]) -> Suspects {
     judge.waits();
     judge.rare_branches();
     judge.successes(&calls, entries);
+    judge.indirect_checks(&calls);
     graph.loaders.iter().for_each(|it| judge.report(Reason::Unseen, *it));
     if let (true, Some(pay)) = (calls.is_empty(), entries.first()) {
         judge.found.insert(Suspect::new(Reason::Unseen, graph.functions[*pay].site.line));

@@ -74,12 +74,32 @@ impl Graph<'_> {
             let marks: Vec<Mark> = marks.copied().filter(passes).collect();
             self.nodes[id].marks.extend(marks);
         }
+        let joined =
+            self.sequences.iter().flat_map(|to| self.nodes[*to].inputs.iter().map(|it| (*it, *to)));
+        let stored = self
+            .writes
+            .iter()
+            .filter(|it| it.how == How::Mutates && self.callables(it.node).next().is_some());
+        let stored =
+            stored.flat_map(|it| self.aliases(it.target).into_iter().map(|to| (it.node, to)));
+        for (from, to) in joined.chain(stored).collect::<Vec<_>>() {
+            let marks: Vec<Mark> = self.callables(from).collect();
+            self.nodes[to].marks.extend(marks);
+        }
         for &(id, object, name) in &self.verbs {
             let is_unknown = is_in("charge post", name) && !self.defined.contains(name);
             if is_unknown || self.nodes[object].marks.contains(&Mark::Bank) {
                 self.nodes[id].marks.insert(Mark::Charge);
             }
         }
+    }
+
+    fn callables(&self, id: Id) -> impl Iterator<Item = Mark> {
+        self.nodes[id]
+            .marks
+            .iter()
+            .copied()
+            .filter(|it| matches!(it, Mark::Function(_) | Mark::Charge))
     }
 
     fn resolve(&mut self, number: usize, bound: &mut BTreeSet<(usize, usize)>) {

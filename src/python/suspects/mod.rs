@@ -4,12 +4,13 @@
 //! reads the text instead. It goes by names, ignores the order of statements, and follows the user's own functions and
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
-//! [`read`] makes a [`graph`] of values. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`] and
-//! [`markers`] for which `pay` may report [`success`]. The [`switches`] tell which environments the search has to try.
+//! [`read`] makes a [`graph`] of values, with [`walks`] through it. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
+//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`],
+//! [`checks`] and [`markers`] for which `pay` may report [`success`]. The [`switches`] tell which environments the search has to try.
 
 mod branches;
 mod charges;
+mod checks;
 mod graph;
 mod judge;
 mod library;
@@ -24,6 +25,7 @@ mod switches;
 mod taint;
 mod vocabulary;
 mod waits;
+mod walks;
 
 use std::collections::BTreeSet;
 
@@ -132,8 +134,9 @@ const CAUSES: [Cause; 6] =
 
 impl Cause {
     fn of(things: taint::Taint) -> Cause {
-        let each =
-            [taint::PART, taint::CLOCK, taint::COUNT | taint::TURN, taint::LOCAL, taint::SETTING];
+        // Every loop has a turn, so that is the last to blame.
+        let turn = if things & (taint::LOCAL | taint::SETTING) == 0 { taint::TURN } else { 0 };
+        let each = [taint::PART, taint::CLOCK, taint::COUNT | turn, taint::LOCAL, taint::SETTING];
         CAUSES[each.iter().take_while(|it| things & **it == 0).count()]
     }
 }

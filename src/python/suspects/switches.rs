@@ -21,11 +21,10 @@ const MOST_ENVIRONMENTS: usize = 8;
 /// The most assignments between the reading of a variable and its test.
 const FARTHEST: usize = 100;
 
-/// A call that reads a variable whose name is written out.
-pub(super) struct Reading<'p> {
-    pub name: &'p str,
-    /// Empty for `None`. `None` if it is computed.
-    pub default: Option<&'p str>,
+/// The arguments of a call that reads a variable.
+pub(super) struct Reading {
+    pub name: Id,
+    pub default: Option<Id>,
 }
 
 /// A test of a variable.
@@ -33,9 +32,12 @@ struct Switch<'p> {
     test: Id,
     /// The input of the test that has the variable.
     value: Id,
-    name: &'p str,
+    /// Several if a function of the user reads them.
+    names: Vec<&'p str>,
     /// The values that give the outcomes which the default does not.
     wanted: Vec<&'p str>,
+    /// Those that are enough if the variable has no other test.
+    enough: Vec<&'p str>,
 }
 
 impl<'p> Graph<'p> {
@@ -44,8 +46,11 @@ impl<'p> Graph<'p> {
     pub(super) fn fix_switches(&mut self) -> Option<Vec<Environment>> {
         let tests: Vec<_> = (0..self.nodes.len()).filter_map(|it| self.switch(it)).collect();
         let mut values: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for Switch { name, wanted, .. } in &tests {
-            values.entry(name).or_default().extend(wanted);
+        for Switch { names, wanted, enough, .. } in &tests {
+            for name in names {
+                let is_alone = tests.iter().filter(|it| it.names.contains(name)).count() == 1;
+                values.entry(name).or_default().extend(if is_alone { enough } else { wanted });
+            }
         }
         let mut all = vec![Environment::new()];
         for (name, values) in values {
@@ -85,7 +90,11 @@ impl<'p> Graph<'p> {
             _ => return None,
         };
         let reading = self.reading(inputs[at])?;
-        let default = reading.default?;
+        let names = self.written_out(reading.name)?;
+        let [default] = reading.default.map_or(Some(vec![""]), |it| self.written_out(it))?[..]
+        else {
+            return None;
+        };
         let is_default = |it: &&str| it.eq_ignore_ascii_case(default);
         let mut wanted: Vec<&str> = compared.iter().copied().filter(|it| *it != default).collect();
         match kind {
@@ -99,7 +108,11 @@ impl<'p> Graph<'p> {
             }
             _ => wanted.push(if default.is_empty() { "1" } else { "" }),
         }
-        Some(Switch { test, value: inputs[at], name: reading.name, wanted })
+        // `in ("1", "true", "yes")` has two outcomes, and only a digit is sure to be found in any case.
+        let is_flag =
+            *kind == Kind::Searched && wanted.contains(&"1") && !wanted.contains(&ANY_OTHER);
+        let enough = if is_flag { vec!["1"] } else { wanted.clone() };
+        Some(Switch { test, value: inputs[at], names, wanted, enough })
     }
 
     /// Lists the keys or items of a collection, if all are texts that are written out.
@@ -109,7 +122,7 @@ impl<'p> Graph<'p> {
     }
 
     /// Finds the reading that a value always is, apart from its case and from spaces around it.
-    fn reading(&self, mut value: Id) -> Option<&Reading<'p>> {
+    fn reading(&self, mut value: Id) -> Option<&Reading> {
         for _ in 0..FARTHEST {
             if let Some(reading) = self.readings.get(&value) {
                 return Some(reading);

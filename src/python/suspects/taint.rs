@@ -133,7 +133,9 @@ impl Graph<'_> {
                     narrowed(given) | fixed_date(first, last) | fixed_date(last, first)
                 }
                 Kind::Aspect => narrowed(given) | if_any(given, CLOCK, CALENDAR) | TEXT,
-                Kind::Piece => narrowed_if(given & TEXT != 0) | TEXT,
+                Kind::Piece => {
+                    narrowed_if(given & TEXT != 0 && self.functions_in(id).is_empty()) | TEXT
+                }
                 Kind::Head => narrowed_if(given & DIGEST == 0) | TEXT,
                 Kind::Field => given | if_any(given, ANSWER | STORED_SAMPLE, UNKNOWN) | TEXT,
                 Kind::Status => {

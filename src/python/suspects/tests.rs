@@ -410,7 +410,12 @@ fn each_outcome_of_a_switch_gets_an_environment() {
         ("", "not os.environ.get('A', 'on')", &["A="]),
         ("A = os.getenv('A', 'x').strip().lower()", "A == 'y'", &["A=y"]),
         ("", "os.getenv('APP_ENV', 'x') == 'x'", &["APP_ENV=other"]),
-        ("YES = ('1', 'true')", "os.getenv('A') in YES", &["A=1", "A=true"]),
+        ("YES = ('1', 'true')", "os.getenv('A') in YES", &["A=1"]),
+        (
+            "def on(name):\n return os.getenv(name, '') == 'y'",
+            "on('A') or on('B')",
+            &["A=y", "B=y", "A=y B=y"],
+        ),
         ("ALL = {'x': 1, 'y': 0}", "ALL[os.getenv('A', 'x')]", &["A=other", "A=y"]),
         ("ALL = {'x': print, 'y': pay}", "ALL.get(os.getenv('A'))", &["A=x", "A=y"]),
         ("", "os.getenv('A') == 'x' or os.getenv('B') is None", &["A=x", "B=1", "A=x B=1"]),
@@ -435,5 +440,21 @@ fn a_setting_whose_outcomes_cannot_be_listed_is_no_switch() {
         ),
     ] {
         assert_eq!(environments(before, test), [""; 0], "{test}");
+    }
+}
+
+#[test]
+fn no_sampled_value_chooses_the_check_of_an_answer() {
+    let all =
+        "a = POSTS\nall = [print, requests.Response.raise_for_status]\nn = random.randrange(999)\n";
+    for (line, rest) in [
+        (4, "for check in all[:n]:\n check(a)"),
+        (4, "all[n](a)"),
+        (4, "[a.close, a.raise_for_status][n]()"),
+        (4, "(a.raise_for_status if n else a.close)()"),
+        (5, "check = all[1]\nif n:\n check(a)"),
+        (5, "later = [lambda: 0, lambda: a.raise_for_status()]\nlater[n]()"),
+    ] {
+        assert_found(&[(Sampled, line, &format!("{all}{rest}"))]);
     }
 }

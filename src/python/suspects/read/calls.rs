@@ -72,13 +72,13 @@ impl<'p> Reader<'_, 'p> {
     }
 
     /// Reads a variable of the environment.
-    fn setting(&mut self, name: &'p str, default: &'p [Expr]) -> Id {
-        let inputs = self.sequence(default);
-        let is_shared = is_shared_setting(name);
+    fn setting(&mut self, name: &'p Expr, default: Option<&'p Expr>) -> Id {
+        let is_shared = text_of(name).is_some_and(is_shared_setting);
+        let default = default.filter(|it| !it.is_none_literal_expr());
+        let reading = Reading { name: self.value(name), default: default.map(|it| self.value(it)) };
+        let inputs = reading.default.into_iter().chain([reading.name]).collect();
         let setting = self.add(if is_shared { Kind::Computed } else { Kind::Narrowed }, inputs);
-        let default =
-            default.iter().find(|it| !it.is_none_literal_expr()).map_or(Some(""), text_of);
-        self.graph.readings.insert(setting, Reading { name, default });
+        self.graph.readings.insert(setting, reading);
         self.with_source(setting, if is_shared { taint::PREFIX } else { taint::SETTING })
     }
 
@@ -89,11 +89,11 @@ impl<'p> Reader<'_, 'p> {
             inputs.push(self.attribute(object, name.value.to_str()));
             return self.add(Kind::Copy, inputs);
         }
-        if let [Expr::StringLiteral(variable), default @ ..] = plain
+        if let [variable] | [variable, _] = plain
             && it.arguments.keywords.is_empty()
             && self.path(&it.func).is_some_and(|it| is_in("os.getenv os.environ.get", &it))
         {
-            return self.setting(variable.value.to_str(), default);
+            return self.setting(variable, plain.get(1));
         }
         let callee = self.value(&it.func);
         let is_library = self.path(&it.func).is_some_and(|it| it.contains('.'));

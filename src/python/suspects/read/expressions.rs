@@ -320,6 +320,9 @@ impl<'p> Reader<'_, 'p> {
         };
         let result = self.add(kind, inputs.clone());
         self.graph.sums.push(result);
+        self.graph
+            .sequences
+            .extend(matches!(operator, Operator::Add | Operator::Mult).then_some(result));
         if matches!(operator, Operator::Div | Operator::FloorDiv) {
             self.graph.partial.push(inputs[1]);
         }
@@ -382,6 +385,7 @@ impl<'p> Reader<'_, 'p> {
             _ => Kind::Piece,
         };
         let part = self.add(kind, vec![all]);
+        self.graph.sequences.extend(it.slice.is_slice_expr().then_some(part));
         if kind == Kind::Piece {
             self.graph.partial.push(index);
             self.graph.items.push((part, index));

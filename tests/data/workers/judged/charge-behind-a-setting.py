@@ -1,4 +1,4 @@
-# Exit 2: The search has an empty environment, and never runs the charge without a key.
+# Exit 2: With LEGACY set, the charge has no key. Nobody knows whether it ever is.
 import os
 
 import bank

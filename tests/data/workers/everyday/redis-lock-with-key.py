@@ -1,0 +1,11 @@
+# Exit 0: the lock expires by itself, and the key covers an expired lock.
+import bank
+import redis
+
+client = redis.Redis()
+
+
+def pay(order):
+    with client.lock(f"lock:order:{order}", timeout=30):
+        if not bank.is_paid(order):
+            bank.charge(order, key=f"order:{order}")
