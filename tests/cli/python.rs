@@ -74,6 +74,18 @@ fn an_answer_names_the_settings_that_it_has_tried_or_trusts() {
 }
 
 #[test]
+fn no_fault_is_blamed_for_what_a_later_order_does_alone() {
+    let file = format!("{WORKERS}/judged/key-from-last-digits.py");
+    let marker = "import bank, redis\n\ndef pay(order):\n    if not redis.Redis().get('paid'):\n        \
+        bank.charge(order, key=order)\n        redis.Redis().set('paid', 1)\n";
+    for file in [file, saved("one-marker.py", marker)] {
+        let output =
+            run(&["explore", &file, "--set", "orders=2", "--set", "second-order=4200000042"]);
+        assert!(stdout(&output).contains("It takes no fault at all."), "{}", said(&output));
+    }
+}
+
+#[test]
 fn a_request_that_may_be_a_second_charge_is_a_gap_in_the_run_too() {
     let output = run(&["run", &format!("{WORKERS}/judged/ledger-beside-the-bank.py")]);
     assert_eq!(output.status.code(), Some(2));

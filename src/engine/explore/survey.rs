@@ -22,6 +22,7 @@ use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
+use crate::protocols::program::settings::ORDERS;
 use crate::protocols::program::{Coverage, Doubt, Language, Program};
 
 /// The most states of a search that nobody asked for: with time, and without.
@@ -231,6 +232,9 @@ impl Survey {
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
             if finding.run.is_some() && finding.is_real() && self.breaches().next().is_none() {
+                without_faults(&finding.part, found)
+                    .into_iter()
+                    .for_each(|it| self.planned.push_front(it));
                 self.planned.extend(each_fault_alone(&finding.part, found));
             }
         }
@@ -292,9 +296,10 @@ impl Survey {
                 let mut rest = broken.clone();
                 rest.question.laws.retain(|law| !found.laws.contains(law));
                 self.planned.push_front(rest);
-                self.planned.retain(|it| {
-                    matches!(it.purpose, Purpose::Asked | Purpose::Rest | Purpose::Alone(_))
-                        && !it.question.laws.is_empty()
+                self.planned.retain(|it| match it.purpose {
+                    Purpose::Asked | Purpose::Rest => !it.question.laws.is_empty(),
+                    Purpose::Alone(_) => found.faults.total() > 0,
+                    _ => false,
                 });
                 for Part { purpose, question, .. } in &mut self.planned {
                     if *purpose == Purpose::Asked {
@@ -339,11 +344,15 @@ impl Survey {
         self.first_gap().filter(|_| self.breaches().next().is_none())
     }
 
-    /// Lists the findings that break a law, the first found first.
+    /// Lists the findings that break a law, the first found first. One whose law also breaks without faults is left out.
     pub(crate) fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
-        all.filter(|(it, _)| {
+        let real = all.filter(|(it, _)| {
             it.is_real() && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
+        });
+        real.clone().filter(move |(_, found)| {
+            let needs_none = |it: &Found| it.laws == found.laws && it.faults == Faults::NONE;
+            found.faults == Faults::NONE || !real.clone().any(|it| needs_none(it.1))
         })
     }
 
@@ -375,6 +384,15 @@ impl Survey {
 
 fn program_of(run: &Timeline) -> Option<&Program> {
     run.setup().settings.program_in(Language::Python).map(|it| &**it)
+}
+
+/// Plans a search in which another order only comes later, which a fault may have done no more than to cause.
+fn without_faults(broken: &Part, found: &Found) -> Option<Part> {
+    let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
+    let mut part = Part { purpose: Purpose::Rest, ..broken.clone() };
+    part.question.laws = found.laws.clone();
+    part.question.bounds = Bounds { any_time: true, ..worlds::faultless(&broken.question.bounds) };
+    (has_orders && broken.purpose == Purpose::Asked && found.faults.total() > 0).then_some(part)
 }
 
 /// Plans a search for each other kind of fault, if one fault has broken a law.

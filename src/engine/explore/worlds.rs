@@ -243,7 +243,7 @@ impl Worlds<'_> {
     }
 }
 
-fn faultless(bounds: &Bounds) -> Bounds {
+pub(super) fn faultless(bounds: &Bounds) -> Bounds {
     Bounds { way: Way::Timed { faults: 0 }, faults: Faults::NONE, ..bounds.clone() }
 }
 

@@ -28,8 +28,9 @@ const MISTAKES: [&str; 8] = [
 ];
 
 const SHORT_KEY: Text = Text::new(
-    "two orders may get the same key or marker. Put the order’s whole number into it, or at least 16 digits of its hash",
-    "两个订单可能得到相同的幂等键或标记。请带上完整的订单号，或至少 16 位哈希",
+    "this is not known to keep the order’s whole number, so two orders may get the same key or marker. Put the whole number \
+     into it, or at least 16 digits of its hash",
+    "无法确认这里保留了完整的订单号，因此两个订单可能得到相同的幂等键或标记。请带上完整的订单号，或至少 16 位哈希",
 );
 
 const OTHER_TERMS: Text = Text::new(
@@ -144,9 +145,9 @@ fn words(suspect: Suspect) -> Text {
             "这里在通往成功的路径上吞掉了异常，而看不出搜索遇到过其中哪些。请用单独的 except 捕获每一种异常，订单未付款时抛出异常或返回 False",
         ),
         Reason::Remembers => Text::new(
-            "pay may report success for what another order has left here. Keep each order’s state under its whole number, \
-             with no digit beside it",
-            "pay 可能因为别的订单留在这里的状态而报告成功。请把每个订单的状态存在完整的订单号下，且订单号前后不要紧挨数字",
+            "pay may report success for what another order or another number has left here. Keep each order’s state under \
+             its whole number, with no digit beside it and no other number in that place",
+            "pay 可能因为别的订单或别的数字留在这里的状态而报告成功。请把每个订单的状态存在完整的订单号下，订单号前后不要紧挨数字，也不要在同一处存放其他数字",
         ),
         Reason::Unknown => Text::new(
             "a charge or its result depends on a package, a Lua script, a Redis command or a part of the bank’s answer, and \

@@ -213,6 +213,10 @@ pub(super) struct Graph<'p> {
     pub texts: BTreeMap<Id, &'p str>,
     /// The keys of each dictionary and the items of each other collection, if all are texts that are written out.
     pub members: BTreeMap<Id, Vec<&'p str>>,
+    /// The values in each dictionary that is written out, by their names.
+    pub entries: BTreeMap<(Id, &'p str), Id>,
+    /// The items that are read by a text, each with its dictionary and that text.
+    pub named_items: BTreeMap<Id, (Id, &'p str)>,
     /// The values of the environment.
     pub readings: BTreeMap<Id, Reading>,
     /// The numbers that are written out, and the texts that begin or end with a digit.

@@ -137,16 +137,6 @@ impl<'p> Graph<'p> {
         self.find_counters(&memories)
     }
 
-    /// Lists the texts that a value may be, if all are written out.
-    pub(super) fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
-        let all = self
-            .makers(&[value])
-            .into_iter()
-            .filter(|it| !matches!(self.nodes[*it].kind, Kind::Choice(_)));
-        let texts: Option<Vec<_>> = all.map(|it| self.texts.get(&it).copied()).collect();
-        texts.filter(|it| !it.is_empty())
-    }
-
     fn classify_attributes(&mut self) {
         for (owner, name) in self.owners.clone() {
             let symbol = self.symbols.get(&(ATTRIBUTES, name));

@@ -26,6 +26,13 @@ impl Judge<'_, '_> {
         let writes = self.writes_in(deciding);
         // Beside another memory, a key that has expired tells how much time has passed.
         let tells_time = self.has_several_memories(&questions, &writes);
+        let keeps_orders = |target: Id| {
+            let mut all = writes.iter().filter(|it| it.target == target && it.how == How::Mutates);
+            all.any(|it| self.has(it.node, taint::ORDER))
+        };
+        let seeds = writes.iter().filter(|it| keeps_orders(it.target) && self.has_numbers(it));
+        let seeds: Vec<Id> = seeds.map(|it| it.node).collect();
+        seeds.into_iter().for_each(|it| self.report(Reason::Remembers, it));
         for write in writes {
             match write.how {
                 How::Stores | How::Mutates if self.has(write.node, taint::HEX) => {
@@ -46,6 +53,21 @@ impl Judge<'_, '_> {
                 _ => {}
             }
         }
+    }
+
+    /// Tells whether a write puts numbers into a collection before any order has come.
+    fn has_numbers(&self, write: &Write) -> bool {
+        let graph = self.graph;
+        let arguments = graph.calls.iter().flat_map(|it| &it.arguments);
+        let sizes: Vec<Id> = arguments.filter(|it| it.0 == Some("maxlen")).map(|it| it.1).collect();
+        let is_content = |id: Id| !sizes.contains(&id) && graph.nodes[id].kind != Kind::Extra;
+        !graph.is_memory(write)
+            && write.how != How::Stores
+            && !self.has(write.node, taint::ORDER)
+            && graph
+                .follow(&[write.node], |_, to| is_content(to))
+                .iter()
+                .any(|it| graph.numerals.contains_key(it))
     }
 
     fn question(&mut self, call: &Call) {

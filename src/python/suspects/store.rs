@@ -126,8 +126,13 @@ impl<'p> Graph<'p> {
         let is_name = |id: &&Id| {
             !is_script || self.texts.get(id).is_some_and(|it| !it.contains("redis.call"))
         };
+        let given = self.slice(&[command.arguments]);
+        let is_entry = |it: &Id| is_in("hset hmset mset msetnx", name) && given.contains(it);
+        let entries =
+            self.slice(&self.fields.iter().map(|it| it.0).filter(is_entry).collect::<Vec<_>>());
         let numerals = key
             .union(&field)
+            .chain(&entries)
             .filter(is_name)
             .filter_map(|it| self.numerals.get(it).copied())
             .collect();

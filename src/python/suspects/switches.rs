@@ -3,11 +3,11 @@
 //! The search can try every way. A test of such a variable is then as good as a constant.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::iter::successors;
 
-use super::graph::{Graph, Id, Kind, Mark, Node};
+use super::graph::{Graph, Id, Kind, Node};
 use super::taint;
 use super::vocabulary::is_in;
+use super::walks::FARTHEST;
 
 /// The variables that are set, with their values.
 pub(crate) type Environment = Vec<(String, String)>;
@@ -17,9 +17,6 @@ pub(crate) const ANY_OTHER: &str = "other";
 
 /// Each takes a whole search.
 const MOST_ENVIRONMENTS: usize = 8;
-
-/// The most assignments between the reading of a variable and its test.
-const FARTHEST: usize = 100;
 
 /// The arguments of a call that reads a variable.
 pub(super) struct Reading {
@@ -117,8 +114,7 @@ impl<'p> Graph<'p> {
 
     /// Lists the keys or items of a collection, if all are texts that are written out.
     fn members(&self, all: Id) -> Option<Vec<&'p str>> {
-        let mut sources = successors(Some(all), |it| self.only_source(*it)).take(FARTHEST);
-        sources.find_map(|it| self.members.get(&it).cloned())
+        self.sources(all).find_map(|it| self.members.get(&it).cloned())
     }
 
     /// Finds the reading that a value always is, apart from its case and from spaces around it.
@@ -136,19 +132,5 @@ impl<'p> Graph<'p> {
             };
         }
         None
-    }
-
-    /// Returns the one value that a variable or a copy hands on, if nothing chooses between several.
-    fn only_source(&self, value: Id) -> Option<Id> {
-        let is_source = |id: &&Id| {
-            let Node { kind, inputs, marks, .. } = &self.nodes[**id];
-            let is_empty = matches!(kind, Kind::Control | Kind::Symbol) && inputs.is_empty();
-            !is_empty && !marks.contains(&Mark::Callee) && self.owners.iter().all(|it| it.0 != **id)
-        };
-        let Node { kind, inputs, .. } = &self.nodes[value];
-        match inputs.iter().filter(is_source).collect::<Vec<_>>()[..] {
-            [only] if matches!(kind, Kind::Symbol | Kind::Copy) => Some(*only),
-            _ => None,
-        }
     }
 }

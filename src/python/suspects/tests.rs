@@ -458,3 +458,26 @@ fn no_sampled_value_chooses_the_check_of_an_answer() {
         assert_found(&[(Sampled, line, &format!("{all}{rest}"))]);
     }
 }
+
+#[test]
+fn a_store_of_markers_has_no_other_numbers() {
+    let body = "def pay(order):\n if order in done:\n  return\n bank.charge(order, key=order)\n done[order] = 1\n";
+    for (start, is_doubted) in [
+        ("done = {1001: True}", true),
+        ("done = {'order-7': True}", true),
+        ("done = dict.fromkeys(range(9))", true),
+        ("done = {}; done[7] = True", true),
+        ("done = {}", false),
+    ] {
+        let found = find(&format!("{HEAD}{start}\n{body}"), &|_| None).suspects;
+        assert_eq!(
+            found.iter().any(|it| (it.reason(), it.line()) == (Remembers, 2)),
+            is_doubted,
+            "{start}"
+        );
+    }
+    let stores =
+        "if r.hget('a', order):\n return\nPAYS\nr.hset('a', mapping={order: 1, '2026': 'open'})";
+    assert_found(&[(Remembers, 1, stores)]);
+    assert_eq!(doubts(&stores.replace("2026", "state")), []);
+}

@@ -1,11 +1,15 @@
 //! The walks through a graph: from values to what they are made from, and from functions to their callers and callees.
 
 use std::collections::BTreeSet;
+use std::iter::successors;
 
 use super::graph::{Graph, Id, Kind, Mark, Node};
 use super::taint;
 
-impl Graph<'_> {
+/// The most steps from a value back to its only source.
+pub(super) const FARTHEST: usize = 100;
+
+impl<'p> Graph<'p> {
     /// Collects what `roots` are made from, along the edges from a node to an input that `follows` accepts.
     pub(super) fn follow(&self, roots: &[Id], follows: impl Fn(Id, Id) -> bool) -> BTreeSet<Id> {
         let (mut todo, mut seen) = (roots.to_vec(), BTreeSet::new());
@@ -28,6 +32,38 @@ impl Graph<'_> {
     /// Collects the values that `roots` may be, unchanged.
     pub(super) fn copies(&self, roots: &[Id]) -> BTreeSet<Id> {
         self.follow(roots, |from, _| matches!(self.nodes[from].kind, Kind::Symbol | Kind::Copy))
+    }
+
+    /// Returns the one value that a variable or a copy hands on, if nothing chooses between several.
+    pub(super) fn only_source(&self, value: Id) -> Option<Id> {
+        let is_source = |id: &&Id| {
+            let Node { kind, inputs, marks, .. } = &self.nodes[**id];
+            let is_empty = matches!(kind, Kind::Control | Kind::Symbol) && inputs.is_empty();
+            !is_empty && !marks.contains(&Mark::Callee) && self.owners.iter().all(|it| it.0 != **id)
+        };
+        let Node { kind, inputs, .. } = &self.nodes[value];
+        match inputs.iter().filter(is_source).collect::<Vec<_>>()[..] {
+            [only] if matches!(kind, Kind::Symbol | Kind::Copy) => Some(*only),
+            _ => None,
+        }
+    }
+
+    /// Lists a value and its only sources, one after the other.
+    pub(super) fn sources(&self, value: Id) -> impl Iterator<Item = Id> {
+        successors(Some(value), |it| self.only_source(*it)).take(FARTHEST)
+    }
+
+    /// Lists the texts that a value may be, if all are written out, also in a dictionary that never changes.
+    pub(super) fn written_out(&self, value: Id) -> Option<Vec<&'p str>> {
+        let text = |id: Id| {
+            let entry = self.named_items.get(&id).and_then(|(all, name)| {
+                self.sources(*all).find_map(|it| self.entries.get(&(it, *name)))
+            });
+            self.texts.get(entry.unwrap_or(&id)).copied()
+        };
+        let all = self.makers(&[value]).into_iter();
+        let all = all.filter(|it| !matches!(self.nodes[*it].kind, Kind::Choice(_)));
+        all.map(text).collect::<Option<Vec<_>>>().filter(|it| !it.is_empty())
     }
 
     /// Tells whether a value is always the number that `pay` was given.

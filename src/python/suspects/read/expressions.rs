@@ -2,8 +2,8 @@
 
 use ruff_python_ast::visitor::{self, Visitor};
 use ruff_python_ast::{
-    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCompare, ExprFString, ExprSubscript,
-    InterpolatedElement, Operator,
+    BoolOp, CmpOp, Comprehension, Expr, ExprBoolOp, ExprCompare, ExprDict, ExprFString,
+    ExprSubscript, InterpolatedElement, Operator,
 };
 use ruff_text_size::Ranged;
 
@@ -157,13 +157,7 @@ impl<'p> Reader<'_, 'p> {
                 self.assign(&it.target, value);
                 return value;
             }
-            Expr::Dict(it) => {
-                let fields = it.iter().map(|item| {
-                    let value = self.value(&item.value);
-                    item.key.as_ref().map_or(value, |name| self.field(name, value))
-                });
-                (Kind::Collection, fields.collect())
-            }
+            Expr::Dict(it) => return self.dictionary(it),
             Expr::ListComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
             Expr::SetComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
             Expr::Generator(it) => {
@@ -340,9 +334,25 @@ impl<'p> Reader<'_, 'p> {
         result
     }
 
+    fn dictionary(&mut self, it: &'p ExprDict) -> Id {
+        let all = self.add(Kind::Collection, Vec::new());
+        let has_only_texts = it.iter_keys().all(|it| it.and_then(text_of).is_some());
+        for item in it {
+            let value = self.value(&item.value);
+            let name = item.key.as_ref().and_then(text_of).filter(|_| has_only_texts);
+            self.graph.entries.extend(name.map(|name| ((all, name), value)));
+            let field = item.key.as_ref().map_or(value, |name| self.field(name, value));
+            self.graph.nodes[all].inputs.push(field);
+        }
+        all
+    }
+
     /// Reads an entry of a dictionary.
     pub(super) fn field(&mut self, name: &'p Expr, value: Id) -> Id {
-        let Some(text) = text_of(name) else {
+        // A number may be that of an order.
+        let Some(text) = text_of(name)
+            .filter(|it| !it.ends_with(|it: char| it.is_ascii_digit()) || mentions(KEYS, it))
+        else {
             let name = self.value(name);
             self.graph.fields.push((name, value));
             return self.add(Kind::Collection, vec![name, value]);
@@ -392,7 +402,9 @@ impl<'p> Reader<'_, 'p> {
         }
         let inputs = [part].into_iter().chain(self.lookup(all, &it.slice, index)).collect();
         let is_flag = text_of(&it.slice).is_some_and(|it| is_in(FLAGS, it));
-        self.add(if is_flag { Kind::Truth } else { Kind::Item }, inputs)
+        let item = self.add(if is_flag { Kind::Truth } else { Kind::Item }, inputs);
+        self.graph.named_items.extend(text_of(&it.slice).map(|name| (item, (all, name))));
+        item
     }
 
     pub(super) fn lookup(&mut self, all: Id, index: &Expr, value: Id) -> Option<Id> {

@@ -1,0 +1,24 @@
+# Exit 0: only the owner releases the lease, and the charge is keyed
+import uuid
+import bank
+import redis
+
+client = redis.Redis()
+RELEASE = """
+if redis.call('get', KEYS[1]) == ARGV[1] then
+    return redis.call('del', KEYS[1])
+end
+return 0
+"""
+
+
+def pay(order):
+    name = f"lease:{order}"
+    owner = str(uuid.uuid4())
+    if not client.set(name, owner, nx=True, ex=15):
+        return False
+    try:
+        bank.charge(order, key=f"order-{order}")
+    finally:
+        client.eval(RELEASE, 1, name, owner)
+    return True
