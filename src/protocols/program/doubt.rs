@@ -108,9 +108,9 @@ fn words(suspect: Suspect) -> Text {
         ),
         Reason::KeyVaries | Reason::KeyExpires | Reason::SharesSetting => by_cause!(
             suspect,
-            "the idempotency key depends on ",
+            "the idempotency key may depend on ",
             ", so a retry may have another. Make the key from the order alone",
-            "幂等键取决于",
+            "幂等键可能取决于",
             "，重试时可能变成另一个。请让幂等键只由订单决定"
         ),
         Reason::CutsOrder => SHORT_KEY,

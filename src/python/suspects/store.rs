@@ -53,18 +53,24 @@ impl Subject<'_> {
     }
 
     /// Tells whether it is a plain script that only keeps markers: it has no loop, no number in a text and no counter.
-    fn is_marker_script(&self) -> bool {
-        let is_plain_call = |rest: &str| {
-            let name = rest.split(['"', '\'']).nth(1).unwrap_or_default().to_ascii_lowercase();
-            rest.trim_start_matches(['(', ' ']).starts_with(['"', '\''])
-                && (name == "del" || is_in(PLAIN_COMMANDS, &name))
-        };
+    /// `may_count`: it may have a counter that it never looks at.
+    fn is_marker_script(&self, may_count: bool) -> bool {
         let keeps_markers = |script: &str| {
+            let is_plain_call = |(at, call): (usize, &str)| {
+                let rest = &script[at + call.len()..];
+                let name = rest.split(['"', '\'']).nth(1).unwrap_or_default().to_ascii_lowercase();
+                let is_statement =
+                    ["then", "else", ")"].iter().any(|it| script[..at].trim_end().ends_with(it));
+                let counts =
+                    may_count && name == "incr" && is_statement && !mentions("get", script);
+                rest.trim_start_matches(['(', ' ']).starts_with(['"', '\''])
+                    && (name == "del" || counts || is_in(PLAIN_COMMANDS, &name))
+            };
             let mut words = script.split(|it: char| !it.is_alphanumeric());
             let mut texts = script.split(['"', '\'']).skip(1).step_by(2);
-            script.split("redis.call").skip(1).all(is_plain_call)
+            script.match_indices("redis.call").all(is_plain_call)
                 && !words.any(|it| is_in("for while repeat function tonumber pcall", it))
-                && !texts.any(|it| it.contains(|it: char| it.is_ascii_digit()))
+                && !texts.any(|it| it != "1" && it.contains(|it: char| it.is_ascii_digit()))
         };
         self.is_plain_script() && self.scripts().all(keeps_markers)
     }
@@ -193,7 +199,7 @@ impl<'p> Graph<'p> {
                 }
             }
             let remembered = self.add(Kind::Remembered, vec![stored], Site::default());
-            sources.retain(|it| !subjects[*it].is_marker_script());
+            sources.retain(|it| !subjects[*it].is_marker_script(reader.call.name == "exists"));
             let sources: Vec<&Command> = sources.iter().map(|it| &commands[*it]).collect();
             let gives_order =
                 is_in(POPS, reader.call.name) && sources.iter().all(|it| self.queues_orders(it));

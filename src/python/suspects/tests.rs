@@ -481,3 +481,16 @@ fn a_store_of_markers_has_no_other_numbers() {
     assert_found(&[(Remembers, 1, stores)]);
     assert_eq!(doubts(&stores.replace("2026", "state")), []);
 }
+
+#[test]
+fn a_script_may_count_if_nobody_looks_at_the_count() {
+    let body = |question: &str, script: &str| {
+        format!(
+            "if r.{question}(f'a{{order}}'):\n return\nPAYS\nr.eval(\"{script}\", 2, f'a{{order}}', 'b')"
+        )
+    };
+    let counts = "if redis.call('setnx', KEYS[1], '1') == 1 then redis.call('incr', KEYS[2]) end";
+    let looks = "if redis.call('incr', KEYS[2]) == 99 then redis.call('set', KEYS[1], 1) end";
+    assert_eq!(doubts(&body("exists", counts)), []);
+    assert_found(&[(Unknown, 1, &body("get", counts)), (Unknown, 1, &body("exists", looks))]);
+}

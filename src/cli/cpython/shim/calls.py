@@ -72,7 +72,7 @@ def call(name: str, *arguments: object, place: Place | None = None, ended: objec
     if len(text) > LARGEST_CALL:
         gap("a request of more than 1 MB is not simulated", place)
     if "0x" in text and _ADDRESS.search(text):
-        gap("a request contains the address of an object, which is not simulated", place)
+        gap("a request contains the address of an object, which differs between workers and is not simulated", place)
     if _count > MOST_REPLIES:
         gap(f"the program makes more than {MOST_REPLIES:,} calls; does a loop lack a sleep or an end?", place)
     before, _trail = _trail, zlib.crc32(text.encode(), _trail)

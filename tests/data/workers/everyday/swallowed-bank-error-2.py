@@ -1,0 +1,12 @@
+# Exit 1: a failed charge is only logged, so the order is reported as paid.
+import logging
+import bank
+
+log = logging.getLogger(__name__)
+
+
+def pay(order):
+    try:
+        bank.charge(order, key=f"order-{order}")
+    except Exception:
+        log.exception("could not charge order %s", order)
