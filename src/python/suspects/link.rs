@@ -240,12 +240,35 @@ impl Graph<'_> {
         seen.into_iter().filter(|it| self.nodes[*it].kind == Kind::Symbol).collect()
     }
 
+    /// Lists the symbols that may show a change of an object, and the conditions inside a line that choose the object.
+    fn changed_by(&self, object: Id) -> (Vec<Id>, Vec<Id>) {
+        use Kind::{Choice, Collection, Copy, Extra, Item, Owner, Piece, Symbol};
+        let kind = |id: Id| self.nodes[id].kind;
+        let all = self.follow(&[object], |from, _| {
+            matches!(kind(from), Symbol | Copy | Owner | Item | Piece | Collection | Extra)
+        });
+        let choices: Vec<Id> =
+            all.iter().copied().filter(|it| matches!(kind(*it), Choice(_))).collect();
+        let mut symbols = self.aliases(object);
+        // Any collection among those to choose from may be the object.
+        let is_candidate = |id: &Id| {
+            !choices.is_empty()
+                && kind(*id) == Symbol
+                && !symbols.contains(id)
+                && self.makers(&[*id]).iter().any(|it| kind(*it) == Collection)
+        };
+        let candidates: Vec<Id> = all.into_iter().filter(is_candidate).collect();
+        symbols.extend(candidates);
+        (symbols, choices)
+    }
+
     fn connect_mutations(&mut self) {
         let (mutations, others): (Vec<Write>, _) =
             std::mem::take(&mut self.writes).into_iter().partition(|it| it.how == How::Mutates);
         self.writes = others;
-        let found: Vec<Vec<Id>> = mutations.iter().map(|it| self.aliases(it.target)).collect();
-        for (write, symbols) in mutations.into_iter().zip(found) {
+        let found: Vec<_> = mutations.iter().map(|it| self.changed_by(it.target)).collect();
+        for (mut write, (symbols, choices)) in mutations.into_iter().zip(found) {
+            write.guards.extend(choices);
             self.nodes[write.node].kind = Kind::Collection;
             self.nodes[write.node].source |= taint::STATE | taint::STORED;
             for target in symbols {

@@ -96,7 +96,20 @@ impl Judge<'_, '_> {
             && !self.is_given(call, taint::ORDER);
         let stores = graph.calls.iter().filter(|it| it.name.contains("set") || it.name == "sadd");
         let mut stored = stores.filter_map(|it| graph.subjects.get(&it.node));
-        if is_of_all_orders || stored.any(|it| it.may_confuse_orders(read)) {
+        // `f"paid:{order}{part}"` may be the name of another order.
+        let has_varying_digits = |id: &Id| {
+            let makers = graph.makers(&[*id]);
+            graph.nodes[*id].kind == Kind::Symbol
+                && !self.has(*id, taint::ORDER)
+                && (makers.len() > 1
+                    || makers.iter().any(|it| graph.nodes[*it].kind == Kind::Piece))
+                && graph.slice(&[*id]).iter().any(|it| graph.numerals.contains_key(it))
+        };
+        let may_run_on = graph
+            .follow(&given[..1], |from, to| !is_name(to) && graph.nodes[from].kind != Kind::Owner)
+            .iter()
+            .any(has_varying_digits);
+        if is_of_all_orders || may_run_on || stored.any(|it| it.may_confuse_orders(read)) {
             self.report(Reason::Remembers, call.node);
         }
     }

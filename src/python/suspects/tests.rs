@@ -494,3 +494,19 @@ fn a_script_may_count_if_nobody_looks_at_the_count() {
     assert_eq!(doubts(&body("exists", counts)), []);
     assert_found(&[(Unknown, 1, &body("get", counts)), (Unknown, 1, &body("exists", looks))]);
 }
+
+#[test]
+fn a_digit_or_a_change_is_followed_through_a_choice() {
+    assert_found(&[
+        (
+            Remembers,
+            3,
+            "def name(part):\n return f'a{order}{part}'\nif r.get(name('')):\n return\nPAYS\nr.set(name(1), 1)",
+        ),
+        (
+            Sampled,
+            2,
+            "h = {'Idempotency-Key': order}\n{7: h}.get(random.randrange(999), {}).clear()\nrequests.post('u', headers=h)",
+        ),
+    ]);
+}

@@ -120,14 +120,14 @@ pub(super) fn llen(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 pub(super) fn lrange(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     let items = list(database, &call.arguments[1])?.unwrap_or_default();
-    Ok(Reply::Array(between(&items, start, stop).map(|it| Reply::bulk(it)).collect()))
+    Ok(Reply::Array(between(&items, start, stop).map(Reply::bulk).collect()))
 }
 
 /// `LINDEX key index`
 pub(super) fn lindex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let Some(items) = list(database, &call.arguments[1])? else { return Ok(Reply::Bulk(None)) };
     let index = integer(&call.arguments[2])?;
-    Ok(between(&items, index, index).next().map_or(Reply::Bulk(None), |it| Reply::bulk(it)))
+    Ok(between(&items, index, index).next().map_or(Reply::Bulk(None), Reply::bulk))
 }
 
 /// `LTRIM key start stop`: keeps what `LRANGE` would return.
