@@ -242,17 +242,18 @@ impl Graph<'_> {
 
     /// Lists the symbols that may show a change of an object, and the conditions inside a line that choose the object.
     fn changed_by(&self, object: Id) -> (Vec<Id>, Vec<Id>) {
-        use Kind::{Choice, Collection, Copy, Extra, Item, Owner, Piece, Symbol};
+        use Kind::{Choice, Collection, Copy, Extra, Field, Item, Owner, Piece, Symbol};
         let kind = |id: Id| self.nodes[id].kind;
         let all = self.follow(&[object], |from, _| {
-            matches!(kind(from), Symbol | Copy | Owner | Item | Piece | Collection | Extra)
+            matches!(kind(from), Symbol | Copy | Owner | Item | Field | Piece | Collection | Extra)
         });
         let choices: Vec<Id> =
             all.iter().copied().filter(|it| matches!(kind(*it), Choice(_))).collect();
         let mut symbols = self.aliases(object);
-        // Any collection among those to choose from may be the object.
+        // An item may be any collection in its collection.
+        let is_item = self.copies(&[object]).iter().any(|it| matches!(kind(*it), Item | Piece));
         let is_candidate = |id: &Id| {
-            !choices.is_empty()
+            (is_item || !choices.is_empty())
                 && kind(*id) == Symbol
                 && !symbols.contains(id)
                 && self.makers(&[*id]).iter().any(|it| kind(*it) == Collection)

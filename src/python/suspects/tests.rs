@@ -499,6 +499,11 @@ fn a_script_may_count_if_nobody_looks_at_the_count() {
 fn a_digit_or_a_change_is_followed_through_a_choice() {
     assert_found(&[
         (
+            KeyVaries,
+            3,
+            "h = {'key': str(order)}\nfor v in [h]:\n v['key'] += 'x' * os.getpid()\nbank.charge(order, **h)",
+        ),
+        (
             Remembers,
             3,
             "def name(part):\n return f'a{order}{part}'\nif r.get(name('')):\n return\nPAYS\nr.set(name(1), 1)",
