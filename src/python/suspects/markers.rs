@@ -98,7 +98,9 @@ impl Judge<'_, '_> {
         let mut stored = stores.filter_map(|it| graph.subjects.get(&it.node));
         // `f"paid:{order}{part}"` may be the name of another order.
         let has_varying_digits = |id: &Id| {
-            let makers = graph.makers(&[*id]);
+            let numbers =
+                graph.copies(&[*id]).into_iter().filter(|it| graph.numerals.contains_key(it));
+            let makers: BTreeSet<Id> = graph.makers(&[*id]).into_iter().chain(numbers).collect();
             graph.nodes[*id].kind == Kind::Symbol
                 && !self.has(*id, taint::ORDER)
                 && (makers.len() > 1
