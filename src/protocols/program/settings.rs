@@ -188,12 +188,12 @@ pub(crate) const UNPAID: Switch = Switch {
     values: &[
         choice(
             "404",
-            Text::new("404 Not Found", "404 Not Found"),
+            Text::new("404 Not Found", "404 未找到"),
             Text::new("There is no such payment yet.", "这笔付款还不存在。"),
         ),
         choice(
             "200",
-            Text::new("200 OK", "200 OK"),
+            Text::new("200 OK", "200 成功"),
             Text::new("Only the body says that it is unpaid.", "只在响应体里说明尚未付款。"),
         ),
     ],

@@ -134,7 +134,10 @@ pub(super) fn lindex(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
 pub(super) fn ltrim(database: &mut Database<'_>, call: &Call<'_>) -> Answer {
     let [start, stop] = [integer(&call.arguments[2])?, integer(&call.arguments[3])?];
     if let Some(items) = list(database, &call.arguments[1])? {
-        keep(database, &call.arguments[1], between(&items, start, stop).cloned().collect());
+        let kept: Vec<Bytes> = between(&items, start, stop).cloned().collect();
+        if kept.len() < items.len() {
+            keep(database, &call.arguments[1], kept);
+        }
     }
     Ok(Reply::ok())
 }
