@@ -42,6 +42,7 @@ impl<'p> Interpreter<'p> {
     fn work(&mut self) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
+        self.builtins.variables.set("_environment", Value::None);
         if let Value::List(_) = order {
             self.builtins.variables.set("_environment", order);
             order = self.host(NEXT_ORDER, &[])?;

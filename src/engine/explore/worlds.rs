@@ -14,11 +14,10 @@ use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::protocols::Role;
 use crate::protocols::lock::workload::ASK_AGAIN;
-use crate::protocols::program::Coverage;
 use crate::protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
-use crate::python::suspects::ANY_OTHER;
+use crate::protocols::program::{ANY_OTHER, Coverage};
 
 /// The time for faults in the worlds that have too many states for more.
 const FIRST_TRY: Span = Span::s(3);

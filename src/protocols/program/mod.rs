@@ -19,6 +19,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
+pub(crate) use crate::python::suspects::ANY_OTHER;
 use crate::python::suspects::{self, Analysis, Environment};
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;

@@ -2,7 +2,6 @@
 from typing import Any, NoReturn
 
 call = _host  # type: ignore[name-defined]  # noqa: F821
-environment = _environment  # type: ignore[name-defined]  # noqa: F821
 
 # A program waits for one thing at a time, so one channel serves all but a connection that WATCHes.
 CHANNEL = 0

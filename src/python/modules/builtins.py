@@ -274,7 +274,3 @@ class _GeneratorContextManager:
                 return function(*args, **named)
 
         return _named_like(inner, function)
-
-
-# The names and values of the environment, in turn.
-_environment: list = []

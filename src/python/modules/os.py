@@ -3,12 +3,17 @@ from typing import Any
 import _world
 
 
+# Returns the names and values of the environment, in turn.
+def _texts() -> list:
+    return _environment or []  # type: ignore[name-defined]  # noqa: F821
+
+
 # Programs get their defaults, unless a search tries another value.
 class _Environ:
     def get(self, key: str, default: Any = None) -> Any:
         if not isinstance(key, str):
             raise TypeError("str expected, not " + _world.kind(key))
-        texts = _world.environment
+        texts = _texts()
         for at in range(0, len(texts), 2):
             if texts[at] == key:
                 return texts[at + 1]
@@ -23,7 +28,7 @@ class _Environ:
         return self.get(key) is not None
 
     def __len__(self) -> int:
-        return len(_world.environment) // 2
+        return len(_texts()) // 2
 
     def __setitem__(self, key: str, value: str) -> None:
         _world.gap("changing os.environ")
