@@ -181,7 +181,7 @@ impl Generator<'_> {
         let [from, to] = [0; 2].map(|_| self.pick(&["LEFT", "RIGHT", "left", "Right", "up"]));
         let count = self.pick(&["0", "1", "2", "-1", "-2", "100", "x", "-9223372036854775808"]);
         let timeout = self.pick(&["0.001", "0.001", "1e-3", "-1", "soon", "1e300", ""]);
-        match self.rng.random_range(0..19) {
+        match self.rng.random_range(0..17) {
             0..3 => words(&["LPUSH", key, value]),
             3 => words(&["LPUSH", key, value, other, value]),
             4 => words(&["RPUSH", key, value]),
@@ -189,14 +189,16 @@ impl Generator<'_> {
             6 => words(&[self.pick(&["LPOP", "RPOP"]), key]),
             7 => words(&[self.pick(&["LPOP", "RPOP"]), key, count]),
             8 => words(&["LLEN", key]),
-            9 | 10 => words(&["LRANGE", key, count, self.pick(&["-1", "0", "1", "9", "x"])]),
+            9 => words(&["LRANGE", key, count, self.pick(&["-1", "0", "1", "9", "x"])]),
+            10 => match self.pick(&["-1", "0", "1", "x", "", ""]) {
+                "" => words(&["LINDEX", key, count]),
+                stop => words(&["LTRIM", key, count, stop]),
+            },
             11 => words(&["LREM", key, count, value]),
             12 => words(&["LMOVE", key, other, from, to]),
             13 => words(&["RPOPLPUSH", key, other]),
             14 => words(&[self.pick(&["BLPOP", "BRPOP"]), key, other, timeout]),
             15 => words(&["BRPOPLPUSH", key, other, timeout]),
-            16 => words(&["LINDEX", key, count]),
-            17 => words(&["LTRIM", key, count, self.pick(&["-1", "0", "1", "9", "x"])]),
             _ => words(&["BLMOVE", key, other, from, to, timeout]),
         }
     }
