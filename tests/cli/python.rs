@@ -74,6 +74,14 @@ fn an_answer_names_the_settings_that_it_has_tried_or_trusts() {
 }
 
 #[test]
+fn a_search_that_tries_no_other_environment_cannot_tell() {
+    let program = "import bank, os\n\ndef pay(order):\n    bank.charge(order, key=None if os.getenv('OLD') else order)\n";
+    let file = saved("switch-in-a-line.py", program);
+    let output = run(&["explore", &file, "--asynchronous", "--max-drops", "1"]);
+    assert_eq!(output.status.code(), Some(2), "{}", said(&output));
+}
+
+#[test]
 fn no_fault_is_blamed_for_what_a_later_order_does_alone() {
     let file = format!("{WORKERS}/judged/key-from-last-digits.py");
     let marker = "import bank, redis\n\ndef pay(order):\n    if not redis.Redis().get('paid'):\n        \

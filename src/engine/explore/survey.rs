@@ -253,7 +253,9 @@ impl Survey {
             _ => self.question.bounds.faults.total(),
         };
         let holds = self.planned.is_empty() && self.answer()?.outcome == Outcome::Holds;
-        self.coverage.as_ref().filter(|_| holds)?.doubt(program_of(&self.from)?, faults)
+        let (met, program) = (self.coverage.as_ref().filter(|_| holds)?, program_of(&self.from)?);
+        let untried = program.doubt_untried_environments().filter(|_| self.environments.is_none());
+        untried.or_else(|| met.doubt(program, faults))
     }
 
     /// Plans the other environments of a program that has survived every question that was asked, and then the other worlds.

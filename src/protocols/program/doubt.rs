@@ -50,6 +50,11 @@ const OTHER_ENVIRONMENT: Text = Text::new(
     "这项配置取默认值时，搜索没有发现问题；但取另一个值时，有不变量被违反，或有代码无法模拟。请把那个值设为默认值以查看过程，或者删掉它",
 );
 
+const UNTRIED_ENVIRONMENTS: Text = Text::new(
+    "this setting chooses between ways, and only a search with time tries its other values. Search with time, or remove it",
+    "这项配置决定走哪条路径，而只有带时间的搜索才会尝试它的其他取值。请改用带时间的搜索，或者删掉它",
+);
+
 const MIXED_ENVIRONMENTS: Text = Text::new(
     "workers with different values of this setting, as during a deployment, may both charge an order. Send the same \
      idempotency key with every value",
@@ -183,6 +188,12 @@ impl Program {
     /// that environment.
     pub(crate) fn doubt_environment(&self) -> Option<Doubt> {
         Some(Doubt { line: self.line_of_setting(self.environment())?, why: OTHER_ENVIRONMENT })
+    }
+
+    /// Doubts a program that has other environments, after a search that has not tried them.
+    pub(crate) fn doubt_untried_environments(&self) -> Option<Doubt> {
+        let line = self.line_of_setting(self.analysis().environments.first()?)?;
+        Some(Doubt { line, why: UNTRIED_ENVIRONMENTS })
     }
 
     /// Finds the first line that names a variable of an environment.

@@ -175,7 +175,7 @@ pub struct Program {
     recording: Option<Recording>,
     /// Empty unless a search tries another one.
     environment: Environment,
-    /// Of all environments together.
+    /// The coverage of all environments together.
     coverage: Arc<Mutex<Coverage>>,
     analysis: OnceLock<Analysis>,
 }

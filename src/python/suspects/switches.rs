@@ -33,7 +33,7 @@ struct Switch<'p> {
     names: Vec<&'p str>,
     /// The values that give the outcomes which the default does not.
     wanted: Vec<&'p str>,
-    /// Those that are enough if the variable has no other test.
+    /// The values that are enough if the variable has no other test.
     enough: Vec<&'p str>,
 }
 
