@@ -1,24 +1,44 @@
 //! Starts a first visit in short tasks.
 //!
 //! Chromium compiles a function of WebAssembly when it is first called, which is most of the time of the first drawing.
-//! So the parts of that drawing are computed once before, each in a task of its own.
+//! So a worker, which shares what is compiled, computes that drawing once before. What needs a document is then drawn
+//! out of sight, each part in a task of its own.
 
 use std::hint::black_box;
 
 use gloo::timers::callback::Timeout;
-use yew::Callback;
+use yew::prelude::*;
 
+use super::bar::{BarProps, bar_with};
 use super::board::{BoardProps, board};
 use super::lesson::{LessonProps, lesson_panel};
+use super::playground::free_play;
+use super::stage::{stage_place, timeline_place};
 use super::steps::caption;
 use super::transport::transport;
 use super::{begin, begin_with_texts, first_places, memory};
 use crate::kernel::Span;
-use crate::lessons;
-use crate::page::opening::FIRST_LESSON;
 use crate::page::state::State;
 use crate::scene::{Focus, Scene, Viewport};
 use crate::stage::{CardDrawing, Layout, Moment, Survey};
+use crate::words::Lang;
+
+/// Width and height of the pictures that the worker computes. Any size takes nearly the same functions.
+const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
+
+/// Computes all of the first drawing that needs no document, and forgets it.
+pub(super) fn compute_first_drawing() {
+    let state = State::new(Lang::En, false);
+    let (run, lang) = (state.run().look(), state.lang);
+    let mut survey = Survey::of(&run, lang);
+    let moment = Moment::of(&run, &mut survey);
+    let layout = Layout::of(&survey.cast, ANY_SIZE);
+    black_box(CardDrawing::all(&survey, &layout, &moment, Span::ZERO));
+    let viewport = Viewport { width: ANY_SIZE.0, height: ANY_SIZE.1, lang, fit: state.fit };
+    black_box(Scene::focused(&run, &viewport, &Focus::default()));
+    drop(run);
+    let _ = black_box(panels(&state));
+}
 
 fn later(task: impl FnOnce() + 'static) {
     Timeout::new(0, task).forget();
@@ -26,54 +46,58 @@ fn later(task: impl FnOnce() + 'static) {
 
 pub(super) fn begin_first_visit() {
     later(|| {
-        let lesson = lessons::find(FIRST_LESSON);
-        later(move || {
-            black_box(lesson.map(|it| it.script.play()));
-            later(open);
-        });
+        // Another tab may have saved a session meanwhile.
+        if memory::is_first_visit() {
+            draw_unseen(memory::opening(), &[panels, stage, timeline]);
+        } else {
+            begin_with_texts();
+        }
     });
 }
 
-fn open() {
-    // Another tab may have saved a session meanwhile.
-    if memory::is_first_visit() {
-        run(memory::opening(), &[survey, cards, timeline, panels]);
-    } else {
-        begin_with_texts();
-    }
-}
-
-fn run(state: State, parts: &'static [fn(&State)]) {
-    let Some((part, rest)) = parts.split_first() else { return begin(state) };
+/// Draws each part into an element that is not in the document, and then begins.
+fn draw_unseen(state: State, parts: &'static [fn(&State) -> Html]) {
+    let root = gloo::utils::document().create_element("div").ok();
+    let Some(((part, rest), root)) = parts.split_first().zip(root) else { return begin(state) };
     later(move || {
-        part(&state);
-        run(state, rest);
+        let props = UnseenProps { part: part(&state) };
+        let drawn = yew::Renderer::<Unseen>::with_root_and_props(root, props).render();
+        later(|| drawn.destroy());
+        draw_unseen(state, rest);
     });
 }
 
-fn survey(state: &State) {
-    black_box(Survey::of(&state.run().look(), state.lang));
+#[derive(Properties, PartialEq)]
+struct UnseenProps {
+    part: Html,
 }
 
-fn cards(state: &State) {
-    let run = state.run().look();
-    let mut survey = Survey::of(&run, state.lang);
-    let moment = Moment::of(&run, &mut survey);
-    let [(width, height), _] = first_places(state.lang);
-    let layout = Layout::of(&survey.cast, (width.max(1).into(), height.max(1).into()));
-    black_box(CardDrawing::all(&survey, &layout, &moment, Span::ZERO));
+#[component]
+fn Unseen(props: &UnseenProps) -> Html {
+    props.part.clone()
 }
 
-fn timeline(state: &State) {
-    let [_, (width, height)] = first_places(state.lang);
-    let (lang, fit) = (state.lang, state.fit);
-    let viewport = Viewport { width: width.into(), height: height.into(), lang, fit };
-    black_box(Scene::focused(&state.run().look(), &viewport, &Focus::default()));
+fn panels(state: &State) -> Html {
+    let (lang, act) = (state.lang, Callback::noop());
+    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
+    let bar = BarProps { lang, theme: state.theme, act: act.clone() };
+    let lesson = LessonProps { state: state.clone(), act: act.clone() };
+    let bar = bar_with(&bar, Some(free_play(state)));
+    Html::from_iter([
+        board(&facts),
+        caption(&facts),
+        transport(state, &act),
+        bar,
+        lesson_panel(&lesson),
+    ])
 }
 
-fn panels(state: &State) {
-    let act = Callback::noop();
-    let facts = BoardProps { run: state.run().clone(), lang: state.lang, act: act.clone() };
-    let _ = black_box([board(&facts), caption(&facts), transport(state, &act)]);
-    let _ = black_box(lesson_panel(&LessonProps { state: state.clone(), act }));
+fn stage(state: &State) -> Html {
+    let [size, _] = first_places(state.lang);
+    stage_place(state, &Callback::noop(), &NodeRef::default(), size)
+}
+
+fn timeline(state: &State) -> Html {
+    let [_, size] = first_places(state.lang);
+    timeline_place(state, &Callback::noop(), &NodeRef::default(), size)
 }
