@@ -94,7 +94,8 @@ impl Graph<'_> {
         }
     }
 
-    fn callables(&self, id: Id) -> impl Iterator<Item = Mark> {
+    /// Lists what a call of this value may run.
+    pub(super) fn callables(&self, id: Id) -> impl Iterator<Item = Mark> {
         self.nodes[id]
             .marks
             .iter()
@@ -124,9 +125,7 @@ impl Graph<'_> {
         } else if !self.defined.contains(call.name) && (call.is_decorator || call.name != "wraps") {
             // A library may call the functions that it gets, or hand them back.
             for (_, argument) in &call.arguments {
-                let marks = self.nodes[*argument].marks.iter().copied();
-                let given = marks.filter(|it| matches!(it, Mark::Function(_) | Mark::Charge));
-                gives.extend(given.filter(|_| !is_in(THREADS, call.name)));
+                gives.extend(self.callables(*argument).filter(|_| !is_in(THREADS, call.name)));
                 if !call.is_decorator && runs.iter().all(|it| !it.1) {
                     charges |= self.nodes[*argument].marks.contains(&Mark::Charge);
                     runs.extend(self.functions_in(*argument).into_iter().map(|it| (it, false)));

@@ -1,3 +1,6 @@
+mod ordinary;
+mod switches;
+
 use super::Reason::{self, *};
 use super::{Cause, find};
 
@@ -335,52 +338,6 @@ fn threads_leaks_long_waits_and_loaded_code_leave_a_doubt() {
 }
 
 #[test]
-fn ordinary_code_only_has_to_run_its_charge() {
-    for body in [
-        "PAYS\nif random.random() < 0.1:\n print(order)",
-        "requests.post('u?notify=1', json={'idempotency_key': order, 'at': time.time() // 1}, timeout=2 if time.time() else 1)",
-        "PAYS\nif order < 0:\n requests.post('https://mail/send')",
-        "PAYS\nif order < 0:\n print(getattr(r, 'a', None), vars(r))",
-        "PAYS\nif str(order).strip() == '' or not str(order).isdigit():\n raise ValueError",
-        "PAYS\ndef unused():\n bank.charge(order)",
-    ] {
-        assert_eq!(suspects(body), [(Charges, 1)], "{body}");
-    }
-}
-
-#[test]
-fn ordinary_retries_markers_and_locks_leave_no_doubt() {
-    for body in [
-        "for n in range(4):\n try:\n  PAYS\n  return True\n except OSError as error:\n  package.log(error)\n  if n == 3:\n   raise\n  time.sleep(2 ** n + random.random())",
-        "for n in range(3):\n if n > 0 and bank.is_paid(order):\n  return True\n if POSTS.ok:\n  return True\nreturn False",
-        "ok, end = False, time.time() + 8\nwhile time.time() < end:\n try:\n  PAYS\n  ok = True\n  break\n except OSError:\n  pass\nif not ok:\n raise OSError",
-        "def send():\n while True:\n  answer = POSTS\n  if answer.status_code < 500 or time.time() > 9:\n   return answer\nreturn send().ok",
-        "answer = POSTS\nanswer.raise_for_status()\nreturn answer.json()['id']",
-        "if r.hget(f'o:{order}', 'state') == 'paid':\n return True\nr.hincrby(f'o:{order}', 'tries')\nPAYS\nr.hset(f'o:{order}', 'state', 'paid')",
-        "r.set(f'lock:{order}', os.getpid(), ex=9)\nif not r.get(f'paid:{order}'):\n PAYS\n r.set(f'paid:{order}', time.time(), ex=9)\nr.eval('x', 1, f'lock:{order}')",
-        "if str(order) not in paid:\n PAYS\n paid.add(str(order))",
-        "time.sleep(min(2 ** r.incr('n'), 30))\nPAYS",
-        "def send(*all):\n bank.charge(*all)\nsend(order, f'o-{order}')",
-        "[PAYS for _ in range(2)]",
-        "bank.charge(order, key=f'{order:012x}', token=r.incr('fence'))",
-        "@dataclass\nclass A:\n name: str\n pid: int\nbank.charge(order, key=(A('a', os.getpid()).name, order))",
-        "if not r.setnx(f'l:{order}', 1):\n return False\nr.expire(f'l:{order}', 60)\nPAYS",
-        "def send():\n answer = POSTS\n return answer.ok, answer.text\nok, text = send()\nreturn ok",
-        "if r.eval(\"return redis.call('get', KEYS[1]) == 'done'\", 1, f'o:{order}'):\n return True\nPAYS\nr.set(f'o:{order}', 'done')",
-        "r.rpush('q', order)\nwhile it := r.lpop('q'):\n bank.charge(int(it), key=it)\nreturn bank.is_paid(order)",
-        "if order in paid:\n return True\nPAYS\nif len(paid) > 99:\n paid.clear()\npaid.add(order)",
-        "PAYS\nkept['a' if r.get('a') else 'b'] += 1",
-        "def send():\n try:\n  PAYS\n except (OSError, bank.Unavailable):\n  return False, 'a'\n return True, 'b'\nok, _ = send()\nreturn ok",
-        "name = f'{order % int(os.getenv(\"N\"))}:{order}'\nif not r.exists(name):\n PAYS\n r.set(name, 1)",
-        "for step in (lambda: 1, lambda: PAYS):\n step()",
-        "if not requests.get(f'u/{order}').json()['paid']:\n POSTS.raise_for_status()",
-        "guard.acquire()\ntry:\n PAYS\nfinally:\n guard.release()",
-    ] {
-        assert_eq!(doubts(body), [], "{body}");
-    }
-}
-
-#[test]
 fn a_helper_module_is_followed_but_its_branches_are_unseen() {
     let reasons = |helper: &str| {
         let text = "import bank, keys\ndef pay(order):\n bank.charge(order, key=keys.of(order))\n";
@@ -390,57 +347,6 @@ fn a_helper_module_is_followed_but_its_branches_are_unseen() {
     assert_eq!(reasons("def of(order):\n return f'o-{order}'"), []);
     assert_eq!(reasons("import os\ndef of(order):\n return order, os.getpid()"), [KeyVaries]);
     assert!(reasons("def of(order):\n if A:\n  return 1\n return order").contains(&Unseen));
-}
-
-/// Lists the environments for a program that charges on two ways, as `A=1 B=x`.
-fn environments(before: &str, test: &str) -> Vec<String> {
-    let charge = "bank.charge(order, key=order)";
-    let text =
-        format!("{HEAD}{before}\ndef pay(order):\n if {test}:\n  {charge}\n else:\n  {charge}\n");
-    let shown = |all: &super::Environment| {
-        all.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
-    };
-    find(&text, &|_| None).environments.iter().map(shown).collect()
-}
-
-#[test]
-fn each_outcome_of_a_switch_gets_an_environment() {
-    for (before, test, wanted) in [
-        ("", "os.getenv('A')", &["A=1"][..]),
-        ("", "not os.environ.get('A', 'on')", &["A="]),
-        ("A = os.getenv('A', 'x').strip().lower()", "A == 'y'", &["A=y"]),
-        ("", "os.getenv('APP_ENV', 'x') == 'x'", &["APP_ENV=other"]),
-        ("YES = ('1', 'true')", "os.getenv('A') in YES", &["A=1"]),
-        (
-            "def on(name):\n return os.getenv(name, '') == 'y'",
-            "on('A') or on('B')",
-            &["A=y", "B=y", "A=y B=y"],
-        ),
-        ("ALL = {'x': 1, 'y': 0}", "ALL[os.getenv('A', 'x')]", &["A=other", "A=y"]),
-        ("ALL = {'x': print, 'y': pay}", "ALL.get(os.getenv('A'))", &["A=x", "A=y"]),
-        ("", "os.getenv('A') == 'x' or os.getenv('B') is None", &["A=x", "B=1", "A=x B=1"]),
-    ] {
-        assert_eq!(environments(before, test), wanted, "{test}");
-    }
-}
-
-#[test]
-fn a_setting_whose_outcomes_cannot_be_listed_is_no_switch() {
-    for (before, test) in [
-        ("", "int(os.getenv('A', '1')) > 5"),
-        ("", "os.getenv('A', '').startswith('x')"),
-        ("", "os.getenv('A', '') in 'xyz'"),
-        ("", "os.getenv('A', str(time.time())) == 'x'"),
-        ("", "os.getenv('A') == os.getenv('B')"),
-        ("A = None\nif random.random() < 0.01:\n A = os.getenv('A')", "A"),
-        ("ALL = {'x': 1}\nALL[package.name] = 0", "os.getenv('A') in ALL"),
-        (
-            "",
-            "not os.getenv('A') and not os.getenv('B') and not os.getenv('C') and not os.getenv('D')",
-        ),
-    ] {
-        assert_eq!(environments(before, test), [""; 0], "{test}");
-    }
 }
 
 #[test]

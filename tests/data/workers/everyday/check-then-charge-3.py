@@ -1,0 +1,8 @@
+# Exit 1: two workers can both read "unpaid" and both charge.
+import bank
+
+
+def pay(order):
+    if bank.is_paid(order):
+        return
+    bank.charge(order)

@@ -1,0 +1,11 @@
+# Exit 1: a worker that pauses after the check outlives its lock and charges again.
+import bank
+import redis
+
+client = redis.Redis()
+
+
+def pay(order):
+    with client.lock(f"lock:order:{order}", timeout=30):
+        if not bank.is_paid(order):
+            bank.charge(order)
