@@ -93,6 +93,7 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     let raised = (1..=run.len()).find_map(first);
     // To charge twice without a fault is a verdict, which the search gives.
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
+    let raised = raised.or_else(|| other_order(&run)).or_else(|| too_late(&run));
     (!is_verdict).then_some(Failure { law: broken.law, raised })
 }
 
@@ -122,6 +123,31 @@ fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     let line = line_of(run, step)?;
     let error =
         "from here, pay(order) returns False, though the bank has charged: the gateway asks again";
+    Some(Raised { line, error: error.into() })
+}
+
+/// Finds a charge in which the bank reads another order than `pay` was given.
+fn other_order(run: &Timeline) -> Option<Raised> {
+    let number = |step: usize, verb: &str, name: &str| {
+        run.record(step)?.events.iter().find(|it| it.verb.name == verb)?.number(name)
+    };
+    let step = first_step_that(run, "charges")?;
+    let given = number(first_step_that(run, "submits")?, "submits", "order")?;
+    let read = number(step, "charges", "order").filter(|it| *it != given)?;
+    let line = number(run.index().arrival(step)?.sent as usize, "calls-bank", "line")? as u32;
+    let error = format!(
+        "the bank reads order {read} here, but pay got order {given}. Send that number in decimal digits"
+    );
+    Some(Raised { line, error })
+}
+
+/// Finds the line at which a program is still waiting when the gateway gives up.
+fn too_late(run: &Timeline) -> Option<Raised> {
+    let later = first_step_that(run, "gives-up")?..=run.len();
+    let mut records = later.clone().filter_map(|it| run.record(it));
+    records.find(|it| it.sent.iter().any(|it| it.text.starts_with("200 paid")))?;
+    let line = later.into_iter().find_map(|it| line_of(run, it))?;
+    let error = "pay still waits here when the gateway gives up. Wait less";
     Some(Raised { line, error: error.into() })
 }
 

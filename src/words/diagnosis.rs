@@ -75,6 +75,15 @@ pub(crate) fn takes(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
         }
         _ => Text::new("{}", "{}"),
     };
+    let status = failure_status(&run.setup().settings).filter(|it| *it < 500);
+    let is_refused = found.unanswered.as_ref().is_some_and(|it| it.1.starts_with("server-error"));
+    if let (Some(status), true, [Blow::Crash(node)]) = (status, is_refused, &found.faults[..]) {
+        let words = Text::new(
+            "a refusal with HTTP {0}, which the run shows as a crash of {1}",
+            "请求被 HTTP {0} 拒绝（在运行中表示为 {1} 崩溃）",
+        );
+        return fill(words.say(lang), &[&status.to_string(), name(*node)]);
+    }
     match &found.faults[..] {
         [] => Text::new("no fault at all", "不需要任何故障").say(lang).to_owned(),
         faults => {

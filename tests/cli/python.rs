@@ -82,6 +82,32 @@ fn a_search_that_tries_no_other_environment_cannot_tell() {
 }
 
 #[test]
+fn a_program_that_fails_without_faults_is_told_why() {
+    for (body, why) in [
+        ("return", "Does pay(order) charge the order?"),
+        ("time.sleep(600)\n    bank.charge(order, key=order)", "line 4: pay still waits here"),
+        (
+            "requests.post('https://bank/charges', json={'order': f'{order:x}'})",
+            "line 4: the bank reads order 2 here, but pay got order 42",
+        ),
+    ] {
+        let program = format!("import bank, requests, time\n\ndef pay(order):\n    {body}\n");
+        let output = explore("fails-at-once.py", &program);
+        assert!(
+            output.status.code() == Some(2) && said(&output).contains(why),
+            "{}",
+            said(&output)
+        );
+    }
+}
+
+#[test]
+fn a_refusal_is_told_as_one() {
+    let said = said(&run(&["explore", &format!("{WORKERS}/judged/conflict-taken-for-paid.py")]));
+    assert!(said.contains("It takes a refusal with HTTP 409"), "{said}");
+}
+
+#[test]
 fn no_fault_is_blamed_for_what_a_later_order_does_alone() {
     let file = format!("{WORKERS}/judged/key-from-last-digits.py");
     let marker = "import bank, redis\n\ndef pay(order):\n    if not redis.Redis().get('paid'):\n        \
