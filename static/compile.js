@@ -1,5 +1,5 @@
 // A worker that loads and compiles the page's program when it is told to. It answers with the module, or with nothing if
-// that failed. The program's `main` runs here once, since the page shares the functions that this compiles.
+// that failed. It also runs `main` once, so that the functions of the first drawing are compiled when the page calls them.
 self.onmessage = async () => {
   let module;
   try {
@@ -7,7 +7,7 @@ self.onmessage = async () => {
     module = await WebAssembly.compileStreaming(fetch("../faultline-page_bg.wasm"));
     (await glue).initSync({ module });
   } catch {
-    // The page does itself what is left to do, and says what is wrong.
+    // The page tries again, and reports the error.
   }
   postMessage(module);
   close();

@@ -23,7 +23,7 @@ use crate::scene::{Focus, Scene, Viewport};
 use crate::stage::{CardDrawing, Layout, Moment, Survey};
 use crate::words::Lang;
 
-/// Width and height of the pictures that the worker computes. Any size takes nearly the same functions.
+/// Width and height of the pictures that the worker computes. Other sizes call nearly the same functions.
 const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
 
 /// Computes all of the first drawing that needs no document, and forgets it.

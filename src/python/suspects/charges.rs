@@ -148,7 +148,7 @@ impl Judge<'_, '_> {
                 .insert(Suspect::new(Reason::StartsThread, graph.functions[*function].site.line));
         }
         for call in graph.calls.iter().filter(|it| is_in(THREADS, it.name)) {
-            // The user's own `submit` or `map` is told from that of a pool by what it gets.
+            // A pool's `submit` or `map` gets a function. The user's own method of that name need not.
             let gets_work = call.arguments.iter().any(|it| graph.callables(it.1).next().is_some());
             let is_own = graph.defined.contains(call.name) && !gets_work;
             if !is_own && (call.name != "map" || call.receiver.is_some()) {
