@@ -116,7 +116,7 @@ impl<'p> Interpreter<'p> {
         self.spend(1)?;
         if self.used.depth >= DEEPEST {
             return self
-                .gap("calls or values are nested too deeply; look for an endless recursion");
+                .gap("calls or values are nested too deeply for the built-in interpreter; unless this recursion is endless, --python runs it");
         }
         self.used.depth += 1;
         let result = match self.used.depth % 4 {

@@ -1,11 +1,11 @@
-//! Finds out whether an order stays open only because the simulation exaggerates: it stretches short sleeps, and can make
-//! every random draw unlucky. Such a run is no verdict on a program.
+//! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every random
+//! draw unlucky, and repeats random values. Such a run is no verdict on a program.
 
 use crate::engine::Script;
 use crate::engine::script::judge;
-use crate::ledger::Verdict;
+use crate::ledger::{Law, Verdict};
 use crate::protocols::program::Doubt;
-use crate::protocols::program::settings::CHANCE;
+use crate::protocols::program::settings::{CHANCE, DRAWS};
 use crate::protocols::settings::SHORTEST_SLEEP;
 use crate::text::Text;
 
@@ -42,4 +42,18 @@ pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option
         let holds = judge(&played.timeline).iter().all(|it| it.verdict == Verdict::Holds);
         (holds && played.error.is_none()).then_some(Doubt { line: 0, why })
     })
+}
+
+const REPEATED: Text = Text::new(
+    "a law breaks, but only because a worker’s random values come again after 64. Search again with draws=100000",
+    "有不变量被违反，但只是因为 worker 的随机值取完 64 个后会重复。请设置 draws=100000 后重新搜索",
+);
+
+/// Plays a script that breaks a law with random values that do not come again.
+pub(super) fn doubt_draws(script: &Script, law: Law) -> Option<Doubt> {
+    let mut plain = script.clone();
+    plain.setup.settings.set(DRAWS.name, "1000000").ok()?;
+    let reports = judge(&plain.play().timeline);
+    let holds = reports.iter().any(|it| it.law == law && it.verdict == Verdict::Holds);
+    holds.then_some(Doubt { line: 0, why: REPEATED })
 }

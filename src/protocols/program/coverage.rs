@@ -7,7 +7,11 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use super::call::{Api, Need, Start};
 use super::{Ending, Next};
+use crate::kernel::Span;
 use crate::python::Data;
+
+/// Half of the longest outage that a search tries.
+const LONG: Span = Span::s(3_600);
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
@@ -21,6 +25,10 @@ pub(crate) struct Coverage {
     pub uses_clock: bool,
     /// A line at which it has sent several charges at once.
     pub(super) charges_at_once: Option<u32>,
+    /// A line that has started a timer of more than [`LONG`].
+    pub(super) waits_long: Option<u32>,
+    /// Whether a worker's random values have come again.
+    pub repeats_draws: bool,
     /// The statements that have run since [`Coverage::end_search`].
     ran_lately: BTreeSet<u32>,
     /// The statements that have run in a search with faults.
@@ -85,6 +93,11 @@ impl Coverage {
         self.omits_key |= charges.clone().flat_map(|it| &it.charge).any(|it| it.key.is_none());
         if charges.count() > 1 {
             self.charges_at_once = self.charges_at_once.max(Some(next.place.line));
+        }
+        let is_long =
+            |start: &Start| matches!(start, Start::Sleep(it) | Start::Timeout(it) if *it > LONG);
+        if next.place.starts.iter().any(|it| is_long(&it.1)) {
+            self.waits_long.get_or_insert(next.place.line);
         }
         self.uses_random |= next.place.need == Need::Random;
         self.uses_clock |= matches!(next.place.need, Need::Now | Need::Monotonic);

@@ -44,6 +44,11 @@ const LOST_SCRIPT: Text = Text::new(
     "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
 );
 
+const LONG_WAIT: Text = Text::new(
+    "this waits for more than an hour, and the search may not have seen what pay reports after that. Wait less, and return False",
+    "这里要等待一小时以上，而搜索未必见过 pay 在那之后报告什么。请缩短等待，超时后返回 False",
+);
+
 const OTHER_ENVIRONMENT: Text = Text::new(
     "the search finds nothing with the default of this setting, but with another value a law breaks or a line is not \
      simulated. Make that value the default to see the run, or remove it",
@@ -150,9 +155,9 @@ fn words(suspect: Suspect) -> Text {
             "这里在通往成功的路径上吞掉了异常，而看不出搜索遇到过其中哪些。请用单独的 except 捕获每一种异常，订单未付款时抛出异常或返回 False",
         ),
         Reason::Remembers => Text::new(
-            "pay may report success for what another order or another number has left here. Keep each order’s state under \
-             its whole number, with no digit beside it and no other number in that place",
-            "pay 可能因为别的订单或别的数字留在这里的状态而报告成功。请把每个订单的状态存在完整的订单号下，订单号前后不要紧挨数字，也不要在同一处存放其他数字",
+            "pay may report success, or wait for ever, because of what another order or another number has left here. Keep \
+             each order’s state under its whole number, with no digit beside it and no other number in that place",
+            "pay 可能因为别的订单或别的数字留在这里的状态而报告成功或一直等下去。请把每个订单的状态存在完整的订单号下，订单号前后不要紧挨数字，也不要在同一处存放其他数字",
         ),
         Reason::Unknown => Text::new(
             "a charge or its result depends on a package, a Lua script, a Redis command or a part of the bank’s answer, and \
@@ -258,6 +263,7 @@ impl Coverage {
         (suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY })))
             .or(mixed.map(|line| Doubt { line, why: MIXED_ENVIRONMENTS }))
             .or(self.changes_terms.map(|line| Doubt { line, why: OTHER_TERMS }))
+            .or(self.waits_long.map(|line| Doubt { line, why: LONG_WAIT }))
             .or(program.trusts_script_cache().map(|line| Doubt { line, why: LOST_SCRIPT }))
     }
 }

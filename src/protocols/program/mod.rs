@@ -271,6 +271,10 @@ impl Program {
         lock(&self.coverage).note_key(order, line, key, terms);
     }
 
+    pub(crate) fn note_repeated_draw(&self) {
+        lock(&self.coverage).repeats_draws = true;
+    }
+
     /// Analyses the text. Only a program that has run is sure to have an interpreter for that.
     fn analysis(&self) -> &Analysis {
         self.analysis.get_or_init(|| {

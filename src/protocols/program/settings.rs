@@ -115,6 +115,17 @@ pub(crate) const LUCK: Quantity = Quantity {
     range: Range::Count { default: 0, least: 0, most: 99 },
 };
 
+/// Without a limit, a worker that draws in every turn of an endless loop would never be where it was.
+pub(crate) const DRAWS: Quantity = Quantity {
+    name: "draws",
+    title: Text::new("Different random values", "不重复的随机值个数"),
+    gloss: Text::new(
+        "After so many, a worker’s random values come again.",
+        "取完这么多个之后，worker 的随机值开始重复。",
+    ),
+    range: Range::Count { default: 64, least: 64, most: 1_000_000 },
+};
+
 pub(crate) const CLOCKS: Switch = Switch {
     name: "clocks",
     title: Text::new("Clocks of the workers", "各 worker 的时钟"),

@@ -229,6 +229,10 @@ pub(super) struct Graph<'p> {
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
+    /// The same for operands and for choices within a line, but only by the order's number or the date.
+    pub fragile: Vec<Id>,
+    /// The sequences that are unpacked into variables or arguments.
+    pub spread_out: Vec<Id>,
     /// The items that are read by a number or a variable, each with its index.
     pub items: Vec<(Id, Id)>,
     /// The tuples that are written out, with their items.

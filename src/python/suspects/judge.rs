@@ -58,6 +58,8 @@ fn apply_rules(graph: &Graph, entries: &[usize]) -> Suspects {
     let guards = judge.charges(&calls);
     judge.threads(&[&sent[..], &guards].concat(), &keys);
     judge.waits();
+    judge.raises();
+    judge.colliding_names();
     judge.rare_branches();
     judge.successes(&calls, entries);
     judge.indirect_checks(&calls);

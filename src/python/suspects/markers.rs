@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use super::Reason;
 use super::graph::{Call, How, Id, Kind, Mark, Write};
 use super::judge::Judge;
+use super::store::Subject;
 use super::taint;
-use super::vocabulary::is_in;
+use super::vocabulary::{STORE_NOTHING, is_in};
 
 impl Judge<'_, '_> {
     /// Judges the questions and the writes in `deciding`, which is all that decides on success.
@@ -53,6 +54,33 @@ impl Judge<'_, '_> {
                 _ => {}
             }
         }
+    }
+
+    /// Reports the keys without an order's number that may have the name of some order's lock, marker or counter.
+    pub(super) fn colliding_names(&mut self) {
+        let graph = self.graph;
+        let commands =
+            graph.calls.iter().filter(|it| !it.arguments.is_empty() && it.receiver.is_some());
+        let commands = commands.filter(|it| !it.name.starts_with("eval"));
+        let named: Vec<_> =
+            commands.filter_map(|it| Some((it, graph.subjects.get(&it.node)?))).collect();
+        let name_has = |call: &Call, things| {
+            let parts = if call.name.starts_with('h') { 2 } else { 1 };
+            call.arguments.iter().take(parts).any(|it| self.has(it.1, things))
+        };
+        let collides = |call: &Call, subject: &Subject| {
+            let is_of_order = name_has(call, taint::ORDER);
+            let varies = !is_of_order && name_has(call, taint::SAMPLED & !taint::SETTING);
+            named
+                .iter()
+                .filter(|it| name_has(it.0, taint::ORDER))
+                .any(|(_, other)| subject.may_be_name_of(other, varies))
+        };
+        let writers =
+            named.iter().filter(|it| it.0.name == "lock" || !is_in(STORE_NOTHING, it.0.name));
+        let found: Vec<Id> =
+            writers.filter(|it| collides(it.0, it.1)).map(|it| it.0.node).collect();
+        found.into_iter().for_each(|it| self.report(Reason::Remembers, it));
     }
 
     /// Tells whether a write puts numbers into a collection before any order has come.

@@ -5,7 +5,7 @@
 //! modules. It lists what is harmless and doubts the rest: a line too many only costs a “safe”.
 //!
 //! [`read`] makes a [`graph`] of values, with [`walks`] through it. [`link`], [`library`] and [`store`] connect its calls, and [`taint`] tells what each
-//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`],
+//! value depends on. The [`judge`] looks at the [`charges`], at the [`waits`], [`raises`], [`refusals`] and [`rare`] branches that may put them off, and at the [`branches`],
 //! [`checks`] and [`markers`] for which `pay` may report [`success`]. The [`switches`] tell which environments the search has to try.
 
 mod branches;
@@ -16,6 +16,7 @@ mod judge;
 mod library;
 mod link;
 mod markers;
+mod raises;
 mod rare;
 mod read;
 mod refusals;

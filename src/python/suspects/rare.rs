@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use ruff_python_ast::{Expr, Stmt};
 
 use super::Reason;
-use super::graph::{Id, address};
+use super::graph::{How, Id, Write, address};
 use super::judge::Judge;
 use super::read::{each, last};
 use super::taint;
@@ -23,15 +23,15 @@ fn is_plain(expression: &Expr) -> bool {
     }
 }
 
-/// Tells whether a statement may fail unexpectedly. Other rules judge those that leave.
+/// Tells whether a statement may fail unexpectedly, or leave a value on which a later one does.
 fn may_fail(statement: &Stmt) -> bool {
     match statement {
         Stmt::Expr(it) => !it.value.as_call_expr().map_or(is_plain(&it.value), |call| {
             is_in(NEVER_FAIL, last(&call.func)) && call.arguments.args.iter().all(is_plain)
         }),
-        Stmt::Assign(it) => !is_plain(&it.value),
         Stmt::Pass(_) | Stmt::Break(_) | Stmt::Continue(_) | Stmt::Global(_) => false,
-        Stmt::Return(_) | Stmt::Raise(_) => false,
+        Stmt::Return(it) => !it.value.as_ref().is_some_and(|it| it.is_boolean_literal_expr()),
+        Stmt::Raise(_) => false,
         _ => true,
     }
 }
@@ -44,13 +44,19 @@ impl Judge<'_, '_> {
             graph.nodes[*id].is_lasting()
                 || self.has(*id, taint::CLOCK) && self.has(*id, taint::STORED)
         };
-        let (mut bodies, mut inside) = (Vec::new(), BTreeSet::new());
+        let (mut bodies, mut inside, mut skippable) = (Vec::new(), BTreeSet::new(), Vec::new());
         for function in self.live.iter().map(|it| &graph.functions[*it]) {
             each(function.body, &mut |statement| {
                 let mut conditions =
                     graph.conditions.get(&address(statement)).into_iter().flatten();
                 if let Some(it) = statement.as_if_stmt().filter(|_| conditions.any(is_rare)) {
                     bodies.push(&it.body[..]);
+                    skippable.extend(
+                        it.elif_else_clauses
+                            .iter()
+                            .all(|it| it.test.is_some())
+                            .then_some(statement),
+                    );
                     bodies.extend(it.elif_else_clauses.iter().map(|it| &it.body[..]));
                 }
             });
@@ -60,6 +66,29 @@ impl Judge<'_, '_> {
         let called = graph.with_callees(calls.flat_map(|it| &it.runs).copied().collect());
         bodies.extend(called.iter().map(|it| graph.functions[*it].body));
         bodies.iter().for_each(|it| self.demand_all(it));
+        skippable.into_iter().for_each(|it| self.skipped(it));
+    }
+
+    /// Reports an `if` without `else` that alone gives a variable or a function its value. No line shows that it was skipped.
+    fn skipped(&mut self, statement: &Stmt) {
+        let graph = self.graph;
+        let mut inside = BTreeSet::new();
+        each(std::slice::from_ref(statement), &mut |it| _ = inside.insert(address(it)));
+        let body = graph.functions[graph.site_of(address(statement)).function].body;
+        let is_last = body.last().is_some_and(|it| std::ptr::eq(it, statement));
+        let is_inside = |id: Id| inside.contains(&graph.nodes[id].site.statement);
+        let values =
+            || graph.writes.iter().filter(|it| it.how != How::Mutates && it.nothing != Some(true));
+        let is_needed = |write: &&Write| {
+            let mut readers =
+                (0..graph.nodes.len()).filter(|it| graph.nodes[*it].inputs.contains(&write.target));
+            (write.how == How::Assigns || write.how == How::Returns && is_last)
+                && values().all(|it| it.target != write.target || is_inside(it.node))
+                && readers.any(|it| !is_inside(it))
+        };
+        if let Some(write) = values().filter(|it| is_inside(it.node)).find(is_needed) {
+            self.report(Reason::MayRaise, write.node);
+        }
     }
 
     /// Demands the statements that run whenever a body does.

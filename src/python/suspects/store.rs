@@ -80,6 +80,18 @@ impl Subject<'_> {
         self.overlaps(other) && self.numerals != other.numerals
     }
 
+    /// Tells whether this may be the name that `of_order` has for some order. `varies`: it has digits that are not written out.
+    pub(super) fn may_be_name_of(&self, of_order: &Subject, varies: bool) -> bool {
+        let words = |it: &Subject| -> BTreeSet<String> {
+            let all = it.key.iter().flat_map(|it| it.split(|it: char| !it.is_alphabetic()));
+            // A single letter may be that of `%s`.
+            all.filter(|it| it.len() > 1).map(str::to_owned).collect()
+        };
+        words(self) == words(of_order)
+            && may_be_same(&self.field, &of_order.field)
+            && (varies || !self.numerals.is_subset(&of_order.numerals))
+    }
+
     fn overlaps(&self, other: &Subject) -> bool {
         self.may_share_key(other) && may_be_same(&self.field, &other.field)
     }
@@ -104,7 +116,7 @@ impl<'p> Graph<'p> {
     fn subject(&self, command: &Command) -> Subject<'p> {
         let Call { name, arguments, callee, receiver, .. } = &command.call;
         let placed = |at: usize| {
-            let value = arguments.get(at).filter(|it| it.0.is_none());
+            let value = arguments.get(at).filter(|it| it.0.is_none_or(|it| is_in("name key", it)));
             value.map(|it| self.slice(&[it.1])).unwrap_or_default()
         };
         let is_script = name.starts_with("eval")

@@ -1,4 +1,5 @@
 mod ordinary;
+mod raises;
 mod switches;
 
 use super::Reason::{self, *};

@@ -125,6 +125,12 @@ const PURE: &str = "__future__ abc base64 binascii collections concurrent contex
 pub(super) const TOTAL: &str = "print len min max abs round hash sorted reversed split rsplit partition rpartition \
     startswith endswith strip lstrip rstrip ljust rjust format crc32 adler32 getattr vars pop clear discard strftime mktime timedelta Exception Random SimpleNamespace Decimal";
 
+/// Those of them that fail with a single argument, if that is empty or is not found.
+pub(super) const NEED_DEFAULT: &str = "min max pop Decimal";
+
+/// Functions that keep a text whole, but do not take every text.
+pub(super) const PARSERS: &str = "int load loads decode UUID";
+
 /// Functions that return an iterator.
 pub(super) const LAZY: &str =
     "iter map zip filter enumerate reversed islice chain repeat takewhile accumulate";

@@ -1,15 +1,15 @@
-//! Judges the calls and the exceptions that may put a charge off for days, or for ever.
+//! Judges the calls and the loops that may put a charge off for days, or for ever.
 
 use std::collections::BTreeSet;
 
 use super::Reason;
-use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
+use super::graph::{Call, How, Id, Kind, Mark};
 use super::judge::Judge;
 use super::taint::{self, Taint};
-use super::vocabulary::{DRAINS, HOLDS_CONNECTION, LAZY, TAKES, TOTAL, is_in};
+use super::vocabulary::{HOLDS_CONNECTION, LAZY, TAKES, is_in};
 
 /// The things that can make a sleep, a time-out or an expiry zero or endless.
-const UNBOUNDED: Taint = taint::ORDER | taint::PART | taint::CALENDAR;
+pub(super) const UNBOUNDED: Taint = taint::ORDER | taint::PART | taint::CALENDAR;
 
 impl Judge<'_, '_> {
     pub(super) fn waits(&mut self) {
@@ -22,14 +22,8 @@ impl Judge<'_, '_> {
                 self.report(Reason::MayLeak, call.node);
             } else if self.may_fail_some_day(call) {
                 self.report(Reason::MayRaise, call.node);
-            }
-        }
-        for &id in graph.partial.iter().filter(|it| graph.nodes[**it].taint & taint::LASTING != 0) {
-            self.report(Reason::MayRaise, id);
-        }
-        for write in &graph.writes {
-            if self.may_nest(write) {
-                self.report(Reason::MayRaise, write.node);
+            } else if self.leaves_charge_behind(call) {
+                self.report(Reason::LastTry, call.node);
             }
         }
         let loops = graph
@@ -44,21 +38,23 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Tells whether a write may wrap a function or a client once more with each order, until the stack is full.
-    fn may_nest(&self, write: &Write) -> bool {
-        let (graph, node) = (self.graph, &self.graph.nodes[write.node]);
-        let is_read = |it: &Node| {
-            it.site.statement == node.site.statement && it.inputs.contains(&write.target)
+    /// Tells whether a loop waits for a charge with a time-out that raises nothing. Its turns may outlast any search.
+    fn leaves_charge_behind(&self, call: &Call) -> bool {
+        let graph = self.graph;
+        let given: Vec<Id> = call.arguments.iter().map(|it| it.1).chain(call.receiver).collect();
+        let charges = |id: Id| {
+            graph.nodes[id].marks.contains(&Mark::Charge)
+                || graph.functions_in(id).iter().any(|it| self.charging.contains(it))
         };
-        let is_function = |it: &Mark| matches!(it, Mark::Function(_) | Mark::Charge);
-        write.how == How::Assigns
-            && !node.marks.is_empty()
-            && graph.is_memory(write)
-            && (node.marks.iter().any(is_function) || graph.nodes.iter().any(is_read))
+        is_in("wait join", call.name)
+            && call.guards.iter().any(|it| self.has(*it, taint::TURN | taint::CLOCK))
+            && !(call.options.is_empty()
+                && call.arguments.iter().all(|it| self.has(it.1, taint::TEXT)))
+            && graph.slice(&given).into_iter().any(charges)
     }
 
     /// Tells whether a time follows a counter that outlives a call, with no `min` to stop it.
-    fn may_grow(&self, time: Id) -> bool {
+    pub(super) fn may_grow(&self, time: Id) -> bool {
         let graph = self.graph;
         let capped: Vec<Id> =
             graph.calls.iter().filter(|it| it.name == "min").map(|it| it.node).collect();
@@ -84,7 +80,7 @@ impl Judge<'_, '_> {
     }
 
     /// Tells whether one of the nodes that `is_made` accepts in `from` may make a value that serves all orders of the process.
-    fn outlives_call(&self, from: &BTreeSet<Id>, is_made: impl Fn(Id) -> bool) -> bool {
+    pub(super) fn outlives_call(&self, from: &BTreeSet<Id>, is_made: impl Fn(Id) -> bool) -> bool {
         let graph = self.graph;
         let is_kept = graph.writes.iter().any(|it| from.contains(&it.node) && graph.is_shared(it));
         from.iter().any(|it| is_made(*it) && (is_kept || self.site(*it).function == 0))
@@ -126,28 +122,5 @@ impl Judge<'_, '_> {
         let is_handed_on =
             call.name.starts_with("enter_") && call.arguments.iter().any(|it| blocks(it.1));
         self.site(call.node).function != 0 && (is_taken || is_handed_on)
-    }
-
-    /// Tells whether a library may refuse its arguments for some orders or dates, or once something is used up.
-    fn may_fail_some_day(&self, call: &Call) -> bool {
-        let graph = self.graph;
-        let drained = match (call.receiver, &call.arguments[..]) {
-            (Some(all), []) | (None, &[(_, all)]) if is_in(DRAINS, call.name) => Some(all),
-            _ => None,
-        };
-        let mut results = graph.nodes[call.node].inputs.iter();
-        let result = results.find(|it| graph.nodes[**it].kind == Kind::Narrowed);
-        // Loggers and exceptions take any value.
-        let takes_any = self.has(call.callee, taint::UNKNOWN)
-            || call.name.ends_with("Error")
-            || is_in(TOTAL, call.name);
-        let is_text = call.name == "replace" && !self.has(call.callee, taint::CLOCK);
-        let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
-        call.options.iter().any(|it| self.has(*it, UNBOUNDED))
-            || result.is_some_and(is_picky) && !takes_any && !is_text
-            || call.options.iter().any(|it| self.may_grow(*it))
-            || drained.is_some_and(|it| {
-                self.outlives_call(&graph.slice(&[it]), |it| graph.nodes[it].kind != Kind::Symbol)
-            })
     }
 }

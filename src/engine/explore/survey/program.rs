@@ -22,13 +22,17 @@ impl Survey {
         // No script says what the environment is.
         let by_environment = finding.found().and_then(|_| program.doubt_environment());
         let found = finding.found().filter(|_| by_environment.is_none());
+        let law = found.map(|it| it.laws[0]);
         let script = found.and_then(|it| it.small_script(&from, it.laws[0], "").ok());
         finding.run = script.as_ref().map(|script| script.play().timeline);
         finding.gap = finding.run.as_ref().and_then(gap);
         let stays_open = finding.found().is_some_and(|it| it.laws == [Law::EVERY_ORDER_IS_SETTLED]);
         let is_judged = stays_open && (finding.decides() || finding.part.purpose == Purpose::Rest);
-        finding.doubt = script.filter(|_| is_judged).and_then(|script| {
-            exaggeration::doubt(&script, |name| self.chosen.has(self.from.setup(), name))
+        let law = law.filter(|_| finding.gap.is_none() && program.coverage().repeats_draws);
+        finding.doubt = script.and_then(|script| {
+            let is_chosen = |name: &str| self.chosen.has(self.from.setup(), name);
+            let open = is_judged.then(|| exaggeration::doubt(&script, is_chosen)).flatten();
+            open.or_else(|| exaggeration::doubt_draws(&script, law?))
         });
         // A run that does not end may well leave its order open.
         let is_of_the_end = finding.part.question.laws.iter().any(|law| law.is_of_the_end);

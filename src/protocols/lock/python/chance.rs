@@ -2,13 +2,9 @@
 
 use xxhash_rust::xxh3::xxh3_128;
 
-use super::worker::Context;
+use super::worker::{Context, Worker};
 use crate::kernel::{Countdown, Dated, Span};
 use crate::protocols::connection::Starts;
-
-/// So many random values are new, then they come again. A worker that draws one in every turn of an endless loop would
-/// never be where it was.
-const MOST_DRAWN: u32 = 64;
 
 /// The value of `time.time()` when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
 const BEGINNING: f64 = 1_798_761_595.0;
@@ -24,7 +20,12 @@ pub(super) const FAR_AHEAD: f64 = 34_608_677.0;
 pub(super) struct Chance {
     pub from: f64,
     pub width: f64,
+    /// So many values are new, then they come again.
+    pub draws: u32,
 }
+
+/// The seconds between two readings of a clock with no wait between them.
+pub(super) const TICK: f64 = 1e-6;
 
 /// A worker's machine, which is the same after a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -79,21 +80,26 @@ pub(super) fn process_number(cx: &Context) -> i64 {
     1_000 * i64::from(cx.me().0) + i64::from(cx.disk().starts.0)
 }
 
-fn draw(cx: &mut Context) -> u128 {
-    let drawn = cx.disk().drawn % MOST_DRAWN + 1;
-    cx.save(Machine { drawn, ..cx.disk().clone() });
-    xxh3_128(&[cx.me().0, drawn as u8])
-}
+impl Worker {
+    fn draw(&self, cx: &mut Context) -> u128 {
+        if cx.disk().drawn == self.chance.draws {
+            self.program.note_repeated_draw();
+        }
+        let drawn = cx.disk().drawn % self.chance.draws + 1;
+        cx.save(Machine { drawn, ..cx.disk().clone() });
+        // Recordings have the values that one byte has given.
+        let [low, middle, high, _] = drawn.to_le_bytes();
+        xxh3_128(&[cx.me().0, low, middle, high][..if drawn < 256 { 2 } else { 4 }])
+    }
 
-/// Draws 32 hexadecimal digits.
-pub(super) fn unique(cx: &mut Context) -> String {
-    format!("{:032x}", draw(cx))
-}
+    /// Draws 32 hexadecimal digits.
+    pub(super) fn unique(&self, cx: &mut Context) -> String {
+        format!("{:032x}", self.draw(cx))
+    }
 
-impl Chance {
-    pub(super) fn draw(self, cx: &mut Context) -> f64 {
+    pub(super) fn random(&self, cx: &mut Context) -> f64 {
         // With 40 bits the sum stays below 1.
-        let share = (draw(cx) >> 88) as u64 as f64 / (1u64 << 40) as f64;
-        self.from + self.width * share
+        let share = (self.draw(cx) >> 88) as u64 as f64 / (1u64 << 40) as f64;
+        self.chance.from + self.chance.width * share
     }
 }

@@ -66,6 +66,11 @@ fn is_fixed_range(sequence: &Expr) -> bool {
     })
 }
 
+/// Tells whether two values are both texts, numbers or truths that are written out. What takes one takes the other.
+fn are_alike(one: &Expr, other: &Expr) -> bool {
+    one.is_literal_expr() && std::mem::discriminant(one) == std::mem::discriminant(other)
+}
+
 fn comparison(it: &ExprCompare) -> Kind {
     match (&*it.ops, &it.comparators[0]) {
         ([CmpOp::Is | CmpOp::IsNot], Expr::NoneLiteral(_)) => Kind::Exists,
@@ -149,6 +154,7 @@ impl<'p> Reader<'_, 'p> {
             Expr::If(it) => {
                 let test = self.value(&it.test);
                 let choice = self.choice(CHOICE, test);
+                self.graph.fragile.extend((!are_alike(&it.body, &it.orelse)).then_some(choice));
                 (Kind::Copy, vec![choice, self.value(&it.body), self.value(&it.orelse)])
             }
             Expr::Compare(it) => (comparison(it), self.parts(expression)),
@@ -192,7 +198,11 @@ impl<'p> Reader<'_, 'p> {
                 return self.with_source(set, taint::UNSTEADY);
             }
             Expr::Await(_) => (Kind::Copy, self.parts(expression)),
-            Expr::Starred(_) => (Kind::Piece, self.parts(expression)),
+            Expr::Starred(_) => {
+                let parts = self.parts(expression);
+                self.graph.spread_out.extend(&parts);
+                (Kind::Piece, parts)
+            }
             Expr::NoneLiteral(_) | Expr::NumberLiteral(_) | Expr::BooleanLiteral(_) => {
                 (Kind::Copy, Vec::new())
             }
@@ -269,7 +279,10 @@ impl<'p> Reader<'_, 'p> {
         let kind = if is_default { Kind::Choice(taint::SAMPLED & !taint::SETTING) } else { CHOICE };
         let mut inputs = Vec::new();
         for operand in &it.values {
+            let calls = self.graph.calls.len();
             let value = self.value(operand);
+            let may_fail = self.graph.calls.len() > calls || !operand.is_compare_expr();
+            self.graph.fragile.extend(inputs.last().filter(|_| may_fail));
             inputs.extend([value, self.choice(kind, value)]);
         }
         inputs
@@ -320,6 +333,18 @@ impl<'p> Reader<'_, 'p> {
         if matches!(operator, Operator::Div | Operator::FloorDiv) {
             self.graph.partial.push(inputs[1]);
         }
+        let takes_any = matches!(
+            operator,
+            Operator::Add
+                | Operator::Sub
+                | Operator::Mult
+                | Operator::BitAnd
+                | Operator::BitOr
+                | Operator::BitXor
+        );
+        self.graph
+            .fragile
+            .extend((!takes_any && !left.is_string_literal_expr()).then_some(inputs[1]));
         match operator {
             Operator::Mod => {
                 self.graph.formats.push((result, inputs[0]));

@@ -128,6 +128,8 @@ impl<'p> Reader<'_, 'p> {
                 self.write(object, field, How::Mutates);
             }
             Expr::Tuple(ExprTuple { elts, .. }) | Expr::List(ExprList { elts, .. }) => {
+                let all = self.add(Kind::Copy, vec![value]);
+                self.graph.spread_out.push(all);
                 // Beside a star, a name may get one letter of a text.
                 let has_star = elts.iter().any(Expr::is_starred_expr);
                 for (at, name) in elts.iter().enumerate() {
@@ -229,7 +231,11 @@ impl<'p> Reader<'_, 'p> {
             Stmt::Delete(it) => {
                 let nothing = self.add(Kind::Computed, Vec::new());
                 self.graph.nodes[nothing].source = taint::COUNT;
-                it.targets.iter().for_each(|target| self.assign(target, nothing));
+                for target in &it.targets {
+                    self.assign(target, nothing);
+                    let index = target.as_subscript_expr().map(|it| self.value(&it.slice));
+                    self.graph.fragile.extend(index);
+                }
             }
             Stmt::If(it) => self.choose(it),
             Stmt::While(it) => {

@@ -1,0 +1,109 @@
+//! Judges the expressions that may raise for some orders, dates or counts, although they ran for those of the search.
+
+use super::Reason;
+use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
+use super::judge::Judge;
+use super::taint;
+use super::vocabulary::{DRAINS, NEED_DEFAULT, PARSERS, TOTAL, is_in};
+use super::waits::UNBOUNDED;
+
+impl Judge<'_, '_> {
+    pub(super) fn raises(&mut self) {
+        let graph = self.graph;
+        let partial = graph.partial.iter().filter(|it| self.has(**it, taint::LASTING));
+        let fragile =
+            graph.fragile.iter().filter(|it| self.has(**it, taint::PART | taint::CALENDAR));
+        let unpacked = graph.spread_out.iter().filter(|it| self.has_varying_length(**it));
+        let nesting = graph.writes.iter().filter(|it| self.may_nest(it)).map(|it| &it.node);
+        let all: Vec<Id> = partial.chain(fragile).chain(unpacked).chain(nesting).copied().collect();
+        all.into_iter().for_each(|it| self.report(Reason::MayRaise, it));
+    }
+
+    /// Tells whether the number of a sequence's items may depend on the order, the date or a count.
+    fn has_varying_length(&self, sequence: Id) -> bool {
+        let graph = self.graph;
+        let hands_on = |it: Id| {
+            use Kind::{Collection, Copy, Item, Piece, Symbol};
+            matches!(graph.nodes[it].kind, Symbol | Copy | Item | Piece | Collection)
+        };
+        let results = |names: &str| -> Vec<Id> {
+            graph.calls.iter().filter(|it| is_in(names, it.name)).map(|it| it.node).collect()
+        };
+        let (triples, pairs) = (results("partition rpartition"), results("items enumerate zip"));
+        let itself = graph.copies(&[sequence]);
+        let is_fixed = |it: &Id| {
+            graph.tuples.contains_key(it)
+                || triples.contains(it)
+                || pairs.contains(it) && !itself.contains(it)
+        };
+        let from = graph.follow(&[sequence], |from, to| hands_on(from) && !is_fixed(&to));
+        from.iter().filter(|it| !hands_on(**it)).any(|it| match graph.nodes[*it].kind {
+            Kind::Computed => itself.contains(it) && self.has(*it, taint::ORDER | taint::LASTING),
+            Kind::Owner | Kind::Control => false,
+            _ => self.has(*it, taint::LASTING),
+        })
+    }
+
+    /// Tells whether a call is given a part of the order's number, and not the result of a division alone.
+    fn reads_cut_text(&self, call: &Call) -> bool {
+        let graph = self.graph;
+        let given: Vec<Id> = call.arguments.iter().map(|it| it.1).chain(call.receiver).collect();
+        let is_cut = |it: &Id| graph.cuts_order(*it) && !graph.sums.contains(it);
+        graph.slice(&given).iter().any(is_cut)
+    }
+
+    /// Tells whether a lookup gives `None` for some orders or dates.
+    fn may_find_nothing(&self, call: &Call) -> bool {
+        let is_local = self.graph.nodes[call.callee]
+            .marks
+            .iter()
+            .all(|it| !matches!(it, Mark::Redis | Mark::Bank));
+        match call.arguments[..] {
+            [(None, index), (Some("index"), _)] => {
+                is_local && self.has(index, taint::PART | taint::CALENDAR)
+            }
+            _ => false,
+        }
+    }
+
+    /// Tells whether a write may wrap a function or a client once more with each order, until the stack is full.
+    fn may_nest(&self, write: &Write) -> bool {
+        let (graph, node) = (self.graph, &self.graph.nodes[write.node]);
+        let is_read = |it: &Node| {
+            it.site.statement == node.site.statement && it.inputs.contains(&write.target)
+        };
+        let is_function = |it: &Mark| matches!(it, Mark::Function(_) | Mark::Charge);
+        write.how == How::Assigns
+            && !node.marks.is_empty()
+            && graph.is_memory(write)
+            && (node.marks.iter().any(is_function) || graph.nodes.iter().any(is_read))
+    }
+
+    /// Tells whether a library may refuse its arguments for some orders or dates, or once something is used up.
+    pub(super) fn may_fail_some_day(&self, call: &Call) -> bool {
+        let graph = self.graph;
+        let drained = match (call.receiver, &call.arguments[..]) {
+            (Some(all), []) | (None, &[(_, all)]) if is_in(DRAINS, call.name) => Some(all),
+            _ => None,
+        };
+        let mut results = graph.nodes[call.node].inputs.iter();
+        let result = results.find(|it| graph.nodes[**it].kind == Kind::Narrowed);
+        // Loggers and exceptions take any value.
+        let takes_any = self.has(call.callee, taint::UNKNOWN)
+            || call.name.ends_with("Error")
+            || is_in(TOTAL, call.name)
+                && !(is_in(NEED_DEFAULT, call.name) && call.arguments.len() == 1);
+        let is_text = call.name == "replace" && !self.has(call.callee, taint::CLOCK);
+        let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
+        call.options.iter().any(|it| self.has(*it, UNBOUNDED))
+            || is_in(PARSERS, call.name)
+                && self.has(call.node, taint::PART)
+                && self.reads_cut_text(call)
+            || self.may_find_nothing(call)
+            || result.is_some_and(is_picky) && !takes_any && !is_text
+            || call.options.iter().any(|it| self.may_grow(*it))
+            || drained.is_some_and(|it| {
+                self.outlives_call(&graph.slice(&[it]), |it| graph.nodes[it].kind != Kind::Symbol)
+            })
+    }
+}

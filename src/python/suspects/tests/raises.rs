@@ -1,0 +1,70 @@
+//! Code that runs for the orders of a search, and fails for others.
+
+use super::*;
+
+#[test]
+fn a_value_whose_shape_depends_on_the_order_may_raise() {
+    for line in [
+        "a, b = f'{order / 100:g}'.split('.')",
+        "a, b, *_ = str(order)",
+        "for a, b in [str(order).split('1')]: pass",
+        "print('{}{}'.format(*str(order).rstrip('0')))",
+        "print(int(str(order).lstrip('1')))",
+        "print(json.loads(str(order)[-2:]))",
+        "print(max(it for it in kept if it < order % 100))",
+        "print(7 % (order % 10))",
+        "print(1 << (order % 10 - 1))",
+        "print('a' + {2: 'b'}.get(order % 5))",
+        "print('a' + ('b' if order % 1000 else None))",
+        "order % 1000 or package.flush()",
+        "del kept[order % 41]",
+    ] {
+        assert_found(&[(MayRaise, 1, &format!("{line}\nPAYS"))]);
+    }
+}
+
+#[test]
+fn a_rare_way_may_leave_a_value_out() {
+    assert_found(&[
+        (MayRaise, 2, "if order % 1000:\n name = 'a'\nprint(name)\nPAYS"),
+        (MayRaise, 3, "def f():\n if order % 1000:\n  return 'a'\nprint(f().upper())\nPAYS"),
+        (Rare, 3, "name = 'a'\nif order % 1000 == 0:\n name = None\nprint(name.upper())\nPAYS"),
+    ]);
+}
+
+#[test]
+fn a_value_of_one_shape_leaves_no_doubt() {
+    for line in [
+        "a, b = order // 100, order % 100",
+        "a, _, b = f'{order / 100:g}'.partition('.')",
+        "for a, b in {'shard': order % 16}.items(): print(a, b)",
+        "print(int(order / 100), 'even' if order % 2 == 0 else 'odd')",
+        "print({2: 'b'}.get(order % 5, 'c'))",
+        "name = 'a'\nif order % 1000:\n name = 'b'\nprint(name)",
+    ] {
+        assert_eq!(doubts(&format!("{line}\nPAYS")), [], "{line}");
+    }
+}
+
+#[test]
+fn no_other_key_may_have_the_name_of_an_order() {
+    let body = |other: &str| format!("{other}\nwith r.lock(f'bill:{{order}}', 5):\n PAYS");
+    for other in [
+        "r.set('bill:500', 1)",
+        "r.hset(name='bill:%d' % 2026, key='a', value=1)",
+        "r.incr(f'bill:{os.getpid()}')",
+        "r.incr(f'bill:{order % 16}')",
+        "r.set(f'bill:{order}0', 1)",
+    ] {
+        assert_found(&[(Remembers, 1, &body(other))]);
+    }
+    for other in ["r.set('bill:plan:500', 1)", "r.incr('bill:count')", "r.get('bill:500')"] {
+        assert_eq!(doubts(&body(other)), [], "{other}");
+    }
+}
+
+#[test]
+fn a_loop_may_stop_waiting_for_a_charge() {
+    let body = "def f():\n PAYS\nt = threading.Thread(target=f)\nfor _ in range(99):\n t.join(600)";
+    assert_found(&[(LastTry, 5, body)]);
+}
