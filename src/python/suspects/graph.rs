@@ -231,6 +231,8 @@ pub(super) struct Graph<'p> {
     pub partial: Vec<Id>,
     /// The same for operands and for choices within a line, but only by the order's number or the date.
     pub fragile: Vec<Id>,
+    /// The conditions of `while`.
+    pub endless: Vec<Id>,
     /// The sequences that are unpacked into variables or arguments.
     pub spread_out: Vec<Id>,
     /// The items that are read by a number or a variable, each with its index.

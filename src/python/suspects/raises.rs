@@ -15,8 +15,19 @@ impl Judge<'_, '_> {
             graph.fragile.iter().filter(|it| self.has(**it, taint::PART | taint::CALENDAR));
         let unpacked = graph.spread_out.iter().filter(|it| self.has_varying_length(**it));
         let nesting = graph.writes.iter().filter(|it| self.may_nest(it)).map(|it| &it.node);
-        let all: Vec<Id> = partial.chain(fragile).chain(unpacked).chain(nesting).copied().collect();
-        all.into_iter().for_each(|it| self.report(Reason::MayRaise, it));
+        let endless = graph.endless.iter().filter(|it| self.has(**it, taint::PART));
+        let deep = graph.calls.iter().filter(|it| self.may_recur_deeply(it)).map(|it| &it.node);
+        let all = partial.chain(fragile).chain(unpacked).chain(nesting).chain(endless).chain(deep);
+        all.copied()
+            .collect::<Vec<_>>()
+            .into_iter()
+            .for_each(|it| self.report(Reason::MayRaise, it));
+    }
+
+    /// Tells whether a function calls itself with something of the order, the date or a count.
+    fn may_recur_deeply(&self, call: &Call) -> bool {
+        self.is_given(call, taint::LASTING)
+            && self.graph.with_callees(call.runs.clone()).contains(&self.site(call.node).function)
     }
 
     /// Tells whether the number of a sequence's items may depend on the order, the date or a count.
@@ -52,18 +63,15 @@ impl Judge<'_, '_> {
         graph.slice(&given).iter().any(is_cut)
     }
 
-    /// Tells whether a lookup gives `None` for some orders or dates.
-    fn may_find_nothing(&self, call: &Call) -> bool {
-        let is_local = self.graph.nodes[call.callee]
-            .marks
-            .iter()
-            .all(|it| !matches!(it, Mark::Redis | Mark::Bank));
-        match call.arguments[..] {
-            [(None, index), (Some("index"), _)] => {
-                is_local && self.has(index, taint::PART | taint::CALENDAR)
-            }
-            _ => false,
-        }
+    /// Tells whether a call picks a value by the order or the date. What comes next may fail on one that the search has not seen.
+    fn picks_value(&self, call: &Call) -> bool {
+        let is_remote = |it: &Mark| matches!(it, Mark::Redis | Mark::Bank);
+        let chooses = |it: &(Option<&str>, Id)| {
+            (it.0 == Some("index") || it.0 == Some("key") && is_in(NEED_DEFAULT, call.name))
+                && self.has(it.1, taint::PART | taint::CALENDAR)
+        };
+        call.arguments.iter().any(chooses)
+            && !self.graph.nodes[call.callee].marks.iter().any(is_remote)
     }
 
     /// Tells whether a write may wrap a function or a client once more with each order, until the stack is full.
@@ -99,7 +107,7 @@ impl Judge<'_, '_> {
             || is_in(PARSERS, call.name)
                 && self.has(call.node, taint::PART)
                 && self.reads_cut_text(call)
-            || self.may_find_nothing(call)
+            || self.picks_value(call)
             || result.is_some_and(is_picky) && !takes_any && !is_text
             || call.options.iter().any(|it| self.may_grow(*it))
             || drained.is_some_and(|it| {

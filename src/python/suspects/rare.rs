@@ -36,6 +36,31 @@ fn may_fail(statement: &Stmt) -> bool {
     }
 }
 
+/// Lists the bodies between which a statement chooses.
+fn ways(statement: &Stmt) -> Vec<&[Stmt]> {
+    match statement {
+        Stmt::If(it) => [&it.body[..]]
+            .into_iter()
+            .chain(it.elif_else_clauses.iter().map(|it| &it.body[..]))
+            .collect(),
+        Stmt::Match(it) => it.cases.iter().map(|it| &it.body[..]).collect(),
+        Stmt::For(it) => vec![&it.body, &it.orelse],
+        Stmt::While(it) => vec![&it.body, &it.orelse],
+        _ => Vec::new(),
+    }
+}
+
+/// Tells whether a statement may run none of its [`ways`].
+fn is_skippable(statement: &Stmt) -> bool {
+    match statement {
+        Stmt::If(it) => it.elif_else_clauses.iter().all(|it| it.test.is_some()),
+        Stmt::Match(it) => {
+            !it.cases.iter().any(|it| it.guard.is_none() && it.pattern.is_irrefutable())
+        }
+        _ => !ways(statement).is_empty(),
+    }
+}
+
 impl Judge<'_, '_> {
     pub(super) fn rare_branches(&mut self) {
         let graph = self.graph;
@@ -49,15 +74,9 @@ impl Judge<'_, '_> {
             each(function.body, &mut |statement| {
                 let mut conditions =
                     graph.conditions.get(&address(statement)).into_iter().flatten();
-                if let Some(it) = statement.as_if_stmt().filter(|_| conditions.any(is_rare)) {
-                    bodies.push(&it.body[..]);
-                    skippable.extend(
-                        it.elif_else_clauses
-                            .iter()
-                            .all(|it| it.test.is_some())
-                            .then_some(statement),
-                    );
-                    bodies.extend(it.elif_else_clauses.iter().map(|it| &it.body[..]));
+                if conditions.any(is_rare) {
+                    bodies.extend(ways(statement));
+                    skippable.extend(is_skippable(statement).then_some(statement));
                 }
             });
         }
@@ -69,7 +88,7 @@ impl Judge<'_, '_> {
         skippable.into_iter().for_each(|it| self.skipped(it));
     }
 
-    /// Reports an `if` without `else` that alone gives a variable or a function its value. No line shows that it was skipped.
+    /// Reports a branch or a loop that alone gives a variable or a function its value. No line shows that it was skipped.
     fn skipped(&mut self, statement: &Stmt) {
         let graph = self.graph;
         let mut inside = BTreeSet::new();

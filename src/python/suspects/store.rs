@@ -116,8 +116,14 @@ impl<'p> Graph<'p> {
     fn subject(&self, command: &Command) -> Subject<'p> {
         let Call { name, arguments, callee, receiver, .. } = &command.call;
         let placed = |at: usize| {
-            let value = arguments.get(at).filter(|it| it.0.is_none_or(|it| is_in("name key", it)));
-            value.map(|it| self.slice(&[it.1])).unwrap_or_default()
+            // What is unpacked may fill every place from its own on.
+            let is_there = |(place, it): &(usize, &(Option<&str>, Id))| match it.0 {
+                Some("*") => *place <= at,
+                keyword => *place == at && keyword.is_none_or(|it| is_in("name key value", it)),
+            };
+            self.slice(
+                &arguments.iter().enumerate().filter(is_there).map(|it| it.1.1).collect::<Vec<_>>(),
+            )
         };
         let is_script = name.starts_with("eval")
             || receiver.is_none()
@@ -132,7 +138,7 @@ impl<'p> Graph<'p> {
             "mget" | "mset" | "exists" | "delete" | "unlink" | "rename" => {
                 (self.slice(&[command.arguments]), BTreeSet::new())
             }
-            "sadd" => (placed(0), (1..arguments.len()).flat_map(placed).collect()),
+            "sadd" => (placed(0), (1..arguments.len().max(2)).flat_map(placed).collect()),
             "execute_command" => Default::default(),
             _ => (placed(0), BTreeSet::new()),
         };

@@ -387,6 +387,9 @@ fn a_store_of_markers_has_no_other_numbers() {
         "if r.hget('a', order):\n return\nPAYS\nr.hset('a', mapping={order: 1, '2026': 'open'})";
     assert_found(&[(Remembers, 1, stores)]);
     assert_eq!(doubts(&stores.replace("2026", "state")), []);
+    let unpacked =
+        "if r.sismember('a', order):\n return\nPAYS\nboth = order, 1999\nr.sadd('a', *both)";
+    assert_found(&[(Remembers, 1, unpacked)]);
 }
 
 #[test]

@@ -144,6 +144,9 @@ pub(super) const TAKES: &str = "acquire __enter__ get get_nowait put put_nowait 
 /// Options and methods that keep a connection out of its pool.
 pub(super) const HOLDS_CONNECTION: &str = "stream preload_content get_connection";
 
+/// Options and methods of redis-py that do so for as long as their object lives.
+pub(super) const BORROWS_CONNECTION: &str = "watch client pubsub monitor single_connection_client";
+
 pub(super) const THREADS: &str = "Thread Timer submit map to_thread run_in_executor start_new_thread apply_async \
     map_async imap starmap add_done_callback";
 

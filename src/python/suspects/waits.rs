@@ -6,7 +6,7 @@ use super::Reason;
 use super::graph::{Call, How, Id, Kind, Mark};
 use super::judge::Judge;
 use super::taint::{self, Taint};
-use super::vocabulary::{HOLDS_CONNECTION, LAZY, TAKES, is_in};
+use super::vocabulary::{BORROWS_CONNECTION, HOLDS_CONNECTION, LAZY, TAKES, is_in};
 
 /// The things that can make a sleep, a time-out or an expiry zero or endless.
 pub(super) const UNBOUNDED: Taint = taint::ORDER | taint::PART | taint::CALENDAR;
@@ -102,13 +102,28 @@ impl Judge<'_, '_> {
         self.outlives_call(&graph.copies(&graph.nodes[sequence].inputs), |it| lazy.contains(&it))
     }
 
+    /// Tells whether the object of a call may live on after `pay`, and is not closed. Even an exception that is kept holds it.
+    fn may_keep_borrower(&self, call: &Call) -> bool {
+        let graph = self.graph;
+        let from = graph.slice(call.receiver.as_slice());
+        let mut pipelines =
+            graph.calls.iter().filter(|it| it.name == "pipeline" && from.contains(&it.node));
+        self.site(call.node).function != 0
+            && graph.writes.iter().any(|it| it.how != How::Stores && graph.is_memory(it))
+            && !pipelines.any(|it| graph.released.contains(&self.site(it.node).statement))
+    }
+
     /// Tells whether a call takes something of which the process has only so many for all its orders.
     fn takes(&self, call: &Call) -> bool {
         let graph = self.graph;
         let marks = &graph.nodes[call.callee].marks;
         let mut names = call.arguments.iter().filter_map(|it| it.0).chain([call.name]);
         if marks.contains(&Mark::Bank) || marks.contains(&Mark::Redis) {
-            return names.any(|it| is_in(HOLDS_CONNECTION, it));
+            let is_held = |it| {
+                is_in(HOLDS_CONNECTION, it)
+                    || is_in(BORROWS_CONNECTION, it) && self.may_keep_borrower(call)
+            };
+            return names.any(is_held);
         }
         let blocks = |it: Id| {
             self.outlives_call(&graph.slice(&[it]), |it| {

@@ -74,7 +74,7 @@ def call(name: str, *arguments: object, place: Place | None = None, ended: objec
     if "0x" in text and _ADDRESS.search(text):
         gap("a request contains the address of an object, which differs between workers and is not simulated", place)
     if _count > MOST_REPLIES:
-        gap(f"the program makes more than {MOST_REPLIES:,} calls; does a loop lack a sleep or an end?", place)
+        gap(f"the program makes more than {MOST_REPLIES:,} calls over all its tries; let its loops end sooner", place)
     before, _trail = _trail, zlib.crc32(text.encode(), _trail)
     if not _replies:
         _report(name, arguments, place or frames.here(), ended, before)

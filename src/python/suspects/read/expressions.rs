@@ -66,9 +66,13 @@ fn is_fixed_range(sequence: &Expr) -> bool {
     })
 }
 
-/// Tells whether two values are both texts, numbers or truths that are written out. What takes one takes the other.
+/// Tells whether two values are both plain words, numbers or truths that are written out. What takes one takes the other.
 fn are_alike(one: &Expr, other: &Expr) -> bool {
-    one.is_literal_expr() && std::mem::discriminant(one) == std::mem::discriminant(other)
+    let is_word = |it: &str| {
+        !it.is_empty() && it.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
+    };
+    [one, other].iter().all(|it| it.is_literal_expr() && text_of(it).is_none_or(is_word))
+        && std::mem::discriminant(one) == std::mem::discriminant(other)
 }
 
 fn comparison(it: &ExprCompare) -> Kind {
@@ -304,6 +308,7 @@ impl<'p> Reader<'_, 'p> {
             for test in ifs {
                 let test = self.value(test);
                 inputs.push(self.choice(CHOICE, test));
+                self.graph.fragile.extend(inputs.last());
             }
         }
         inputs.extend(name.into_iter().chain([item]).map(|it| self.value(it)));

@@ -239,7 +239,8 @@ impl<'p> Reader<'_, 'p> {
             }
             Stmt::If(it) => self.choose(it),
             Stmt::While(it) => {
-                self.guard(&it.test, &it.body);
+                let test = self.guard(&it.test, &it.body);
+                self.graph.endless.push(test);
                 [&it.body, &it.orelse].into_iter().for_each(|body| self.branch(body));
             }
             Stmt::For(it) => {

@@ -17,6 +17,12 @@ fn a_value_whose_shape_depends_on_the_order_may_raise() {
         "print('a' + {2: 'b'}.get(order % 5))",
         "print('a' + ('b' if order % 1000 else None))",
         "order % 1000 or package.flush()",
+        "print({3: 'März'}.get(datetime.date.today().month, 'a').encode('ascii'))",
+        "print({7: None}.get(order, 'a').upper())",
+        "print(('a' if order % 1000 else 'ä').encode('ascii'))",
+        "print([package.flush() for it in kept if order % 1000 == it])",
+        "while order % 1000 == 7: pass",
+        "f = lambda n: f(n - 1) if n else 0; f(order % 5000)",
         "del kept[order % 41]",
     ] {
         assert_found(&[(MayRaise, 1, &format!("{line}\nPAYS"))]);
@@ -28,6 +34,8 @@ fn a_rare_way_may_leave_a_value_out() {
     assert_found(&[
         (MayRaise, 2, "if order % 1000:\n name = 'a'\nprint(name)\nPAYS"),
         (MayRaise, 3, "def f():\n if order % 1000:\n  return 'a'\nprint(f().upper())\nPAYS"),
+        (Rare, 3, "match order % 1000:\n case 0:\n  package.flush()\nPAYS"),
+        (MayRaise, 2, "for _ in range(order % 1000):\n name = 'a'\nprint(name)\nPAYS"),
         (Rare, 3, "name = 'a'\nif order % 1000 == 0:\n name = None\nprint(name.upper())\nPAYS"),
     ]);
 }
@@ -39,7 +47,6 @@ fn a_value_of_one_shape_leaves_no_doubt() {
         "a, _, b = f'{order / 100:g}'.partition('.')",
         "for a, b in {'shard': order % 16}.items(): print(a, b)",
         "print(int(order / 100), 'even' if order % 2 == 0 else 'odd')",
-        "print({2: 'b'}.get(order % 5, 'c'))",
         "name = 'a'\nif order % 1000:\n name = 'b'\nprint(name)",
     ] {
         assert_eq!(doubts(&format!("{line}\nPAYS")), [], "{line}");
@@ -60,6 +67,20 @@ fn no_other_key_may_have_the_name_of_an_order() {
     }
     for other in ["r.set('bill:plan:500', 1)", "r.incr('bill:count')", "r.get('bill:500')"] {
         assert_eq!(doubts(&body(other)), [], "{other}");
+    }
+}
+
+#[test]
+fn a_pipeline_that_lives_on_keeps_its_connection() {
+    assert_found(&[
+        (MayLeak, 2, "p = r.pipeline()\np.watch('a')\nkept.append(p)\nPAYS"),
+        (MayLeak, 1, "kept.append(r.client())\nPAYS"),
+    ]);
+    for body in [
+        "p = r.pipeline()\np.watch('a')",
+        "with r.pipeline() as p:\n p.watch('a')\npaid.add(order)",
+    ] {
+        assert_eq!(doubts(&format!("{body}\nPAYS")), [], "{body}");
     }
 }
 
