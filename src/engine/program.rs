@@ -24,7 +24,8 @@ pub fn script_of(program: &str) -> String {
 /// Writes the script of a program that comes alone and fails, if it works with a bank that finds an unpaid payment.
 /// Banks differ in that, and a program is written for one of them.
 pub(crate) fn script_for_other_bank(setup: &Setup) -> Option<String> {
-    let program = setup.settings.program_in(Language::Python)?;
+    let program = setup.settings.program_in(Language::Python);
+    let program = program.filter(|it| it.may_use_http())?;
     let mut other = setup.clone();
     other.settings.set(UNPAID.name, "200").ok()?;
     let fits = fails_undisturbed(setup).is_some() && fails_undisturbed(&other).is_none();
@@ -80,20 +81,24 @@ fn undisturbed(setup: &Setup) -> Option<Timeline> {
 }
 
 pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
-    let run = undisturbed(setup)?;
-    if let Some(gap) = gap(&run) {
+    failure_in(&undisturbed(setup)?)
+}
+
+/// Judges the run of one order without faults, at its end.
+pub(crate) fn failure_in(run: &Timeline) -> Option<Failure> {
+    if let Some(gap) = gap(run) {
         return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
     }
-    let broken = judge(&run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
-    let charged = first_step_that(&run, "charges");
+    let broken = judge(run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
+    let charged = first_step_that(run, "charges");
     let first = |step| {
-        let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(&run, step));
-        exception(&run, step).or(denied)
+        let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(run, step));
+        exception(run, step).or(denied)
     };
     let raised = (1..=run.len()).find_map(first);
     // To charge twice without a fault is a verdict, which the search gives.
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
-    let raised = raised.or_else(|| other_order(&run)).or_else(|| too_late(&run));
+    let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
     (!is_verdict).then_some(Failure { law: broken.law, raised })
 }
 

@@ -7,7 +7,7 @@ use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 pub use crate::engine::program::line_of;
 use crate::engine::program::{
-    self, Failure, Raised, fails_undisturbed, script_for_other_bank, script_of, script_of_sql,
+    self, Failure, Raised, failure_in, script_for_other_bank, script_of, script_of_sql,
 };
 use crate::ledger::Law;
 use crate::protocols::wallet;
@@ -26,7 +26,7 @@ pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
     let (run, _) = open(&script_of(program))?;
     let other = script_for_other_bank(run.look().setup());
     let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
-    let failure = fails_undisturbed(run.look().setup());
+    let failure = failure_in(&run.look());
     match failure {
         None => Ok(run),
         Some(Failure { law, raised: Some(Raised { line, error }) })

@@ -271,6 +271,11 @@ impl Program {
         lock(&self.coverage).note_key(order, line, key, terms);
     }
 
+    /// Tells, without running it, whether the program may have a request that the module `bank` does not send.
+    pub(crate) fn may_use_http(&self) -> bool {
+        self.versions().is_some() || self.source().contains("requests")
+    }
+
     pub(crate) fn note_repeated_draw(&self) {
         lock(&self.coverage).repeats_draws = true;
     }

@@ -58,7 +58,8 @@ impl Actor for Redis {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        match message.get::<Command>() {
+        // After a gap the run says nothing, and each retry would cost the whole budget of a script again.
+        match message.get::<Command>().filter(|_| !memory.has_gap) {
             Some(command) => rule!(self.execute(memory, from, command, cx)),
             None => Rule("ignore"),
         }
