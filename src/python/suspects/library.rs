@@ -1,5 +1,7 @@
 //! Gives the calls and attributes of libraries their meaning, as the [vocabulary](super::vocabulary) has it.
 
+use std::collections::BTreeSet;
+
 use super::graph::{ATTRIBUTES, Call, Graph, How, Id, Kind, Mark, Node};
 use super::link::MOST_WORK;
 use super::store::Command;
@@ -100,6 +102,7 @@ impl<'p> Graph<'p> {
     pub(super) fn classify(&mut self) -> Option<()> {
         self.classify_attributes();
         self.connect_fields();
+        self.age_early_readings();
         for (result, template) in self.formats.clone() {
             let added =
                 |all: Vec<&str>| all.iter().try_fold(0, |all, it| Some(all | template_taint(it)?));
@@ -135,6 +138,25 @@ impl<'p> Graph<'p> {
             self.writes.iter().filter(|it| self.is_memory(it)).map(|it| it.node).collect();
         memories.iter().for_each(|it| self.nodes[*it].source |= taint::STORED);
         self.find_counters(&memories)
+    }
+
+    /// Notes that what a clock showed while the module was loaded grows old, also if a function has read it.
+    fn age_early_readings(&mut self) {
+        let mut loading = BTreeSet::from([0]);
+        // A library that is given a function, such as `wraps`, does not run it now. So only callees count.
+        loop {
+            let calls =
+                self.calls.iter().filter(|it| loading.contains(&self.nodes[it.node].site.function));
+            let called: BTreeSet<usize> =
+                calls.flat_map(|it| self.functions_in(it.callee)).collect();
+            if called.is_subset(&loading) {
+                break;
+            }
+            loading.extend(called);
+        }
+        for node in self.nodes.iter_mut().filter(|it| it.source & taint::CLOCK != 0) {
+            node.source |= if loading.contains(&node.site.function) { taint::CALENDAR } else { 0 };
+        }
     }
 
     fn classify_attributes(&mut self) {

@@ -4,7 +4,9 @@ use super::Reason;
 use super::graph::{Call, How, Id, Kind, Mark, Node, Write};
 use super::judge::Judge;
 use super::taint;
-use super::vocabulary::{DRAINS, NEED_DEFAULT, PARSERS, TOTAL, is_in};
+use super::vocabulary::{
+    COLLECTIONS, DRAINS, HAVE_RANGE, NEED_DEFAULT, PARSERS, TOTAL, WHOLE, WRAPPERS, is_in,
+};
 use super::waits::UNBOUNDED;
 
 impl Judge<'_, '_> {
@@ -14,7 +16,11 @@ impl Judge<'_, '_> {
         let fragile =
             graph.fragile.iter().filter(|it| self.has(**it, taint::PART | taint::CALENDAR));
         let unpacked = graph.spread_out.iter().filter(|it| self.has_varying_length(**it));
-        let nesting = graph.writes.iter().filter(|it| self.may_nest(it)).map(|it| &it.node);
+        let nesting = graph
+            .writes
+            .iter()
+            .filter(|it| self.may_nest(it) || self.may_chain(it))
+            .map(|it| &it.node);
         let endless = graph.endless.iter().filter(|it| self.has(**it, taint::PART));
         let deep = graph.calls.iter().filter(|it| self.may_recur_deeply(it)).map(|it| &it.node);
         let all = partial.chain(fragile).chain(unpacked).chain(nesting).chain(endless).chain(deep);
@@ -81,10 +87,41 @@ impl Judge<'_, '_> {
             it.site.statement == node.site.statement && it.inputs.contains(&write.target)
         };
         let is_function = |it: &Mark| matches!(it, Mark::Function(_) | Mark::Charge);
+        let wraps = |call: &Call| {
+            let given: Vec<Id> = call.arguments.iter().map(|it| it.1).collect();
+            call.runs.is_empty()
+                && ![TOTAL, WHOLE, WRAPPERS, COLLECTIONS].iter().any(|it| is_in(it, call.name))
+                && graph.copies(&[write.node]).contains(&call.node)
+                && graph.copies(&given).contains(&write.target)
+        };
         write.how == How::Assigns
-            && !node.marks.is_empty()
             && graph.is_memory(write)
-            && (node.marks.iter().any(is_function) || graph.nodes.iter().any(is_read))
+            && (node.marks.iter().any(is_function)
+                || !node.marks.is_empty() && graph.nodes.iter().any(is_read)
+                || graph.calls.iter().any(wraps))
+    }
+
+    /// Tells whether a write may put what is remembered into a new collection or object, one level deeper with each order.
+    fn may_chain(&self, write: &Write) -> bool {
+        let graph = self.graph;
+        let keeps = |from: Id, _| {
+            use Kind::{Collection, Copy, Extra, Field, Item, Piece, Symbol};
+            match graph.nodes[from].kind {
+                // A loop takes the items out again.
+                Piece => graph.items.iter().any(|it| it.0 == from),
+                kind => matches!(kind, Symbol | Copy | Item | Field | Extra | Collection),
+            }
+        };
+        let contents = |id: &Id| match graph.nodes[*id].kind {
+            Kind::Collection if graph.writes.iter().all(|it| it.node != *id) => vec![*id],
+            _ => graph.fields_in(*id),
+        };
+        if write.how == How::Stores || !graph.is_memory(write) {
+            return false;
+        }
+        let made: Vec<Id> = graph.follow(&[write.node], keeps).iter().flat_map(contents).collect();
+        let inside: Vec<Id> = made.iter().flat_map(|it| graph.nodes[*it].inputs.clone()).collect();
+        graph.follow(&inside, keeps).contains(&write.target)
     }
 
     /// Tells whether a library may refuse its arguments for some orders or dates, or once something is used up.
@@ -103,11 +140,14 @@ impl Judge<'_, '_> {
                 && !(is_in(NEED_DEFAULT, call.name) && call.arguments.len() == 1);
         let is_text = call.name == "replace" && !self.has(call.callee, taint::CLOCK);
         let is_picky = |it: &Id| self.has(*it, taint::PART) || self.is_given(call, taint::CALENDAR);
-        call.options.iter().any(|it| self.has(*it, UNBOUNDED))
+        // What is left until a remembered time becomes negative.
+        let runs_out = |it: Id| self.has(it, taint::CLOCK) && self.has(it, taint::STORED);
+        call.options.iter().any(|it| self.has(*it, UNBOUNDED) || runs_out(*it))
             || is_in(PARSERS, call.name)
                 && self.has(call.node, taint::PART)
                 && self.reads_cut_text(call)
             || self.picks_value(call)
+            || is_in(HAVE_RANGE, call.name) && self.has(call.node, taint::COUNT)
             || result.is_some_and(is_picky) && !takes_any && !is_text
             || call.options.iter().any(|it| self.may_grow(*it))
             || drained.is_some_and(|it| {

@@ -128,6 +128,10 @@ pub(super) const TOTAL: &str = "print len min max abs round hash sorted reversed
 /// Those of them that fail with a single argument, if that is empty or is not found.
 pub(super) const NEED_DEFAULT: &str = "min max pop Decimal";
 
+/// Functions that take numbers only up to a limit, which a counter may reach.
+pub(super) const HAVE_RANGE: &str =
+    "to_bytes pack pack_into chr bytes bytearray array exp pow ldexp date datetime index";
+
 /// Functions that keep a text whole, but do not take every text.
 pub(super) const PARSERS: &str = "int load loads decode UUID";
 

@@ -112,10 +112,8 @@ impl<'p> Reader<'_, 'p> {
     }
 
     pub(super) fn with_source(&mut self, id: Id, source: Taint) -> Id {
-        // What a clock showed when the module was loaded grows old.
-        let reading = taint::INSTANT | if self.site.function == 0 { taint::CALENDAR } else { 0 };
         self.graph.nodes[id].source |=
-            source | if source & taint::CLOCK == 0 { 0 } else { reading };
+            source | if source & taint::CLOCK == 0 { 0 } else { taint::INSTANT };
         id
     }
 

@@ -85,6 +85,24 @@ fn a_pipeline_that_lives_on_keeps_its_connection() {
 }
 
 #[test]
+fn a_memory_may_grow_too_deep_or_too_old() {
+    assert_found(&[
+        (MayRaise, 1, "kept[0] = {'parent': kept[0]}\nPAYS"),
+        (MayRaise, 2, "global log\nlog = package.Adapter(log, order)\nPAYS"),
+        (MayRaise, 1, "print(r.incr('n').to_bytes(2))\nPAYS"),
+        (MayRaise, 1, "print(chr(len(paid)))\npaid.add(order)\nPAYS"),
+        (MayRaise, 1, "kept.append([order, kept[-1]])\nPAYS"),
+        (MayRaise, 4, "@dataclass\nclass A:\n parent: object\nkept.append(A(kept[-1]))\nPAYS"),
+        (
+            MayRaise,
+            3,
+            "global end\nend = end or time.time() + 9e6\nrequests.post('u', timeout=end - time.time())",
+        ),
+    ]);
+    assert_eq!(doubts("global kept\nkept = [it for it in kept if it]\nPAYS"), []);
+}
+
+#[test]
 fn a_loop_may_stop_waiting_for_a_charge() {
     let body = "def f():\n PAYS\nt = threading.Thread(target=f)\nfor _ in range(99):\n t.join(600)";
     assert_found(&[(LastTry, 5, body)]);
