@@ -19,7 +19,7 @@ impl Judge<'_, '_> {
         let nesting = graph
             .writes
             .iter()
-            .filter(|it| self.may_nest(it) || self.may_chain(it))
+            .filter(|it| self.may_nest(it) || self.may_chain(it) || self.may_overflow(it))
             .map(|it| &it.node);
         let endless = graph.endless.iter().filter(|it| self.has(**it, taint::PART));
         let deep = graph.calls.iter().filter(|it| self.may_recur_deeply(it)).map(|it| &it.node);
@@ -122,6 +122,15 @@ impl Judge<'_, '_> {
         let made: Vec<Id> = graph.follow(&[write.node], keeps).iter().flat_map(contents).collect();
         let inside: Vec<Id> = made.iter().flat_map(|it| graph.nodes[*it].inputs.clone()).collect();
         graph.follow(&inside, keeps).contains(&write.target)
+    }
+
+    /// Tells whether a write puts an order or a count into something that takes only small numbers, such as a `bytearray`.
+    fn may_overflow(&self, write: &Write) -> bool {
+        let graph = self.graph;
+        let mut makers = graph.calls.iter().filter(|it| is_in(HAVE_RANGE, it.name));
+        write.how == How::Mutates
+            && self.has(write.node, taint::ORDER | taint::LASTING)
+            && makers.any(|it| graph.copies(&[write.target]).contains(&it.node))
     }
 
     /// Tells whether a library may refuse its arguments for some orders or dates, or once something is used up.

@@ -125,6 +125,11 @@ impl<'p> Reader<'_, 'p> {
             }
             Expr::Subscript(it) => {
                 let (object, field) = (self.value(&it.value), self.field(&it.slice, value));
+                // A list has only so many places.
+                let node = &self.graph.nodes[field];
+                let index =
+                    node.inputs.first().filter(|_| field != value && node.kind == Kind::Collection);
+                self.graph.partial.extend(index.copied());
                 self.write(object, field, How::Mutates);
             }
             Expr::Tuple(ExprTuple { elts, .. }) | Expr::List(ExprList { elts, .. }) => {
@@ -231,11 +236,7 @@ impl<'p> Reader<'_, 'p> {
             Stmt::Delete(it) => {
                 let nothing = self.add(Kind::Computed, Vec::new());
                 self.graph.nodes[nothing].source = taint::COUNT;
-                for target in &it.targets {
-                    self.assign(target, nothing);
-                    let index = target.as_subscript_expr().map(|it| self.value(&it.slice));
-                    self.graph.fragile.extend(index);
-                }
+                it.targets.iter().for_each(|target| self.assign(target, nothing));
             }
             Stmt::If(it) => self.choose(it),
             Stmt::While(it) => {

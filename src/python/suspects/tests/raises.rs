@@ -91,6 +91,8 @@ fn a_memory_may_grow_too_deep_or_too_old() {
         (MayRaise, 2, "global log\nlog = package.Adapter(log, order)\nPAYS"),
         (MayRaise, 1, "print(r.incr('n').to_bytes(2))\nPAYS"),
         (MayRaise, 1, "print(chr(len(paid)))\npaid.add(order)\nPAYS"),
+        (MayRaise, 2, "record = bytearray()\nrecord.append(r.incr('n'))\nPAYS"),
+        (MayRaise, 1, "kept[r.incr('n')] = order\nPAYS"),
         (MayRaise, 1, "kept.append([order, kept[-1]])\nPAYS"),
         (MayRaise, 4, "@dataclass\nclass A:\n parent: object\nkept.append(A(kept[-1]))\nPAYS"),
         (
