@@ -18,6 +18,7 @@ use crate::protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
 use crate::protocols::program::{ANY_OTHER, Coverage};
+use crate::protocols::simulation::Health;
 
 /// The time for faults in the worlds that have too many states for more.
 const FIRST_TRY: Span = Span::s(3);
@@ -31,6 +32,7 @@ const STATUSES: [RangeInclusive<u16>; 8] =
 
 const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
 const TWO_ORDERS_DONE: &str = "at 0s submit order 43\nplay until 60s";
+const UNTIL_BACK: &str = "play until 70s";
 const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
 
 /// Redis restarts at each of a worker's first calls, up to this one.
@@ -191,7 +193,14 @@ impl Worlds<'_> {
         let server = world.nodes_as(role)[0];
         let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
         if let Some(setup) = self.with(settings).filter(|_| may_crash) {
-            let start = || after(&setup, &script.replace("{}", &world.names()[server.index()]));
+            let script = script.replace("{}", &world.names()[server.index()]);
+            // A search does not follow the script, so a server that has crashed late must be back before it begins.
+            let is_back = |it: &Timeline| it.world().health(server) == Some(Health::Up);
+            let start = || {
+                after(&setup, &script)
+                    .filter(is_back)
+                    .or_else(|| after(&setup, &format!("{script}\n{UNTIL_BACK}")))
+            };
             self.ask(&start, law, &|bounds| Some(faultless(bounds)));
         }
     }
