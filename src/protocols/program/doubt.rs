@@ -137,8 +137,8 @@ fn words(suspect: Suspect) -> Text {
         ),
         Reason::MayLeak => Text::new(
             "this takes a lock, a connection or a place in a queue. If it is not given back, a later order fails or waits for \
-             ever, and the search has only three. Give it back by with, or in the first line of finally, or do without it",
-            "这里占用了进程内的锁、连接或队列名额。如果没有归还，后面的订单就会失败或一直等下去，而搜索只有三个订单。请用 with，或在 finally 的第一行归还，或者不用它",
+             ever, and the search has only three. Use a with statement, or give it back in the first line of finally",
+            "这里占用了进程内的锁、连接或队列名额。如果没有归还，后面的订单就会失败或一直等下去，而搜索只有三个订单。请用 with 语句，或在 finally 的第一行归还",
         ),
         Reason::MayRaise => Text::new(
             "this may raise or block for some orders or dates, or after many orders, and the search tries only a few. Such an order \

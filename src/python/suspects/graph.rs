@@ -229,7 +229,7 @@ pub(super) struct Graph<'p> {
     pub printed: Vec<Id>,
     /// The indexes, items, divisors and assertions: an exception comes for some of their values, and no line shows that.
     pub partial: Vec<Id>,
-    /// The same for operands and for choices within a line, but only by the order's number or the date.
+    /// The operands and the choices within a line that may lead to an exception if they depend on the order or the date.
     pub fragile: Vec<Id>,
     /// The conditions of `while`.
     pub endless: Vec<Id>,

@@ -56,7 +56,7 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Reports the keys without an order's number that may have the name of some order's lock, marker or counter.
+    /// Reports the writes to a key that may have the name of another order's lock, marker or counter.
     pub(super) fn colliding_names(&mut self) {
         let graph = self.graph;
         let commands =

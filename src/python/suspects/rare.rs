@@ -93,6 +93,8 @@ impl Judge<'_, '_> {
         let graph = self.graph;
         let mut inside = BTreeSet::new();
         each(std::slice::from_ref(statement), &mut |it| _ = inside.insert(address(it)));
+        // A condition always runs, and so does a `:=` in it.
+        inside.retain(|it| *it != address(statement) || statement.is_for_stmt());
         let body = graph.functions[graph.site_of(address(statement)).function].body;
         let is_last = body.last().is_some_and(|it| std::ptr::eq(it, statement));
         let is_inside = |id: Id| inside.contains(&graph.nodes[id].site.statement);

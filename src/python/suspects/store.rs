@@ -119,7 +119,10 @@ impl<'p> Graph<'p> {
             // What is unpacked may fill every place from its own on.
             let is_there = |(place, it): &(usize, &(Option<&str>, Id))| match it.0 {
                 Some("*") => *place <= at,
-                keyword => *place == at && keyword.is_none_or(|it| is_in("name key value", it)),
+                keyword => {
+                    *place == at
+                        && keyword.is_none_or(|it| it == if at == 0 { "name" } else { "key" })
+                }
             };
             self.slice(
                 &arguments.iter().enumerate().filter(is_there).map(|it| it.1.1).collect::<Vec<_>>(),

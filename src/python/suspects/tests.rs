@@ -390,6 +390,9 @@ fn a_store_of_markers_has_no_other_numbers() {
     let unpacked =
         "if r.sismember('a', order):\n return\nPAYS\nboth = order, 1999\nr.sadd('a', *both)";
     assert_found(&[(Remembers, 1, unpacked)]);
+    let by_keywords =
+        "if r.get(f'a{order}'):\n return\nPAYS\nr.set(value='b', name=f'a{order % 97}')";
+    assert_found(&[(CutsOrder, 4, by_keywords)]);
 }
 
 #[test]

@@ -125,7 +125,7 @@ const PURE: &str = "__future__ abc base64 binascii collections concurrent contex
 pub(super) const TOTAL: &str = "print len min max abs round hash sorted reversed split rsplit partition rpartition \
     startswith endswith strip lstrip rstrip ljust rjust format crc32 adler32 getattr vars pop clear discard strftime mktime timedelta Exception Random SimpleNamespace Decimal";
 
-/// Those of them that fail with a single argument, if that is empty or is not found.
+/// Functions of [`TOTAL`] that may still fail when they get a single argument.
 pub(super) const NEED_DEFAULT: &str = "min max pop Decimal";
 
 /// Functions that take numbers only up to a limit, which a counter may reach.
@@ -148,7 +148,7 @@ pub(super) const TAKES: &str = "acquire __enter__ get get_nowait put put_nowait 
 /// Options and methods that keep a connection out of its pool.
 pub(super) const HOLDS_CONNECTION: &str = "stream preload_content get_connection";
 
-/// Options and methods of redis-py that do so for as long as their object lives.
+/// Options and methods of redis-py that keep a connection for as long as their object lives.
 pub(super) const BORROWS_CONNECTION: &str = "watch client pubsub monitor single_connection_client";
 
 pub(super) const THREADS: &str = "Thread Timer submit map to_thread run_in_executor start_new_thread apply_async \

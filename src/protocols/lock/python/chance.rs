@@ -87,7 +87,7 @@ impl Worker {
         }
         let drawn = cx.disk().drawn % self.chance.draws + 1;
         cx.save(Machine { drawn, ..cx.disk().clone() });
-        // Recordings have the values that one byte has given.
+        // Stored recordings need the first values as they are: a hash of two bytes.
         let [low, middle, high, _] = drawn.to_le_bytes();
         xxh3_128(&[cx.me().0, low, middle, high][..if drawn < 256 { 2 } else { 4 }])
     }

@@ -87,7 +87,7 @@ pub(in super::super) fn last(expression: &Expr) -> &str {
 pub(super) fn ends_with_release(statement: &Stmt) -> bool {
     let first = statement.as_try_stmt().and_then(|it| it.finalbody.first()?.as_expr_stmt());
     let call = first.and_then(|it| it.value.as_call_expr());
-    call.is_some_and(|it| matches!(last(&it.func), "release" | "reset" | "close" | "put"))
+    call.is_some_and(|it| matches!(last(&it.func), "release" | "close" | "put"))
 }
 
 /// Returns the exceptions that a `with suppress(…)` swallows.

@@ -43,6 +43,7 @@ fn a_rare_way_may_leave_a_value_out() {
 #[test]
 fn a_value_of_one_shape_leaves_no_doubt() {
     for line in [
+        "while (n := r.incr(order)) is None:\n time.sleep(1)\nprint(n)",
         "a, b = order // 100, order % 100",
         "a, _, b = f'{order / 100:g}'.partition('.')",
         "for a, b in {'shard': order % 16}.items(): print(a, b)",
@@ -74,6 +75,7 @@ fn no_other_key_may_have_the_name_of_an_order() {
 fn a_pipeline_that_lives_on_keeps_its_connection() {
     assert_found(&[
         (MayLeak, 2, "p = r.pipeline()\np.watch('a')\nkept.append(p)\nPAYS"),
+        (MayLeak, 1, "guard.acquire()\ntry:\n PAYS\nfinally:\n package.context.reset()"),
         (MayLeak, 1, "kept.append(r.client())\nPAYS"),
     ]);
     for body in [
