@@ -74,6 +74,14 @@ fn an_answer_names_the_settings_that_it_has_tried_or_trusts() {
 }
 
 #[test]
+fn the_endurance_run_names_the_order_and_the_day_that_fail() {
+    let said = said(&run(&["explore", &format!("{WORKERS}/judged/licence-of-thirty-days.py")]));
+    let parts =
+        ["Cannot tell: line 12", "order 73031", "2027-02-28", "AssertionError: the trial is over"];
+    assert!(parts.iter().all(|it| said.contains(it)), "{said}");
+}
+
+#[test]
 fn a_search_that_tries_no_other_environment_cannot_tell() {
     let program = "import bank, os\n\ndef pay(order):\n    bank.charge(order, key=None if os.getenv('OLD') else order)\n";
     let file = saved("switch-in-a-line.py", program);

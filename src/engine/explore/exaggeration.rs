@@ -40,7 +40,7 @@ pub(super) fn doubt(script: &Script, is_chosen: impl Fn(&str) -> bool) -> Option
         }
         let played = plain.play();
         let holds = judge(&played.timeline).iter().all(|it| it.verdict == Verdict::Holds);
-        (holds && played.error.is_none()).then_some(Doubt { line: 0, why })
+        (holds && played.error.is_none()).then_some(Doubt::new(0, why))
     })
 }
 
@@ -55,5 +55,5 @@ pub(super) fn doubt_draws(script: &Script, law: Law) -> Option<Doubt> {
     plain.setup.settings.set(DRAWS.name, "1000000").ok()?;
     let reports = judge(&plain.play().timeline);
     let holds = reports.iter().any(|it| it.law == law && it.verdict == Verdict::Holds);
-    holds.then_some(Doubt { line: 0, why: REPEATED })
+    holds.then_some(Doubt::new(0, REPEATED))
 }

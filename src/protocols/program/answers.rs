@@ -12,6 +12,14 @@ pub(crate) fn error(status: u16, kind: &str, why: &str) -> Event<'static> {
     )
 }
 
+/// Makes the answer to a request that does not reach the bank's books.
+pub(crate) fn elsewhere(status: u16) -> Event<'static> {
+    match status {
+        200 => Event::Http(200, "{}".into()),
+        _ => error(status, "invalid_request_error", "bad amount, token or JSON"),
+    }
+}
+
 /// Puts the bank's answer into the form of its request. `None`: the key belongs to another payment.
 pub(crate) fn from_bank(answer: Option<Answer>, api: Api) -> Event<'static> {
     let charged =

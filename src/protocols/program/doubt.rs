@@ -6,11 +6,19 @@ use crate::python::suspects::{Cause, Environment, Reason, Suspect};
 use crate::text::Text;
 
 /// A line of which a search proves too little.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Doubt {
     pub line: u32,
     /// The reason and the remedy.
     pub why: Text,
+    /// The values for the places in `why`.
+    pub details: Vec<String>,
+}
+
+impl Doubt {
+    pub(crate) fn new(line: u32, why: Text) -> Doubt {
+        Doubt { line, why, details: Vec::new() }
+    }
 }
 
 /// Two keys that differ in fewer letters, and do not name their orders, are the same for some other two orders.
@@ -193,13 +201,13 @@ impl Program {
     /// Doubts a program because a search in its environment has found a breach or a gap. Nobody knows whether anybody uses
     /// that environment.
     pub(crate) fn doubt_environment(&self) -> Option<Doubt> {
-        Some(Doubt { line: self.line_of_setting(self.environment())?, why: OTHER_ENVIRONMENT })
+        Some(Doubt::new(self.line_of_setting(self.environment())?, OTHER_ENVIRONMENT))
     }
 
     /// Doubts a program that has other environments, after a search that has not tried them.
     pub(crate) fn doubt_untried_environments(&self) -> Option<Doubt> {
         let line = self.line_of_setting(self.analysis().environments.first()?)?;
-        Some(Doubt { line, why: UNTRIED_ENVIRONMENTS })
+        Some(Doubt::new(line, UNTRIED_ENVIRONMENTS))
     }
 
     /// Finds the first line that names a variable of an environment.
@@ -251,7 +259,7 @@ impl Coverage {
                 Reason::StartsThread => self.charges_at_once.is_some(),
                 _ => true,
             };
-            counts.then(|| Doubt { line, why: words(suspect) })
+            counts.then(|| Doubt::new(line, words(suspect)))
         });
         let short = far.zip(self.keys.first()).filter(|(far, first)| {
             let same = far.2.bytes().zip(first.2.bytes()).filter(|(a, b)| a == b).count();
@@ -261,10 +269,10 @@ impl Coverage {
         let other =
             program.analysis().environments.first().filter(|_| self.changes_key || self.omits_key);
         let mixed = other.and_then(|it| program.line_of_setting(it));
-        (suspect.or(short.map(|(far, _)| Doubt { line: far.1, why: SHORT_KEY })))
-            .or(mixed.map(|line| Doubt { line, why: MIXED_ENVIRONMENTS }))
-            .or(self.changes_terms.map(|line| Doubt { line, why: OTHER_TERMS }))
-            .or(self.waits_long.map(|line| Doubt { line, why: LONG_WAIT }))
-            .or(program.trusts_script_cache().map(|line| Doubt { line, why: LOST_SCRIPT }))
+        (suspect.or(short.map(|(far, _)| Doubt::new(far.1, SHORT_KEY))))
+            .or(mixed.map(|line| Doubt::new(line, MIXED_ENVIRONMENTS)))
+            .or(self.changes_terms.map(|line| Doubt::new(line, OTHER_TERMS)))
+            .or(self.waits_long.map(|line| Doubt::new(line, LONG_WAIT)))
+            .or(program.trusts_script_cache().map(|line| Doubt::new(line, LOST_SCRIPT)))
     }
 }

@@ -8,6 +8,7 @@ pub mod call;
 mod coverage;
 mod doubt;
 mod http;
+mod process;
 pub mod recipes;
 pub(crate) mod recording;
 pub(crate) mod settings;
@@ -28,6 +29,7 @@ use call::{Channel, Need, Start};
 pub(crate) use coverage::{Coverage, Lines};
 pub(crate) use doubt::Doubt;
 pub(crate) use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
+pub(crate) use process::Process;
 use recording::Recording;
 
 /// None while it has not been loaded.
@@ -245,6 +247,11 @@ impl Program {
         REAL.get()
             .filter(|(source, _)| source == self.source().trim_end())
             .map(|(_, python)| &**python)
+    }
+
+    /// Tells whether it can only repeat the calls that were recorded.
+    pub(crate) fn is_recording(&self) -> bool {
+        self.recording.is_some() && self.real_python().is_none()
     }
 
     /// Names the real Python that runs the program, or whose calls were recorded.

@@ -23,11 +23,34 @@ impl Judge<'_, '_> {
             .map(|it| &it.node);
         let endless = graph.endless.iter().filter(|it| self.has(**it, taint::PART));
         let deep = graph.calls.iter().filter(|it| self.may_recur_deeply(it)).map(|it| &it.node);
+        let huge = graph.products.iter().filter(|it| self.multiplies_itself(**it));
         let all = partial.chain(fragile).chain(unpacked).chain(nesting).chain(endless).chain(deep);
-        all.copied()
+        all.chain(huge)
+            .copied()
             .collect::<Vec<_>>()
             .into_iter()
             .for_each(|it| self.report(Reason::MayRaise, it));
+    }
+
+    /// Tells whether a product feeds itself from order to order, with no `min` or remainder to stop it.
+    fn multiplies_itself(&self, product: Id) -> bool {
+        let graph = self.graph;
+        let hands_on = |from: Id, _| {
+            use Kind::{Collection, Copy, Extra, Field, Item, Piece, Symbol};
+            matches!(
+                graph.nodes[from].kind,
+                Symbol | Copy | Item | Piece | Field | Extra | Collection
+            ) || graph.sequences.contains(&from)
+        };
+        graph.nodes[product].source & taint::COUNT != 0
+            && graph.follow(&graph.nodes[product].inputs, hands_on).contains(&product)
+    }
+
+    /// Tells whether a call adds a multiple of the order's number to a counter of Redis, which has 63 bits.
+    fn adds_order(&self, call: &Call) -> bool {
+        let amount = call.arguments.get(if call.name == "hincrby" { 2 } else { 1 });
+        is_in("incr incrby decr decrby hincrby", call.name)
+            && amount.is_some_and(|it| self.has(it.1, taint::PART))
     }
 
     /// Tells whether a function calls itself with something of the order, the date or a count.
@@ -156,6 +179,7 @@ impl Judge<'_, '_> {
                 && self.has(call.node, taint::PART)
                 && self.reads_cut_text(call)
             || self.picks_value(call)
+            || self.adds_order(call)
             || is_in(HAVE_RANGE, call.name) && self.has(call.node, taint::COUNT)
             || result.is_some_and(is_picky) && !takes_any && !is_text
             || call.options.iter().any(|it| self.may_grow(*it))

@@ -30,8 +30,8 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
     if let Some((_, gap)) = survey.gap() {
         return cannot_tell(lang, gap);
     }
-    if let Some(Doubt { line, why }) = survey.doubt {
-        return cannot_tell(lang, &Raised { line, error: why.say(lang).into() });
+    if let Some(Doubt { line, why, details }) = &survey.doubt {
+        return cannot_tell(lang, &Raised { line: *line, error: fill(why.say(lang), details) });
     }
     let safe = holds(lang, survey, &first.part.question.bounds);
     let verdict = match (shown, &answer.outcome) {

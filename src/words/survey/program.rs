@@ -53,7 +53,7 @@ pub(crate) fn remedy(lang: Lang, survey: &Survey, finding: &Finding, law: Law) -
 
 /// Quotes the line that a gap or a doubt is about.
 pub(crate) fn doubted_line(lang: Lang, survey: &Survey) -> Option<String> {
-    let line = survey.gap().map(|it| it.1.line).or(survey.doubt.map(|it| it.line))?;
+    let line = survey.gap().map(|it| it.1.line).or(survey.doubt.as_ref().map(|it| it.line))?;
     let text = survey.from.setup().settings.program()?.line(line);
     let words = Text::new("Line {}: {}", "第 {} 行：{}").say(lang);
     (!text.is_empty()).then(|| fill(words, &[&line.to_string(), text]))

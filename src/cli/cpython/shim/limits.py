@@ -24,6 +24,9 @@ REAL_SECONDS = 30.0
 
 MEMORY_BYTES = 1 << 30
 
+OPEN_FILES = 256
+"""As on macOS. A program that leaks one with each order then fails within the endurance run."""
+
 ALARMS = (signal.SIGPROF, signal.SIGALRM)
 
 _set_timer = signal.setitimer
@@ -33,7 +36,8 @@ _SOCKET_CALLS = {"x86_64": (0xC000003E, 41), "aarch64": (0xC00000B7, 198)}
 
 
 def install() -> None:
-    for limit, most in ((resource.RLIMIT_CORE, 0), (resource.RLIMIT_DATA, MEMORY_BYTES)):
+    sizes = {resource.RLIMIT_CORE: 0, resource.RLIMIT_DATA: MEMORY_BYTES, resource.RLIMIT_NOFILE: OPEN_FILES}
+    for limit, most in sizes.items():
         with contextlib.suppress(ValueError, OSError):  # It is lower already.
             resource.setrlimit(limit, (most, most))
     faulthandler.enable(link.DESCRIPTOR, all_threads=False)

@@ -26,11 +26,11 @@ def serve(text: str, file: str | None) -> None:
     if os.fork():
         _clean_up_after(address)
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # The system then reaps the forks.
+    open_files = resource.getrlimit(resource.RLIMIT_NOFILE)[0]
     _isolate()
     limits.start_timers(IMPORT_SECONDS, IMPORT_SECONDS)
     versions = libraries.prepare(text, file and os.path.dirname(file))
     worker = Worker(text, file)
-    open_files = resource.getrlimit(resource.RLIMIT_NOFILE)[0]
     link.send({"address": address, "versions": versions, "open_files": open_files if open_files > 0 else 1 << 20})
     while True:
         # Collections would come at other moments in each replay, and copy every page of the fork.

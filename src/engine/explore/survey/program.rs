@@ -11,6 +11,7 @@ use crate::engine::explore::{Bounds, Faults, Found, Outcome, Question, Way, exag
 use crate::engine::program::gap;
 use crate::engine::timeline::Timeline;
 use crate::ledger::Law;
+use crate::protocols::lock::python::endurance;
 use crate::protocols::program::settings::ORDERS;
 use crate::protocols::program::{Doubt, Language, Program};
 
@@ -43,7 +44,7 @@ impl Survey {
         let Part { purpose, question, .. } = &finding.part;
         program.end_search(*purpose == Purpose::Asked || worlds::has_faults(question));
         self.coverage = Some(program.coverage()).filter(|_| !self.chosen.start);
-        finding.doubt = by_environment.or(finding.doubt);
+        finding.doubt = by_environment.or(finding.doubt.take());
     }
 
     /// Plans the searches that tell which faults are enough for the first real breach.
@@ -58,7 +59,7 @@ impl Survey {
 
     /// Finds a reason to withhold the verdict from a program that may only have been lucky, or unlucky.
     pub(super) fn find_doubt(&self) -> Option<Doubt> {
-        if let Some(doubt) = self.findings.iter().find_map(|it| it.doubt) {
+        if let Some(doubt) = self.findings.iter().find_map(|it| it.doubt.clone()) {
             return self.breaches().next().is_none().then_some(doubt);
         }
         let faults = match self.question.bounds.way {
@@ -68,7 +69,8 @@ impl Survey {
         let holds = self.planned.is_empty() && self.answer()?.outcome == Outcome::Holds;
         let (met, program) = (self.coverage.as_ref().filter(|_| holds)?, program_of(&self.from)?);
         let untried = program.doubt_untried_environments().filter(|_| self.environments.is_none());
-        untried.or_else(|| met.doubt(program, faults))
+        let read = untried.or_else(|| met.doubt(program, faults));
+        read.or_else(|| endurance::doubt(&self.from.setup().settings))
     }
 
     /// Plans the other environments of a program that has survived every question that was asked, and then the other worlds.

@@ -4,7 +4,7 @@ use super::wire::{Alarm, Tag, Timer};
 use super::worker::Context;
 use crate::kernel::Span;
 use crate::protocols::connection::{Connection, Numbering};
-use crate::protocols::program::answers::error;
+use crate::protocols::program::answers::{elsewhere, error};
 use crate::protocols::program::call::{Api, Channel, Event};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -84,10 +84,7 @@ impl Channels {
             }
             (Alarm::ServerError(502), _) => Event::Http(502, "<h1>502 Bad Gateway</h1>".into()),
             (Alarm::ServerError(status), _) => error(status, "api_error", "try again"),
-            (Alarm::Answer(200), _) => Event::Http(200, "{}".into()),
-            (Alarm::Answer(status), _) => {
-                error(status, "invalid_request_error", "bad amount, token or JSON")
-            }
+            (Alarm::Answer(status), _) => elsewhere(status),
         }
     }
 

@@ -330,6 +330,8 @@ impl<'p> Reader<'_, 'p> {
         };
         let result = self.add(kind, inputs.clone());
         self.graph.sums.push(result);
+        let multiplies = matches!(operator, Operator::Mult | Operator::Pow | Operator::LShift);
+        self.graph.products.extend(multiplies.then_some(result));
         self.graph
             .sequences
             .extend(matches!(operator, Operator::Add | Operator::Mult).then_some(result));

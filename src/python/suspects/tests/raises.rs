@@ -24,6 +24,8 @@ fn a_value_whose_shape_depends_on_the_order_may_raise() {
         "while order % 1000 == 7: pass",
         "f = lambda n: f(n - 1) if n else 0; f(order % 5000)",
         "del kept[order % 41]",
+        "r.incrby('sum', order * 10**6)",
+        "kept['seq'] *= 10",
     ] {
         assert_found(&[(MayRaise, 1, &format!("{line}\nPAYS"))]);
     }
