@@ -86,10 +86,19 @@ macro_rules! by_cause {
         match $suspect.cause() {
             Cause::Order => with!("a fact about the order’s number", "订单号的某种特征"),
             Cause::Clock => with!("a clock", "时钟"),
-            Cause::Counter => with!("a counter or an amount that was stored", "计数器或存下来的数量"),
-            Cause::Chance => with!("chance, the process or the host", "随机数、所在进程或主机"),
+            Cause::Counter => with!(
+                "a counter, a loop or an amount that was stored",
+                "计数器、循环或存下来的数量"
+            ),
+            Cause::Chance => with!(
+                "chance, the process, the host or its time zone",
+                "随机数、所在进程、主机或其时区"
+            ),
             Cause::Setting => with!("the environment", "环境变量或文件"),
-            Cause::History => with!("an earlier answer, exception, expiry or order", "之前的答复、异常、键的过期或之前的订单"),
+            Cause::History => with!(
+                "the order of a set, or an earlier answer, exception, expiry or call",
+                "集合的遍历顺序，或之前的答复、异常、键的过期、调用"
+            ),
         }
     }};
 }

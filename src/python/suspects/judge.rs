@@ -96,7 +96,8 @@ impl<'g> Judge<'g, '_> {
     pub(super) fn report(&mut self, reason: Reason, id: Id) {
         let site = self.site(id);
         if self.live.contains(&site.function) {
-            let things = self.graph.nodes[id].taint;
+            let counts = if reason == Reason::KeyVaries { !taint::PART } else { Taint::MAX };
+            let things = self.graph.nodes[id].taint & counts;
             let is_unknown = reason == Reason::Sampled && things & taint::SAMPLED == taint::UNKNOWN;
             let suspect =
                 Suspect::new(if is_unknown { Reason::Unknown } else { reason }, site.line);

@@ -7,7 +7,7 @@ use super::graph::{Call, How, Id, Kind, Mark, Write};
 use super::judge::Judge;
 use super::store::Subject;
 use super::taint;
-use super::vocabulary::{STORE_NOTHING, is_in};
+use super::vocabulary::{STORE_NOTHING, WRITERS_BY_TYPE, is_in};
 
 impl Judge<'_, '_> {
     /// Judges the questions and the writes in `deciding`, which is all that decides on success.
@@ -56,7 +56,8 @@ impl Judge<'_, '_> {
         }
     }
 
-    /// Reports the writes to a key that may have the name of another order's lock, marker or counter.
+    /// Reports the writes to a key that may have the name of another order's lock, marker or counter, or that of a key
+    /// of another type.
     pub(super) fn colliding_names(&mut self) {
         let graph = self.graph;
         let commands =
@@ -68,12 +69,17 @@ impl Judge<'_, '_> {
             let parts = if call.name.starts_with('h') { 2 } else { 1 };
             call.arguments.iter().take(parts).any(|it| self.has(it.1, things))
         };
+        let type_of = |call: &Call| WRITERS_BY_TYPE.iter().position(|it| is_in(it, call.name));
         let collides = |call: &Call, subject: &Subject| {
             let is_of_order = name_has(call, taint::ORDER);
             let varies = !is_of_order && name_has(call, taint::SAMPLED & !taint::SETTING);
+            let has_other_type = |other: &Call| {
+                type_of(call).zip(type_of(other)).is_some_and(|(one, other)| one != other)
+                    && name_has(other, taint::LASTING)
+            };
             named
                 .iter()
-                .filter(|it| name_has(it.0, taint::ORDER))
+                .filter(|it| name_has(it.0, taint::ORDER) || has_other_type(it.0))
                 .any(|(_, other)| subject.may_be_name_of(other, varies))
         };
         let writers =

@@ -12,6 +12,7 @@ mod branches;
 mod charges;
 mod checks;
 mod graph;
+mod harmless;
 mod judge;
 mod library;
 mod link;

@@ -2,39 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use ruff_python_ast::{Expr, Stmt};
+use ruff_python_ast::Stmt;
 
 use super::Reason;
 use super::graph::{How, Id, Write, address};
 use super::judge::Judge;
-use super::read::{each, last};
+use super::read::each;
 use super::taint;
-use super::vocabulary::{NEVER_FAIL, is_in};
-
-/// Tells whether an expression only names or prints values.
-fn is_plain(expression: &Expr) -> bool {
-    match expression {
-        Expr::FString(it) => {
-            let mut fields = it.value.elements().filter_map(|it| it.as_interpolation());
-            fields.all(|it| is_plain(&it.expression))
-        }
-        Expr::Attribute(it) => it.value.is_name_expr(),
-        _ => expression.is_name_expr() || expression.is_literal_expr(),
-    }
-}
-
-/// Tells whether a statement may fail unexpectedly, or leave a value on which a later one does.
-fn may_fail(statement: &Stmt) -> bool {
-    match statement {
-        Stmt::Expr(it) => !it.value.as_call_expr().map_or(is_plain(&it.value), |call| {
-            is_in(NEVER_FAIL, last(&call.func)) && call.arguments.args.iter().all(is_plain)
-        }),
-        Stmt::Pass(_) | Stmt::Break(_) | Stmt::Continue(_) | Stmt::Global(_) => false,
-        Stmt::Return(it) => !it.value.as_ref().is_some_and(|it| it.is_boolean_literal_expr()),
-        Stmt::Raise(_) => false,
-        _ => true,
-    }
-}
 
 /// Lists the bodies between which a statement chooses.
 fn ways(statement: &Stmt) -> Vec<&[Stmt]> {
@@ -114,7 +88,8 @@ impl Judge<'_, '_> {
 
     /// Demands the statements that run whenever a body does.
     fn demand_all(&mut self, body: &[Stmt]) {
-        for statement in body.iter().filter(|it| may_fail(it)) {
+        let graph = self.graph;
+        for statement in body.iter().filter(|it| graph.may_fail(it)) {
             self.demand(Reason::Rare, self.graph.site_of(address(statement)));
             match statement {
                 Stmt::With(it) => self.demand_all(&it.body),

@@ -250,5 +250,17 @@ pub(super) const CLOCKS: &str = "now utcnow today time elapsed";
 /// Functions whose result depends on the time zone of the host.
 pub(super) const BY_TIME_ZONE: &str = "timestamp fromtimestamp astimezone mktime tzname utcoffset";
 
-/// Functions and methods that take any plain values without an exception.
-pub(super) const NEVER_FAIL: &str = "print debug info warn warning error exception critical clear";
+/// Methods of a logger that take any plain values without an exception.
+pub(super) const LOG_LEVELS: &str = "debug info warn warning error exception critical";
+
+/// Functions after which a line of the log may run the user's code.
+pub(super) const LOG_HOOKS: &str =
+    "addFilter addHandler setLogRecordFactory setLoggerClass dictConfig fileConfig";
+
+/// The commands of Redis that write a string, a hash, a list and a set.
+pub(super) const WRITERS_BY_TYPE: [&str; 4] = [
+    "set setnx setex psetex incr incrby decr decrby lock",
+    "hset hsetnx hincrby",
+    "lpush rpush",
+    "sadd",
+];

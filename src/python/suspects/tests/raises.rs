@@ -36,10 +36,53 @@ fn a_rare_way_may_leave_a_value_out() {
     assert_found(&[
         (MayRaise, 2, "if order % 1000:\n name = 'a'\nprint(name)\nPAYS"),
         (MayRaise, 3, "def f():\n if order % 1000:\n  return 'a'\nprint(f().upper())\nPAYS"),
+        (Rare, 3, "while True:\n if order % 1000 == 0:\n  break\n PAYS\n return\nraise OSError"),
+        (Remembers, 2, "r.hset(f'stat:{order % 1000}', 'a', 1)\nr.set('stat:999', 1)\nPAYS"),
+        (
+            Rare,
+            6,
+            "class A:\n @property\n def tag(self): return 1 + 'a'\n def run(self):\n  if order % 1000 == 0:\n   print(self.tag)\nA().run()\nPAYS",
+        ),
         (Rare, 3, "match order % 1000:\n case 0:\n  package.flush()\nPAYS"),
         (MayRaise, 2, "for _ in range(order % 1000):\n name = 'a'\nprint(name)\nPAYS"),
         (Rare, 3, "name = 'a'\nif order % 1000 == 0:\n name = None\nprint(name.upper())\nPAYS"),
     ]);
+}
+
+#[test]
+fn a_rare_log_line_must_run_unless_it_cannot_fail() {
+    let must_run = |line: &str| {
+        let before = "log = logging.getLogger()\nshop = 'a'\nif tries:\n maybe = 1";
+        suspects(&format!("{before}\nif order % 1000 == 0:\n {line}\nPAYS\nlater = 1"))
+            .contains(&(Rare, 6))
+    };
+    for line in [
+        "log.warning('audit', extra={'module': 'billing'})",
+        "log.warning('audit', flush=True)",
+        "log.warning()",
+        "logger.warning('audit')",
+        "shop.warning('audit')",
+        "log.warning('audit %s', ordr)",
+        "log.warning('audit %s', order.id)",
+        "print(f'{shop:d}')",
+        "print(maybe)",
+        "print(later)",
+        "print('audit', sep=1)",
+        "print(r)",
+        "print(shop); del shop",
+        "log.warning('audit'); log.addFilter(package.check)",
+        "kept.clear()",
+    ] {
+        assert!(must_run(line), "{line}");
+    }
+    for line in [
+        "log.warning('audit %s %s', order, shop, exc_info=True)",
+        "logging.info(f'{order} after {tries!r}')",
+        "print(order, flush=True)",
+        "paid.clear()",
+    ] {
+        assert!(!must_run(line), "{line}");
+    }
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! The endurance run: one worker pays order after order, with many numbers, through years, and without a fault.
+//! The endurance run: one worker pays order after order, with many numbers, through years, and without a fault. Only
+//! one card is declined, which must not stop the orders after it.
 //!
 //! A search has three orders and one night. This run meets what comes only with another number, date or count, whatever
 //! the program's text looks like. It is no run of the kernel and leaves no script, so it can only withhold “safe”.
@@ -69,7 +70,7 @@ type Mishap = (u32, Text, String);
 /// Gives the first order of the endurance run that is not paid exactly once as a reason for doubt.
 pub(crate) fn doubt(settings: &Settings) -> Option<Doubt> {
     let program = settings.program_in(Language::Python).filter(|it| !it.is_recording())?;
-    let servers = Servers::new(settings.choice_of(&UNPAID) == "200");
+    let servers = Servers::new(settings.choice_of(&UNPAID) == "200", plan::DECLINED);
     let mut run = Run { program, process: Process::new(program), servers, calls: 0, line: 0 };
     let planned = plan::orders(program.source());
     let (mut date, mut calls_before, mut slower) = (Date::FIRST, 0, 0);
@@ -115,6 +116,7 @@ impl Run<'_> {
                         times => Err((self.line, MISCOUNTS, times.to_string())),
                     };
                 }
+                _ if order == plan::DECLINED => return Ok(()),
                 Some(Ending::Raised { error, line }) if tries >= MOST_ASKS => {
                     return Err((line, RAISES, error));
                 }

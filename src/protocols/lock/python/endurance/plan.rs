@@ -44,6 +44,9 @@ const MOST_QUOTED: usize = 12;
 /// The orders that come at other dates count on from here, so they leave every small remainder.
 const FIRST_DATED: u32 = 73_001;
 
+/// The order whose card is declined. It comes second, and is asked for only once.
+pub(super) const DECLINED: PaymentId = PaymentId(79_999);
+
 const FIRST_FURTHER: u32 = 80_001;
 
 /// A year, a month, a day and an hour in UTC.
@@ -95,6 +98,7 @@ pub(super) fn orders(source: &str) -> Vec<(PaymentId, Option<Date>)> {
             numbers.push(number);
         }
     }
+    numbers.insert(1, DECLINED.0);
     let dated = (FIRST_DATED..).zip(dates().map(Some));
     let all = numbers.into_iter().map(|it| (it, None)).chain(dated);
     all.map(|(number, date)| (PaymentId(number), date)).collect()

@@ -3,11 +3,11 @@
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_128;
 
-use super::super::bank::Books;
+use super::super::bank::{Books, DECLINES};
 use super::super::wire::{Ask, Key};
 use crate::kernel::Span;
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::lock::ledger::Fence;
+use crate::protocols::lock::ledger::{Answer, Fence};
 use crate::protocols::lock::{ORDER, PRICE};
 use crate::protocols::program::answers::{elsewhere, from_bank};
 use crate::protocols::program::call::{Api, BankRequest, Channel, Event, Need, Start};
@@ -42,11 +42,13 @@ pub(super) struct Servers {
     books: Books,
     /// Whether the bank answers 200 for a payment that has not been made.
     finds_unpaid: bool,
+    /// An order, and the number of its charges that the bank will still decline.
+    declined: (PaymentId, u8),
     drawn: u32,
 }
 
 impl Servers {
-    pub(super) fn new(finds_unpaid: bool) -> Servers {
+    pub(super) fn new(finds_unpaid: bool, declined: PaymentId) -> Servers {
         Servers {
             order: ORDER,
             now: 0,
@@ -56,6 +58,7 @@ impl Servers {
             sessions: LiteMap::new(),
             books: Books::new(Cents(PRICE.0 * 10_000), 0),
             finds_unpaid,
+            declined: (declined, DECLINES),
             drawn: 0,
         }
     }
@@ -155,6 +158,10 @@ impl Servers {
         let (order, fence) = (request.order.at(self.order)?, request.token.map(Fence));
         let ask = match &request.charge {
             None => Ask::Read { order, fence },
+            Some(_) if self.declined.0 == order && self.declined.1 > 0 => {
+                self.declined.1 -= 1;
+                return Ok(from_bank(Some(Answer::Declined), request.api));
+            }
             Some(charge) => {
                 let key = charge.key.clone().unwrap_or_else(|| self.draw().to_string());
                 Ask::Charge { order, key: Key::Given(key), terms: charge.terms, fence, route: None }
