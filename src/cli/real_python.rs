@@ -28,7 +28,7 @@ pub(super) struct PythonOption {
 
 struct Recorded {
     python: CPython,
-    /// Pythons whose sets have other orders. They must make the same first calls.
+    /// Pythons whose sets have other orders, and whose objects have other addresses. They must make the same first calls.
     witnesses: Vec<CPython>,
     calls: AtomicUsize,
     analysis: Analysis,
@@ -38,9 +38,12 @@ struct Recorded {
 
 /// The run without faults comes first, and is shorter than this.
 const MOST_WITNESSED: usize = 300;
+
+/// For a program that looks as if it made a set. Any other has one.
 const WITNESSES: u8 = 4;
 
-const DEPENDS_ON_SETS: &str = "this call depends on the order of a set or on hash(), which differ from process to process; use sorted() or hashlib";
+const DEPENDS_ON_PROCESS: &str = "this call depends on the order of a set, on hash() or on the address of an object, which differ from \
+    process to process; use sorted() or hashlib, and print no object";
 
 /// Drops the lists of the lines that ran.
 fn without_lines(mut call: Call) -> Call {
@@ -48,14 +51,16 @@ fn without_lines(mut call: Call) -> Call {
     call
 }
 
-/// Tells whether a program looks as if it made a set: `set(…)`, `smembers`, `{a, b}` or `{a for …}`.
+/// Tells whether a program looks as if it made a set: `set(…)`, `smembers`, `{a, b}`, `{a for …}` or `a.keys() & b`.
 fn may_make_sets(source: &str) -> bool {
     let is_set =
         |inside: &str| !inside.contains(':') && (inside.contains(',') || inside.contains(" for "));
     let calls_set = source
         .match_indices("set(")
         .any(|(at, _)| source[..at].ends_with([' ', '(', '=', '[', 'n']));
+    let has_any = |parts: &[&str]| parts.iter().any(|it| source.contains(it));
     calls_set
+        || has_any(&[".keys()", ".items()"]) && has_any(&[" & ", " | ", " ^ ", " - "])
         || source.contains("smembers")
         || source.split('{').skip(1).any(|rest| is_set(rest.split('}').next().unwrap_or_default()))
 }
@@ -79,11 +84,13 @@ impl RealPython for Recorded {
         let mut paused = self.python.run(replies);
         let is_witnessed = self.calls.fetch_add(1, Ordering::Relaxed) < MOST_WITNESSED;
         let request = |paused: &Paused| paused.call.clone().map(without_lines);
+        let goes_on = paused.call.as_ref().is_some_and(|it| it.name != "gap");
         if is_witnessed
+            && goes_on
             && self.witnesses.iter().any(|it| request(&it.run(replies)) != request(&paused))
         {
             let gap =
-                Call { name: "gap".into(), arguments: vec![Data::Str(DEPENDS_ON_SETS.into())] };
+                Call { name: "gap".into(), arguments: vec![Data::Str(DEPENDS_ON_PROCESS.into())] };
             paused = Paused { call: Some(gap), ended: None, ..paused };
         }
         if let Some(recording) = &mut *self.recording.lock().unwrap_or_else(PoisonError::into_inner)
@@ -118,10 +125,8 @@ impl PythonOption {
             CPython::start(path, Some(Path::new(file)).filter(|it| it.is_file()), source, seed)
         };
         let python = start(0)?;
-        let witnesses = (1..=WITNESSES)
-            .filter(|_| may_make_sets(source))
-            .map(start)
-            .collect::<Result<_, _>>()?;
+        let count = if may_make_sets(source) { WITNESSES } else { 1 };
+        let witnesses = (1..=count).map(start).collect::<Result<_, _>>()?;
         let analysis = suspects::find(source, &|name| own_module(Path::new(file), name));
         let recorded = Recorded {
             python,

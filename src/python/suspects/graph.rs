@@ -249,6 +249,8 @@ pub(super) struct Graph<'p> {
     pub sums: Vec<Id>,
     /// The products, powers and shifts among them, which soon have too many digits if they feed themselves.
     pub products: Vec<Id>,
+    /// The results of `&`, `|`, `^` and `-`, which are sets if an operand is a view of a dictionary.
+    pub combined: Vec<Id>,
     /// The objects whose attributes are read, each with the attribute's name.
     pub owners: Vec<(Id, &'p str)>,
     /// The name that each Redis command reads or writes, by the node of its call.

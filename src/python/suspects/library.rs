@@ -103,6 +103,7 @@ impl<'p> Graph<'p> {
         self.classify_attributes();
         self.connect_fields();
         self.age_early_readings();
+        self.find_sets_of_views();
         for (result, template) in self.formats.clone() {
             let added =
                 |all: Vec<&str>| all.iter().try_fold(0, |all, it| Some(all | template_taint(it)?));
@@ -156,6 +157,17 @@ impl<'p> Graph<'p> {
         }
         for node in self.nodes.iter_mut().filter(|it| it.source & taint::CLOCK != 0) {
             node.source |= if loading.contains(&node.site.function) { taint::CALENDAR } else { 0 };
+        }
+    }
+
+    /// Notes that `a.keys() & b` and its kin are sets, whose order differs between processes.
+    fn find_sets_of_views(&mut self) {
+        let views = self.calls.iter().filter(|it| is_in("keys items", it.name));
+        let views: BTreeSet<Id> = views.map(|it| it.node).collect();
+        for result in self.combined.clone().into_iter().filter(|_| !views.is_empty()) {
+            if !self.copies(&self.nodes[result].inputs).is_disjoint(&views) {
+                self.nodes[result].source |= taint::UNSTEADY;
+            }
         }
     }
 

@@ -88,6 +88,10 @@ pub(super) const WHOLE: &str = "str repr bytes hex decode format join upper lowe
     urljoin b16encode b32encode md5 sha1 sha224 sha256 sha384 sha512 sha3_256 blake2b new \
     digest hexdigest UUID uuid3 uuid4 uuid5 token_hex token_urlsafe urandom asdict isoformat timestamp total_seconds now utcnow time monotonic";
 
+/// The keywords with which these functions, `dumps` and `urlencode` still keep their arguments whole.
+pub(super) const WHOLE_OPTIONS: &str = "sort_keys separators ensure_ascii indent allow_nan default doseq encoding safe \
+    usedforsecurity key msg digestmod data salt person namespace name hex int bytes version tz sep";
+
 /// Functions whose result is a hash.
 pub(super) const DIGESTS: &str = "digest hexdigest uuid3 uuid4 uuid5 token_hex";
 

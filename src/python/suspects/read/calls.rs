@@ -7,8 +7,8 @@ use super::super::graph::{Call, Id, Kind};
 use super::super::switches::Reading;
 use super::super::taint;
 use super::super::vocabulary::{
-    BY_TIME_ZONE, COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, is_in, is_shared_setting,
-    mentions, place_of_time,
+    BY_TIME_ZONE, COUNTERS, DIGESTS, EXPIRY, KEYS, NOTICES, OPTIONS, WHOLE, WHOLE_OPTIONS, is_in,
+    is_shared_setting, mentions, place_of_time,
 };
 use super::expressions::{field_kind, number_of, text_of};
 use super::{Reader, names};
@@ -20,14 +20,19 @@ fn has_narrowing_arguments(call: &ExprCall) -> bool {
     let (plain, keywords) = (&call.arguments.args, &call.arguments.keywords);
     match names::last(&call.func) {
         "format" if call.func.is_name_expr() => plain.len() > 1,
-        "int" => plain.len() > 1,
+        "int" | "decode" if plain.len() > 1 => true,
+        // The program may have made a float of the order.
+        "loads" if plain.first().is_some_and(|it| it.is_f_string_expr() || it.is_bin_op_expr()) => {
+            true
+        }
         "hex" if call.func.is_name_expr() => false,
         "strip" | "hex" | "digest" | "hexdigest" => !plain.is_empty(),
         "token_hex" | "token_urlsafe" | "urandom" => {
             plain.first().is_some_and(|it| number_of(it) < Some(8))
         }
-        "blake2b" | "new" => {
-            keywords.iter().any(|it| it.arg.as_deref().is_none_or(|it| it == "digest_size"))
+        "format" => false,
+        name if is_in(WHOLE, name) || is_in("dumps urlencode", name) => {
+            keywords.iter().any(|it| it.arg.as_deref().is_none_or(|it| !is_in(WHOLE_OPTIONS, it)))
         }
         _ => false,
     }

@@ -167,7 +167,10 @@ impl<'p> Reader<'_, 'p> {
             }
             Expr::Dict(it) => return self.dictionary(it),
             Expr::ListComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
-            Expr::SetComp(it) => (Kind::Collection, self.collect(&it.generators, None, &it.elt)),
+            Expr::SetComp(it) => {
+                let items = self.collect(&it.generators, None, &it.elt);
+                return self.set_of(items);
+            }
             Expr::Generator(it) => {
                 let items = self.collect(&it.generators, None, &it.elt);
                 let all = self.add(Kind::Collection, items);
@@ -196,8 +199,7 @@ impl<'p> Reader<'_, 'p> {
             Expr::List(_) => (Kind::Collection, self.parts(expression)),
             Expr::Set(_) => {
                 let items = self.parts(expression);
-                let set = self.add(Kind::Collection, items);
-                return self.with_source(set, taint::UNSTEADY);
+                return self.set_of(items);
             }
             Expr::Await(_) => (Kind::Copy, self.parts(expression)),
             Expr::Starred(_) => {
@@ -211,6 +213,11 @@ impl<'p> Reader<'_, 'p> {
             _ => (Kind::Computed, self.parts(expression)),
         };
         self.add(kind, inputs)
+    }
+
+    fn set_of(&mut self, items: Vec<Id>) -> Id {
+        let set = self.add(Kind::Collection, items);
+        self.with_source(set, taint::UNSTEADY)
     }
 
     fn parts(&mut self, expression: &'p Expr) -> Vec<Id> {
@@ -330,6 +337,11 @@ impl<'p> Reader<'_, 'p> {
         };
         let result = self.add(kind, inputs.clone());
         self.graph.sums.push(result);
+        let combines = matches!(
+            operator,
+            Operator::BitAnd | Operator::BitOr | Operator::BitXor | Operator::Sub
+        );
+        self.graph.combined.extend(combines.then_some(result));
         let multiplies = matches!(operator, Operator::Mult | Operator::Pow | Operator::LShift);
         self.graph.products.extend(multiplies.then_some(result));
         self.graph
@@ -338,15 +350,7 @@ impl<'p> Reader<'_, 'p> {
         if matches!(operator, Operator::Div | Operator::FloorDiv) {
             self.graph.partial.push(inputs[1]);
         }
-        let takes_any = matches!(
-            operator,
-            Operator::Add
-                | Operator::Sub
-                | Operator::Mult
-                | Operator::BitAnd
-                | Operator::BitOr
-                | Operator::BitXor
-        );
+        let takes_any = combines || matches!(operator, Operator::Add | Operator::Mult);
         self.graph
             .fragile
             .extend((!takes_any && !left.is_string_literal_expr()).then_some(inputs[1]));

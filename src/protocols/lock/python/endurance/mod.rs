@@ -13,7 +13,6 @@ use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::protocols::gateway::MOST_ASKS;
 use crate::protocols::program::call::Need;
-use crate::protocols::program::settings::UNPAID;
 use crate::protocols::program::{Doubt, Ending, Language, Process, Program};
 use crate::protocols::settings::Settings;
 use crate::python::{Data, Reply};
@@ -70,7 +69,7 @@ type Mishap = (u32, Text, String);
 /// Gives the first order of the endurance run that is not paid exactly once as a reason for doubt.
 pub(crate) fn doubt(settings: &Settings) -> Option<Doubt> {
     let program = settings.program_in(Language::Python).filter(|it| !it.is_recording())?;
-    let servers = Servers::new(settings.choice_of(&UNPAID) == "200", plan::DECLINED);
+    let servers = Servers::new(settings);
     let mut run = Run { program, process: Process::new(program), servers, calls: 0, line: 0 };
     let planned = plan::orders(program.source());
     let (mut date, mut calls_before, mut slower) = (Date::FIRST, 0, 0);

@@ -5,19 +5,19 @@ use xxhash_rust::xxh3::xxh3_128;
 
 use super::super::bank::{Books, DECLINES};
 use super::super::wire::{Ask, Key};
+use super::plan::DECLINED;
 use crate::kernel::Span;
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::lock::ledger::{Answer, Fence};
 use crate::protocols::lock::{ORDER, PRICE};
 use crate::protocols::program::answers::{elsewhere, from_bank};
 use crate::protocols::program::call::{Api, BankRequest, Channel, Event, Need, Start};
+use crate::protocols::program::settings::UNPAID;
+use crate::protocols::settings::{SHORTEST_SLEEP, Settings};
 use crate::python::{Data, Reply};
 use crate::services::redis::{self, Calendar, Keyspace, Session};
 
 const LATENCY: Span = Span::ms(1);
-
-/// As in a search, a loop that polls then ends after few calls.
-const SHORTEST_SLEEP: Span = Span::s(1);
 
 /// The seconds since 1970 at which the worker's machine was started.
 const BOOTED: f64 = 1_798_700_000.0;
@@ -42,13 +42,14 @@ pub(super) struct Servers {
     books: Books,
     /// Whether the bank answers 200 for a payment that has not been made.
     finds_unpaid: bool,
+    shortest_sleep: Span,
     /// An order, and the number of its charges that the bank will still decline.
     declined: (PaymentId, u8),
     drawn: u32,
 }
 
 impl Servers {
-    pub(super) fn new(finds_unpaid: bool, declined: PaymentId) -> Servers {
+    pub(super) fn new(settings: &Settings) -> Servers {
         Servers {
             order: ORDER,
             now: 0,
@@ -57,8 +58,9 @@ impl Servers {
             calendar: Calendar::default(),
             sessions: LiteMap::new(),
             books: Books::new(Cents(PRICE.0 * 10_000), 0),
-            finds_unpaid,
-            declined: (declined, DECLINES),
+            finds_unpaid: settings.choice_of(&UNPAID) == "200",
+            shortest_sleep: settings.time_of(&SHORTEST_SLEEP),
+            declined: (DECLINED, DECLINES),
             drawn: 0,
         }
     }
@@ -121,7 +123,7 @@ impl Servers {
                 Start::Elsewhere(status) => (LATENCY, elsewhere(*status).on(channel)),
                 Start::Timeout(_) if is_answered => continue,
                 Start::Timeout(time) => (*time, Event::Timeout.on(channel)),
-                Start::Sleep(time) => (SHORTEST_SLEEP.max(*time), Event::Timeout.on(channel)),
+                Start::Sleep(time) => (self.shortest_sleep.max(*time), Event::Timeout.on(channel)),
                 Start::Close => {
                     self.pending.retain(|it| it.channel != channel);
                     self.sessions.remove(&channel);
