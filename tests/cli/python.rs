@@ -82,6 +82,19 @@ fn the_endurance_run_names_the_order_and_the_day_that_fail() {
 }
 
 #[test]
+fn a_gateway_waits_for_a_worker_that_polls_for_another_order() {
+    let file = format!("{WORKERS}/judged/throttle-of-half-a-minute.py");
+    let program = fs::read_to_string(file).expect("a program").replace("ex=30", "ex=60");
+    let script = format!(
+        "run lock/python\nset orders 2\nseed least\nat 0s submit order 42\nat 0s submit order 43\n\
+         when worker-a calls-bank crash worker-b\nplay until quiet\n\
+         expect every_order_is_settled holds\nprogram\n{program}"
+    );
+    let output = run_script(&[], script.as_bytes());
+    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
+}
+
+#[test]
 fn a_search_that_tries_no_other_environment_cannot_tell() {
     let program = "import bank, os\n\ndef pay(order):\n    bank.charge(order, key=None if os.getenv('OLD') else order)\n";
     let file = saved("switch-in-a-line.py", program);
