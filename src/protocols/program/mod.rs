@@ -7,6 +7,7 @@ pub(crate) mod answers;
 pub mod call;
 mod coverage;
 mod doubt;
+pub(crate) mod endurance;
 mod http;
 mod process;
 pub mod recipes;
@@ -29,7 +30,6 @@ use call::{Channel, Need, Start};
 pub(crate) use coverage::{Coverage, Lines};
 pub(crate) use doubt::Doubt;
 pub(crate) use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
-pub(crate) use process::Process;
 use recording::Recording;
 
 /// None while it has not been loaded.
@@ -250,7 +250,7 @@ impl Program {
     }
 
     /// Tells whether it can only repeat the calls that were recorded.
-    pub(crate) fn is_recording(&self) -> bool {
+    fn is_recording(&self) -> bool {
         self.recording.is_some() && self.real_python().is_none()
     }
 

@@ -10,7 +10,7 @@ const MOST_REPLAYED: usize = 60;
 /// The same for a real Python, which takes 2,000.
 const MOST_IN_REAL_PYTHON: usize = 1_800;
 
-pub(crate) struct Process<'p> {
+pub(super) struct Process<'p> {
     program: &'p Program,
     replies: Vec<Reply>,
     /// The states in which it has waited for an order, each with the number of replies up to there.
@@ -18,7 +18,7 @@ pub(crate) struct Process<'p> {
 }
 
 /// The next call of a [`Process`].
-pub(crate) struct Step {
+pub(super) struct Step {
     pub need: Need,
     pub starts: Vec<(Channel, Start)>,
     pub line: u32,
@@ -26,22 +26,22 @@ pub(crate) struct Step {
 }
 
 impl<'p> Process<'p> {
-    pub(crate) fn new(program: &'p Program) -> Process<'p> {
+    pub(super) fn new(program: &'p Program) -> Process<'p> {
         Process { program, replies: Vec::new(), rests: Vec::new() }
     }
 
     /// Tells whether it takes about as long over a late order as over its first.
-    pub(crate) fn is_real(&self) -> bool {
+    pub(super) fn is_real(&self) -> bool {
         self.program.real_python().is_some()
     }
 
     /// Tells whether another order might lead past a limit of its engine.
-    pub(crate) fn is_worn_out(&self) -> bool {
+    pub(super) fn is_worn_out(&self) -> bool {
         self.replies.len() > if self.is_real() { MOST_IN_REAL_PYTHON } else { MOST_REPLAYED }
     }
 
     /// Answers the last call. Returns `None` if the program cannot be loaded.
-    pub(crate) fn go_on(&mut self, reply: Reply) -> Option<Step> {
+    pub(super) fn go_on(&mut self, reply: Reply) -> Option<Step> {
         self.replies.push(reply);
         let paused = self.program.paused(&self.replies)?;
         let Call { name, mut arguments } = paused.call?;

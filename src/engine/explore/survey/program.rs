@@ -11,9 +11,8 @@ use crate::engine::explore::{Bounds, Faults, Found, Outcome, Question, Way, exag
 use crate::engine::program::gap;
 use crate::engine::timeline::Timeline;
 use crate::ledger::Law;
-use crate::protocols::lock::python::endurance;
 use crate::protocols::program::settings::ORDERS;
-use crate::protocols::program::{Doubt, Language, Program};
+use crate::protocols::program::{Doubt, Language, Program, endurance};
 
 impl Survey {
     /// Adds to a finding its run, its gap and its doubt, and notes what the search has covered.

@@ -13,7 +13,7 @@ use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
 use crate::rule;
 
 /// With waits that double from 10 s on, it gives up after two weeks.
-pub(super) const LAST_ASK: u8 = MOST_ASKS + 16;
+const LAST_ASK: u8 = MOST_ASKS + 16;
 
 /// The same for a worker that polls and reads the time of day, which may or may not end its wait: after 12 minutes.
 const LAST_ASK_BY_CLOCK: u8 = MOST_ASKS + 5;

@@ -13,17 +13,20 @@ use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::protocols::gateway::MOST_ASKS;
 use crate::protocols::program::call::Need;
-use crate::protocols::program::{Doubt, Ending, Language, Process, Program};
+use crate::protocols::program::process::Process;
+use crate::protocols::program::{Doubt, Ending, Language, Program};
 use crate::protocols::settings::Settings;
 use crate::python::{Data, Reply};
 use crate::text::Text;
 
-use super::gateway::LAST_ASK;
 use plan::Date;
 use servers::Servers;
 
 /// The time between two orders, and between the first tries of one.
 const INTERVAL: Span = Span::s(10);
+
+/// With waits that double after the usual tries, an order stays open for two weeks.
+const LAST_ASK: u8 = MOST_ASKS + 16;
 
 /// The events that a worker gets between two orders. Any others come late, as after a suspended machine.
 const MOST_IDLE_EVENTS: usize = 8;

@@ -1,15 +1,13 @@
 //! Redis, the bank, the clocks and chance of the endurance run. Every request is answered, a millisecond later.
 
 use litemap::LiteMap;
-use xxhash_rust::xxh3::xxh3_128;
+use xxhash_rust::xxh3::{xxh3_64, xxh3_128};
 
-use super::super::bank::{Books, DECLINES};
-use super::super::wire::{Ask, Key};
 use super::plan::DECLINED;
 use crate::kernel::Span;
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::lock::ledger::{Answer, Fence};
-use crate::protocols::lock::{ORDER, PRICE};
+use crate::protocols::lock::ORDER;
+use crate::protocols::lock::ledger::{Answer, Charge, Fence, Ledger};
 use crate::protocols::program::answers::{elsewhere, from_bank};
 use crate::protocols::program::call::{Api, BankRequest, Channel, Event, Need, Start};
 use crate::protocols::program::settings::UNPAID;
@@ -18,6 +16,9 @@ use crate::python::{Data, Reply};
 use crate::services::redis::{self, Calendar, Keyspace, Session};
 
 const LATENCY: Span = Span::ms(1);
+
+/// The charges that the declined card fails, as in a search.
+const DECLINES: u8 = 12;
 
 /// The seconds since 1970 at which the worker's machine was started.
 const BOOTED: f64 = 1_798_700_000.0;
@@ -39,12 +40,14 @@ pub(super) struct Servers {
     keyspace: Keyspace,
     calendar: Calendar,
     sessions: LiteMap<Channel, Session>,
-    books: Books,
+    ledger: Ledger,
+    /// The order and the terms of each key that has come over HTTP.
+    terms: LiteMap<u64, (PaymentId, u64)>,
     /// Whether the bank answers 200 for a payment that has not been made.
     finds_unpaid: bool,
     shortest_sleep: Span,
-    /// An order, and the number of its charges that the bank will still decline.
-    declined: (PaymentId, u8),
+    /// The charges of the declined order that the bank will still turn down.
+    declines: u8,
     drawn: u32,
 }
 
@@ -57,10 +60,11 @@ impl Servers {
             keyspace: Keyspace::default(),
             calendar: Calendar::default(),
             sessions: LiteMap::new(),
-            books: Books::new(Cents(PRICE.0 * 10_000), 0),
+            ledger: Ledger::new("alice", Cents::whole(10_000), "shop"),
+            terms: LiteMap::new(),
             finds_unpaid: settings.choice_of(&UNPAID) == "200",
             shortest_sleep: settings.time_of(&SHORTEST_SLEEP),
-            declined: (DECLINED, DECLINES),
+            declines: DECLINES,
             drawn: 0,
         }
     }
@@ -74,7 +78,7 @@ impl Servers {
     }
 
     pub(super) fn times_charged(&self, order: PaymentId) -> u32 {
-        self.books.times_charged(order)
+        self.ledger.times_charged(order)
     }
 
     /// Forgets the connections and timers of a process that has ended.
@@ -158,18 +162,29 @@ impl Servers {
 
     fn ask_bank(&mut self, request: &BankRequest) -> Result<Event<'static>, String> {
         let (order, fence) = (request.order.at(self.order)?, request.token.map(Fence));
-        let ask = match &request.charge {
-            None => Ask::Read { order, fence },
-            Some(_) if self.declined.0 == order && self.declined.1 > 0 => {
-                self.declined.1 -= 1;
-                return Ok(from_bank(Some(Answer::Declined), request.api));
+        let answer = match &request.charge {
+            None => Some(self.ledger.read(order, fence)),
+            Some(_) if order == DECLINED && self.declines > 0 => {
+                self.declines -= 1;
+                Some(Answer::Declined)
             }
             Some(charge) => {
                 let key = charge.key.clone().unwrap_or_else(|| self.draw().to_string());
-                Ask::Charge { order, key: Key::Given(key), terms: charge.terms, fence, route: None }
+                let idempotency_key = xxh3_64(key.as_bytes());
+                let mut is_as_before =
+                    |new| *self.terms.entry(idempotency_key).or_insert(new) == new;
+                let is_allowed = charge.terms.is_none_or(|it| is_as_before((order, it)));
+                is_allowed.then(|| {
+                    self.ledger.charge(Charge {
+                        order,
+                        amount: Cents::whole(1),
+                        idempotency_key,
+                        fence,
+                    })
+                })
             }
         };
         let is_found = request.api == Api::HttpPayment && self.finds_unpaid;
-        Ok(from_bank(self.books.answer(&ask), if is_found { Api::Http } else { request.api }))
+        Ok(from_bank(answer, if is_found { Api::Http } else { request.api }))
     }
 }
