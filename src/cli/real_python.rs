@@ -39,7 +39,7 @@ struct Recorded {
 /// The run without faults comes first, and is shorter than this.
 const MOST_WITNESSED: usize = 300;
 
-/// For a program that looks as if it made a set. Any other has one.
+/// The number of witnesses of a program that looks as if it made a set. Any other program has one.
 const WITNESSES: u8 = 4;
 
 const DEPENDS_ON_PROCESS: &str = "this call depends on the order of a set, on hash() or on the address of an object, which differ from \

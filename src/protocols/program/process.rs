@@ -30,7 +30,7 @@ impl<'p> Process<'p> {
         Process { program, replies: Vec::new(), rests: Vec::new() }
     }
 
-    /// Tells whether it takes about as long over a late order as over its first.
+    /// Tells whether it runs in a real Python, where a late order takes no longer than the first.
     pub(super) fn is_real(&self) -> bool {
         self.program.real_python().is_some()
     }

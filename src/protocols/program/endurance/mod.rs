@@ -25,7 +25,7 @@ use servers::Servers;
 /// The time between two orders, and between the first tries of one.
 const INTERVAL: Span = Span::s(10);
 
-/// With waits that double after the usual tries, an order stays open for two weeks.
+/// The last try for an order. The waits double after the usual tries, so it comes after two weeks.
 const LAST_ASK: u8 = MOST_ASKS + 16;
 
 /// The events that a worker gets between two orders. Any others come late, as after a suspended machine.
