@@ -2,7 +2,6 @@
 
 mod clients;
 mod compare;
-mod cpython;
 mod encoding;
 mod experiment;
 mod explore;

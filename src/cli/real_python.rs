@@ -3,17 +3,15 @@
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
-use std::{env, fs};
 
 use clap::Args;
 
-use super::cpython::CPython;
 use crate::engine::script::{Script, judge};
 use crate::engine::why::why;
 use crate::ledger::Verdict;
 use crate::protocols::program::recording::Recording;
 use crate::protocols::program::{Lines, Program, RealPython, use_real_python};
-use crate::python::suspects::{self, Analysis};
+use crate::python::cpython::CPython;
 use crate::python::{Call, Data, Paused, Reply};
 
 #[derive(Args)]
@@ -31,7 +29,6 @@ struct Recorded {
     /// Pythons whose sets have other orders, and whose objects have other addresses. They must make the same first calls.
     witnesses: Vec<CPython>,
     calls: AtomicUsize,
-    analysis: Analysis,
     /// While a run is being recorded.
     recording: Mutex<Option<Recording>>,
 }
@@ -65,18 +62,6 @@ fn may_make_sets(source: &str) -> bool {
         || source.split('{').skip(1).any(|rest| is_set(rest.split('}').next().unwrap_or_default()))
 }
 
-/// Reads a module of the user by its dotted name: beside the program's file, or on `PYTHONPATH`.
-fn own_module(file: &Path, name: &str) -> Option<String> {
-    let more = env::var_os("PYTHONPATH").unwrap_or_default();
-    let more = env::split_paths(&more).filter(|it| it.is_dir() && !it.ends_with("site-packages"));
-    let beside = file.parent().filter(|_| file.is_file()).map(Path::to_path_buf);
-    let paths = beside.into_iter().chain(more).map(|folder| folder.join(name.replace('.', "/")));
-    let mut files = paths.flat_map(|it| [it.join("__init__.py"), it.with_extension("py")]);
-    // The module `bank` is always ours.
-    let bytes = files.find_map(|it| fs::read(it).ok()).filter(|_| name != "bank")?;
-    Some(String::from_utf8_lossy(&bytes).into_owned())
-}
-
 static PYTHON: OnceLock<Arc<Recorded>> = OnceLock::new();
 
 impl RealPython for Recorded {
@@ -103,10 +88,6 @@ impl RealPython for Recorded {
     fn versions(&self) -> String {
         self.python.versions()
     }
-
-    fn analysis(&self) -> Analysis {
-        self.analysis.clone()
-    }
 }
 
 impl PythonOption {
@@ -127,14 +108,8 @@ impl PythonOption {
         let python = start(0)?;
         let count = if may_make_sets(source) { WITNESSES } else { 1 };
         let witnesses = (1..=count).map(start).collect::<Result<_, _>>()?;
-        let analysis = suspects::find(source, &|name| own_module(Path::new(file), name));
-        let recorded = Recorded {
-            python,
-            witnesses,
-            analysis,
-            calls: AtomicUsize::new(0),
-            recording: Mutex::default(),
-        };
+        let recorded =
+            Recorded { python, witnesses, calls: AtomicUsize::new(0), recording: Mutex::default() };
         let python = PYTHON.get_or_init(|| Arc::new(recorded));
         use_real_python(source, Arc::clone(python) as _);
         Ok(())

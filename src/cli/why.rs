@@ -142,7 +142,7 @@ impl Answer {
                 writeln!(out, "                   {}", said.note)?;
             }
         }
-        let advice = words::diagnosis::advice(self.lang, &self.timeline, account.law);
+        let advice = crate::review::advice(self.lang, &self.timeline, account.law);
         let remarks = [advice, words::why::remarks(self.lang, account)].concat();
         if !remarks.is_empty() {
             writeln!(out)?;
@@ -184,7 +184,7 @@ impl Answer {
             past: account.past.clone(),
             spare: account.spare.clone(),
             thorough: account.thorough,
-            advice: words::diagnosis::advice(self.lang, &self.timeline, account.law),
+            advice: crate::review::advice(self.lang, &self.timeline, account.law),
         }
     }
 }

@@ -8,7 +8,6 @@ pub mod compare;
 pub mod costs;
 mod cue;
 pub(crate) mod cures;
-pub(crate) mod diagnosis;
 pub mod director;
 pub mod experiment;
 pub mod explore;

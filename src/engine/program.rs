@@ -10,7 +10,7 @@ use super::timeline::Timeline;
 use crate::catalog::{self, Setup};
 use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
-use crate::protocols::program::settings::UNPAID;
+use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
 use crate::protocols::program::{Language, NOT_PAID, Program};
 use crate::protocols::wallet::{self, ENGINE};
 
@@ -21,16 +21,33 @@ pub fn script_of(program: &str) -> String {
     format!("{UNDISTURBED}\nprogram\n{program}")
 }
 
-/// Writes the script of a program that comes alone and fails, if it works with a bank that finds an unpaid payment.
-/// Banks differ in that, and a program is written for one of them.
-pub(crate) fn script_for_other_bank(setup: &Setup) -> Option<String> {
-    let program = setup.settings.program_in(Language::Python);
-    let program = program.filter(|it| it.may_use_http())?;
-    let mut other = setup.clone();
-    other.settings.set(UNPAID.name, "200").ok()?;
-    let fits = fails_undisturbed(setup).is_some() && fails_undisturbed(&other).is_none();
-    let setting = format!("\nset {} 200\n", UNPAID.name);
-    fits.then(|| script_of(program.text()).replacen('\n', &setting, 1))
+/// Writes the script of a program that comes alone, if it needs other settings than the defaults: a clock, or a bank that
+/// finds an unpaid payment. Banks differ in that, and a program is written for one of them.
+pub(crate) fn script_that_fits(setup: &Setup) -> Option<String> {
+    let program = setup.settings.program_in(Language::Python)?;
+    let gap = fails_undisturbed(setup)?.raised;
+    let mut fitting =
+        gap.and_then(|gap| with_clock_for(&gap, setup)).unwrap_or_else(|| setup.clone());
+    let mut other_bank = fitting.clone();
+    other_bank.settings.set(UNPAID.name, "200").ok()?;
+    if program.may_use_http()
+        && fails_undisturbed(&fitting).is_some()
+        && fails_undisturbed(&other_bank).is_none()
+    {
+        fitting = other_bank;
+    }
+    let settings = fitting.settings.changed().into_iter();
+    let lines = settings.fold(String::from("\n"), |lines, setting| {
+        format!("{lines}set {} {}\n", setting.name, setting.value)
+    });
+    (fitting != *setup).then(|| script_of(program.text()).replacen('\n', &lines, 1))
+}
+
+/// Gives the workers a clock, if this gap is only the lack of one.
+pub(crate) fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
+    let mut timed = setup.clone();
+    timed.settings.set(TIME_OF_DAY.name, "on").ok()?;
+    (gap.error == HIDDEN_CLOCK && timed != *setup).then_some(timed)
 }
 
 /// Writes the script of SQL that comes alone: its calls begin together, in the first engine that reads it.
@@ -100,14 +117,6 @@ pub(crate) fn failure_in(run: &Timeline) -> Option<Failure> {
     let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
     let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
     (!is_verdict).then_some(Failure { law: broken.law, raised })
-}
-
-/// Tells whether a program raises an exception without faults, and never calls the bank.
-pub(crate) fn raises_before_the_bank(setup: &Setup) -> bool {
-    undisturbed(setup).is_some_and(|run| {
-        let has = |verb| first_step_that(&run, verb).is_some();
-        has("raises") && !has("calls-bank") && gap(&run).is_none()
-    })
 }
 
 fn first_step_that(run: &Timeline, verb: &str) -> Option<usize> {

@@ -18,6 +18,7 @@ use crate::engine::explore::{
 };
 use crate::engine::{Script, Timeline};
 use crate::ledger::Law;
+use crate::review::Review;
 use crate::words::explore::{progress, round};
 use crate::words::survey::{self as say, Row, Standing};
 use crate::words::{Lang, Text};
@@ -46,7 +47,7 @@ const LONG_MS: f64 = 20_000.0;
 pub struct Search {
     /// The command behind “Other bounds”.
     again: Command,
-    survey: Survey,
+    review: Review,
     /// The states of the rounds that have ended, and the progress of the current one.
     before: u64,
     now: Option<Progress>,
@@ -139,16 +140,16 @@ impl Search {
     }
 
     fn new(survey: Survey, again: Command) -> Search {
-        Search { again, survey, before: 0, now: None, runs: None }
+        Search { again, review: Review::of(survey), before: 0, now: None, runs: None }
     }
 
     fn settle(&mut self) {
-        self.survey.stop();
+        self.review.stop();
         let shown = |row: Row<'_>| {
             let finding: &Finding = row.shown_by?;
             Some((row.law, Shown::of(finding.found()?, &finding.part.from, row.law)?))
         };
-        self.runs = Some(say::rows(Lang::En, &self.survey).into_iter().filter_map(shown).collect());
+        self.runs = Some(self.review.rows(Lang::En).into_iter().filter_map(shown).collect());
     }
 
     /// Finds the step that breaks a law, among the runs of the sheet.
@@ -159,7 +160,7 @@ impl Search {
 
     fn going_on(&self, lang: Lang, state: &Working) -> Sheet {
         let mut sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
-        if let Some((now, bounds)) = self.survey.progress() {
+        if let Some((now, bounds)) = self.review.survey.progress() {
             let states = self.before + now.statistics.distinct;
             let per_second = states as f64 * 1000.0 / state.spent_ms.max(1.0);
             sheet = sheet
@@ -180,18 +181,23 @@ impl Search {
     }
 
     fn title(&self) -> (Text, Tone) {
-        if self.survey.cannot_tell() {
+        if self.review.cannot_tell() {
             return (Text::new("Cannot tell", "无法判断"), Tone::Open);
         }
-        if self.survey.breaches().next().is_some() {
+        if self.review.survey.breaches().next().is_some() {
             return (BREAKS, Tone::Bad);
         }
-        match self.survey.answer().map(|answer| answer.outcome) {
-            Some(Outcome::Holds) if say::unshown_mistake(&self.survey).is_none() => {
+        if self.review.passes_program() {
+            return (Text::new("Nothing found", "没有发现问题"), Tone::Good);
+        }
+        match self.review.answer().map(|answer| answer.outcome) {
+            Some(Outcome::Holds) if say::unshown_mistake(&self.review.survey).is_none() => {
                 let blocks = Text::new("It holds, but it can block", "成立，但可能阻塞");
-                self.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
+                self.review.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
             }
-            Some(Outcome::Holds) if self.survey.question.laws.len() == 1 => (HOLDS, Tone::Open),
+            Some(Outcome::Holds) if self.review.survey.question.laws.len() == 1 => {
+                (HOLDS, Tone::Open)
+            }
             _ => (Text::new("Not decided", "尚无结论"), Tone::Open),
         }
     }
@@ -223,8 +229,8 @@ fn survey(from: Timeline, bounds: Bounds, laws: &[Law], chosen: &Chosen) -> Surv
 
 impl Job for Search {
     fn work(&mut self) -> bool {
-        let is_going = self.survey.go_on();
-        let now = self.survey.progress().map(|(progress, _)| progress);
+        let is_going = self.review.go_on();
+        let now = self.review.survey.progress().map(|(progress, _)| progress);
         let states = |progress: Option<Progress>| progress.map_or(0, |it| it.statistics.distinct);
         if states(now) < states(self.now) {
             self.before += states(self.now);
@@ -243,33 +249,40 @@ impl Job for Search {
     }
 
     fn visit(&self) -> Option<Place> {
-        let gap = self.survey.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
-        self.place(gap.or_else(|| Some(self.survey.worst_breach()?.1))?)
+        let gap = self.review.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
+        self.place(gap.or_else(|| Some(self.review.survey.worst_breach()?.1))?)
     }
 
     fn par(&self) -> Option<u32> {
-        self.survey.breaches().next().map(|(_, found)| found.faults.total().into())
+        self.review.survey.breaches().next().map(|(_, found)| found.faults.total().into())
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let Some(runs) = &self.runs else { return self.going_on(lang, state) };
         let (title, tone) = self.title();
-        let headline = say::headline(lang, &self.survey, self.survey.worst_breach());
+        let headline = self.review.headline(lang, self.review.survey.worst_breach());
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
         sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
+        sheet = self
+            .review
+            .scope(lang)
+            .into_iter()
+            .fold(sheet, |sheet, line| sheet.saying(Tone::Plain, line));
         let mut buttons = vec![button(lang, OTHER, self.again.clone())];
-        if let (Some((finding, law)), Some(place)) = (self.survey.worst_breach(), self.visit()) {
-            let remedy = say::remedy(lang, &self.survey, finding, law).into_iter();
+        if let (Some((finding, law)), Some(place)) =
+            (self.review.survey.worst_breach(), self.visit())
+        {
+            let remedy = self.review.remedy(lang, finding, law).into_iter();
             sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
             buttons.insert(0, why_button(lang, law, place.run));
-        } else if let Some(line) = say::doubted_line(lang, &self.survey) {
+        } else if let Some(line) = self.review.doubted_line(lang) {
             sheet = sheet.saying(Tone::Plain, line);
-        } else if !self.survey.cannot_tell() {
+        } else if !self.review.cannot_tell() {
             buttons.push(random::button(lang));
         }
         let mut rows: Vec<Item> =
-            say::rows(lang, &self.survey).into_iter().map(|row| self.item(lang, row)).collect();
+            self.review.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
         // Rows that lead to a run come first.
         rows.sort_by_key(|row| row.place.is_none());
         let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
@@ -278,7 +291,11 @@ impl Job for Search {
             "The search uses the shortest delays and waits (seed least) and tries everything else.",
             "延迟和等待都取最小值（seed least），其他可能性全部尝试。",
         );
-        let notes = say::notes(lang, &self.survey).into_iter().chain([draws.say(lang).to_owned()]);
+        let mut notes = self.review.notes(lang);
+        if !self.review.passes_program() {
+            notes.extend(self.review.counts(lang));
+        }
+        let notes = notes.into_iter().chain([draws.say(lang).to_owned()]);
         notes.fold(sheet, |sheet, note| sheet.saying(Tone::Quiet, note))
     }
 }

@@ -45,7 +45,7 @@ impl Job for Why {
             note: said.note,
         });
         let sheet = Sheet::new(heading(lang, found)).with(Block::List(items.collect()));
-        let advice = crate::words::diagnosis::advice(lang, &self.run, self.law).into_iter();
+        let advice = crate::review::advice(lang, &self.run, self.law).into_iter();
         let sheet = advice.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
         remarks(lang, found).into_iter().fold(sheet, |sheet, said| sheet.saying(Tone::Quiet, said))
     }

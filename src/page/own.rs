@@ -7,11 +7,11 @@ use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 pub use crate::engine::program::line_of;
 use crate::engine::program::{
-    self, Failure, Raised, failure_in, script_for_other_bank, script_of, script_of_sql,
+    self, Failure, Raised, failure_in, script_of, script_of_sql, script_that_fits,
 };
 use crate::ledger::Law;
 use crate::protocols::wallet;
-use crate::words::diagnosis::cannot_tell;
+use crate::review::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -24,7 +24,7 @@ const FAILS: Text = Text::new(
 pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
     let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
     let (run, _) = open(&script_of(program))?;
-    let other = script_for_other_bank(run.look().setup());
+    let other = script_that_fits(run.look().setup());
     let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
     let failure = failure_in(&run.look());
     match failure {

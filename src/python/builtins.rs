@@ -17,7 +17,7 @@ const TYPES: &[&str] = words! {
 
 const FUNCTIONS: &[&str] = words! {
     isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
-    print repr round _digest _in_any_order _math _resume
+    print repr round _digest _in_any_order _math _note_unset _resume
 };
 
 /// The other names that CPython has built in, besides those like `__file__`.
@@ -278,6 +278,12 @@ impl<'p> Interpreter<'p> {
     fn serve_module(&mut self, name: &str, arguments: &[Value<'p>]) -> Run<'p, Option<Value<'p>>> {
         match (name, arguments) {
             ("_host", [Value::Str(name), arguments @ ..]) => self.host(name, arguments).map(Some),
+            ("_note_unset", [Value::Str(name)]) => {
+                if self.replies.is_empty() {
+                    self.coverage.unset.insert(name.to_string());
+                }
+                Ok(Some(Value::None))
+            }
             ("_digest", [Value::Str(name), Value::Bytes(data)]) => {
                 self.spend(16 + data.len() / 4)?;
                 digest(name, data).map(|digest| self.bytes(&digest)).transpose()

@@ -15,6 +15,8 @@ pub(super) struct Coverage {
     /// Where the statements start in the text.
     begun: BTreeSet<u32>,
     pub has_loaded: bool,
+    /// The environment variables that were looked for.
+    pub unset: BTreeSet<String>,
 }
 
 impl Coverage {
@@ -24,7 +26,8 @@ impl Coverage {
         }
     }
 
-    /// Makes the last arguments of a call: `["ran", line, …]`, and `["lines", line, …]` if the file was loaded.
+    /// Makes the last arguments of a call: `["ran", line, …]`, `["lines", line, …]` if the file was loaded, and
+    /// `["unset", name, …]` if it has looked for environment variables.
     pub(super) fn lists(&self, program: &Program) -> Vec<Data> {
         let list = |name: &str, starts: &BTreeSet<u32>| {
             let lines: BTreeSet<u32> = starts.iter().map(|start| program.line_at(*start)).collect();
@@ -36,6 +39,10 @@ impl Coverage {
             let mut all = Coverage::default();
             all.visit_body(body);
             lists.push(list("lines", &all.begun));
+        }
+        if !self.unset.is_empty() {
+            let names = ["unset"].into_iter().chain(self.unset.iter().map(String::as_str));
+            lists.push(Data::List(names.map(|name| Data::Str(name.into())).collect()));
         }
         lists
     }
@@ -66,7 +73,7 @@ fn runs(statement: &Stmt) -> bool {
 }
 
 /// Recognises `__name__ == "__main__"`.
-pub(super) fn asks_for_main(test: &Expr) -> bool {
+fn asks_for_main(test: &Expr) -> bool {
     let Expr::Compare(it) = test else { return false };
     matches!(
         (&*it.left, &*it.ops, &*it.comparators),

@@ -42,11 +42,6 @@ impl<'p> Interpreter<'p> {
     fn work(&mut self) -> Run<'p, ()> {
         self.load_builtins()?;
         let mut order = self.host(NEXT_ORDER, &[])?;
-        self.builtins.variables.set("_environment", Value::None);
-        if let Value::List(_) = order {
-            self.builtins.variables.set("_environment", order);
-            order = self.host(NEXT_ORDER, &[])?;
-        }
         let program = self.program;
         let body = match &program.body {
             Ok(body) => body,
@@ -69,9 +64,10 @@ impl<'p> Interpreter<'p> {
         loop {
             self.ended = None;
             self.held.clear();
-            let result = match module.variables.get("pay") {
-                Some(pay) => self.call(&pay, vec![order], vec![]),
-                None => self.fail("NameError", "define a function pay(order)"),
+            let result = if module.variables.has("pay") {
+                self.look_up("pay", &module).and_then(|pay| self.call(&pay, vec![order], vec![]))
+            } else {
+                self.fail("NameError", "define a function pay(order)")
             };
             self.ended = Some(self.ending(result)?);
             self.held.clear();

@@ -15,6 +15,8 @@ mod classes;
 mod collections;
 mod comparisons;
 mod coverage;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod cpython;
 mod digest;
 mod exceptions;
 mod expressions;
@@ -39,7 +41,6 @@ mod scopes;
 mod statements;
 mod strings;
 mod subscripts;
-pub(crate) mod suspects;
 mod table;
 mod value;
 
@@ -66,9 +67,6 @@ pub fn run(text: &str, replies: &[Reply]) -> Paused {
     let (program, mut foreseen) =
         known.unwrap_or_else(|| (Program::new(text), Foreseen::default()));
     let paused = foreseen.find(replies).cloned().unwrap_or_else(|| {
-        if suspects::is_request(replies) {
-            return suspects::answer(&program);
-        }
         let (last, guesses) = replay(&program, replies, Guesses::default());
         foreseen.keep(guesses, last)
     });
@@ -131,6 +129,8 @@ struct Interpreter<'p> {
     resuming: Vec<Value<'p>>,
     builtins: Env<'p>,
     modules: BTreeMap<&'static str, Env<'p>>,
+    /// The imported names that are not simulated, each with the gap that its first use meets.
+    refused: BTreeMap<&'p str, String>,
     /// The names of the functions that were called, by file and offset.
     names: BTreeMap<(u8, u32), Rc<names::Names<'p>>>,
     /// See [`Interpreter::keep`].
@@ -169,6 +169,7 @@ impl<'p> Interpreter<'p> {
             resuming: Vec::new(),
             builtins: scopes::Scope::of_module(None, modules::BUILTINS),
             modules: BTreeMap::new(),
+            refused: BTreeMap::new(),
             names: BTreeMap::new(),
             kept: Vec::new(),
             printing: Vec::new(),

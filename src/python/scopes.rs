@@ -203,6 +203,9 @@ impl<'p> Interpreter<'p> {
             // What is inside a class does not see the names of the class.
             let is_hidden = matches!(scope.kind, Kind::Class) && !std::ptr::eq(scope, &**env);
             if !is_hidden && let Some(value) = scope.variables.find(name, tag) {
+                if let Value::Marker(Marker::Refused) = value {
+                    return self.gap(&self.refused[name]);
+                }
                 return Ok(value);
             }
             let mut home = scope;

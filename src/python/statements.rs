@@ -210,29 +210,50 @@ impl<'p> Interpreter<'p> {
     fn import_modules(&mut self, it: &'p StmtImport, env: &Env<'p>) -> Run<'p, ()> {
         it.names.iter().try_for_each(|alias| {
             let path = alias.name.as_str();
-            let module = self.import(path)?;
-            let (name, module) = match (&alias.asname, path.split_once('.')) {
-                (Some(name), _) => (name.as_str(), module),
+            match (&alias.asname, path.split_once('.')) {
+                (Some(name), _) => self.bind_import(env, name, |run| run.import(path)),
                 // `import redis.exceptions` gives the program `redis`.
-                (None, Some((first, _))) => (first, self.import(first)?),
-                (None, None) => (path, module),
-            };
-            self.set(env, name, module)
+                (None, Some((first, _))) => {
+                    self.bind_import(env, first, |run| run.import(path))?;
+                    self.bind_import(env, first, |run| run.import(first))
+                }
+                (None, None) => self.bind_import(env, path, |run| run.import(path)),
+            }
         })
     }
 
     #[inline(never)]
     fn import_names(&mut self, it: &'p StmtImportFrom, env: &Env<'p>) -> Run<'p, ()> {
-        let (Some(path), 0) = (&it.module, it.level) else {
-            return self.gap("a program is one file here; paste the code that this line imports");
-        };
-        let module = self.import(path)?;
         it.names.iter().try_for_each(|alias| {
             if alias.name.as_str() == "*" {
                 return self.unsupported("`import *`");
             }
-            let value = self.attribute(&module, &alias.name)?;
-            self.set(env, alias.asname.as_ref().unwrap_or(&alias.name), value)
+            self.bind_import(env, alias.asname.as_ref().unwrap_or(&alias.name), |run| {
+                let (Some(path), 0) = (&it.module, it.level) else {
+                    return run.gap("a program is one file here; paste the code that it imports");
+                };
+                let module = run.import(path)?;
+                run.attribute(&module, &alias.name)
+            })
         })
+    }
+
+    /// Gives a name what `import` loads. If that is not simulated, the gap waits for the first use of the name.
+    ///
+    /// Not so inside another statement, such as `try`: there the program may ask whether the module exists.
+    fn bind_import(
+        &mut self,
+        env: &Env<'p>,
+        name: &'p str,
+        import: impl FnOnce(&mut Self) -> Run<'p>,
+    ) -> Run<'p, ()> {
+        let value = match import(self) {
+            Err(Stop::Gap(gap)) if matches!(self.at[..], [(PROGRAM, _)]) => {
+                self.refused.insert(name, gap.what);
+                Value::Marker(Marker::Refused)
+            }
+            loaded => loaded?,
+        };
+        self.set(env, name, value)
     }
 }

@@ -84,8 +84,8 @@ fn a_gap_is_told_with_its_line_and_a_remedy() {
             "bank.chrage is not",
             "bank.charge(",
         ),
-        ("\nimport asyncio", 2, "the module asyncio is not", "--python"),
-        ("import psycopg2", 1, "the module psycopg2 is not", "no database"),
+        ("import asyncio\nasyncio.run", 2, "the module asyncio is not", "--python"),
+        ("import psycopg2; psycopg2.connect()", 1, "the module psycopg2 is not", "no database"),
         ("import time\ntime.time(1)", 2, "time.time() with so many arguments", "--python"),
         ("\nasync def pay(order): pass", 2, "calling the async function pay()", "--python"),
         (

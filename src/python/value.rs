@@ -70,6 +70,8 @@ pub(super) enum Marker {
     Typing,
     /// Any of its names.
     Annotation,
+    /// The value of an imported name that is not simulated. No expression yields it: looking the name up is a gap.
+    Refused,
 }
 
 #[derive(Clone, Copy)]
@@ -174,7 +176,7 @@ impl<'p> Value<'p> {
             Value::Class(_) => "type",
             Value::Object(_) => "object",
             Value::Super(_) => "super",
-            Value::Module(_) | Value::Marker(Marker::Typing) => "module",
+            Value::Module(_) | Value::Marker(Marker::Typing | Marker::Refused) => "module",
             Value::Cursor(_) => "iterator",
             Value::Generator(_) => "generator",
             Value::Marker(Marker::NotImplemented) => "NotImplementedType",

@@ -36,7 +36,7 @@ pub fn faults(lang: Lang, faults: Faults) -> String {
 }
 
 /// Names a kind of fault as it is counted: `drop`, `丢失`.
-pub(super) fn kind(lang: Lang, fault: Fault) -> &'static str {
+pub(crate) fn kind(lang: Lang, fault: Fault) -> &'static str {
     match (lang, fault) {
         (Lang::En, _) => fault.words().0,
         (Lang::Zh, Fault::Crash) => "崩溃",
@@ -152,7 +152,7 @@ pub fn happened(lang: Lang, happened: &Happened) -> String {
     fill(words.say(lang), &[&all.join(sep(lang))])
 }
 
-pub(super) fn sep(lang: Lang) -> &'static str {
+pub(crate) fn sep(lang: Lang) -> &'static str {
     match lang {
         Lang::En => ", ",
         Lang::Zh => "、",
@@ -260,7 +260,7 @@ pub fn proved(lang: Lang, faults: u8) -> String {
     fill(words.say(lang), &[&faults.to_string()])
 }
 
-pub(super) fn quoted(lang: Lang, text: &str) -> String {
+pub(crate) fn quoted(lang: Lang, text: &str) -> String {
     fill(Text::new("“{}”", "“{}”").say(lang), &[text])
 }
 

@@ -1,7 +1,6 @@
 //! What a person reads: the page's labels, sentences about steps, events and laws, in every language.
 
 pub mod compare;
-pub(crate) mod diagnosis;
 pub mod diagram;
 pub mod experiment;
 pub mod explore;

@@ -1,35 +1,16 @@
-//! Programs that were written to get a wrong verdict: in our interpreter, in CPython, past the limits, and as pasted.
+//! The answers about somebody's Python. `tests/corpora/` has the verdicts of whole folders of programs.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Output;
 
-use crate::common::command::{json, run, run_script, run_with_input, stderr, stdout};
+use crate::common::command::{json, run, run_script, run_with_input, said, stderr, stdout};
 
 const WORKERS: &str = "tests/data/workers";
 
-fn files_in(folder: &str) -> Vec<String> {
-    let files = fs::read_dir(Path::new(WORKERS).join(folder)).expect("a folder of programs");
-    let mut files: Vec<String> =
-        files.flatten().map(|it| it.path().display().to_string()).collect();
-    files.sort();
-    files
-}
-
-/// Reads `# Exit 1: …` in a program's first line.
-fn right_exit(file: &str) -> Option<i32> {
-    fs::read_to_string(file).ok()?.strip_prefix("# Exit ")?[..1].parse().ok()
-}
-
-/// Returns the Python with redis, requests, httpx and stripe, which `make test` installs.
-fn real_python() -> Option<String> {
-    let python = std::env::var("FAULTLINE_PYTHON").ok();
-    assert!(python.is_some() || std::env::var_os("CI").is_none(), "FAULTLINE_PYTHON is not set");
-    python
-}
-
-fn said(output: &Output) -> String {
-    stdout(output) + &stderr(output)
+/// Returns the Python with redis, requests, httpx and stripe, which `make test-all` installs.
+fn real_python() -> String {
+    std::env::var("FAULTLINE_PYTHON").expect("FAULTLINE_PYTHON names a Python")
 }
 
 fn saved(name: &str, text: impl AsRef<[u8]>) -> String {
@@ -43,42 +24,105 @@ fn explore(name: &str, program: &str) -> Output {
 }
 
 #[test]
-fn our_interpreter_judges_every_hard_program_rightly() {
-    for file in files_in("judged") {
-        let output = run(&["explore", &file]);
-        assert_eq!(output.status.code(), right_exit(&file), "{file}: {}", said(&output));
-        if right_exit(&file) == Some(1) {
-            assert_eq!(run_script(&[], &output.stdout).status.code(), Some(1), "{file}");
-        }
+fn a_pass_says_what_was_tried_and_leaves_the_counts_to_json() {
+    let file = format!("{WORKERS}/judged/unused-option.py");
+    assert_eq!(
+        said(&run(&["explore", &file])),
+        "No double charge found, and no false “paid”, under 1 fault.\n\
+         Tried: crash, pause, cut, drop, duplicate, delay, errors, outages, declines, forgotten keys, three orders.\n\
+         Lines that never ran: 8.\n\
+         This is no proof. Not tried: more faults, many orders, rare numbers or dates.\n"
+    );
+    let report = json(&run(&["explore", &file, "--json"]));
+    assert_eq!(
+        (&report["verdict"], &report["laws"][0]["verdict"]),
+        (&"holds".into(), &"holds".into())
+    );
+    let notes = report["notes"].to_string();
+    assert!(
+        ["Lines that never ran", "second-order=", "states were searched"]
+            .iter()
+            .all(|part| notes.contains(part)),
+        "{notes}"
+    );
+}
+
+#[test]
+fn a_pass_speaks_only_of_what_was_asked() {
+    let file = format!("{WORKERS}/judged/unused-option.py");
+    let told =
+        said(&run(&["explore", &file, "--law", "every_order_is_settled", "--max-drops", "1"]));
+    assert!(
+        told.starts_with("No breach of “") && !told.contains("crash") && !told.contains("outages"),
+        "{told}"
+    );
+}
+
+/// Each of these programs is faulty in a way that no search shows.
+const UNTRIED: [(&str, &str); 6] = [
+    ("charge-behind-a-setting", "Environment variables that kept their defaults: LEGACY."),
+    ("check-by-a-setting", "Environment variables that kept their defaults: STRICT."),
+    ("flush-after-a-hundred", "Lines that never ran: "),
+    ("watching-pipeline-kept", "many orders"),
+    ("database-by-the-order", "rare numbers"),
+    ("header-of-the-month", "or dates"),
+];
+
+fn names_what_was_not_tried(flags: &[&str]) {
+    for (name, sentence) in UNTRIED {
+        let output = run(&[&["explore", &format!("{WORKERS}/untried/{name}.py")], flags].concat());
+        assert!(
+            output.status.success() && stdout(&output).contains(sentence),
+            "{name}: {}",
+            said(&output)
+        );
     }
 }
 
-/// Commit 5543016 judges each of them rightly.
 #[test]
-fn everyday_programs_keep_their_verdict() {
-    let is_wrong = |file: &String| run(&["explore", file]).status.code() != right_exit(file);
-    assert_eq!(files_in("everyday").into_iter().filter(is_wrong).collect::<Vec<_>>(), [""; 0]);
+fn a_faulty_program_that_passes_is_told_what_was_not_tried() {
+    names_what_was_not_tried(&[]);
 }
 
 #[test]
-fn an_answer_names_the_settings_that_it_has_tried_or_trusts() {
-    for (name, sentences) in [
-        ("gateway-by-a-setting", &["It was also searched with GATEWAY=sdk."][..]),
-        ("charge-behind-a-setting", &["It fails with LEGACY=1.", "Cannot tell: line 8"]),
-        ("key-by-a-setting", &["workers with different values of this setting"]),
-        ("merchant-from-the-environment", &["It must be the same in every worker"]),
+#[ignore = "needs Python: make test-all"]
+fn cpython_names_the_same_as_not_tried() {
+    names_what_was_not_tried(&["--python", &real_python()]);
+}
+
+#[test]
+fn a_doubt_leaves_the_laws_as_the_search_found_them() {
+    for name in ["key-from-a-short-hash", "body-with-the-hour", "script-by-its-hash"] {
+        let told = stdout(&run(&["explore", &format!("{WORKERS}/judged/{name}.py")]));
+        assert!(
+            told.starts_with("Cannot tell: line")
+                && told.contains(" holds ")
+                && !told.contains("undecided"),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
+    for (import, usage, why) in [
+        ("import asyncio", "asyncio.sleep(1)", "the module asyncio is not simulated"),
+        ("import psycopg2.pool as pool", "print(pool)", "there is no database here"),
+        ("import redis.asyncio", "redis.asyncio.Redis()", "redis.asyncio is not simulated"),
+        ("from time import tzset", "tzset()", "time.tzset is not simulated"),
+        (
+            "from asyncio import TimeoutError",
+            "raise TimeoutError",
+            "the module asyncio is not simulated",
+        ),
+        ("from . import keys", "keys.of(order)", "a program is one file here"),
     ] {
-        let said = said(&run(&["explore", &format!("{WORKERS}/judged/{name}.py")]));
-        assert!(sentences.iter().all(|it| said.contains(it)), "{said}");
+        let told =
+            said(&explore("import.py", &format!("{import}\n\ndef pay(order):\n    {usage}\n")));
+        assert!(told.contains("Cannot tell: line 4") && told.contains(why), "{told}");
     }
-}
-
-#[test]
-fn the_endurance_run_names_the_order_and_the_day_that_fail() {
-    let said = said(&run(&["explore", &format!("{WORKERS}/judged/licence-of-thirty-days.py")]));
-    let parts =
-        ["Cannot tell: line 12", "order 73031", "2027-02-28", "AssertionError: the trial is over"];
-    assert!(parts.iter().all(|it| said.contains(it)), "{said}");
+    let asks = "try:\n    import ujson\nexcept ImportError:\n    ujson = None\n\ndef pay(order):\n    pass\n";
+    assert!(said(&explore("import.py", asks)).contains("Cannot tell: line 2"));
 }
 
 #[test]
@@ -92,14 +136,6 @@ fn a_gateway_waits_for_a_worker_that_polls_for_another_order() {
     );
     let output = run_script(&[], script.as_bytes());
     assert_eq!(output.status.code(), Some(0), "{}", said(&output));
-}
-
-#[test]
-fn a_search_that_tries_no_other_environment_cannot_tell() {
-    let program = "import bank, os\n\ndef pay(order):\n    bank.charge(order, key=None if os.getenv('OLD') else order)\n";
-    let file = saved("switch-in-a-line.py", program);
-    let output = run(&["explore", &file, "--asynchronous", "--max-drops", "1"]);
-    assert_eq!(output.status.code(), Some(2), "{}", said(&output));
 }
 
 #[test]
@@ -149,7 +185,7 @@ fn a_request_that_may_be_a_second_charge_is_a_gap_in_the_run_too() {
 }
 
 #[test]
-fn safe_comes_without_the_script_of_a_blocking_crash() {
+fn a_pass_comes_without_the_script_of_a_blocking_crash() {
     let file = format!("{WORKERS}/judged/fence-for-all-orders.py");
     let said = said(&run(&["explore", &file]));
     assert!(
@@ -159,25 +195,9 @@ fn safe_comes_without_the_script_of_a_blocking_crash() {
 }
 
 #[test]
-fn cpython_judges_them_alike_and_runs_what_ours_refuses() {
-    let Some(python) = real_python() else { return };
-    for file in files_in("real") {
-        let output = run(&["explore", &file]);
-        assert!(
-            output.status.code() == Some(2) && said(&output).contains("Cannot tell: line"),
-            "{file}: {}",
-            said(&output)
-        );
-    }
-    for file in [files_in("judged"), files_in("real")].concat() {
-        let output = run(&["explore", &file, "--python", &python]);
-        assert_eq!(output.status.code(), right_exit(&file), "{file}: {}", said(&output));
-    }
-}
-
-#[test]
+#[ignore = "needs Python: make test-all"]
 fn what_cpython_finds_plays_and_is_explained_without_it() {
-    let Some(python) = real_python() else { return };
+    let python = real_python();
     let found =
         run(&["explore", &format!("{WORKERS}/real/stripe-without-key.py"), "--python", &python]);
     assert!(stdout(&found).contains("It ran in CPython 3."), "{}", said(&found));
@@ -221,8 +241,9 @@ fn a_gap_that_only_a_fault_reaches_is_no_verdict_whatever_is_asked() {
 fn holds_lists_the_lines_that_never_ran_and_the_exceptions() {
     let program = "import bank\n\ndef pay(order):\n    if order < 10:\n        print(order)\n        print('small')\n    \
         bank.charge(order, key=order)\n";
-    let told = stdout(&explore("unreached.py", program));
-    assert!(told.contains("never ran, so nothing is known of them: 5–6."), "{told}");
+    let told =
+        json(&run(&["explore", &saved("unreached.py", program), "--json"]))["notes"].to_string();
+    assert!(told.contains("Lines that never ran: 5–6."), "{told}");
     assert!(
         told.contains("ConnectionResetError (line 7), Declined (line 7), TimeoutError (line 7), Unavailable (line 7)"),
         "{told}"
@@ -276,32 +297,5 @@ fn the_gateway_outlasts_a_long_lease() {
             "1",
         ]);
         assert_eq!(output.status.code(), Some(0), "{}", said(&output));
-    }
-}
-
-#[test]
-fn a_program_past_a_limit_ends_with_its_line() {
-    for file in files_in("limits") {
-        let output = run(&["run", &file]);
-        let names_line =
-            output.status.code() == Some(2) && stderr(&output).contains("Cannot tell: line ");
-        // It is large only if its shared parts are counted again and again.
-        let runs = file.ends_with("shared-tuples.py") || file.ends_with("across-a-call.py");
-        assert!(names_line || runs && output.status.success(), "{file}: {}", stderr(&output));
-    }
-}
-
-#[test]
-fn pasted_code_runs_like_the_clean_file() {
-    for file in files_in("pasted") {
-        let name = file
-            .rsplit(['/', '\\'])
-            .next()
-            .and_then(|it| it.strip_suffix(".txt"))
-            .expect("NAME.txt");
-        let output = run(&["run", &saved(name, fs::read(&file).expect("a file"))]);
-        let is_script = name.ends_with(".script");
-        assert_eq!(output.status.code(), Some(i32::from(is_script)), "{name}: {}", stderr(&output));
-        assert!(stdout(&output).contains("! charges order 42"), "{name}");
     }
 }

@@ -40,6 +40,11 @@ pub fn stderr(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
+/// Returns both streams.
+pub fn said(output: &Output) -> String {
+    stdout(output) + &stderr(output)
+}
+
 pub fn json(output: &Output) -> Value {
     serde_json::from_slice(&output.stdout).expect("standard output is JSON")
 }

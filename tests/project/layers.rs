@@ -29,6 +29,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("scripts", &[]),
     ("lessons", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
     ("words", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "figure"]),
+    ("review", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "words"]),
     (
         "stage",
         &[
@@ -63,6 +64,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "engine",
             "scripts",
             "words",
+            "review",
         ],
     ),
     (
@@ -85,6 +87,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "scripts",
             "lessons",
             "words",
+            "review",
             "page",
         ],
     ),
@@ -106,6 +109,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "scripts",
             "lessons",
             "words",
+            "review",
             "lab",
         ],
     ),

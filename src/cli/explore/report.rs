@@ -8,10 +8,10 @@ use crate::checker::Why;
 use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
 use crate::engine::Timeline;
-use crate::engine::explore::{self, Finding, Found, Happened, Purpose, Question, Survey, Way};
+use crate::engine::explore::{self, Finding, Found, Happened, Purpose, Question, Way};
 use crate::kernel::NodeId;
 use crate::ledger::Law;
-use crate::protocols::program::Language;
+use crate::review::Review;
 use crate::words::{Lang, survey as say};
 
 /// `explore --json` prints this.
@@ -59,9 +59,9 @@ pub(in crate::cli) struct ExploreReport {
     pub(super) script: Option<String>,
     /// The run in which one crash of a server leaves a payment open, although every law holds as far as it was asked.
     pub(super) blocking: Option<String>,
-    /// Whether the text leaves that run out. Below “safe” for somebody's Python, it would read like a counterexample.
+    /// For a program that passes: the lines that the text has in place of table, notes and run.
     #[serde(skip)]
-    pub(super) hides_blocking: bool,
+    pub(super) scope: Vec<String>,
     #[serde(skip)]
     pub(super) json: bool,
 }
@@ -154,14 +154,19 @@ pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<Stri
 fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
     let laws = names(&found.laws).join(", ");
     let verb = if let Purpose::Outage { .. } = part.purpose { "blocked" } else { "broken" };
-    let is_outage = part.purpose == Purpose::World && part.from.len() > 1;
-    let cause = if is_outage { "an outage".into() } else { found.faults.to_string() };
+    let cause = match part.purpose {
+        Purpose::World { after: Some(before) } if found.faults.total() == 0 => {
+            before.say(Lang::En).into()
+        }
+        _ => found.faults.to_string(),
+    };
     script(found, &part.from, &format!("Found by search: {laws} {verb} by {cause}"))
 }
 
 impl ExploreReport {
-    pub(super) fn of(survey: &Survey) -> Result<ExploreReport, String> {
-        let answer = survey.answer().ok_or("there is no law to judge")?;
+    pub(super) fn of(review: &Review) -> Result<ExploreReport, String> {
+        let survey = &review.survey;
+        let answer = review.answer().ok_or("there is no law to judge")?;
         let statistics = answer.progress.statistics;
         let nodes = survey.from.world().names();
         let asked = survey.findings.iter().filter(|it| it.part.purpose == Purpose::Asked);
@@ -179,9 +184,10 @@ impl ExploreReport {
         let blocking = survey.blocking().and_then(|(_, it)| Some(script_of(it, it.found()?)));
         let report = ExploreReport {
             verdict: "holds",
-            summary: say::headline(Lang::En, survey, breach.map(|(it, found)| (it, found.laws[0]))),
-            laws: say::rows(Lang::En, survey).into_iter().map(row).collect(),
-            notes: say::notes(Lang::En, survey),
+            summary: review.headline(Lang::En, breach.map(|(it, found)| (it, found.laws[0]))),
+            laws: review.rows(Lang::En).into_iter().map(row).collect(),
+            notes: [review.scope(Lang::En), review.notes(Lang::En), review.counts(Lang::En)]
+                .concat(),
             cut_off: asked.map(|it| it.cut_off.runs()).sum(),
             distinct: statistics.distinct,
             generated: statistics.generated,
@@ -193,19 +199,19 @@ impl ExploreReport {
             not_judged: timeless.map(|law| law.name).collect(),
             not_reached: unasked.flat_map(|it| names(&it.question.laws)).collect(),
             blocking: blocking.transpose()?,
-            hides_blocking: survey.from.setup().settings.program_in(Language::Python).is_some(),
+            scope: review.scope(Lang::En),
             ..ExploreReport::default()
         };
-        if survey.cannot_tell() {
-            let script = survey.gap().and_then(|(it, _)| Some(script_of(it, it.found()?)));
+        if review.cannot_tell() {
+            let script = review.gap().and_then(|(it, _)| Some(script_of(it, it.found()?)));
             let script = script.transpose()?;
-            return Ok(ExploreReport { verdict: "cannot-tell", script, ..report });
+            return Ok(ExploreReport { verdict: "cannot-tell", script, blocking: None, ..report });
         }
         Ok(match (breach, answer.outcome) {
             (Some((finding, found)), _) => ExploreReport {
                 verdict: "broken",
                 law: Some(found.laws[0].name),
-                advice: say::remedy(Lang::En, survey, finding, found.laws[0]),
+                advice: review.remedy(Lang::En, finding, found.laws[0]),
                 faults: found.faults.total(),
                 script: Some(script_of(finding, found)?),
                 ..report
@@ -234,6 +240,9 @@ impl ExploreReport {
         if self.json {
             return write_json(out, self);
         }
+        if !self.scope.is_empty() {
+            return writeln!(out, "{}\n{}", self.summary, self.scope.join("\n"));
+        }
         let widest = |cell: fn(&LawReport) -> &str| self.laws.iter().map(|it| cell(it).len()).max();
         let [laws, verdicts] =
             [widest(|it| it.law), widest(|it| it.verdict)].map(Option::unwrap_or_default);
@@ -247,8 +256,7 @@ impl ExploreReport {
         if !self.not_judged.is_empty() {
             lines.push(format!("Not judged without clocks: {}.", self.not_judged.join(", ")));
         }
-        let script =
-            self.script.as_ref().or(self.blocking.as_ref().filter(|_| !self.hides_blocking));
+        let script = self.script.as_ref().or(self.blocking.as_ref());
         let sign = if script.is_some() { "# " } else { "" };
         lines
             .iter()

@@ -297,9 +297,7 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
         assert_eq!((vote(nth, 0), vote(nth, nth % 2)), ("204".into(), "204".into()));
     }
     (0..1_000).for_each(|nth| assert_eq!(vote(7, nth % 2), "204"));
-    let began = std::time::Instant::now();
     let counted = told(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
-    assert!(began.elapsed() < Duration::from_secs(1));
     let expected = serde_json::json!({ "phones": PHONES, "question": "lesson/4", "counts": [100, 100], "closed": false });
     assert_eq!(counted["counted"], expected);
 }

@@ -4,9 +4,6 @@
 //! - If none breaks although a listed mistake is set, the search takes the [workload](super::workloads) that shows it.
 //! - A law about the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
 //!   and the answer can say whose crash blocks. That breaks no promise of the protocol.
-//! - A Python [program] gets further searches.
-
-mod program;
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -18,13 +15,11 @@ use super::{
 };
 use crate::catalog::Setup;
 use crate::checker::Why;
-use crate::engine::program::Raised;
 use crate::engine::timeline::Timeline;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Fact, Law, Score, settled};
 use crate::protocols::Role;
-use crate::protocols::program::{Coverage, Doubt, Program};
-use program::program_of;
+use crate::text::Text;
 
 /// The most states of a search that nobody asked for: with time, and without.
 const CHEAP: [u32; 2] = [1_000_000, 30_000];
@@ -44,7 +39,7 @@ pub(crate) struct Chosen {
 
 impl Chosen {
     /// Tells whether the user has named a setting, or changed it in `setup`.
-    pub(super) fn has(&self, setup: &Setup, setting: &str) -> bool {
+    pub(crate) fn has(&self, setup: &Setup, setting: &str) -> bool {
         self.settings.iter().any(|it| it == setting)
             || setup.settings.changed().iter().any(|it| it.name == setting)
     }
@@ -58,9 +53,11 @@ pub(crate) enum Purpose {
     Rest,
     /// A search under the workload that shows this mistake.
     Mistake(Mistake),
-    /// A search of a program under another setting of its world.
-    World,
-    /// A law of a program is broken already. Is one fault of this kind enough, too?
+    /// The question again in a harsher world. `after` names what has happened there before the search begins.
+    World {
+        after: Option<Text>,
+    },
+    /// A law is broken already. Is one fault of this kind enough, too?
     Alone(Fault),
     /// This node crashes. `in_doubt`: only runs count in which a bank is left waiting for a decision.
     Outage {
@@ -77,17 +74,22 @@ pub(crate) struct Part {
     pub(crate) from: Rc<Timeline>,
 }
 
+impl Part {
+    /// Bounds a search that nobody asked for.
+    pub(crate) fn limit_to_cheap(&mut self) {
+        let Question { bounds, limits, .. } = &mut self.question;
+        let most = CHEAP[usize::from(matches!(bounds.way, Way::Asynchronous { .. }))];
+        limits.states = limits.states.min(most);
+    }
+}
+
 /// A part with its answer.
 pub(crate) struct Finding {
     pub(crate) part: Part,
     pub(crate) answer: Answer,
     pub(crate) cut_off: CutOff,
-    /// The run that was found, if it is of a Python program.
-    pub(crate) run: Option<Timeline>,
-    /// The first thing in that run that is not simulated.
-    pub(crate) gap: Option<Raised>,
-    /// The reason why that run may not happen to the real program.
-    doubt: Option<Doubt>,
+    /// Whether its run only happens in the simulation, and so is no breach.
+    pub(crate) is_artefact: bool,
 }
 
 impl Finding {
@@ -95,14 +97,9 @@ impl Finding {
         if let Outcome::Broken(found) = &self.answer.outcome { Some(found) } else { None }
     }
 
-    /// Tells whether the real program could do what the run shows.
-    fn is_real(&self) -> bool {
-        self.gap.is_none() && self.doubt.is_none()
-    }
-
     /// Tells whether the verdict of the survey depends on it.
     pub(crate) fn decides(&self) -> bool {
-        matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_) | Purpose::World)
+        matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_) | Purpose::World { .. })
     }
 }
 
@@ -114,15 +111,10 @@ pub(crate) struct Survey {
     pub(crate) findings: Vec<Finding>,
     /// The parts that have not begun.
     pub(crate) planned: VecDeque<Part>,
-    /// The record of a Python program in all runs, unless the search begins after a script.
-    pub(crate) coverage: Option<Coverage>,
-    /// The reason why the searches of a program prove too little.
-    pub(crate) doubt: Option<Doubt>,
+    pub(crate) chosen: Chosen,
+    /// Whether further searches go on where something is not simulated, since that has been found already.
+    pub(crate) passes_gaps: bool,
     current: Option<(Part, Exploration)>,
-    /// The starts of a program in its other environments, once their searches are planned.
-    environments: Option<Vec<Rc<Timeline>>>,
-    has_worlds: bool,
-    chosen: Chosen,
     is_stopped: bool,
 }
 
@@ -148,17 +140,13 @@ impl Survey {
             }
         }
         planned.extend(outages.into_iter().flatten());
-        program_of(&from).into_iter().for_each(Program::forget_coverage);
         let mut survey = Survey {
             from,
             question,
             findings: Vec::new(),
-            coverage: None,
-            doubt: None,
             planned,
             current: None,
-            environments: None,
-            has_worlds: false,
+            passes_gaps: false,
             chosen: chosen.clone(),
             is_stopped: false,
         };
@@ -178,41 +166,50 @@ impl Survey {
         self
     }
 
-    fn begin_next(&mut self) {
-        let explore = if self.first_gap().is_some() { explore_past_gaps } else { explore };
+    /// Begins the next planned search, unless one is running.
+    pub(crate) fn begin_next(&mut self) {
+        if self.is_searching() {
+            return;
+        }
+        let explore = if self.passes_gaps { explore_past_gaps } else { explore };
         self.current = self.planned.pop_front().map(|part| {
             let search = explore(&part.from, &part.question);
             (part, if self.chosen.under_way { search } else { search.raising_limits() })
         });
     }
 
-    /// Searches on for a moment. Returns whether there is more to do.
-    pub(crate) fn go_on(&mut self) -> bool {
-        if self.current.as_mut().is_some_and(|(_, search)| !search.go_on()) {
-            self.end_current();
-            self.begin_next();
-        }
+    pub(crate) fn is_searching(&self) -> bool {
         self.current.is_some()
     }
 
-    /// Ends the survey with what is known so far.
-    pub(crate) fn stop(&mut self) {
-        self.is_stopped |= self.current.is_some();
-        self.end_current();
+    /// Searches on for a moment. If that ends a search, returns its finding for [`Survey::add`].
+    pub(crate) fn search_on(&mut self) -> Option<Finding> {
+        let (_, search) = self.current.as_mut()?;
+        if search.go_on() { None } else { self.end_current() }
     }
 
-    fn end_current(&mut self) {
-        let Some((part, search)) = self.current.take() else { return };
-        let (answer, cut_off) = (search.answer(), search.cut_off());
-        let mut finding = Finding { part, answer, cut_off, run: None, gap: None, doubt: None };
-        self.judge_program(&mut finding);
+    /// Ends the running search with what is known so far, and returns its finding for [`Survey::add`].
+    pub(crate) fn interrupt(&mut self) -> Option<Finding> {
+        self.is_stopped |= self.is_searching();
+        self.end_current()
+    }
+
+    fn end_current(&mut self) -> Option<Finding> {
+        let (part, search) = self.current.take()?;
+        Some(Finding {
+            part,
+            answer: search.answer(),
+            cut_off: search.cut_off(),
+            is_artefact: false,
+        })
+    }
+
+    /// Keeps a finding, and plans the searches that follow from it.
+    pub(crate) fn add(&mut self, finding: Finding) {
         if let Some(found) = finding.found() {
             self.plan_after(&finding.part, found);
-            self.plan_what_it_takes(&finding, found);
         }
         self.findings.push(finding);
-        self.plan_other_worlds();
-        self.doubt = self.find_doubt();
     }
 
     fn plan_after(&mut self, broken: &Part, found: &Found) {
@@ -220,7 +217,7 @@ impl Survey {
             Purpose::Outage { node, .. } => {
                 self.planned.retain(|it| it.purpose != Purpose::Outage { node, in_doubt: false });
             }
-            Purpose::Mistake(_) | Purpose::World => self.planned.clear(),
+            Purpose::Mistake(_) | Purpose::World { .. } => self.planned.clear(),
             Purpose::Alone(_) => {}
             Purpose::Asked | Purpose::Rest => {
                 let mut rest = broken.clone();
@@ -231,11 +228,11 @@ impl Survey {
                     Purpose::Alone(_) => found.faults.total() > 0,
                     _ => false,
                 });
-                for Part { purpose, question, .. } in &mut self.planned {
-                    if *purpose == Purpose::Asked {
-                        *purpose = Purpose::Rest;
+                for part in &mut self.planned {
+                    if part.purpose == Purpose::Asked {
+                        part.purpose = Purpose::Rest;
                     }
-                    limit_to_cheap(question);
+                    part.limit_to_cheap();
                 }
             }
         }
@@ -253,32 +250,15 @@ impl Survey {
         if self.is_stopped && answer.outcome == Outcome::Holds {
             answer.outcome = Outcome::Unfinished(Why::Stopped);
         }
-        if self.cannot_tell() {
-            (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
-        }
         Some(answer)
-    }
-
-    /// Tells whether a gap or a doubt leaves the survey without a verdict.
-    pub(crate) fn cannot_tell(&self) -> bool {
-        self.gap().is_some() || self.doubt.is_some()
-    }
-
-    /// Returns the first search that has met something that is not simulated.
-    pub(crate) fn first_gap(&self) -> Option<(&Finding, &Raised)> {
-        self.findings.iter().find_map(|it| Some((it, it.gap.as_ref()?)))
-    }
-
-    /// Returns the gap that leaves the survey without a verdict. A breach in a run without one is a verdict.
-    pub(crate) fn gap(&self) -> Option<(&Finding, &Raised)> {
-        self.first_gap().filter(|_| self.breaches().next().is_none())
     }
 
     /// Lists the findings that break a law, the first found first. One whose law also breaks without faults is left out.
     pub(crate) fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
         let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
         let real = all.filter(|(it, _)| {
-            it.is_real() && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
+            !it.is_artefact
+                && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
         });
         real.clone().filter(move |(_, found)| {
             let needs_none = |it: &Found| it.laws == found.laws && it.faults == Faults::NONE;
@@ -294,9 +274,9 @@ impl Survey {
         })
     }
 
-    /// Lists the nodes that crashed alone, each with its last finding. A gap or a doubt leaves nothing to say of them.
+    /// Lists the nodes that crashed alone, each with its last finding.
     pub(crate) fn outages(&self) -> impl Iterator<Item = (NodeId, &Finding)> {
-        let certain = self.findings.iter().filter(|it| it.gap.is_none() && self.doubt.is_none());
+        let certain = self.findings.iter().filter(|it| !it.is_artefact);
         certain.filter_map(|it| match it.part.purpose {
             Purpose::Outage { node, in_doubt } if !in_doubt || it.found().is_some() => {
                 Some((node, it))
@@ -310,11 +290,6 @@ impl Survey {
         let servers = self.from.world().nodes_as(Role::Server);
         self.outages().find(|(node, it)| it.found().is_some() && servers.contains(node))
     }
-}
-
-fn limit_to_cheap(question: &mut Question) {
-    let most = CHEAP[usize::from(matches!(question.bounds.way, Way::Asynchronous { .. }))];
-    question.limits.states = question.limits.states.min(most);
 }
 
 /// Plans one crash of each node that may crash in `all`, but is spared in `end`.
@@ -342,9 +317,10 @@ fn outages(end: &Part, all: &Question) -> Vec<Part> {
                 any_time: false,
                 ..question.bounds
             };
-            limit_to_cheap(&mut question);
             let purpose = Purpose::Outage { node, in_doubt };
-            parts.push(Part { purpose, question, from: Rc::clone(&end.from) });
+            let mut part = Part { purpose, question, from: Rc::clone(&end.from) };
+            part.limit_to_cheap();
+            parts.push(part);
         }
     }
     parts

@@ -315,7 +315,12 @@ mod tests {
                 setup.settings.set(switch, value.name).expect("the switch has this value");
                 let (from, question) = usual(&setup);
                 let mut survey = Survey::new(from, question, &Chosen::default());
-                while survey.go_on() && survey.breaches().next().is_none() {}
+                while survey.is_searching() && survey.breaches().next().is_none() {
+                    if let Some(finding) = survey.search_on() {
+                        survey.add(finding);
+                        survey.begin_next();
+                    }
+                }
                 if survey.breaches().next().is_none() {
                     missed.push((entry.id, switch, value.name));
                 }

@@ -12,7 +12,7 @@ use crate::ledger::Law;
 use crate::page::own;
 use crate::page::state::{Act, Dialog, State};
 use crate::protocols::program::recipes;
-use crate::words::diagnosis::cannot_tell;
+use crate::review::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui};
 

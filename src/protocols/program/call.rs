@@ -1,9 +1,8 @@
 //! The calls of a program, as the simulation understands them. Both engines make the same ones: `python/modules/` and
-//! `cli/cpython/`.
+//! `python/cpython/`.
 //!
 //! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
-//! something on a `Channel`, and their reply is the first `Event` on any channel. If a program has an environment, that is the
-//! reply to its first `order`: a list of names and values.
+//! something on a `Channel`, and their reply is the first `Event` on any channel.
 
 use super::http;
 pub use super::walk::{Call, exception, from_redis, nothing, text};

@@ -6,10 +6,7 @@
 pub(crate) mod answers;
 pub mod call;
 mod coverage;
-mod doubt;
-pub(crate) mod endurance;
 mod http;
-mod process;
 pub mod recipes;
 pub(crate) mod recording;
 pub(crate) mod settings;
@@ -21,14 +18,11 @@ use std::hash::{Hash, Hasher};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-pub(crate) use crate::python::suspects::ANY_OTHER;
-use crate::python::suspects::{self, Analysis, Environment};
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;
 pub use call::Call;
 use call::{Channel, Need, Start};
 pub(crate) use coverage::{Coverage, Lines};
-pub(crate) use doubt::Doubt;
 pub(crate) use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
 use recording::Recording;
 
@@ -95,9 +89,6 @@ pub(crate) trait RealPython: Send + Sync {
 
     /// Names itself and the libraries of the program.
     fn versions(&self) -> String;
-
-    /// Analyses the program with the modules in its folder.
-    fn analysis(&self) -> Analysis;
 }
 
 /// The source that the command line was told to run in a real Python.
@@ -175,16 +166,12 @@ pub struct Program {
     places: Mutex<HashMap<u128, Arc<Place>>>,
     start: OnceLock<Arc<Place>>,
     recording: Option<Recording>,
-    /// Empty unless a search tries another one.
-    environment: Environment,
-    /// The coverage of all environments together.
-    coverage: Arc<Mutex<Coverage>>,
-    analysis: OnceLock<Analysis>,
+    coverage: Mutex<Coverage>,
 }
 
 impl PartialEq for Program {
     fn eq(&self, other: &Program) -> bool {
-        self.text == other.text && self.environment == other.environment
+        self.text == other.text
     }
 }
 
@@ -209,29 +196,13 @@ impl Program {
 
     /// Makes a program that remembers no step yet.
     pub(crate) fn anew(text: &str) -> Arc<Program> {
-        Program::begin(text, Environment::new(), Arc::default())
-    }
-
-    fn begin(text: &str, environment: Environment, coverage: Arc<Mutex<Coverage>>) -> Arc<Program> {
         Arc::new(Program {
             text: text.into(),
             places: Mutex::default(),
             start: OnceLock::new(),
             recording: Recording::in_text(text),
-            environment,
-            coverage,
-            analysis: OnceLock::new(),
+            coverage: Mutex::default(),
         })
-    }
-
-    /// Lists the program in each other environment that makes it take other ways.
-    pub(crate) fn in_other_environments(&self) -> impl Iterator<Item = Arc<Program>> {
-        let all = self.analysis().environments.iter();
-        all.map(|it| Program::begin(&self.text, it.clone(), Arc::clone(&self.coverage)))
-    }
-
-    pub(crate) fn environment(&self) -> &Environment {
-        &self.environment
     }
 
     pub fn text(&self) -> &str {
@@ -249,11 +220,6 @@ impl Program {
             .map(|(_, python)| &**python)
     }
 
-    /// Tells whether it can only repeat the calls that were recorded.
-    fn is_recording(&self) -> bool {
-        self.recording.is_some() && self.real_python().is_none()
-    }
-
     /// Names the real Python that runs the program, or whose calls were recorded.
     pub(crate) fn versions(&self) -> Option<String> {
         let recorded = || self.recording.as_ref().map(|it| it.versions.clone());
@@ -269,11 +235,6 @@ impl Program {
         *lock(&self.coverage) = Coverage::default();
     }
 
-    /// Notes the end of a search. The lines that ran in it count as tried only if it had faults.
-    pub(crate) fn end_search(&self, had_faults: bool) {
-        lock(&self.coverage).end_search(had_faults);
-    }
-
     pub(crate) fn note_key(&self, order: u32, line: u32, key: &str, terms: Option<u64>) {
         lock(&self.coverage).note_key(order, line, key, terms);
     }
@@ -287,16 +248,6 @@ impl Program {
         lock(&self.coverage).repeats_draws = true;
     }
 
-    /// Analyses the text. Only a program that has run is sure to have an interpreter for that.
-    fn analysis(&self) -> &Analysis {
-        self.analysis.get_or_init(|| {
-            self.real_python().map(RealPython::analysis).unwrap_or_else(|| {
-                let call = run(self.source(), &suspects::request()).and_then(|it| it.call);
-                Analysis::from_arguments(&call.map(|it| it.arguments).unwrap_or_default())
-            })
-        })
-    }
-
     /// Returns a line by its number from 1, without white space around it.
     pub fn line(&self, number: u32) -> &str {
         let at = usize::try_from(number).ok().and_then(|number| number.checked_sub(1));
@@ -304,7 +255,7 @@ impl Program {
     }
 
     /// Whether it may read the time of day. Only then do runs differ by when something happens. A program that reads
-    /// it although its text does not look so meets a gap.
+    /// it although its text does not look so needs the setting `time-of-day`.
     pub fn reads_clock(&self) -> bool {
         let code = self.source().lines().filter(|line| !line.trim_start().starts_with('#'));
         code.map(str::trim).filter(|line| *line != "import time").any(|line| {
@@ -362,14 +313,6 @@ impl Program {
     }
 
     fn paused(&self, replies: &[Reply]) -> Option<Paused> {
-        let with_environment;
-        let replies = if self.environment.is_empty() {
-            replies
-        } else {
-            let environment = Reply::Value(suspects::as_data(&self.environment));
-            with_environment = [&[environment], replies].concat();
-            &with_environment
-        };
         match (self.real_python(), &self.recording) {
             (Some(python), _) => Some(python.run(replies)),
             // Its scripts in Lua need the interpreters all the same.

@@ -209,3 +209,34 @@ pub(crate) const UNPAID: Switch = Switch {
         ),
     ],
 };
+
+pub(crate) const TIME_OF_DAY: Switch = Switch {
+    name: "time-of-day",
+    title: Text::new("Time of day", "当前时间"),
+    gloss: Text::new(
+        "A search is much quicker if the workers need no clock.",
+        "如果 worker 不需要时钟，搜索会快很多。",
+    ),
+    values: &[
+        choice(
+            "auto",
+            Text::new("If the text reads it", "代码里读取时才提供"),
+            Text::new(
+                "The workers have a clock if the program’s own file seems to read one.",
+                "程序文件本身看起来会读时钟时，worker 才有时钟。",
+            ),
+        ),
+        choice(
+            "on",
+            Text::new("Always", "始终提供"),
+            Text::new(
+                "For a program that reads it in another module.",
+                "用于在其他模块里读时钟的程序。",
+            ),
+        ),
+    ],
+};
+
+/// The gap of a program that reads the time of day in a run without a clock.
+pub(crate) const HIDDEN_CLOCK: &str =
+    "the time of day is read here, but this run has no clock; set time-of-day=on";

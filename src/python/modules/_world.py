@@ -20,6 +20,10 @@ def math(name: str, x: float) -> float:
     return _math(name, x)  # type: ignore[name-defined]  # noqa: F821
 
 
+def note_unset(variable: str) -> None:
+    _note_unset(variable)  # type: ignore[name-defined]  # noqa: F821
+
+
 def sleep(seconds: float) -> None:
     call("wait", ["sleep", CHANNEL, float(seconds)])
 

@@ -3,32 +3,23 @@ from typing import Any
 import _world
 
 
-# Returns the names and values of the environment, in turn.
-def _texts() -> list:
-    return _environment or []  # type: ignore[name-defined]  # noqa: F821
-
-
-# Programs get their defaults, unless a search tries another value.
+# The environment is empty, so programs get their defaults.
 class _Environ:
     def get(self, key: str, default: Any = None) -> Any:
         if not isinstance(key, str):
             raise TypeError("str expected, not " + _world.kind(key))
-        texts = _texts()
-        for at in range(0, len(texts), 2):
-            if texts[at] == key:
-                return texts[at + 1]
+        _world.note_unset(key)
         return default
 
     def __getitem__(self, key: str) -> str:
-        if key not in self:
-            raise KeyError(key)
-        return self.get(key)
+        self.get(key)
+        raise KeyError(key)
 
     def __contains__(self, key: str) -> bool:
         return self.get(key) is not None
 
     def __len__(self) -> int:
-        return len(_texts()) // 2
+        return 0
 
     def __setitem__(self, key: str, value: str) -> None:
         _world.gap("changing os.environ")

@@ -40,3 +40,13 @@ class Lock:
 
 
 class RLock(Lock): ...
+
+
+_idents: list = []
+
+
+# Like an address, it differs between workers.
+def get_ident() -> int:
+    if not _idents:
+        _idents.append(0x7F00_0000_0000 + int(_world.unique(9), 16) * 16)
+    return _idents[0]

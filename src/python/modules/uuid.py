@@ -4,13 +4,25 @@ import _world
 
 
 class UUID:
-    def __init__(self, hex: str) -> None:
+    def __init__(self, hex: Any = None, bytes: Any = None, *, int: Any = None, version: Any = None) -> None:
+        if [hex, bytes, int].count(None) != 2:
+            raise TypeError("one of the hex, bytes, bytes_le, fields, or int arguments must be given")
+        if bytes is not None:
+            if len(bytes) != 16:
+                raise ValueError("bytes is not a 16-char string")
+            hex = bytes.hex()
+        elif int is not None:
+            if int < 0:
+                raise ValueError("int is out of range (need a 128-bit value)")
+            hex = f"{int:032x}"
         digits = hex.replace("urn:", "").replace("uuid:", "").strip("{}").replace("-", "")
         if len(digits) != 32:
             raise ValueError("badly formed hexadecimal UUID string")
         if digits.strip("0123456789abcdefABCDEF"):
             raise ValueError(f"invalid literal for int() with base 16: {digits!r}")
-        self.hex = digits.lower()
+        if version is not None and not 1 <= version <= 5:
+            raise ValueError("illegal version number")
+        self.hex = digits.lower() if version is None else _stamped(digits, str(version)).hex
 
     @property
     def bytes(self) -> Any:

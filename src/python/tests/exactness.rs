@@ -109,7 +109,7 @@ impl Generator {
 }
 
 fn in_cpython(snippets: &[String]) -> Vec<String> {
-    let mut python = Command::new("python3")
+    let mut python = Command::new(std::env::var_os("FAULTLINE_PYTHON").unwrap_or("python3".into()))
         .args(["-I", "-c", include_str!("cpython.py")])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -166,6 +166,7 @@ fn read(file: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs Python: make test-all"]
 fn common_python_runs_as_in_cpython() {
     let gaps = compare(&read(include_str!("exact.txt")));
     assert!(gaps.is_empty(), "{}", gaps.join("\n"));
@@ -183,6 +184,7 @@ fn the_rest_is_a_gap_that_nothing_catches() {
 }
 
 #[test]
+#[ignore = "needs Python: make test-all"]
 fn generated_expressions_give_the_same_or_a_gap() {
     let mut generator = Generator { random: Pcg64::seed_from_u64(52) };
     let snippets: Vec<String> = (0..GENERATED).flat_map(|_| generator.snippets()).collect();
@@ -192,6 +194,7 @@ fn generated_expressions_give_the_same_or_a_gap() {
 }
 
 #[test]
+#[ignore = "needs Python: make test-all"]
 fn an_attribute_is_missing_only_if_cpython_has_none() {
     let values = [
         "None",

@@ -1,14 +1,11 @@
 //! The answer of a survey, for the page and the command line: one line, a table of laws, and notes on the bounds.
 
 mod notes;
-mod program;
 mod rows;
 
-pub(crate) use notes::{known_mistakes, notes};
-pub(crate) use program::{doubted_line, remedy};
+pub(crate) use notes::{counts, known_mistakes, notes};
 pub(crate) use rows::{Row, Standing, rows};
 
-use super::diagnosis::cannot_tell;
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;
 use super::text::fill;
@@ -16,39 +13,47 @@ use super::{Lang, Text};
 use crate::engine::explore::{
     Bounds, Fault, Faults, Finding, Mistake, Outcome, Part, Purpose, Survey, Way,
 };
-use crate::engine::program::Raised;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
-use crate::protocols::program::Doubt;
 
 /// Says what is safe, what is not, and under how many faults. `shown` is the breach whose run comes with the answer.
 pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law)>) -> String {
+    let Some(first) = survey.findings.first() else { return String::new() };
+    let verdict = match shown {
+        Some((finding, law))
+            if law.costs_only_time()
+                && first.answer.outcome == Outcome::Holds
+                && first.part.question.laws[0] != law =>
+        {
+            let safe = holds(lang, survey, &first.part.question.bounds);
+            fill(BUT.say(lang), &[safe, breach(lang, finding, law)])
+        }
+        Some((finding, law)) => broken(lang, finding, law),
+        None => unbroken(lang, survey, holds),
+    };
+    with_cut_off(lang, survey, verdict)
+}
+
+/// `Not safe: “An order is charged once” breaks with 1 pause.`
+pub(crate) fn broken(lang: Lang, finding: &Finding, law: Law) -> String {
+    let words =
+        if law.costs_only_time() { ALONE } else { Text::new("Not safe: {}.", "不安全：{}。") };
+    fill(words.say(lang), &[breach(lang, finding, law)])
+}
+
+/// Gives the verdict of a survey without a breach. `holds` words what is known within some bounds.
+pub(crate) fn unbroken(
+    lang: Lang,
+    survey: &Survey,
+    holds: fn(Lang, &Survey, &Bounds) -> String,
+) -> String {
     let say = |words: Text, with: &[&str]| fill(words.say(lang), with);
     let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
         return String::new();
     };
-    if let Some((_, gap)) = survey.gap() {
-        return cannot_tell(lang, gap);
-    }
-    if let Some(Doubt { line, why, details }) = &survey.doubt {
-        return cannot_tell(lang, &Raised { line: *line, error: fill(why.say(lang), details) });
-    }
     let safe = holds(lang, survey, &first.part.question.bounds);
-    let verdict = match (shown, &answer.outcome) {
-        (Some((finding, law)), _) => {
-            let breach = breach(lang, finding, law);
-            // The other worlds of a program are not searched after a breach.
-            let is_program = finding.run.is_some();
-            let is_safe = first.answer.outcome == Outcome::Holds
-                && first.part.question.laws[0] != law
-                && !is_program;
-            match (law.costs_only_time(), is_safe) {
-                (true, true) => say(BUT, &[&safe, &breach]),
-                (true, false) => say(ALONE, &[&breach]),
-                (false, _) => say(Text::new("Not safe: {}.", "不安全：{}。"), &[&breach]),
-            }
-        }
-        (None, Outcome::Unfinished(why)) => {
+    match &answer.outcome {
+        Outcome::Unfinished(why) => {
             let certain = match (&first.answer.outcome, first.answer.proved) {
                 (Outcome::Holds, _) => Some(first.part.question.bounds.clone()),
                 (_, proved) => {
@@ -61,7 +66,7 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
             let words = Text::new("{} Certain so far: {}.", "{}目前可以确定：{}。");
             say(words, &[&stopped, &holds(lang, survey, &certain)])
         }
-        (None, _) => match (unshown_mistake(survey), survey.blocking()) {
+        _ => match (unshown_mistake(survey), survey.blocking()) {
             (Some(mistake), _) => {
                 let under = under(lang, survey, &first.part.question.bounds);
                 let none = say(Text::new("No law breaks {}", "{}没有不变量被违反"), &[&under]);
@@ -75,14 +80,18 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
             }
             (None, None) => say(ALONE, &[&safe]),
         },
-    };
+    }
+}
+
+/// Adds to a verdict the number of runs that it says nothing about.
+pub(crate) fn with_cut_off(lang: Lang, survey: &Survey, verdict: String) -> String {
     let held =
         survey.findings.iter().filter(|it| it.decides() && it.answer.outcome == Outcome::Holds);
     match held.map(|it| it.cut_off.runs()).sum() {
         0 => verdict,
-        runs => say(
-            Text::new("{} Limits cut off {}.", "{}有 {}因达到上限而没有搜完。"),
-            &[&verdict, &counted_runs(lang, runs)],
+        runs => fill(
+            Text::new("{} Limits cut off {}.", "{}有 {}因达到上限而没有搜完。").say(lang),
+            &[verdict, counted_runs(lang, runs)],
         ),
     }
 }
@@ -135,7 +144,7 @@ fn breach(lang: Lang, finding: &Finding, law: Law) -> String {
 }
 
 /// Says what a breach takes: `with 1 pause`.
-fn with(lang: Lang, finding: &Finding) -> String {
+pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
     let used = finding.found().map_or(Faults::NONE, |found| found.faults);
     let words = match (finding.part.purpose, &finding.part.question.bounds.way, used) {
         (Purpose::Mistake(Mistake { workload: Some(it), .. }), ..) if !it.opening.is_empty() => {
@@ -162,13 +171,14 @@ fn with(lang: Lang, finding: &Finding) -> String {
             return fill(words.say(lang), &[takes, settings()]);
         }
         Purpose::Mistake(_) => Text::new("{}, under another workload", "换一种负载，{}"),
-        Purpose::World if from.len() > 1 && used != Faults::NONE => {
-            Text::new("{} after two other orders", "在另外两个订单之后，{}")
+        Purpose::World { after: Some(before) } => {
+            let words = match used {
+                Faults::NONE => Text::new("after {1}", "在{1}之后"),
+                _ => Text::new("{0} after {1}", "在{1}之后，{0}"),
+            };
+            return fill(words.say(lang), &[&takes, before.say(lang)]);
         }
-        Purpose::World if from.len() > 1 => {
-            return Text::new("after an outage", "在服务中断之后").say(lang).to_owned();
-        }
-        Purpose::World => {
+        Purpose::World { after: None } => {
             return fill(
                 Text::new("{} and {}", "设置 {1} 时，{0}").say(lang),
                 &[takes, settings()],
@@ -208,7 +218,7 @@ fn with_faults(bounds: &Bounds, faults: u8) -> Bounds {
 }
 
 /// Names the faults of a search in a few words: `under 2 faults`, `under 1 fault (drop, delay)`, `under 2 pauses`.
-fn under(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+pub(crate) fn under(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
     let most = match bounds.way {
         Way::Timed { faults } => faults.min(bounds.faults.total()),
         Way::Asynchronous { timers } => {

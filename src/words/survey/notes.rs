@@ -10,10 +10,11 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
-    let Some(answer) = survey.answer() else { return Vec::new() };
+    if survey.answer().is_none() {
+        return Vec::new();
+    }
     let bounds = &survey.question.bounds;
     let mut notes = mistakes(lang, survey);
-    notes.extend(super::program::notes(lang, survey));
     let held = survey.findings.iter().filter(|it| it.answer.outcome == Outcome::Holds);
     let held =
         held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)));
@@ -31,16 +32,21 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
         notes.push(in_the_end.say(lang).to_owned());
     }
     notes.push(left_out(lang, &survey.from.world().names(), bounds));
-    let states = survey.findings.iter().map(|it| it.answer.progress.statistics.distinct).sum();
-    notes.push(fill(
-        Text::new("{} states were searched.", "搜索了 {} 个状态。").say(lang),
-        &[with_commas(states)],
-    ));
-    if answer.outcome == Outcome::Holds {
-        notes.push(happened(lang, &answer.happened));
-    }
     notes.retain(|note| !note.is_empty());
     notes
+}
+
+/// Counts the states of all searches and, if every law holds, what happened in them.
+pub(crate) fn counts(lang: Lang, survey: &Survey) -> Vec<String> {
+    let Some(answer) = survey.answer() else { return Vec::new() };
+    let states = survey.findings.iter().map(|it| it.answer.progress.statistics.distinct).sum();
+    let words = Text::new("{} states were searched.", "搜索了 {} 个状态。");
+    let mut counts = vec![fill(words.say(lang), &[with_commas(states)])];
+    if answer.outcome == Outcome::Holds {
+        counts.push(happened(lang, &answer.happened));
+    }
+    counts.retain(|count| !count.is_empty());
+    counts
 }
 
 /// Explains each listed mistake of a setup, for an answer that has not shown it.

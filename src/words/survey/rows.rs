@@ -37,6 +37,12 @@ pub(crate) struct Row<'s> {
     pub(crate) shown_by: Option<&'s Finding>,
 }
 
+impl Row<'_> {
+    pub(crate) const fn undecided(law: Law) -> Self {
+        Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None }
+    }
+}
+
 pub(crate) fn rows(lang: Lang, survey: &Survey) -> Vec<Row<'_>> {
     let of_laws = survey.question.laws.iter().map(|law| row(lang, survey, *law));
     let of_outages = [Standing::Holds, Standing::Blocked].map(|it| outage_row(lang, survey, it));
@@ -48,16 +54,9 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
         let faults = with(lang, finding);
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
     }
-    let gap = survey.first_gap();
-    if survey.doubt.is_some() || gap.is_some() && law != Law::EVERY_LINE_IS_SIMULATED {
-        return Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None };
-    }
-    if let Some((finding, gap)) = gap {
-        let faults = fill(
-            Text::new("line {}, {}", "第 {} 行，{}").say(lang),
-            &[gap.line.to_string(), with(lang, finding)],
-        );
-        return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
+    let artefacts = survey.findings.iter().filter(|finding| finding.is_artefact);
+    if artefacts.filter_map(Finding::found).any(|found| found.laws.contains(&law)) {
+        return Row::undecided(law);
     }
     let judged = survey.findings.iter().rfind(|it| {
         matches!(it.part.purpose, Purpose::Asked | Purpose::Rest)

@@ -73,5 +73,5 @@ def run(source: str, world: World) -> str:
         if name == "gap":
             raise Gap(f"line {paused['line']}: {arguments[0]}")
         at_once = {"now": world.clock, "monotonic": world.clock, "unique": uuid.uuid4().hex, "random": 0.0, "pid": 7}
-        items = [item for item in arguments if item[0] not in ("ran", "lines")]
+        items = [item for item in arguments if item[0] not in ("ran", "lines", "unset")]
         replies.append({"Value": write(wait(items, world, connections) if name == "wait" else at_once[name])})

@@ -1,0 +1,207 @@
+//! Reads a run in which somebody's program breaks a law: the fault that it took, and the lines that are to blame.
+
+use crate::engine::Timeline;
+use crate::engine::program::{Raised, last_exception, line_of};
+use crate::kernel::{Action, NodeId};
+use crate::ledger::Law;
+use crate::protocols::Role;
+use crate::protocols::program::Language;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Diagnosis {
+    pub faults: Vec<Blow>,
+    /// The fate of the first lock before the law broke.
+    pub lock: LockFate,
+    /// The first call that ended without an answer: its line, and the name of its timer.
+    pub unanswered: Option<(u32, String)>,
+    pub flaw: Flaw,
+}
+
+/// A fault in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Blow {
+    Lost(NodeId, NodeId),
+    Late(NodeId, NodeId),
+    Duplicate(NodeId, NodeId),
+    Cut(NodeId, NodeId),
+    Crash(NodeId),
+    Pause(NodeId),
+    Clock(NodeId),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum LockFate {
+    NeverTaken,
+    Held,
+    Expired,
+    Released,
+    /// Another worker than its holder has deleted it.
+    Stolen,
+    /// Redis has crashed, and granted it again.
+    Forgotten,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Flaw {
+    /// The line of the second charge. One of the two had no key.
+    NoKey(u32),
+    /// The line of the second charge.
+    OtherKey(u32),
+    /// The line of the second charge. The bank had forgotten the key by then.
+    KeyForgotten(u32),
+    /// `pay` returned after this line, but the order is not charged. The other order is.
+    SharedByOrders(u32),
+    /// `pay` returned after this line, but the order is not charged.
+    ReturnsUnpaid(u32),
+    /// The lock that this line took is never free again.
+    EndlessLock(u32),
+    /// The call in this line has no time-out.
+    Hangs(u32),
+    /// The bank refuses this line's key, as it came with other terms before.
+    KeyReused(u32),
+    Raises(Raised),
+    /// `pay` goes on from this line, again and again, and the order stays open.
+    NeverDone(u32),
+}
+
+/// Returns `None` unless the run is of a Python program and breaks this law.
+pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
+    let program = run.setup().settings.program_in(Language::Python)?;
+    let end = run.index().broken_at(law).map_or(run.len(), |step| step as usize);
+    let past = Past { run, end };
+    let lock = past.lock();
+    let flaw = if law == Law::AN_ORDER_IS_CHARGED_ONCE {
+        past.second_charge()?
+    } else if law == Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES {
+        let line = line_of(run, run.index().arrival(end)?.sent as usize);
+        let line = line.or_else(|| {
+            (1..).zip(program.source().lines()).find(|it| it.1.contains("def pay")).map(|it| it.0)
+        })?;
+        match past.steps("charges").next() {
+            Some(_) => Flaw::SharedByOrders(line),
+            None => Flaw::ReturnsUnpaid(line),
+        }
+    } else if law == Law::EVERY_ORDER_IS_SETTLED {
+        past.standstill()?
+    } else {
+        return None;
+    };
+    Some(Diagnosis { faults: past.faults(), lock, unanswered: past.unanswered(), flaw })
+}
+
+/// A run up to the step that breaks the law.
+struct Past<'r> {
+    run: &'r Timeline,
+    end: usize,
+}
+
+impl Past<'_> {
+    /// Lists the steps in which an event happened.
+    fn steps(&self, verb: &str) -> impl DoubleEndedIterator<Item = usize> {
+        let events = self.run.index().events_between(1, self.end).iter();
+        events.filter(move |(_, event)| event.verb.name == verb).map(|(step, _)| *step as usize)
+    }
+
+    /// Returns the line that sent the request of a server's step.
+    fn caller(&self, step: usize) -> Option<u32> {
+        let sent = self.run.index().arrival(step)?.sent as usize;
+        let events = self.run.index().events_between(sent, sent).iter();
+        events.filter_map(|(_, event)| event.number("line")).next_back().map(|line| line as u32)
+    }
+
+    fn faults(&self) -> Vec<Blow> {
+        let actions = self.run.branch().log().iter().take(self.end).map(|entry| entry.step.action);
+        let blow = |action| match action {
+            Action::Drop(at) => Some(Blow::Lost(at.from, at.to)),
+            Action::Delay(at, _) => Some(Blow::Late(at.from, at.to)),
+            Action::Duplicate(at) => Some(Blow::Duplicate(at.from, at.to)),
+            Action::Cut(from, to) => Some(Blow::Cut(from, to)),
+            Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
+                Some(Blow::Crash(node))
+            }
+            Action::Pause(node) => Some(Blow::Pause(node)),
+            Action::Jump(node, _) | Action::Skew(node, _) => Some(Blow::Clock(node)),
+            _ => None,
+        };
+        actions.filter_map(blow).collect()
+    }
+
+    fn lock(&self) -> LockFate {
+        let events = self.run.index().events_between(1, self.end).iter();
+        let mut events = events.skip_while(|(_, event)| event.verb.name != "grants");
+        let Some((_, granted)) = events.next() else { return LockFate::NeverTaken };
+        let holder = granted.number("node");
+        let fate = events.find_map(|(step, event)| match event.verb.name {
+            "expires" => Some(LockFate::Expired),
+            "grants" if event.number("node") != holder => Some(LockFate::Forgotten),
+            "deletes" => {
+                let by = self.run.index().arrival(*step as usize).map(|it| u64::from(it.from.0));
+                Some(if by == holder { LockFate::Released } else { LockFate::Stolen })
+            }
+            _ => None,
+        });
+        let redis = self.run.world().nodes_as(Role::Server);
+        let has_crashed = redis.iter().any(|node| self.faults().contains(&Blow::Crash(*node)));
+        // Without a crash, the other worker has taken a lock of another name.
+        fate.filter(|fate| has_crashed || *fate != LockFate::Forgotten).unwrap_or(LockFate::Held)
+    }
+
+    fn unanswered(&self) -> Option<(u32, String)> {
+        (1..=self.end).find_map(|step| {
+            let name = self.run.record(step)?.fired.as_ref()?.name.clone();
+            let is_failure =
+                ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
+            Some((line_of(self.run, step).filter(|_| is_failure)?, name))
+        })
+    }
+
+    fn second_charge(&self) -> Option<Flaw> {
+        let has_key = |step| {
+            let record = self.run.record(step);
+            record.is_some_and(|it| it.arrived.as_ref().is_some_and(|it| it.text.contains(" key=")))
+        };
+        let forgets = |step| self.run.record(step).is_some_and(|it| it.rule == Some("forget"));
+        match self.steps("charges").rev().take(2).find(|step| !has_key(*step)) {
+            Some(step) => self.caller(step).map(Flaw::NoKey),
+            None if (1..self.end).any(forgets) => self.caller(self.end).map(Flaw::KeyForgotten),
+            None => self.caller(self.end).map(Flaw::OtherKey),
+        }
+    }
+
+    fn standstill(&self) -> Option<Flaw> {
+        let refuses_key = |step: &usize| {
+            self.run
+                .record(*step)
+                .is_some_and(|it| it.sent.iter().any(|it| it.text.starts_with("4xx key")))
+        };
+        if let Some(step) = (1..=self.end).find(refuses_key) {
+            return self.caller(step).map(Flaw::KeyReused);
+        }
+        let ended = self.steps("expires").chain(self.steps("deletes")).max();
+        let granted = self.steps("grants").next_back().filter(|step| Some(*step) > ended);
+        let worker_steps =
+            (1..=self.end).rev().filter_map(|step| Some((step, line_of(self.run, step)?)));
+        // The last step of a worker that has sent a request and set no timer.
+        let mut calls = self.steps("calls-bank").chain(self.steps("calls-redis"));
+        let hangs = calls.find(|step| {
+            let node = self.run.index().node(*step);
+            let is_last = worker_steps
+                .clone()
+                .all(|(later, _)| later <= *step || self.run.index().node(later) != node);
+            let has_crashed = node.is_some_and(|node| self.faults().contains(&Blow::Crash(node)));
+            is_last && !has_crashed && *step + 2 < self.end
+        });
+        let line = |step| {
+            self.run
+                .index()
+                .events_between(step, step)
+                .iter()
+                .rev()
+                .find_map(|it| it.1.number("line"))
+        };
+        (hangs.and_then(line).map(|line| Flaw::Hangs(line as u32)))
+            .or_else(|| granted.and_then(|step| self.caller(step)).map(Flaw::EndlessLock))
+            .or_else(|| last_exception(self.run).map(Flaw::Raises))
+            .or_else(|| worker_steps.clone().next().map(|(_, line)| Flaw::NeverDone(line)))
+    }
+}

@@ -1,0 +1,64 @@
+//! The three flaws that a search cannot turn into a run, but that show in what a program sends or says.
+
+use crate::protocols::program::settings::FAR_ORDERS;
+use crate::protocols::program::{Coverage, Program};
+use crate::text::Text;
+
+/// A reason to answer “cannot tell”, although every line was simulated.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Doubt {
+    /// 0 if no line is to blame.
+    pub line: u32,
+    /// The reason and the remedy.
+    pub why: Text,
+}
+
+/// Two keys that differ in fewer letters, and do not name their orders, are the same for some other two orders.
+const ENOUGH_LETTERS: usize = 12;
+
+const SHORT_KEY: Text = Text::new(
+    "this key keeps too little of the order’s number, so two orders may get the same one. Put the whole number into it, or at \
+     least 16 digits of its hash",
+    "这个幂等键保留的订单号信息太少，两个订单可能得到相同的键。请带上完整的订单号，或至少 16 位哈希",
+);
+
+const OTHER_TERMS: Text = Text::new(
+    "the same key goes out with another amount or body at another time or worker, and the bank refuses such a retry. Make the \
+     whole request from the order alone",
+    "同一个幂等键，在不同时间或不同 worker 上带着不同的金额或请求体，银行会拒绝这样的重试。请让整个请求只由订单决定",
+);
+
+const LOST_SCRIPT: Text = Text::new(
+    "a Redis that restarts forgets its scripts, and that is not simulated. Use register_script(), which loads a script again",
+    "Redis 重启后会忘掉已加载的脚本，而这一点没有模拟。请改用 register_script()，它会自动重新加载",
+);
+
+/// Checks a program in which no search has found anything.
+pub(super) fn find(program: &Program, met: &Coverage) -> Option<Doubt> {
+    let found = [
+        (short_key(met), SHORT_KEY),
+        (met.changes_terms, OTHER_TERMS),
+        (trusts_script_cache(program), LOST_SCRIPT),
+    ];
+    found.into_iter().find_map(|(line, why)| Some(Doubt { line: line?, why }))
+}
+
+/// Finds the line that gives a distant order nearly the same key as the first order.
+fn short_key(met: &Coverage) -> Option<u32> {
+    let (first, far) =
+        (met.keys.first()?, met.keys.iter().find(|key| FAR_ORDERS.contains(&key.order))?);
+    let names_order = far.text.contains(&far.order.to_string())
+        || far.text.to_lowercase().contains(&format!("{:x}", far.order));
+    let same = far.text.bytes().zip(first.text.bytes()).filter(|(a, b)| a == b).count();
+    let is_short =
+        far.order != first.order && !names_order && far.text.len() - same < ENOUGH_LETTERS;
+    is_short.then_some(far.line)
+}
+
+/// Finds a line that runs a script by its hash, unless the program expects that Redis may not know it.
+fn trusts_script_cache(program: &Program) -> Option<u32> {
+    let source = program.source().to_ascii_lowercase();
+    let code = || source.lines().map(|line| line.split('#').next().unwrap_or_default());
+    let at = code().position(|line| line.contains("evalsha"))?;
+    (!code().any(|line| line.contains("noscript"))).then_some(at as u32 + 1)
+}

@@ -1,0 +1,290 @@
+//! The other worlds in which a Python program is searched, once it has survived the usual one.
+//!
+//! The kernel only loses and delays messages. The program's view of that is a setting, and so are its luck, its clocks, its
+//! orders and the bank's moods. Each is tried alone, and only if the program could notice it.
+
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+use crate::catalog::Setup;
+use crate::engine::explore::{
+    Bounds, Chosen, Fault, Faults, Part, Purpose, Question, Survey, Way, after_script, at_the_start,
+};
+use crate::engine::{Script, Timeline};
+use crate::kernel::Span;
+use crate::ledger::Law;
+use crate::protocols::Role;
+use crate::protocols::lock::workload::ASK_AGAIN;
+use crate::protocols::program::Coverage;
+use crate::protocols::program::settings::{
+    CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
+};
+use crate::protocols::settings::Setting;
+use crate::protocols::simulation::Health;
+use crate::text::Text;
+
+/// The time for faults in the worlds that have too many states for more.
+const FIRST_TRY: Span = Span::s(3);
+
+/// The statuses of failures that other worlds have.
+const TRIED: [u16; 6] = [402, 429, 500, 502, 503, 504];
+
+/// The registered statuses of failures, with those of nginx and Cloudflare.
+const STATUSES: [RangeInclusive<u16>; 8] =
+    [400..=418, 421..=426, 428..=428, 431..=431, 451..=451, 499..=508, 510..=511, 520..=524];
+
+const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
+const TWO_ORDERS_DONE: &str = "at 0s submit order 43\nplay until 60s";
+const UNTIL_BACK: &str = "play until 70s";
+const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
+
+/// Redis restarts at each of a worker's first calls, up to this one.
+const RESTARTS_UNTIL: u8 = 4;
+
+const CHARGED_ONCE: Option<Law> = Some(Law::AN_ORDER_IS_CHARGED_ONCE);
+const PAID_IF_SAID: Option<Law> = Some(Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES);
+
+const OTHER_ORDERS: Text = Text::new("two other orders", "另外两个订单");
+const OUTAGE: Text = Text::new("an outage", "服务中断");
+
+/// The worlds in a word each, by the setting that makes them.
+const THEMES: [(&str, Text); 7] = [
+    (NO_ANSWER.name, Text::new("errors", "错误答复")),
+    (ASK_AGAIN.name, Text::new("outages", "服务中断")),
+    (CARD.name, Text::new("declines", "拒绝扣款")),
+    (KEY_LIFE.name, Text::new("forgotten keys", "幂等键过期")),
+    (CHANCE.name, Text::new("bad luck", "不利的随机数")),
+    (CLOCKS.name, Text::new("wrong clocks", "时钟不准")),
+    (ORDERS.name, Text::new("three orders", "三个订单")),
+];
+
+struct Worlds<'w> {
+    from: &'w Timeline,
+    /// The questions that were answered from `from`. The first is the one about the money.
+    asked: &'w [Question],
+    met: &'w Coverage,
+    chosen: &'w Chosen,
+    all: Vec<Part>,
+}
+
+/// Plans the searches in the other worlds. `asked` are the questions that were answered from `from`.
+pub(super) fn others(
+    from: &Timeline,
+    asked: &[Question],
+    met: &Coverage,
+    chosen: &Chosen,
+) -> Vec<Part> {
+    let mut worlds = Worlds { from, asked, met, chosen, all: Vec::new() };
+    worlds.orders();
+    worlds.errors();
+    worlds.chance();
+    worlds.time();
+    worlds.outages();
+    worlds.refusals();
+    worlds.all
+}
+
+/// Lists the settings that the other worlds of a survey have changed.
+pub(super) fn settings_tried(survey: &Survey) -> Vec<Setting> {
+    let own = survey.from.setup().settings.changed();
+    let parts = survey.findings.iter().map(|finding| &finding.part);
+    let worlds = parts.filter(|part| matches!(part.purpose, Purpose::World { .. }));
+    let settings = worlds.flat_map(|part| part.from.setup().settings.changed());
+    settings.filter(|setting| !own.contains(setting)).collect()
+}
+
+/// Names the kinds of worlds that a survey has tried.
+pub(super) fn themes(survey: &Survey) -> Vec<Text> {
+    let tried = settings_tried(survey);
+    let themes =
+        THEMES.into_iter().filter(|(name, _)| tried.iter().any(|setting| setting.name == *name));
+    themes.map(|(_, theme)| theme).collect()
+}
+
+impl Worlds<'_> {
+    /// Changes settings, unless the user has chosen one of them.
+    fn with(&self, settings: &[(&str, &str)]) -> Option<Setup> {
+        let mut setup = self.from.setup().clone();
+        for (name, value) in settings {
+            let is_chosen = self.chosen.has(self.from.setup(), name);
+            setup.settings.set(name, value).ok().filter(|()| !is_chosen)?;
+        }
+        Some(setup)
+    }
+
+    /// Asks the questions again within other bounds: about all their laws, or about one.
+    fn ask(
+        &mut self,
+        start: &dyn Fn() -> Option<Timeline>,
+        after: Option<Text>,
+        law: Option<Law>,
+        bounds: &dyn Fn(&Bounds) -> Option<Bounds>,
+    ) {
+        for asked in self.asked.iter().filter(|it| law.is_none_or(|law| it.laws.contains(&law))) {
+            let Some(bounds) = bounds(&asked.bounds) else { continue };
+            let mut question = Question { bounds, ..asked.clone() };
+            let is_kept = |it: &Law| Some(*it) == law || *it == Law::EVERY_LINE_IS_SIMULATED;
+            question.laws.retain(|it| law.is_none() || is_kept(it));
+            let purpose = Purpose::World { after };
+            self.all.extend(start().map(|from| Part { purpose, question, from: from.into() }));
+        }
+    }
+
+    fn ask_with(
+        &mut self,
+        settings: &[(&str, &str)],
+        law: Option<Law>,
+        bounds: &dyn Fn(&Bounds) -> Option<Bounds>,
+    ) {
+        let Some(setup) = self.with(settings) else { return };
+        self.ask(&|| Some(at_the_start(&setup, Way::Timed { faults: 0 })), None, law, bounds);
+    }
+
+    fn orders(&mut self) {
+        self.ask_with(&[(ORDERS.name, "3")], None, &|bounds| {
+            Some(Bounds { any_time: true, ..faultless(bounds) })
+        });
+        // The third order meets what the first has left in its worker.
+        if let Some(setup) = self.with(&[(ORDERS.name, "3")]) {
+            self.ask(&|| after(&setup, TWO_ORDERS_DONE), Some(OTHER_ORDERS), None, &|bounds| {
+                Some(Bounds { way: Way::Timed { faults: 1 }, ..only(bounds, &[Fault::Drop])? })
+            });
+        }
+        for far in FAR_ORDERS {
+            let settings = [(ORDERS.name, "2"), (SECOND_ORDER.name, &far.to_string())];
+            self.ask_with(&settings, None, &|bounds| {
+                Some(Bounds { any_time: true, ..faultless(bounds) })
+            });
+        }
+        self.ask_with(&[(ORDERS.name, "2")], None, &|bounds| {
+            early(bounds, &[Fault::Pause, Fault::Drop, Fault::Crash])
+        });
+    }
+
+    /// Lists what may come in place of the bank's answer, before or after the charge.
+    fn symptoms(&self) -> &'static [&'static str] {
+        // The module `bank` raises the same for every status.
+        if self.met.uses_http { &["reset", "500", "502", "503", "504"] } else { &["reset", "500"] }
+    }
+
+    fn errors(&mut self) {
+        for symptom in self.symptoms() {
+            self.ask_with(&[(NO_ANSWER.name, symptom)], None, &|bounds| {
+                only(bounds, &[Fault::Drop, Fault::Delay])
+            });
+        }
+    }
+
+    fn chance(&mut self) {
+        if !self.met.uses_random {
+            return;
+        }
+        for end in ["low", "high"] {
+            self.ask_with(&[(CHANCE.name, end)], None, &|bounds| Some(bounds.clone()));
+        }
+        let first = &self.asked[0].bounds;
+        for percent in (5..100).step_by(10) {
+            self.ask_with(&[(LUCK.name, &percent.to_string())], None, &|bounds| {
+                only(bounds, &[Fault::Drop]).filter(|_| bounds == first)
+            });
+        }
+    }
+
+    fn time(&mut self) {
+        if self.met.uses_clock {
+            self.ask_with(&[(CLOCKS.name, "apart")], CHARGED_ONCE, &|bounds| {
+                only(bounds, &[Fault::Drop, Fault::Pause])
+            });
+        }
+        // While the gateway is down, any program would outwait its key.
+        let workers = self.from.world().nodes_as(Role::Worker);
+        self.ask_with(&[(KEY_LIFE.name, "one-day")], CHARGED_ONCE, &|bounds| {
+            let victims = workers.iter().copied().filter(|it| bounds.may_suffer(*it)).collect();
+            Some(Bounds { victims: Some(victims), ..only(bounds, &[Fault::Drop, Fault::Crash])? })
+        });
+    }
+
+    /// Lets a server crash as `script` says, where `{}` is its name. Every request to it then fails as `settings` say.
+    fn outage(&mut self, role: Role, script: &str, settings: &[(&str, &str)], law: Option<Law>) {
+        let (world, first) = (self.from.world(), &self.asked[0].bounds);
+        let server = world.nodes_as(role)[0];
+        let may_crash = first.faults.of(Fault::Crash) > 0 && first.may_suffer(server);
+        if let Some(setup) = self.with(settings).filter(|_| may_crash) {
+            let script = script.replace("{}", &world.names()[server.index()]);
+            // A search does not follow the script, so a server that has crashed late must be back before it begins.
+            let is_back = |it: &Timeline| it.world().health(server) == Some(Health::Up);
+            let start = || {
+                after(&setup, &script)
+                    .filter(is_back)
+                    .or_else(|| after(&setup, &format!("{script}\n{UNTIL_BACK}")))
+            };
+            self.ask(&start, Some(OUTAGE), law, &|bounds| Some(faultless(bounds)));
+        }
+    }
+
+    /// Demands that the order is paid once a server is back.
+    fn outages(&mut self) {
+        // Nobody charges and then answers 429.
+        for symptom in self.symptoms().iter().chain(self.met.uses_http.then_some(&"429")) {
+            self.outage(Role::Bank, FIRST_MINUTE, &[(NO_ANSWER.name, symptom)], None);
+        }
+        self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
+        for nth in 2..=RESTARTS_UNTIL {
+            // redis-py's own retries bridge the short one.
+            for time in ["1s\nplay until 5s", "30s\nplay until 35s"] {
+                let restart = format!("when worker-a calls-redis #{nth} crash {{}} {time}");
+                self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
+            }
+        }
+    }
+
+    /// Turns charges down. A program may then give up, but it must not report success.
+    fn refusals(&mut self) {
+        self.ask_with(&[(CARD.name, "declined")], PAID_IF_SAID, &|bounds| {
+            Some(early(bounds, &[Fault::Drop, Fault::Crash]).unwrap_or_else(|| faultless(bounds)))
+        });
+        let source = self.from.setup().settings.program().map_or("", |it| it.source());
+        let numbers =
+            source.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
+        let mut statuses: BTreeSet<u16> =
+            numbers.filter(|it| (400..600).contains(it)).chain([403, 409]).collect();
+        // `ok` and `raise_for_status()` treat all failures alike.
+        if source.contains("status_code")
+            || source.contains("http_status")
+            || source.contains(".code")
+        {
+            statuses.extend(STATUSES.into_iter().flatten());
+        }
+        for status in statuses.iter().filter(|it| self.met.uses_http && !TRIED.contains(it)) {
+            // An error of the server is no reason to give an order up.
+            let law = PAID_IF_SAID.filter(|_| *status < 500);
+            self.outage(Role::Bank, FIRST_MINUTE, &[(REFUSAL.name, &status.to_string())], law);
+        }
+        // A gateway that still listens when the program has used up its tries.
+        for symptom in ["time-out", "reset", "503"] {
+            let settings = [(NO_ANSWER.name, symptom), (ASK_AGAIN.name, "600s")];
+            self.outage(Role::Bank, TWO_HOURS, &settings, PAID_IF_SAID);
+        }
+    }
+}
+
+pub(super) fn faultless(bounds: &Bounds) -> Bounds {
+    Bounds { way: Way::Timed { faults: 0 }, faults: Faults::NONE, ..bounds.clone() }
+}
+
+/// Keeps only these kinds of faults. `None` if none of them is allowed.
+fn only(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
+    let faults =
+        kinds.iter().fold(Faults::NONE, |kept, kind| kept.with(*kind, bounds.faults.of(*kind)));
+    (faults != Faults::NONE).then(|| Bounds { faults, ..bounds.clone() })
+}
+
+/// Allows one fault of these kinds, during the first try.
+fn early(bounds: &Bounds, kinds: &[Fault]) -> Option<Bounds> {
+    Some(Bounds { way: Way::Timed { faults: 1 }, within: FIRST_TRY, ..only(bounds, kinds)? })
+}
+
+fn after(setup: &Setup, opening: &str) -> Option<Timeline> {
+    let script = format!("run lock/python\nat 0s submit order 42\n{opening}\n");
+    after_script(&Script::parse_in(&script, setup).ok()?, Way::Timed { faults: 0 }).ok()
+}
