@@ -1,34 +1,75 @@
+# The parts of .ci/run, side by side. Debian 12 has the versions of the servers that the models follow.
 name: CI
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  debian:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, test, servers, page]
     runs-on: ubuntu-24.04
+    container: rust:1.95.0-bookworm
+    timeout-minutes: 45
+    env:
+      HOME: /root # Firefox refuses a home folder of another user
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/prepare
+        with:
+          part: ${{ matrix.part }}
+      - run: .ci/run ${{ matrix.part }}
+      - if: matrix.part == 'page'
+        uses: actions/upload-pages-artifact@v3
+        with:
+          path: dist
+      - if: matrix.part == 'page'
+        uses: actions/upload-artifact@v4
+        with:
+          name: site
+          path: dist
+
+  macos:
+    runs-on: macos-15
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/cache@v4
+      - uses: ./.github/actions/prepare
         with:
-          path: |
-            ~/.cargo/registry
-            ~/.cache/faultline
-          key: tools-${{ hashFiles('.ci/versions', 'Cargo.lock') }}
-      # Of the runner's browsers, this one matches its ChromeDriver.
-      - run: CHROMIUM=$(command -v google-chrome) .ci/run
-      - uses: actions/upload-pages-artifact@v3
+          part: test
+      - run: make test
+
+  fidelity:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    container: rust:1.95.0-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/prepare
         with:
-          path: dist
+          part: fidelity
+      - uses: mamba-org/setup-micromamba@v2 # for MySQL
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: make fidelity
 
   publish:
     if: github.ref == 'refs/heads/main' && github.event_name == 'push'
-    needs: test
+    needs: debian
     runs-on: ubuntu-24.04
+    timeout-minutes: 10
     permissions:
       pages: write
       id-token: write
@@ -38,3 +79,49 @@ jobs:
     steps:
       - id: page
         uses: actions/deploy-pages@v4
+
+  package:
+    if: github.ref_type == 'tag'
+    needs: [debian, macos]
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-22.04, name: linux-x86_64 } # an old glibc, so that the program runs on most systems
+          - { os: macos-15, name: macos-arm64 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/setup rust
+      # The site that was tested goes into the program.
+      - uses: actions/download-artifact@v4
+        with:
+          name: site
+          path: dist
+      - run: make --old-file=dist package
+      - run: tar -czf faultline-${{ matrix.name }}.tar.gz LICENSE-APACHE LICENSE-MIT -C target/release faultline
+      - uses: actions/upload-artifact@v4
+        with:
+          name: faultline-${{ matrix.name }}
+          path: faultline-${{ matrix.name }}.tar.gz
+
+  release:
+    needs: package
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: site
+          path: faultline-site
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: faultline-*
+          merge-multiple: true
+      - run: zip -qr faultline-site.zip faultline-site
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes faultline-site.zip faultline-*.tar.gz

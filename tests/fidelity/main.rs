@@ -19,6 +19,7 @@ mod sql;
 mod transactions;
 mod zookeeper;
 
+use std::panic::catch_unwind;
 use std::process::ExitCode;
 
 use libtest_mimic::{Arguments, Trial};
@@ -31,9 +32,20 @@ macro_rules! needing {
     }};
 }
 
+/// The comparisons that get a second try, because the real server can fail by chance. A real difference comes again.
+const TRIED_TWICE: [&str; 2] = [
+    // ZooKeeper expires sessions in real time: a stall of 2 s ends one that the test needs.
+    "sessions_live_as_long_as_zookeepers",
+    // memcached's clock can skip a second. If it does so within an `mg`, the time left can wrap around below zero.
+    "random_requests_are_answered_as_memcached_answers",
+];
+
 fn trial(name: &str, test: fn()) -> Trial {
+    let has_second_try = TRIED_TWICE.iter().any(|twice| name.ends_with(twice));
     Trial::test(format!("fidelity::{name}"), move || {
-        test();
+        if !has_second_try || catch_unwind(test).is_err() {
+            test();
+        }
         Ok(())
     })
 }

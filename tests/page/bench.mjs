@@ -1,9 +1,11 @@
 // Measures the built page in the browser: how soon a first step can be taken, how a long run scrubs,
 // what a paused page costs, and how fast its laboratory searches.
 import { start, started } from "./harness.mjs";
+import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
 
 const VISITS = 15;
+const AUDITS = 5;
 const EVENTS = 10_000;
 const FRAMES = 300;
 const RESTS = 30;
@@ -47,6 +49,18 @@ async function firstVisits(site) {
     console.log(`page, ${VISITS} first visits ${network}:`);
     row(`the first picture${budget(budgets[0])}`, paint);
     row(`usable${budget(budgets[1])}`, ready);
+  }
+}
+
+/** Lighthouse's score for speed, always at the same throttling. */
+async function speedScores(site) {
+  for (const machine of Object.keys(machines)) {
+    const scores = [];
+    for (let visit = 0; visit < AUDITS; visit++) {
+      const { categories } = await audit(site.url, machine, { onlyCategories: ["performance"] });
+      scores.push(Math.round(100 * categories.performance.score));
+    }
+    console.log(`Lighthouse's performance as a ${machine} (budget 95): median ${at(0.5, scores)} of ${scores.join(", ")}`);
   }
 }
 
@@ -210,6 +224,7 @@ async function searches(site) {
 const site = await start();
 try {
   await firstVisits(site);
+  await speedScores(site);
   await longRun(site);
   await searches(site);
 } finally {

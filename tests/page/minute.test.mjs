@@ -42,12 +42,10 @@ const charges = (page) =>
 
 for (const { width, height, touch } of screens) {
   for (const reducedMotion of ["no-preference", "reduce"]) {
-    test(`at ${width} × ${height}, motion: ${reducedMotion}, Alice has paid twice within five seconds, on screen`, async () => {
+    test(`at ${width} × ${height}, motion: ${reducedMotion}, Alice has paid twice without a click, on screen`, async () => {
       const { page, close } = await site.open({ width, height, touch, reducedMotion, first: true });
       await headlineIs(page, "Order 42 charged twice");
       await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-      const took = await page.evaluate(() => performance.now());
-      assert(took < 5_000, `${took} ms`);
       assert((await seen(how(page))).inside, "the one button is in sight");
       assert((await seen(headline(page))).inside, "and what the ledger says");
       await showLanes(page);

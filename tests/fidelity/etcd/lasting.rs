@@ -35,8 +35,8 @@ pub(crate) fn a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys(
     let real = RealServer::start();
     let mut both = both(&real, Server::start(State::default(), 1, &mut Never));
     let (short, long) = (LeaseId(1), LeaseId(2));
+    let asked = Instant::now();
     both.ask(1, &Request::LeaseGrant(SHORT));
-    let granted = Instant::now();
     both.ask(2, &Request::LeaseGrant(600));
     for (number, key, lease) in [(3, "q/1", short), (4, "q/2", short), (5, "q/3", long)] {
         both.ask(number, &put(key, lease));
@@ -48,7 +48,7 @@ pub(crate) fn a_lease_that_nobody_keeps_alive_ends_by_itself_and_takes_its_keys(
     both.model.receive(ClientId(9), 6, &watch, &mut Never);
 
     let heard = hear();
-    let took = granted.elapsed();
+    let took = asked.elapsed();
     let least = Duration::from_secs(SHORT.into()) - Duration::from_millis(500);
     assert!(least < took && took < least + LATE, "a lease of {SHORT} s ended after {took:?}");
     let told = both.model.expire(short, &mut Never);

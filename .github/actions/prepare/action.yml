@@ -1,0 +1,21 @@
+name: Prepare
+description: Provides Node.js, and restores the tools and what this job has compiled before.
+inputs:
+  part:
+    description: Names the job's caches.
+    required: true
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-node@v4
+      with:
+        node-version: 20
+    - uses: actions/cache@v4
+      with:
+        path: ~/.cache/faultline
+        key: tools-${{ runner.os }}-${{ inputs.part }}-${{ hashFiles('.ci/versions', 'Cargo.lock', 'editor/package-lock.json') }}
+    - run: .ci/setup rust
+      shell: bash
+    - uses: Swatinem/rust-cache@v2
+      with:
+        key: ${{ inputs.part }}
