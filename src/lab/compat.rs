@@ -3,7 +3,8 @@
 use std::ops::Deref;
 
 use super::ask::{Command, Goal};
-use super::sheet::Sheet;
+use super::filled::Filled;
+use super::sheet::{Block, Sheet};
 
 pub const SAY: &str = ".say";
 pub const PAUSE: &str = ".pause";
@@ -66,11 +67,11 @@ impl Drawn {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn with_parts(
         self,
-        write: fn(&super::sheet::Block) -> String,
+        write: fn(&Block) -> String,
         last: Option<&Drawn>,
         filled: &[(String, String)],
     ) -> Drawn {
-        let part = |block: &super::sheet::Block| {
+        let part = |block: &Block| {
             let name = block.field_name().filter(|name| filled.iter().any(|it| it.0 == *name));
             let mut last = last.iter().flat_map(|last| last.blocks.iter().zip(&last.parts));
             if let Some((_, part)) = last.find(|it| name.is_some() && it.0.field_name() == name) {
@@ -85,5 +86,32 @@ impl Drawn {
             }
         };
         Drawn { parts: self.blocks.iter().map(part).collect(), ..self }
+    }
+}
+
+/// A filter that draws a field with its old value once after each change, so that the field keeps the focus.
+#[derive(Clone, Debug, Default)]
+pub struct Drawing {
+    drawn: Filled,
+    entered: Vec<(String, String)>,
+}
+
+impl Drawing {
+    pub fn is_told(&mut self, values: &[(String, String)]) {
+        self.entered = values.to_vec();
+    }
+
+    pub fn of(&mut self, mut sheet: Sheet) -> Sheet {
+        let before = std::mem::take(&mut self.drawn);
+        for block in &mut sheet.blocks {
+            let Block::Field(field) = block else { continue };
+            if self.entered.iter().any(|(name, _)| *name == field.name)
+                && let Some(shown) = before.value(&field.name)
+            {
+                field.value = shown.to_owned();
+            }
+            self.drawn.take(&[(field.name.clone(), field.value.clone())]);
+        }
+        sheet
     }
 }

@@ -1,5 +1,7 @@
 //! The values that the user has entered into the fields of sheets.
 
+pub use super::compat::Drawing;
+
 /// Field names and values.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Filled(Vec<(String, String)>);

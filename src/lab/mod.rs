@@ -12,6 +12,7 @@ pub mod explore;
 pub mod filled;
 mod grid;
 pub mod history;
+pub mod html;
 mod my_faults;
 pub mod operations;
 pub mod picture;

@@ -5,6 +5,9 @@ use std::rc::Rc;
 use faultline::catalog::{self, Setup};
 use faultline::engine::explore::Bounds;
 use faultline::kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
+use faultline::lab::filled::Drawing;
+use faultline::lab::html;
+use faultline::lab::sheet::{Block, Field, Kind, Sheet};
 use faultline::ledger::{Claim, Claimed, Score};
 use faultline::protocols::actor::{Actor, Cx, Member, Message, Seen, System, score};
 use faultline::protocols::settings::{Knobs, Settings};
@@ -129,6 +132,7 @@ fn python_reads_what_it_writes_and_runs_an_order() {
     let request = call::write_request("def pay(order): return order + 1", &replies);
     let (text, replies) = call::read_request(&request).unwrap();
     let paused = python::run(text, &replies);
+    let _: &Option<call::Call> = &paused.call;
     assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Int(43))));
     assert_eq!(Paused::read(&paused.write()), Some(paused));
 }
@@ -143,4 +147,31 @@ fn a_reply_can_raise_an_exception_in_python() {
         let paused = python::run(text, &[python::Reply::Value(Data::Int(42)), raise]);
         assert_eq!(paused.ended, Some(python::Ending::Returned(Data::Str("no".into()))));
     }
+}
+
+#[test]
+fn a_context_is_sync() {
+    fn is_sync<T: Sync>() {}
+    is_sync::<Cx<For5543016>>();
+}
+
+#[test]
+fn a_sheet_is_drawn_as_html() {
+    let drawn = html::draw(&Sheet::new("Title").with(Block::Heading("a < b".into())));
+    assert_eq!(drawn.title, "Title");
+    assert_eq!(drawn.parts, ["<h3>a &lt; b</h3>"]);
+}
+
+#[test]
+fn a_changed_field_is_drawn_with_its_old_value_once() {
+    let sheet = |value: &str| {
+        let (name, label) = ("faults".into(), String::new());
+        Sheet::new("").asking([Field { name, label, kind: Kind::Number(2), value: value.into() }])
+    };
+    let mut drawing = Drawing::default();
+    assert_eq!(drawing.of(sheet("1")), sheet("1"));
+    drawing.is_told(&[("faults".into(), "2".into())]);
+    assert_eq!(drawing.of(sheet("2")), sheet("1"));
+    drawing.is_told(&[]);
+    assert_eq!(drawing.of(sheet("2")), sheet("2"));
 }
