@@ -22,7 +22,7 @@ class UUID:
             raise ValueError(f"invalid literal for int() with base 16: {digits!r}")
         if version is not None and not 1 <= version <= 5:
             raise ValueError("illegal version number")
-        self.hex = digits.lower() if version is None else _stamped(digits, str(version)).hex
+        self.hex: str = digits.lower() if version is None else _stamped(digits, str(version)).hex
 
     @property
     def bytes(self) -> Any:
