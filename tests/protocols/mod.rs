@@ -1,5 +1,6 @@
 //! The protocols: golden runs, and the rules of single ones.
 
+mod advice;
 mod as_in_reality;
 mod deadlock_locks;
 mod etcd_locks;
