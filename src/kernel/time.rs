@@ -76,7 +76,7 @@ impl fmt::Display for Span {
 pub enum SpanError {
     /// No number at the start, or no unit after it.
     Shape,
-    /// The unit is none of `us`, `ms`, `s`, `m`.
+    /// The unit is none of `us`, `ms`, `s`, `m`, `h`.
     Unit,
     Negative,
     TooLong,
@@ -86,7 +86,7 @@ impl fmt::Display for SpanError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             SpanError::Shape => "a time is a number and a unit, such as 40s, 250ms or 1.5s",
-            SpanError::Unit => "the units of time are us, ms, s and m",
+            SpanError::Unit => "the units of time are us, ms, s, m and h",
             SpanError::Negative => "a time cannot be negative: leave out the '-'",
             SpanError::TooLong => "a time can be at most 1000 hours (3600000s)",
         })
@@ -95,7 +95,7 @@ impl fmt::Display for SpanError {
 
 impl std::error::Error for SpanError {}
 
-/// Reads `40s`, `1.5s`, `250ms`, `10us`, `2m`.
+/// Reads `40s`, `1.5s`, `250ms`, `10us`, `2m`, `24h`.
 impl FromStr for Span {
     type Err = SpanError;
 
@@ -111,6 +111,7 @@ impl FromStr for Span {
             "ms" => 1_000,
             "s" => 1_000_000,
             "m" => 60_000_000,
+            "h" => 3_600_000_000,
             _ => return Err(SpanError::Unit),
         };
         let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
@@ -316,7 +317,8 @@ mod tests {
             ("s", SpanError::Shape),
             ("1.5us", SpanError::Shape),
             ("1..5s", SpanError::Shape),
-            ("3h", SpanError::Unit),
+            ("3d", SpanError::Unit),
+            ("1001h", SpanError::TooLong),
             ("-3s", SpanError::Negative),
             ("99999999999999999999s", SpanError::TooLong),
             ("3600001s", SpanError::TooLong),

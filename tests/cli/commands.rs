@@ -301,6 +301,49 @@ fn the_help_and_a_refusal_name_the_same_languages() {
     }
 }
 
+#[test]
+fn a_right_cure_is_no_error_however_it_is_named() {
+    for script in faultline::scripts::BUILT_IN {
+        let cures = script.text.lines().filter_map(|line| line.strip_prefix("cure "));
+        for setting in cures.filter_map(|cure| cure.trim_start_matches("or ").strip_prefix("set "))
+        {
+            let output = run(&["run", script.id, "--set", &setting.replace(' ', "=")]);
+            assert_eq!(
+                output.status.code(),
+                Some(0),
+                "{} {setting}: {}",
+                script.id,
+                stderr(&output)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_cure_that_only_dodges_the_fault_is_no_good_run() {
+    let script = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen redis grants pause worker-a 40s\n\
+        when redis expires pause gateway 1s\nplay until quiet\ncure set lease 60s\nplay until quiet\n";
+    let output = run_script(&["--cured"], script.as_bytes());
+    assert!(
+        output.status.code() == Some(2) && stderr(&output).contains("never happened"),
+        "{}",
+        stderr(&output)
+    );
+}
+
+#[test]
+fn scripts_take_hours() {
+    let played = |time: &str| {
+        let output = run_script(
+            &[],
+            format!("run commit/card\nset key-lifetime {time}\nelapse {time}\n").as_bytes(),
+        );
+        assert_eq!(output.status.code(), Some(0), "{time}: {}", stderr(&output));
+        stdout(&output)
+    };
+    assert!(["24h", "24 hours", "24小时"].iter().all(|time| played(time) == played("86400s")));
+}
+
 /// That every law holds says nothing of a fault that never came.
 #[test]
 fn a_fault_that_never_happens_is_no_good_run() {

@@ -88,10 +88,8 @@ fn a_mistake_that_breaks_no_law_costs_messages_or_time() {
     }
 }
 
-/// With some cures, the moment that a fault waits for never comes.
 fn hold_cured(name: &str, output: &Output) {
-    let spared = stdout(output).contains("\nnever happened");
-    assert_eq!(output.status.code(), Some(if spared { 2 } else { 0 }), "{name} keeps every law");
+    assert_eq!(output.status.code(), Some(0), "{name} keeps every law");
     hold(name, output);
 }
 

@@ -3,6 +3,8 @@
 //!
 //! `docs/scripts.md` describes the language. Begin with [`Script::parse`] and [`Script::play`].
 
+#[cfg(not(target_arch = "wasm32"))]
+mod aftermath;
 mod cure;
 mod error;
 mod expectation;

@@ -180,6 +180,7 @@ fn unit(word: &str) -> Option<&'static str> {
         "ms" | "msec" | "millisecond" | "milliseconds" | "毫秒" => "ms",
         "s" | "sec" | "secs" | "second" | "seconds" | "秒" => "s",
         "m" | "min" | "mins" | "minute" | "minutes" | "分" | "分钟" => "m",
+        "h" | "hr" | "hrs" | "hour" | "hours" | "小时" => "h",
         _ => return None,
     })
 }
