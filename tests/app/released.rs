@@ -16,6 +16,9 @@ const LINKS: &str = include_str!("../data/released/links.txt");
 /// A name and a session of version 2 on each line.
 const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
 
+/// The same for version 3.
+const SESSIONS_3: &str = include_str!("../data/released/c487f02.jsonl");
+
 /// Sessions whose moves no longer fit, because their model was corrected.
 const CORRECTED: [&str; 1] = ["the-orphan-in-the-queue"];
 
@@ -48,7 +51,11 @@ fn every_released_link_opens_without_a_complaint() {
             let mut page = fresh();
             page.act(Act::Follow(link.to_owned()));
             let part = page.run().lecture().and_then(|lecture| lecture.link());
-            assert!(page.plan.link() == link || part.as_deref() == Some(link), "{name}");
+            let setup = page.run().look().setup().clone();
+            let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
+            // A course's link carries its own lessons after a `~`.
+            let is_course = link.split('~').next() == page.plan.link().split('~').next();
+            assert!(is_course || part.as_deref() == Some(link) || protocol == link, "{name}");
             continue;
         }
         let Ok(Linked::Run(run, said)) = open_link(Lang::En, link) else {
@@ -90,6 +97,20 @@ fn every_released_session_comes_back_whole() {
         assert_eq!(fields.0.position(), session.len(), "every field was compared");
         let saved = save(&page);
         assert_eq!(save(&restore(&saved, fresh()).expect("a session")), saved);
+    }
+}
+
+#[test]
+fn every_session_of_version_3_keeps_all_that_it_had() {
+    let records = |session: &str| -> Vec<Value> {
+        session.lines().map(|line| line.parse().expect("JSON")).collect()
+    };
+    for line in SESSIONS_3.lines() {
+        let (name, session): (String, String) =
+            serde_json::from_str(line).expect("a name and a session");
+        let page = restore(&session, fresh()).expect("a session");
+        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(records(&save(&page)), records(&session), "{name}");
     }
 }
 

@@ -265,3 +265,20 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   await stepIs(page, 1);
   await close();
 });
+
+test("two embedded lessons on one page both start, each with its own link", async () => {
+  const context = await site.browser.newContext({ serviceWorkers: "block" });
+  const lessons = { "shipped-twice-2": "Shipped twice", "double-spend-3": "Double spend" };
+  const frames = Object.keys(lessons).map((part) => `<iframe width="760" height="480" src="${site.url}?embed#lesson-${part}"></iframe>`);
+  await context.route("**/wiki.html", (route) => route.fulfill({ contentType: "text/html", body: frames.join("") }));
+  // Whichever frame is first, the other finds the mark of a start that has not ended.
+  await context.addInitScript(() => sessionStorage.setItem("faultline-opening", ""));
+  const page = await context.newPage();
+  await page.goto(`${site.origin}/wiki.html`);
+  for (const [at, title] of Object.values(lessons).entries()) {
+    const frame = page.frameLocator("iframe").nth(at);
+    await frame.getByText(title).first().waitFor({ state: "attached" });
+    assert.equal(await frame.getByText("did not start last time").count(), 0);
+  }
+  await context.close();
+});

@@ -1,7 +1,8 @@
 // A double spend in SQL: made by hand on the stage, cured, and looked for in SQL that the visitor pastes.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -120,5 +121,15 @@ test("if the texts do not come, the page says so, and tries again at the next pr
   await context.unroute("**/lessons.txt");
   await button(page, "Double spend").click();
   await page.getByText("Alice has 100.00. She pays 80.00 and 70.00").waitFor();
+  await close();
+});
+
+test("a session with SQL of one's own opens again, and nothing of it is set aside as unreadable", async () => {
+  const sessions = readFileSync(`${root}/tests/data/released/c487f02.jsonl`, "utf8").trim().split("\n").map((line) => JSON.parse(line));
+  const [, session] = sessions.find(([name]) => name === "own-sql-voucher");
+  const prepare = (context) => context.addInitScript((session) => localStorage.setItem("faultline", session), session);
+  const { page, close } = await site.open({ ...FIRST, prepare });
+  await page.getByText("a “never” query finds a row").first().waitFor();
+  assert.equal(await page.evaluate(() => localStorage.getItem("faultline-unreadable")), null);
   await close();
 });
