@@ -1,12 +1,11 @@
-# Exit 1: the charge has no key. Only the module reads the clock, and only after a fault.
+# Exit 0: one key per order. Only the module reads the clock, and only after a fault.
 import bank
-import redis
-from leases import wait_for
+from leases import note_failure
 
 
 def pay(order):
     try:
-        bank.charge(order)
+        bank.charge(order, key=f"order-{order}")
     except TimeoutError:
-        wait_for(redis.Redis(), f"retry:{order}", 3)
-        bank.charge(order)
+        note_failure(order)
+        return False
