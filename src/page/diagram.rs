@@ -286,7 +286,7 @@ fn content(
             { bands(Health::Down) }
             { list(breaks) }
             { list(flags) }
-            { axis::playhead(scene) }
+            if !frame.is_strip { { axis::playhead(scene) } }
             { list(arrows) }
             <g class="diagram-texts">{ bars(|bar| Item::BarText(BarText { bar })) }</g>
             <g class="diagram-texts">{ list(band_texts) }</g>

@@ -15,15 +15,15 @@ use crate::words::Lang;
 
 /// The least size of a place, and the size of the drawing for it. The last that a place is large enough for is shown.
 const SIZES: [((f64, f64), (i32, i32)); 5] = [
-    ((0.0, 0.0), (390, 48)),
-    ((Frame::NARROW, 63.0), (1024, 80)),
+    ((0.0, 0.0), (390, 52)),
+    ((Frame::NARROW, 0.0), (1014, 52)),
     ((0.0, Frame::STRIP), (460, 260)),
     ((Frame::NARROW, Frame::STRIP), (720, 200)),
     ((950.0, Frame::STRIP), (1070, 236)),
 ];
 
 /// The stage's place on a phone, a tablet, a laptop and a desktop.
-const STAGES: [(i32, i32); 4] = [(390, 510), (723, 392), (1069, 489), (1499, 622)];
+const STAGES: [(i32, i32); 4] = [(390, 481), (723, 392), (1069, 489), (1499, 622)];
 
 /// In every language.
 pub fn screens() -> String {

@@ -79,8 +79,9 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
             (time.minus(plan.index.time(before)), step.saturating_sub(before + 1));
         if waited >= LONG || hidden > 0 {
             let (x, w) = ((from + x) / 2.0, ((x - from) * 0.5).max(x - from - 32.0).max(3.0));
-            let is_opaque = is_busy(plan.index.claim_changes(), before, step)
-                || is_busy(plan.index.posting_changes(), before, step)
+            let hides_bars = is_busy(plan.index.claim_changes(), before, step)
+                || is_busy(plan.index.posting_changes(), before, step);
+            let is_opaque = hides_bars && !plan.frame.is_strip
                 || is_busy(plan.index.health_changes(), before, step);
             let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
             let label =

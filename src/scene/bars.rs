@@ -200,7 +200,7 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
 
 /// Where the timer that ends the lease stands.
 fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
-    if kind == BarKind::Doubt || plan.frame.is_strip {
+    if kind == BarKind::Doubt {
         return None;
     }
     let view = plan.timeline.world().node(lane)?;

@@ -41,7 +41,7 @@ pub struct Frame {
     usual: f64,
     /// The room that is kept for the future.
     pub(crate) reserve: f64,
-    /// Whether there is room only for bars, faults, broken laws and the playhead.
+    /// Whether there is room only for one rail, which all nodes share.
     pub(crate) is_strip: bool,
     /// One bit for each node that has no lane.
     absent: u64,
@@ -63,8 +63,11 @@ impl Frame {
         let is_strip = is_given && viewport.height < Frame::STRIP;
         let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (10.0, 22.0, LEAST) };
         let room = viewport.height - top - below;
-        let leaves_out =
-            is_known && is_given && !timeline.is_empty() && room < TIGHT * names.len() as f64;
+        let leaves_out = is_known
+            && is_given
+            && !is_strip
+            && !timeline.is_empty()
+            && room < TIGHT * names.len() as f64;
         let idle = (0..names.len().min(63) as u8)
             .filter(|node| leaves_out && !timeline.index().takes_part(NodeId(*node)));
         let absent = idle.fold(0u64, |bits, node| bits | 1 << node);
@@ -72,7 +75,7 @@ impl Frame {
         let lane = if is_given { (room / count).max(least) } else { NATURAL };
         let longest = names.iter().map(|it| labels::width(it, Face::Strong)).fold(56.0, f64::max);
         let gutter = match is_narrow {
-            _ if is_strip && (is_narrow || lane < 11.0) => 0.0,
+            _ if is_strip => 0.0,
             true => longest.min(84.0).ceil() + 10.0,
             false => longest.min(140.0).ceil() + 24.0,
         };
@@ -152,8 +155,16 @@ impl Frame {
         self.top + self.lane * f64::from(u32::from(node.0) - absent_above)
     }
 
+    /// Returns the height of a strip's rail.
+    pub(crate) fn rail(&self) -> f64 {
+        self.height / 2.0
+    }
+
     /// The lane's centre line.
     pub fn line(&self, node: NodeId) -> f64 {
+        if self.is_strip {
+            return self.rail();
+        }
         (self.lane_top(node) + self.lane / 2.0).floor() + 0.5
     }
 
@@ -163,6 +174,9 @@ impl Frame {
     }
 
     pub(crate) fn bar_height(&self) -> f64 {
+        if self.is_strip {
+            return 6.0;
+        }
         // Thinner bars let a label pass between them.
         let most = if self.lane < BAR + labels::LINE + 1.0 { BAR - 2.0 } else { BAR };
         ((self.lane * 0.41).floor() * 2.0).clamp(2.0, most)

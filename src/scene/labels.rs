@@ -26,7 +26,7 @@ pub struct Rect {
 }
 
 impl Rect {
-    pub(super) fn around((x, y): (f64, f64), w: f64, h: f64) -> Rect {
+    pub(crate) fn around((x, y): (f64, f64), w: f64, h: f64) -> Rect {
         Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
     }
 

@@ -70,10 +70,14 @@ impl Mark {
 /// Lays out the marks of the drawn steps, without labels yet.
 pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
     let telling = telling(plan);
-    let steps = plan.track.steps().map(|(_, step)| step);
-    let steps = steps.filter(|step| !plan.frame.is_strip || plan.index.is_news(*step));
-    let marks = steps.filter_map(|step| mark(plan, step, telling.contains(&step), messages));
-    marks.filter(|mark| !plan.frame.is_strip || mark.is_sign()).collect()
+    let steps = match plan.frame.is_strip {
+        true => super::strip::steps(plan),
+        false => plan.track.steps().map(|(_, step)| step).collect(),
+    };
+    steps
+        .into_iter()
+        .filter_map(|step| mark(plan, step, telling.contains(&step), messages))
+        .collect()
 }
 
 /// The drawn messages, on which delays and duplications are marked.

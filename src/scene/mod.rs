@@ -20,6 +20,7 @@ mod route;
 mod scale;
 pub mod slots;
 mod story;
+mod strip;
 mod track;
 
 #[cfg(test)]
@@ -225,8 +226,11 @@ impl Scene {
 
     fn planned(mut plan: Plan<'_>) -> Scene {
         let mut placer = Placer::default();
-        let flags = axis::flags(&plan, &mut placer);
-        let Items { bands, bars, arrows, flights, timers, marks } = items(&mut plan, placer);
+        let mut flags = axis::flags(&plan, &mut placer);
+        let Items { bands, bars, arrows, flights, timers, mut marks } = items(&mut plan, placer);
+        if plan.frame.is_strip {
+            strip::label(&plan, &mut flags, &mut marks);
+        }
         let lanes = lanes::lanes(&plan);
         let (ticks, breaks) = axis::ticks(&plan);
         Scene {
@@ -258,8 +262,11 @@ const MOST_LABELLED: usize = 300;
 /// Lays out what lies among the lanes: bars, then the lines that end at them, then texts in the room that is left.
 fn items(plan: &mut Plan<'_>, placer: Placer) -> Items {
     let mut bands = lanes::bands(plan);
-    let mut bars = postings::postings(plan);
-    bars.extend(bars::bars(plan));
+    let mut bars = Vec::new();
+    if !plan.frame.is_strip {
+        bars = postings::postings(plan);
+        bars.extend(bars::bars(plan));
+    }
     plan.covered = bars.iter().map(Bar::area).chain(bands.iter().map(Band::area)).collect();
     let mut arrows = if plan.frame.is_strip { Vec::new() } else { arrows::ended(plan) };
     let (mut flights, timers) = ahead::ahead(plan);

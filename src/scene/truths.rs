@@ -4,6 +4,7 @@ use super::*;
 use crate::catalog::{self, Setup};
 use crate::engine::why::why;
 use crate::engine::{Script, Until};
+use crate::kernel::Action;
 use crate::scripts::BUILT_IN;
 use crate::words::Lang;
 
@@ -127,6 +128,46 @@ fn a_label_touches_its_own_arrow_and_no_other() {
             (0..lines.len()).filter(touches).ne([own]).then(|| label.text.clone())
         })
     });
+}
+
+#[test]
+fn a_strip_names_the_damage_and_every_kind_of_fault() {
+    let mut nameless = Vec::new();
+    for script in BUILT_IN {
+        let timeline = Script::parse(script.text).unwrap().play().timeline;
+        for (width, lang) in [(390.0, Lang::En), (390.0, Lang::Zh), (1014.0, Lang::En)] {
+            let scene = Scene::of(&timeline, &Viewport { width, height: 52.0, lang, fit: true });
+            let is_named =
+                |kind| scene.marks.iter().any(|mark| mark.kind == kind && mark.label.is_some());
+            let log = timeline.branch().log().iter();
+            let kinds = log.filter_map(|entry| match entry.step.action {
+                Action::Crash { .. } | Action::CrashSending { .. } => Some(MarkKind::Crash),
+                Action::Pause(_) => Some(MarkKind::Pause),
+                Action::Cut(..) => Some(MarkKind::Link),
+                Action::Jump(..) | Action::Skew(..) => Some(MarkKind::Clock),
+                Action::Drop(_) | Action::Delay(..) | Action::Duplicate(_) => {
+                    Some(MarkKind::Message)
+                }
+                _ => None,
+            });
+            let faults = kinds.filter(|kind| !is_named(*kind)).map(|kind| format!("{kind:?}"));
+            let damage = scene.flags.iter().filter(|flag| flag.label.is_none());
+            let missing = faults.chain(damage.map(|flag| flag.name.clone()));
+            nameless.extend(missing.map(|what| format!("{}, {width} px: {what}", script.id)));
+
+            let labels = scene.marks.iter().map(|mark| &mark.label);
+            let mut placer = Placer::default();
+            for label in labels.chain(scene.flags.iter().map(|flag| &flag.label)).flatten() {
+                assert!(
+                    placer.first_free([label.clone()]).is_some(),
+                    "{}: {}",
+                    script.id,
+                    label.text
+                );
+            }
+        }
+    }
+    assert!(nameless.is_empty(), "{}", nameless.join("\n"));
 }
 
 /// Plays the usual work of a protocol's arena, without faults.

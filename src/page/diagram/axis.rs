@@ -21,7 +21,9 @@ pub(super) fn ground(scene: &Scene, words: Words) -> Html {
     let ahead = frame.width - frame.playhead;
     html! {
         <g aria-hidden="true">
-            if !frame.is_strip {
+            if frame.is_strip {
+                { rail(scene) }
+            } else {
                 <rect class="diagram-ahead" x={px(frame.playhead)} width={px(ahead)} height={px(frame.height)} />
                 { list(moments) }
                 if ahead > 100.0 && frame.lane > 60.0 {
@@ -29,9 +31,29 @@ pub(super) fn ground(scene: &Scene, words: Words) -> Html {
                         { format!("{} →", words.under_way) }
                     </text>
                 }
+                { list(lanes.map(|it| lane::line(it, scene.shift, frame))) }
             }
-            { list(lanes.map(|it| lane::line(it, scene.shift, frame))) }
         </g>
+    }
+}
+
+/// Draws a strip's rail, with a stem to each name.
+fn rail(scene: &Scene) -> Html {
+    let (frame, y) = (&scene.frame, scene.frame.rail());
+    let marks = scene.marks.iter().map(|mark| (mark.at.0, &mark.label));
+    let mut stems = String::new();
+    for (x, label) in marks.chain(scene.flags.iter().map(|flag| (flag.x, &flag.label))) {
+        if let Some(label) = label {
+            let x = x + scene.shift;
+            stems += &way((x, y), (x, y + 11f64.copysign(label.room.y - y)));
+        }
+    }
+    html! {
+        <>
+            <path class="diagram-rail" d={way((frame.start(), y), (frame.width - frame.reserve, y))} />
+            <path class="diagram-rail diagram-gone" d={way((frame.start(), y), (frame.playhead, y))} />
+            <path class="diagram-stems" d={stems} />
+        </>
     }
 }
 
@@ -55,9 +77,9 @@ fn listener<E>(act: &Callback<Act>, read: impl Fn(E) -> Option<Act> + 'static) -
 pub(super) fn knob(scene: &Scene, act: &Callback<Act>) -> Html {
     let transform = shift(scene.frame.playhead, scene.frame.axis);
     if scene.frame.is_strip {
-        // At the foot it would cover the last lane, where money moves and most laws break.
-        let transform = shift(scene.frame.playhead, 0.0);
-        return html! { <rect class="diagram-now" {transform} x="-5" width="10" height="9" rx="3.5" /> };
+        // A ring, so that the sign of the current step shows through.
+        let transform = shift(scene.frame.playhead, scene.frame.rail());
+        return html! { <circle class="diagram-thumb" {transform} r="7.5" /> };
     }
     let step = scene.position;
     let onkeydown = listener(act, move |event| activates(&event).then_some(Act::Seek(step)));

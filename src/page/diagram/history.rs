@@ -239,7 +239,7 @@ impl FlagItem {
                 <path d={way((x, 1.0), (x, *axis))} />
                 if let Some(label) = &flag.label {
                     <g transform={shift(x, 0.0)}>
-                        <rect class="diagram-flag-cloth" x={px(label.room.x - x)} y="1" rx="3"
+                        <rect class="diagram-flag-cloth" x={px(label.room.x - x)} y={px(label.room.y)} rx="3"
                             width={px(label.room.w)} height="17" />
                         { near(&flag.label, (x, 0.0), "diagram-flag-text") }
                     </g>

@@ -32,7 +32,7 @@ fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
 
 #[test]
 fn a_strip_takes_no_focus_but_opens_the_dock() {
-    for (size, has_names) in [((390, 48), false), ((960, 70), true), ((1440, 90), true)] {
+    for size in [(390, 52), (960, 70), (1440, 90)] {
         let html = written::<Diagram>(DiagramProps {
             timeline: part("the-lock-that-expired", 0),
             lang: Lang::En,
@@ -43,11 +43,11 @@ fn a_strip_takes_no_focus_but_opens_the_dock() {
             act: Callback::noop(),
         });
         let (strip, dock) = html.split_once("</svg>").unwrap();
-        for class in ["bar", "fault", "wrong", "playhead", "slider"] {
+        for class in ["rail", "fault", "wrong", "thumb", "slider"] {
             assert!(strip.contains(&format!("diagram-{class}")), "{class}");
         }
         assert!(!strip.contains("tabindex") && !strip.contains("diagram-arrow"));
-        assert_eq!(strip.contains("diagram-name"), has_names);
+        assert!(strip.contains(">worker-a: pause<") && !strip.contains("diagram-lane"));
         assert!(dock.contains("Cut → worker-b"));
     }
 }

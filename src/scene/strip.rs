@@ -1,0 +1,154 @@
+//! The strip: a low timeline without lanes. Faults and damage stand on one rail, with their names above and below it.
+
+use super::labels::{Face, LINE, Label, Rect, width};
+use super::track::duration;
+use super::{Flag, Mark, MarkKind, Plan};
+use crate::engine::{News, partition};
+use crate::kernel::Action;
+use crate::sorted;
+use crate::words::Text;
+use crate::words::text::{fill, labelled};
+
+const LOST: Text = Text::new("message lost", "消息丢失");
+const DELAYED: Text = Text::new("delay {}", "延迟 {}");
+const CUT: Text = Text::new("cut", "断开");
+const MENDED: Text = Text::new("mended", "接通");
+
+/// The most faults that are drawn from folded steps, and the most names that are tried.
+const MOST: usize = 32;
+/// The distance from the rail to the middle of a row of names.
+const ROW: f64 = 16.5;
+/// The least distance between two names in a row.
+const GAP: f64 = 6.0;
+
+/// Lists the steps that may have a mark: the news that are drawn, and the latest faults even where they are folded.
+pub(super) fn steps(plan: &Plan<'_>) -> Vec<usize> {
+    let faults = plan.index.news().iter().rev().filter(|(_, news)| *news == News::Fault);
+    let faults = faults.map(|(step, _)| *step as usize).filter(|step| *step <= plan.position);
+    let news = plan.track.steps().map(|(_, step)| step).filter(|step| plan.index.is_news(*step));
+    let mut steps: Vec<_> = news.chain(faults.take(MOST)).collect();
+    sorted::sort(&mut steps);
+    steps.dedup();
+    steps
+}
+
+/// The order in which names get room.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Priority {
+    Damage,
+    Fault,
+    /// The end of a fault, or a kind of fault that has been named before.
+    Sequel,
+    Routine,
+}
+
+/// A name that wants room at a place of the rail.
+struct Name<'a> {
+    x: f64,
+    priority: Priority,
+    /// The short text and the full one.
+    texts: [String; 2],
+    /// The text that has found room, and its width.
+    chosen: Option<(usize, f64)>,
+    label: &'a mut Option<Label>,
+}
+
+/// Names as many flags and marks as fit. Routine marks without a name are removed.
+pub(super) fn label(plan: &Plan<'_>, flags: &mut [Flag], marks: &mut Vec<Mark>) {
+    let mut names = names(plan, flags, marks);
+    sorted::sort_by(&mut names, |one, other| one.x.total_cmp(&other.x));
+    let mut order: Vec<_> = (0..names.len()).collect();
+    sorted::sort_by_key(&mut order, |nth| names[*nth].priority);
+    order.truncate(MOST);
+    // Every fault gets a word before any gets its full name.
+    for (last, text) in [(Priority::Fault, 0), (Priority::Routine, 1), (Priority::Sequel, 0)] {
+        for &nth in &order {
+            let Name { priority, chosen, .. } = names[nth];
+            if priority > last || text == 0 && chosen.is_some() {
+                continue;
+            }
+            let face = if priority == Priority::Damage { Face::Strong } else { Face::Sans };
+            names[nth].chosen = Some((text, width(&names[nth].texts[text], face) + 6.0));
+            if arrange(plan, &names).is_none() {
+                names[nth].chosen = chosen;
+            }
+        }
+    }
+    for (nth, room) in arrange(plan, &names).unwrap_or_default() {
+        let name = &mut names[nth];
+        *name.label = name.chosen.map(|(text, _)| Label::within(&name.texts[text], room));
+    }
+    marks.retain(|mark| mark.is_sign() || mark.label.is_some());
+}
+
+fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> Vec<Name<'a>> {
+    let mut names: Vec<Name<'a>> = Vec::new();
+    for mark in marks {
+        let Some((mut priority, texts)) = wording(plan, mark) else { continue };
+        if names.iter().any(|name| name.texts[0] == texts[0]) {
+            priority = priority.max(Priority::Sequel);
+        }
+        names.push(Name { x: mark.at.0, priority, texts, chosen: None, label: &mut mark.label });
+    }
+    for Flag { x, laws, label, .. } in flags {
+        let breaches: Vec<_> = laws.iter().map(|law| plan.words.breach(*law)).collect();
+        let texts = [breaches[0].to_owned(), breaches.join(" · ")];
+        names.push(Name { x: *x, priority: Priority::Damage, texts, chosen: None, label });
+    }
+    names
+}
+
+/// Says what happened at a mark, without and with whom it happened to.
+fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
+    let (lang, log) = (plan.words.lang, plan.timeline.branch().log());
+    let (action, word) = (log[mark.step - 1].step.action, mark.texts.last()?.as_str());
+    let priority = match action {
+        Action::Heal(..) | Action::Restart(_) | Action::Resume(_) => Priority::Sequel,
+        Action::CrashSending { .. } => Priority::Sequel,
+        _ if mark.kind.is_fault() => Priority::Fault,
+        _ if plan.frame.width < super::Frame::NARROW => return None,
+        _ => Priority::Routine,
+    };
+    if partition::at(log, mark.step, &plan.machines).is_some() {
+        return Some((priority, [word.to_owned(), word.to_owned()]));
+    }
+    let wire = |from, to| format!("{} → {}", plan.name(from), plan.name(to));
+    let node = || plan.index.node(mark.step).map(|node| plan.name(node).to_owned());
+    let (who, what) = match action {
+        Action::Cut(from, to) => (wire(from, to), CUT.say(lang).to_owned()),
+        Action::Heal(from, to) => (wire(from, to), MENDED.say(lang).to_owned()),
+        Action::Drop(at) => (wire(at.from, at.to), LOST.say(lang).to_owned()),
+        Action::Duplicate(at) => (wire(at.from, at.to), word.to_owned()),
+        Action::Delay(at, by) => (wire(at.from, at.to), fill(DELAYED.say(lang), &[duration(by)])),
+        _ if mark.kind == MarkKind::Crash => (node()?, plan.words.crash.to_owned()),
+        _ => (node()?, word.to_owned()),
+    };
+    let full = labelled(lang, &who, &what);
+    Some((priority, [what, full]))
+}
+
+/// Gives each chosen name a room that reaches over its place. `None` if the two rows cannot hold them all.
+fn arrange(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<Vec<(usize, Rect)>> {
+    let (rail, mut rooms) = (plan.frame.rail(), Vec::new());
+    let mut ends = [plan.left() + 4.0; 2];
+    for (nth, name) in names.iter().enumerate() {
+        let Some((_, w)) = name.chosen else { continue };
+        let [above, below] = ends.map(|end| end.max(name.x + GAP - w));
+        let (row, x, y) = if above <= below { (0, above, -ROW) } else { (1, below, ROW) };
+        if x > name.x - 2.0 || x + w > plan.right() {
+            return None;
+        }
+        ends[row] = x + w + GAP;
+        rooms.push((nth, Rect { x, y: rail + y - LINE / 2.0, w, h: LINE }));
+    }
+    // All stand as far left as they can. Flags stay there, and the others move towards their middles.
+    let mut starts = [plan.right(); 2];
+    for (nth, room) in rooms.iter_mut().rev() {
+        let (name, start) = (&names[*nth], &mut starts[usize::from(room.y > rail)]);
+        if name.priority != Priority::Damage {
+            room.x = (name.x - room.w / 2.0).min(*start - room.w).max(room.x);
+        }
+        *start = room.x - GAP;
+    }
+    Some(rooms)
+}
