@@ -167,6 +167,13 @@ impl Lecture {
         is_open && self.after_exercise().any(|(_, it)| are_alike(it, action))
     }
 
+    /// Returns the action that the task asks for, while the run waits for it: the first fault, or else the first turn.
+    pub(crate) fn solution(&self) -> Option<Action> {
+        let actions = self.after_exercise().map(|(_, action)| action);
+        let solving = actions.filter(|action| self.arrived() && self.is_exercise(*action));
+        solving.min_by_key(|action| !is_fault(*action))
+    }
+
     /// Goes on to the page's question, or back to its text.
     pub(crate) fn show_question(&mut self, is_shown: bool) {
         self.is_at_question = is_shown && !self.prologue;

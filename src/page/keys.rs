@@ -15,6 +15,13 @@ pub struct Focus {
     pub pressing: bool,
 }
 
+impl Focus {
+    /// Tells whether the control has no use for digits, so that they can answer a question.
+    pub(crate) fn leaves_digits(self) -> bool {
+        !(self.writing || self.moving || self.clicking)
+    }
+}
+
 pub fn meaning(key: &str, focus: Focus) -> Option<Act> {
     if focus.writing || focus.clicking && !key.starts_with("Page") {
         return None;

@@ -1,5 +1,6 @@
 //! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
 
+mod hint;
 mod menu;
 mod motion;
 mod shapes;
@@ -11,6 +12,7 @@ use yew::prelude::*;
 
 use super::run::Run;
 use super::state::Act;
+use super::view::focus::{self, marked};
 use crate::scene::digits::{decimal, tenths};
 use crate::stage::{CardDrawing, Envelope, Post, Survey, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
@@ -42,9 +44,22 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let frame = motion.borrow_mut().frame(redraw);
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
+    let next = hint::exercise(&props.run, layout, &frame);
+    use_effect_with(next, |_| focus::follow());
+    // The hint has done its job once an envelope was touched.
+    let is_known = use_mut_ref(|| false);
+    let mut numbers = frame.envelopes.iter().map(|moving| moving.envelope.number);
+    *is_known.borrow_mut() |= matches!(touch.open.get(), Some(Target::Message(_)))
+        || numbers.any(|number| touch.pulled(number).is_some());
+    let hints = !*is_known.borrow() && !frame.is_moving;
+    let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
-    let cards = cards.map(|card| html! { <MachineCard drawing={card} /> });
-    let wires = layout.wires.iter().enumerate().map(|(nth, it)| wire(nth, it, survey, &frame));
+    let cards = cards.map(|card| {
+        let is_next = next == Some(Target::Node(card.node));
+        html! { <MachineCard drawing={card} {is_next} /> }
+    });
+    let wires =
+        layout.wires.iter().enumerate().map(|(nth, line)| wire(nth, line, survey, &frame, next));
     let cuts = moment.lone_cuts();
     let scissors: Vec<_> = layout.wires.iter().flat_map(|it| it.scissors(&cuts)).collect();
     let walls = frame.picture.walls.iter().enumerate().map(|(nth, wall)| {
@@ -54,10 +69,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         );
         Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()))
     });
-    let envelopes = frame.envelopes.iter().map(|it| envelope(it, &touch, &motion));
+    let envelopes = frame.envelopes.iter().map(|moving| envelope(moving, &touch, &motion, next));
     let turns = turns(survey, layout, moment).into_iter().map(|(node, drawn)| {
         let label = fill(words::RUN_NEXT_OF.say(props.lang), &[survey.name(node)]);
-        Target::Turn(node).button("s-turn".into(), label, shapes(&drawn))
+        let turn = Target::Turn(node);
+        marked(turn.button("s-turn".into(), label, shapes(&drawn)), next == Some(turn))
     });
     let on = |handle: fn(&Touch, &PointerEvent)| {
         let touch = Rc::clone(&touch);
@@ -78,6 +94,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <g>{ for walls }</g>
                 <g>{ for cards }</g>
                 <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
+                <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for envelopes }</g>
                 <g>{ for turns }</g>
                 if let Some([from, to]) = touch.stroke() {
@@ -93,21 +110,23 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct MachineCardProps {
     drawing: CardDrawing,
+    is_next: bool,
 }
 
 /// Draws a card. As a component it is left alone while it stays the same.
 #[component]
-fn MachineCard(MachineCardProps { drawing }: &MachineCardProps) -> Html {
+fn MachineCard(MachineCardProps { drawing, is_next }: &MachineCardProps) -> Html {
     let layers =
         drawing.layers.iter().map(|(class, it)| html! { <g class={*class}>{ shapes(it) }</g> });
-    Target::Node(drawing.node).button(
+    let card = Target::Node(drawing.node).button(
         drawing.class.clone(),
         drawing.spoken.clone(),
         layers.collect(),
-    )
+    );
+    marked(card, *is_next)
 }
 
-fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame) -> Html {
+fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame, next: Option<Target>) -> Html {
     let names = |(from, to)| [survey.name(from), survey.name(to)];
     let directions = wire.directions();
     let (mut label, mut class) =
@@ -124,7 +143,7 @@ fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame) -> Html {
             tips.extend(wire.tip(direction.0, envelope.colour));
         }
     }
-    html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} /> }
+    html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -134,15 +153,16 @@ struct LinkProps {
     class: String,
     label: String,
     tips: Vec<crate::stage::Shape>,
+    is_next: bool,
 }
 
 #[component]
-fn Link(LinkProps { nth, wire, class, label, tips }: &LinkProps) -> Html {
+fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Html {
     let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
-    Target::Wire(*nth).button(class.clone(), label.clone(), lines)
+    marked(Target::Wire(*nth).button(class.clone(), label.clone(), lines), *is_next)
 }
 
-fn envelope(moving: &Moving, touch: &Touch, motion: &Motion) -> Html {
+fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
     let (survey, Moving { envelope, at, size }) = (&motion.survey, moving);
     let Envelope { number, short, wire, .. } = envelope;
     let ((x, y), remark) = match touch.pulled(*number) {
@@ -163,7 +183,8 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion) -> Html {
         let names = [envelope.at.from, envelope.at.to].map(|it| survey.name(it));
         let said = format!("{short} {} ({wire})", remark.unwrap_or_default());
         let label = labelled(survey.lang, &fill(words::ENVELOPE.say(survey.lang), &names), &said);
-        drawn = Target::Message(*number).button("s-envelope".into(), label, drawn);
+        let target = Target::Message(*number);
+        drawn = marked(target.button("s-envelope".into(), label, drawn), next == Some(target));
     }
     html! { <g class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

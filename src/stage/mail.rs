@@ -205,6 +205,12 @@ impl Envelope {
         if is_bare { HEIGHT } else { bold(12.5).width(&self.short).min(84.0) + 32.0 }
     }
 
+    /// Measures the envelope at a point, with its remark.
+    pub(crate) fn area(&self, at: super::Point, lang: Lang) -> Rect {
+        let h = HEIGHT + self.remark(lang).map_or(0.0, |_| 14.0);
+        Rect { h, ..around(at, self.width(self.is_bare), HEIGHT) }
+    }
+
     /// Says why the envelope has not arrived.
     pub(crate) fn remark(&self, lang: Lang) -> Option<String> {
         match self.post {

@@ -6,7 +6,11 @@ use super::icons::{Icon, icon};
 use super::on_click;
 use super::playground::FREE_PLAY;
 use crate::page::state::{Act, Dialog, Theme};
-use crate::words::{Lang, Ui};
+use crate::words::{Lang, Text, Ui};
+
+// Short words, which the style sheet writes below the icons in a narrow window.
+const SETTINGS: Text = Text::new("Settings", "设置");
+const HELP: Text = Text::new("Help", "帮助");
 
 pub struct BarProps {
     pub lang: Lang,
@@ -21,9 +25,9 @@ pub fn bar(props: &BarProps) -> Html {
 /// Draws the bar, with a button that begins free play.
 pub(super) fn bar_with(props: &BarProps, free_play: Option<Act>) -> Html {
     let ui = Ui::of(props.lang);
-    let opens = |label: &'static str, drawing: Icon, dialog: Dialog| {
+    let opens = |label: &'static str, word: &'static str, drawing: Icon, dialog: Dialog| {
         html! {
-            <button type="button" class="quiet" title={label} aria-label={label} aria-haspopup="dialog"
+            <button type="button" class="quiet" title={label} aria-label={label} data-word={word} aria-haspopup="dialog"
                 onclick={on_click(&props.act, Act::Dialog(Some(dialog)))}>
                 { icon(drawing) }<span class="word">{ label }</span>
             </button>
@@ -45,26 +49,26 @@ pub(super) fn bar_with(props: &BarProps, free_play: Option<Act>) -> Html {
                 <p>{ ui.lead }</p>
             </div>
             <nav class="tools" aria-label={ui.tools}>
-                { opens(ui.lessons, Icon::Lesson, Dialog::Lessons) }
+                { opens(ui.lessons, ui.lessons, Icon::Lesson, Dialog::Lessons) }
                 if let Some(does) = free_play {
                     <button type="button" class="quiet" title={FREE_PLAY.say(props.lang)} aria-label={FREE_PLAY.say(props.lang)}
-                        onclick={on_click(&props.act, does)}>
+                        data-word={FREE_PLAY.say(props.lang)} onclick={on_click(&props.act, does)}>
                         { icon(Icon::Bolt) }<span class="word">{ FREE_PLAY.say(props.lang) }</span>
                     </button>
                 }
-                { opens(ui.settings, Icon::Settings, Dialog::Settings) }
-                { opens(ui.script, Icon::Script, Dialog::Script) }
-                { opens(ui.share, Icon::Share, Dialog::Share) }
+                { opens(ui.settings, SETTINGS.say(props.lang), Icon::Settings, Dialog::Settings) }
+                { opens(ui.script, ui.script, Icon::Script, Dialog::Script) }
+                { opens(ui.share, ui.share, Icon::Share, Dialog::Share) }
                 <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()}
                     onclick={on_click(&props.act, Act::Lang(other))}>
                     <span class="long">{ other.endonym() }</span>
                     <span class="short" aria-hidden="true">{ other.sign() }</span>
                 </button>
-                <button type="button" class="quiet" title={format!("{}: {theme}", ui.theme)}
+                <button type="button" class="quiet" data-word={ui.theme} title={format!("{}: {theme}", ui.theme)}
                     aria-label={format!("{}: {theme}", ui.theme)} onclick={on_click(&props.act, Act::NextTheme)}>
                     { icon(Icon::Theme) }
                 </button>
-                <button type="button" class="quiet" aria-label={ui.help} title={ui.help} aria-haspopup="dialog"
+                <button type="button" class="quiet" aria-label={ui.help} title={ui.help} data-word={HELP.say(props.lang)} aria-haspopup="dialog"
                     onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Keys)))}>
                     { icon(Icon::Help) }
                 </button>

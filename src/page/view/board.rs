@@ -75,6 +75,8 @@ pub fn board(props: &BoardProps) -> Html {
                     <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
                 }
             </p>
+            // For phones, where the panels' buttons are below the first screen.
+            <button type="button" class="small what-if" onclick={on_click(&props.act, ask(Command::WhatIf))}>{ ui.what_if }</button>
             <dl class="accounts">
                 { for books.accounts.iter().map(|account| html! {
                     <div>

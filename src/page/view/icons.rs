@@ -58,10 +58,23 @@ impl Icon {
 }
 
 pub fn icon(icon: Icon) -> Html {
-    let class = if icon.is_solid() { "icon solid" } else { "icon" };
+    drawn(if icon.is_solid() { "icon solid" } else { "icon" }, icon.path())
+}
+
+/// Draws an arrow that goes round.
+pub(super) fn endless() -> Html {
+    drawn("icon", "M13.3 9.5A5.5 5.5 0 1 1 13 5.7M13.5 2v4h-4")
+}
+
+/// Draws an "i" in a circle.
+pub(super) fn information() -> Html {
+    drawn("icon", "M2 8a6 6 0 0 0 12 0A6 6 0 0 0 2 8M8 7.5V11M8 5v.2")
+}
+
+fn drawn(class: &'static str, path: &'static str) -> Html {
     html! {
         <svg {class} viewBox="0 0 16 16" aria-hidden="true" focusable="false">
-            <path d={icon.path()} />
+            <path d={path} />
         </svg>
     }
 }

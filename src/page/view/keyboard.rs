@@ -1,13 +1,14 @@
 //! Keyboard shortcuts.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, KeyboardEvent};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
+use super::focus::NEXT;
 use crate::page::keys::{self, Focus};
 use crate::page::state::Act;
 
@@ -36,13 +37,24 @@ pub fn use_keys(walks: bool, act: &Callback<Act>) {
                     event.prevent_default();
                     let walks = *now.borrow();
                     act.emit(if walks && !event.shift_key() { keys::walking(key) } else { key });
+                } else if focus.is_some_and(Focus::leaves_digits)
+                    && let Some(answer) = answer(&event.key())
+                {
+                    answer.click();
                 }
             });
         move || drop((listener, space))
     });
 }
 
-/// What was pressed by mouse or finger keeps the focus, but Space still plays.
+/// Finds the answer on the screen that a digit chooses.
+fn answer(key: &str) -> Option<HtmlElement> {
+    let selector = format!("[aria-keyshortcuts='{}']", key.parse::<u8>().ok()?);
+    gloo::utils::document().query_selector(&selector).ok()??.dyn_into().ok()
+}
+
+/// Lets Space play although a button has the focus: one that a pointer pressed, or that the page chose for somebody
+/// who does not use Tab.
 fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
     let document = gloo::utils::document();
     let pressed = Rc::new(RefCell::new(None::<Element>));
@@ -53,20 +65,27 @@ fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
             .ok()?
             .filter(|it| it.closest("dialog").is_ok_and(|it| it.is_none()))
     };
-    let last = Rc::clone(&pressed);
+    let uses_tab = Rc::new(Cell::new(false));
+    let (last, used_tab) = (Rc::clone(&pressed), Rc::clone(&uses_tab));
     let pointer = EventListener::new(&document, "pointerdown", move |event| {
+        used_tab.set(false);
         drop(last.replace(button(event)))
     });
     // Before the button has it.
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let key = EventListener::new_with_options(&document, "keydown", options, move |event| {
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
-        if key == " " && pressed.borrow().is_some() && *pressed.borrow() == button(event) {
+        let plays = |button: Element| {
+            pressed.borrow().as_ref() == Some(&button)
+                || button.has_attribute(NEXT) && !uses_tab.get()
+        };
+        if key == " " && button(event).is_some_and(plays) {
             event.prevent_default();
             event.stop_propagation();
             act.emit(Act::TogglePlay);
         } else if key == "Tab" {
             pressed.take();
+            uses_tab.set(true);
         }
     });
     [pointer, key]

@@ -40,6 +40,7 @@ pub(super) fn question(
         html! {
             <>
                 <button type="button" aria-pressed={(lecture.prediction() == Some(at)).to_string()}
+                    aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
                     tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
                 if types {
                     <input type="number" min="0" max="9999" placeholder="0" aria-label={labelled(lang, HANDS.say(lang), text)}
@@ -51,11 +52,11 @@ pub(super) fn question(
         }
     };
     let phones = state.class.as_ref().filter(|_| is_open).map(|class| class.phones.to_string());
-    // Another question has fields of its own.
+    // Another question has fields of its own. It takes the focus as a whole, so that one Enter too many answers nothing.
     html! {
-        <div class="question" key={asked.text.clone()}>
+        <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
             <h3>{ ui.predict }</h3>
-            <p>{ &asked.text }</p>
+            <p id="asked">{ &asked.text }</p>
             if !asked.moment.is_empty() { <p class="gloss">{ &asked.moment }</p> }
             <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>
                 { for asked.choices.iter().enumerate().map(choice) }

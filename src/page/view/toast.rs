@@ -3,7 +3,7 @@
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::icons::{Icon, icon};
+use super::icons::{Icon, endless, icon, information};
 use super::on_click;
 use crate::page::notice::Notice;
 use crate::page::say;
@@ -25,14 +25,25 @@ pub fn use_news(notice: &Option<Notice>, act: &Callback<Act>) {
     });
 }
 
+/// Chooses a notice's class and icon. Only a success has a tick.
+fn look(notice: &Notice) -> (&'static str, Html) {
+    match notice {
+        Notice::Opened | Notice::LastLesson => ("success", icon(Icon::Good)),
+        Notice::Unending | Notice::GoesRound => ("endless", endless()),
+        Notice::Asking => ("news", icon(Icon::Help)),
+        _ if notice.is_news() => ("news", information()),
+        _ => ("trouble", icon(Icon::Bad)),
+    }
+}
+
 /// Always in the page, so that screen readers announce new notices.
 pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callback<Act>) -> Html {
     let ui = Ui::of(lang);
     html! {
         <div class="toasts" role="status" aria-live="polite">
-            if let Some(notice) = notice {
-                <div class={classes!("toast", (!notice.is_news()).then_some("trouble"))}>
-                    { icon(if notice.is_news() { Icon::Good } else { Icon::Bad }) }
+            if let Some((notice, (class, sign))) = notice.as_ref().map(|notice| (notice, look(notice))) {
+                <div class={classes!("toast", class)}>
+                    { sign }
                     <p>{ say::notice(lang, names, notice) }</p>
                     if matches!(notice, Notice::NoPython | Notice::NoSql | Notice::NoLessons) {
                         <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>

@@ -1,0 +1,56 @@
+//! Hints on the stage: the target of a lesson's "Your turn", and that envelopes can be touched.
+
+use yew::prelude::*;
+
+use super::motion::Frame;
+use super::touch::Target;
+use crate::kernel::Action;
+use crate::page::run::Run;
+use crate::scene::digits::tenths;
+use crate::scene::labels::{Face, Rect, width};
+use crate::stage::Layout;
+use crate::words::{Lang, Text};
+
+const TAP_OR_DRAG: Text = Text::new("tap or drag", "可点击或拖动");
+
+/// Finds what the lesson asks the learner to touch, once the stage is at rest.
+pub(super) fn exercise(run: &Run, layout: &Layout, frame: &Frame) -> Option<Target> {
+    match run.lecture()?.solution()? {
+        _ if frame.is_moving => None,
+        Action::Pause(node) | Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
+            Some(Target::Node(node))
+        }
+        Action::Fire { node, .. } => Some(Target::Turn(node)),
+        Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _) => {
+            let envelope = frame.picture.envelopes.iter().find(|envelope| envelope.at == at)?;
+            Some(Target::Message(envelope.number))
+        }
+        Action::Cut(from, to) => {
+            let mut wires = layout.wires.iter();
+            wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)
+        }
+        _ => None,
+    }
+}
+
+/// Writes "tap or drag" beside the first envelope under way where it covers nothing.
+pub(super) fn at_an_envelope(lang: Lang, layout: &Layout, frame: &Frame) -> Option<Html> {
+    let text = TAP_OR_DRAG.say(lang);
+    let w = width(text, Face::Sans);
+    let areas = frame.envelopes.iter().map(|moving| moving.envelope.area(moving.at, lang));
+    let taken: Vec<_> = layout.places.iter().map(|place| place.card).chain(areas).collect();
+    let under_way = frame.envelopes.iter().filter(|moving| moving.envelope.is_under_way());
+    let mut rooms = under_way.flat_map(|moving| {
+        let (area, (x, y)) = (moving.envelope.area(moving.at, lang), moving.at);
+        let aside = (area.w + w) / 2.0 + 2.0;
+        [(x, area.y + area.h + 9.0), (x, area.y - 9.0), (x + aside, y), (x - aside, y)]
+            .map(|centre| Rect::around(centre, w, 13.0))
+    });
+    let is_free = |room: &Rect| {
+        (0.0..layout.size.0 - w).contains(&room.x)
+            && (0.0..layout.size.1 - room.h).contains(&room.y)
+            && !taken.iter().any(|area| area.overlaps(room))
+    };
+    let (x, y) = rooms.find(is_free)?.centre();
+    Some(html! { <text class="s-hint s-halo" x={tenths(x)} y={tenths(y + 4.0)}>{ text }</text> })
+}
