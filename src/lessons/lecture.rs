@@ -9,7 +9,7 @@ use super::choices::choice_text;
 use super::outcome::label;
 use super::questions::Answer;
 use super::rehearsal::{Pair, Rehearsal};
-use super::{Lesson, Outcome, Side};
+use super::{Lesson, Outcome, Side, cover};
 use crate::engine::Script;
 use crate::engine::news::is_fault;
 use crate::engine::script::{Halt, Lined, Part, Vocabulary};
@@ -282,11 +282,11 @@ impl Lecture {
         }
         let fault = self.after_exercise().find(|it| self.is_at_question && is_fault(it.1));
         let step = fault.map_or(self.pages[self.at].step, |it| it.0);
-        // Where the only damage is that somebody waits in vain, it is seen when they give up, and may be gone later.
-        match self.rehearsals.mistake.timeline().index().breaks() {
-            [(law, broken)] if self.prologue && law.is_of_the_end => step.min(*broken as usize),
-            _ => step,
+        if self.prologue {
+            let telling = cover::telling_step(&self.lesson.script, &self.rehearsals.mistake);
+            return step.min(telling.unwrap_or(step));
         }
+        step
     }
 
     /// How many steps lead here from the page before; at least one.

@@ -91,6 +91,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 <g>{ for wires }</g>
                 <g class="s-inert">{ shapes(&scissors) }</g>
+                <g class="s-inert">{ shapes(&moment.past.shapes(layout)) }</g>
                 <g>{ for walls }</g>
                 <g>{ for cards }</g>
                 <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>

@@ -8,7 +8,7 @@ use super::event::Verb;
 use super::wording::Phrase;
 use super::{Glance, Role, Row};
 use crate::kernel::{NodeId, Span};
-use crate::ledger::Cents;
+use crate::ledger::{Cents, PaymentId};
 use crate::text::Text;
 
 /// The kind of a machine. It decides the icon, and machines of a kind stand together.
@@ -170,6 +170,7 @@ pub struct Slip {
     pub(crate) value: Phrase,
     pub(crate) stamp: Stamp,
     pub(crate) by: Option<NodeId>,
+    pub(crate) payment: Option<PaymentId>,
     pub(crate) left: Option<Span>,
     /// Whether `left` stays the same when the node's clock is set, as other clocks decide.
     pub(crate) ignores_jumps: bool,
@@ -182,6 +183,7 @@ impl Slip {
             value: value.into(),
             stamp,
             by: None,
+            payment: None,
             left: None,
             ignores_jumps: false,
         }
@@ -191,6 +193,11 @@ impl Slip {
     #[must_use]
     pub fn by(self, node: impl Into<Option<NodeId>>) -> Slip {
         Slip { by: node.into(), ..self }
+    }
+
+    /// Names the payment that it records, so that it turns red if that payment breaks a law.
+    pub(crate) fn about(self, payment: PaymentId) -> Slip {
+        Slip { payment: Some(payment), ..self }
     }
 
     /// Shows when it runs out, in place of the value: as a time of day if the card has an [`Item::Clock`].
@@ -215,7 +222,7 @@ pub enum Stamp {
     Done,
     /// Declined, aborted or undone, and rightly so.
     Refused,
-    /// Damage, such as a second charge. Only this is red.
+    /// Damage, such as a second charge. It is red once a law is broken, and amber before.
     Wrong,
 }
 

@@ -5,7 +5,7 @@ use super::items::Column;
 use super::layout::{Layout, Place};
 use super::moment::NodeState;
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
-use super::{Icon, Moment, Survey};
+use super::{Icon, Moment, Survey, damage};
 use crate::kernel::{NodeId, Rate, Span};
 use crate::protocols::card::Item;
 use crate::protocols::simulation::Health;
@@ -25,7 +25,7 @@ pub(crate) struct CardDrawing {
     /// Everything on the card, for screen readers and as a tooltip.
     pub(crate) spoken: String,
     /// The layers from the ground up, each with its class.
-    pub(crate) layers: [(&'static str, Vec<Shape>); 4],
+    pub(crate) layers: [(&'static str, Vec<Shape>); 5],
 }
 
 impl CardDrawing {
@@ -38,8 +38,9 @@ impl CardDrawing {
     ) -> Vec<CardDrawing> {
         let draw = |place: &Place| {
             let state = &moment.nodes[place.node.index()];
-            Painter { pen: Pen::default(), survey, lang: survey.lang, place, moment, state, passed }
-                .card()
+            let (pen, lang) = (Pen::default(), survey.lang);
+            let (filled, floor) = (place.head.y + place.head.h - 5.0, layout.size.1);
+            Painter { pen, survey, lang, place, moment, state, passed, filled, floor }.card()
         };
         layout.places.iter().map(draw).collect()
     }
@@ -53,6 +54,9 @@ struct Painter<'a> {
     moment: &'a Moment,
     state: &'a NodeState,
     passed: Span,
+    /// The lower ends of the content that is drawn so far, and of the stage.
+    filled: f64,
+    floor: f64,
 }
 
 impl Painter<'_> {
@@ -67,10 +71,14 @@ impl Painter<'_> {
         let mut layer = |class, draw: fn(&mut Self)| {
             draw(&mut self);
             self.pen.colour = INHERITED;
+            for shape in self.pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
+                shape.colour = self.moment.alarm();
+            }
             (class, std::mem::take(&mut self.pen.shapes))
         };
         let (head, tags) = (layer("s-head", Self::head), layer("s-tags", Self::tags));
-        let layers = [head, layer("s-memory", Self::memory), layer("s-disk", Self::disk), tags];
+        let (memory, disk) = (layer("s-memory", Self::memory), layer("s-disk", Self::disk));
+        let layers = [head, memory, disk, layer("s-marks", Self::damage), tags];
         let class = format!("s-card {} {health}", self.survey.colour(node));
         CardDrawing { node, class, spoken: self.pen.spoken.join(", "), layers }
     }
@@ -223,6 +231,48 @@ impl Painter<'_> {
                     room,
                 );
         }
+        self.past_tags(right);
+    }
+
+    /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
+    fn past_tags(&mut self, mut right: f64) {
+        let Place { node, card, head, .. } = *self.place;
+        let y = card.y - if head.w > 150.0 { 2.0 } else { 6.0 };
+        let left =
+            card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
+        let tags = self.moment.past.tags(node, self.state.health);
+        for (nth, (icon, text)) in tags.iter().enumerate() {
+            let (text, font) = (text.say(self.lang), bold(11.5));
+            let room =
+                (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
+            let is_spelled = font.fits(text, room);
+            let w = if is_spelled { room + 24.0 } else { 20.0 };
+            right -= w;
+            self.pen.rect("s-outlined", Rect { x: right, y: y - 9.0, w, h: 18.0 }, 9.0);
+            self.pen.icon("s-own", *icon, (right + 10.0, y), 12.0);
+            if is_spelled {
+                self.pen.text("s-own", font, (right + 18.0, y), room, text);
+            } else {
+                self.pen.say(text);
+            }
+            right -= 2.0;
+        }
+    }
+
+    /// Frames a card at which a broken law shows, and spells out its most serious mark.
+    fn damage(&mut self) {
+        let Place { node, card, .. } = *self.place;
+        let Some(worst) = self.moment.marks(node).next() else { return };
+        self.pen.colour = WRONG;
+        self.pen.rect("s-frame", card, CORNER);
+        let text = phrase(self.lang, &worst.text);
+        damage::label(&mut self.pen, &text, card, self.filled, self.floor);
+        for mark in self.moment.marks(node) {
+            let said = phrase(self.lang, &words::DAMAGE.with([mark.text.clone()]));
+            if !self.pen.spoken.contains(&said) {
+                self.pen.say(&said);
+            }
+        }
     }
 
     fn memory(&mut self) {
@@ -293,13 +343,16 @@ impl Painter<'_> {
         column.clock_ms =
             has_clock.then(|| self.moment.time.as_ms() as i64 + clock.set_ms + clock.gained_ms);
         column.set_ms = clock.set_ms;
-        column.pieces(pieces);
+        column.guilty = self.moment.marks(self.place.node).map(|mark| mark.subject).collect();
+        let spare = pieces.iter().rev().take_while(|piece| **piece == Piece::Item(Item::Space));
+        let h = column.pieces(&pieces[..pieces.len() - spare.count()]);
+        self.filled = self.filled.max(area.y + h - 1.0);
     }
 }
 
-/// Draws a cycle of waiting: a red arrow from each waiter to the holder of its lock.
+/// Draws a cycle of waiting: an arrow from each waiter to the holder of its lock.
 pub(crate) fn deadlock(lang: Lang, layout: &Layout, moment: &Moment) -> Vec<Shape> {
-    let mut pen = Pen { colour: WRONG, ..Pen::default() };
+    let mut pen = Pen { colour: moment.alarm(), ..Pen::default() };
     let cycle = moment.waits.iter().filter(|it| it.is_in_cycle);
     let arrows: Vec<_> = cycle.filter_map(|it| layout.detour(it.waiter, it.holder)).collect();
     for arrow in &arrows {

@@ -6,6 +6,7 @@ use super::{Icon, Survey};
 use crate::kernel::{NodeId, Span};
 use crate::ledger::Cents;
 use crate::protocols::card::{Item, Slip, Stamp, Tally};
+use crate::protocols::damage::Subject;
 use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
@@ -36,6 +37,8 @@ pub(super) struct Column<'a> {
     pub(super) clock_ms: Option<i64>,
     /// The sum of that clock's jumps.
     pub(super) set_ms: i64,
+    /// The things on this card that break a law.
+    pub(super) guilty: Vec<Subject>,
 }
 
 impl<'a> Column<'a> {
@@ -59,6 +62,7 @@ impl<'a> Column<'a> {
             passed: Span::ZERO,
             clock_ms: Some(0),
             set_ms: 0,
+            guilty: Vec::new(),
         }
     }
 
@@ -83,7 +87,8 @@ impl<'a> Column<'a> {
                 h
             }
             Piece::Belief { icon, text, remark, is_wrong } => {
-                self.pen.colour = if *is_wrong { WRONG } else { INHERITED };
+                let is_wrong = *is_wrong || self.guilty.contains(&Subject::Claim);
+                self.pen.colour = if is_wrong { WRONG } else { INHERITED };
                 self.bubble(Some(*icon), text, remark.as_ref())
             }
             Piece::Task(task, but) => self.task(&words::TASK.with([task.into()]), but.as_ref()),
@@ -103,6 +108,16 @@ impl<'a> Column<'a> {
     }
 
     fn item(&mut self, item: &Item) -> f64 {
+        let (first, h) = (self.pen.shapes.len(), self.plain_item(item));
+        if self.guilty.iter().any(|subject| subject.is_item(item)) {
+            self.pen.redden(first);
+            self.pen.colour = WRONG;
+            self.pen.behind(first, "s-soft", self.grown(h, 1.5), 6.0);
+        }
+        h
+    }
+
+    fn plain_item(&mut self, item: &Item) -> f64 {
         match item {
             Item::Lock(lock) => self.lock(lock),
             Item::Thought(text) => self.bubble(None, text, None),

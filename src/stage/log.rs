@@ -47,6 +47,9 @@ impl Column<'_> {
         let term = cell.term.map_or(0, |(_, term)| term);
         self.pen.colour =
             if cell.is_payment { "s-payment" } else { TERMS[term as usize % TERMS.len()] };
+        if self.guilty.iter().any(|subject| subject.is_cell(cell)) {
+            self.pen.colour = WRONG;
+        }
         self.pen.rect(if cell.is_committed { "s-cell" } else { "s-cell s-unsure" }, place, 6.0);
         let (text, font) =
             (self.said(&cell.text), if cell.is_payment { bold(12.0) } else { plain(12.0) });

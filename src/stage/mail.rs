@@ -131,6 +131,9 @@ impl Envelope {
             h: 14.0,
             ..it.head
         }));
+        for place in layout.places.iter().filter(|place| moment.marks(place.node).count() > 0) {
+            taken.push(Rect { h: place.card.h + super::damage::OVERHANG, ..place.card });
+        }
         let (walls, cuts) = (moment.walls(layout), moment.lone_cuts());
         for wire in &layout.wires {
             taken.extend(

@@ -5,6 +5,7 @@
 
 mod card;
 mod content;
+mod damage;
 mod icon;
 mod items;
 mod layout;
@@ -12,6 +13,7 @@ mod locks;
 mod log;
 mod mail;
 mod moment;
+mod past;
 mod pen;
 mod sql;
 mod survey;

@@ -2,12 +2,15 @@
 
 use super::content::{self, Locking, Piece, Wait};
 use super::mail::{self, Envelope};
+use super::past::Past;
+use super::pen::{DANGER, WRONG};
 use super::survey::{Survey, cards, claims};
-use super::{Layout, Wall};
+use super::{Layout, Wall, damage};
 use crate::engine::Timeline;
 use crate::engine::partition::{Cut, Partition};
 use crate::kernel::{Action, Jump, NodeId, Rate, Span};
 use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::damage::Mark;
 use crate::protocols::simulation::{Health, TimerView};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::Says;
@@ -21,6 +24,8 @@ pub(crate) struct Moment {
     pub(super) actor: Option<NodeId>,
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
+    marks: Vec<Mark>,
+    pub(crate) past: Past,
 }
 
 pub(crate) struct NodeState {
@@ -50,6 +55,15 @@ pub(super) struct Clock {
 }
 
 impl Moment {
+    pub(super) fn marks(&self, node: NodeId) -> impl Iterator<Item = &Mark> {
+        self.marks.iter().filter(move |mark| mark.node == node)
+    }
+
+    /// Returns the colour of whatever is wrong: red only while a law is broken.
+    pub(super) fn alarm(&self) -> &'static str {
+        if self.marks.is_empty() { DANGER } else { WRONG }
+    }
+
     pub(crate) fn walls(&self, layout: &Layout) -> Vec<Wall> {
         self.partitions.iter().map(|it| Wall::of(layout, it)).collect()
     }
@@ -113,6 +127,8 @@ impl Moment {
             actor: run.index().node(step),
             waits: locking.waits,
             mail,
+            marks: damage::marks(run),
+            past: Past::of(run, &survey.cast.machines),
         }
     }
 }

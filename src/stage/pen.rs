@@ -12,6 +12,8 @@ pub(crate) type Point = (f64, f64);
 pub(super) const INHERITED: &str = "";
 /// Red: something is not as it should be.
 pub(super) const WRONG: &str = "s-wrong";
+/// Amber in place of red, while no law is broken yet.
+pub(super) const DANGER: &str = "s-danger";
 /// Amber: somebody has interfered.
 pub(super) const FAULT: &str = "s-fault";
 
@@ -200,6 +202,18 @@ impl Pen {
             paint,
             Figure::Text { text, at: (at.0, at.1 + 0.35 * size), font: Font { size, ..font } },
         );
+    }
+
+    /// Paints the plain texts and slips since the `first` shape red.
+    pub(super) fn redden(&mut self, first: usize) {
+        for shape in &mut self.shapes[first..] {
+            shape.paint = match shape.paint {
+                "s-ink" | "s-quiet" => "s-own",
+                "s-slip" => "s-tinted",
+                _ => continue,
+            };
+            shape.colour = WRONG;
+        }
     }
 
     /// Tells screen readers what a shape means.

@@ -2,8 +2,9 @@
 
 use super::Icon;
 use super::items::Column;
-use super::pen::{Font, INHERITED, bold, plain};
+use super::pen::{Font, INHERITED, WRONG, bold, plain};
 use crate::protocols::card::{Code, Table, TableRow};
+use crate::protocols::damage::Subject;
 use crate::scene::labels::Rect;
 use crate::words::stage as words;
 
@@ -122,6 +123,14 @@ impl Column<'_> {
         self.pen.rect("s-rim", Rect { y: self.y + ROW - 1.0, ..self.area(1.0) }, 0.0);
         for row in &shown {
             y += ROW;
+            let is_guilty = self.guilty.contains(&Subject::Money)
+                && row.note.is_none()
+                && row.cells.iter().any(|cell| cell.starts_with('-'));
+            self.pen.colour = if is_guilty { WRONG } else { INHERITED };
+            let frame = Rect { y: y - ROW / 2.0 + 1.0, ..self.area(ROW - 2.0) };
+            if is_guilty {
+                self.pen.rect("s-tinted", frame, 4.0);
+            }
             let mut x = right - 9.0;
             for holder in &row.holders {
                 self.pen.say(words::LOCK_HOLDER.say(self.survey.lang));
@@ -133,11 +142,11 @@ impl Column<'_> {
                 x -= 14.0;
             }
             let Some((node, note)) = row.note else {
-                cells(self, "s-ink", bold(12.0), y, &row.cells);
+                cells(self, if is_guilty { "s-own" } else { "s-ink" }, bold(12.0), y, &row.cells);
                 continue;
             };
             self.pen.colour = self.survey.colour(node);
-            self.pen.rect("s-dashed", Rect { y: y - ROW / 2.0 + 1.0, ..self.area(ROW - 2.0) }, 4.0);
+            self.pen.rect("s-dashed", frame, 4.0);
             cells(self, "s-own", bold(12.0), y, &row.cells);
             if row.holders.is_empty() {
                 self.initial(node, (x, y), false);

@@ -1,9 +1,10 @@
 //! The stage over every built-in script, and what it shows at the moments that lessons are about.
 
+mod damage;
 mod lock_cards;
 mod queue_cards;
 
-use super::pen::WRONG;
+use super::pen::{DANGER, WRONG};
 use super::*;
 use crate::engine::Timeline;
 use crate::engine::script::Script;
@@ -241,7 +242,8 @@ fn correct_work_is_never_red() {
         let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;
         let mut show = Show::of(&format!("{run}at 0s {request}\nplay 10s"), Lang::En, DESKTOP);
         let cards: Vec<_> = show.moments().iter().flat_map(|it| show.cards(it)).collect();
-        let wrong = cards.iter().find(|it| shapes(it).any(|shape| shape.colour == WRONG));
+        let wrong =
+            cards.iter().find(|it| shapes(it).any(|shape| [WRONG, DANGER].contains(&shape.colour)));
         red.extend(
             wrong
                 .filter(|_| show.run.index().breaks().is_empty())

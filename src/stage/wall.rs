@@ -47,11 +47,14 @@ impl Wall {
         ((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0)
     }
 
+    pub(super) fn figure(&self) -> Figure {
+        Figure::Path(self.lines.iter().map(|line| format!("M{}", coordinates(line))).collect())
+    }
+
     pub(crate) fn shapes(&self) -> Vec<Shape> {
         let mut pen = Pen { colour: FAULT, ..Pen::default() };
-        let path: String = self.lines.iter().map(|it| format!("M{}", coordinates(it))).collect();
         for paint in ["s-along", "s-wall", "s-joints"] {
-            pen.draw(paint, Figure::Path(path.clone()));
+            pen.draw(paint, self.figure());
         }
         pen.shapes
     }

@@ -8,9 +8,9 @@ pub(crate) const HINT: Text =
     Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
 pub(crate) const LEGEND: Text = Text::new(
     "On the stage, a card shows a machine’s memory, and below it its disk. A ring is time that runs out. Amber is \
-     interference, red is wrong. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
+     a fault or a danger, red is a broken law. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
      wires to cut them, or between machines to put a wall there.",
-    "舞台上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示人为干预，红色表示出错。\
+    "舞台上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示故障或隐患，红色表示不变量被违反。\
      沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断，在机器之间划一道则形成分区。",
 );
 pub(crate) const VIEW: Text = Text::new("Picture", "视图");
@@ -22,6 +22,11 @@ pub(crate) const TIMELINE: Text = Text::new("Timeline", "时间线");
 
 pub(crate) const PAUSED: Text = Text::new("paused {}", "已暂停 {}");
 pub(crate) const CRASHED: Text = Text::new("crashed", "已崩溃");
+pub(crate) const RESTARTED: Text = Text::new("restarted", "崩溃过");
+pub(crate) const WAS_PAUSED: Text = Text::new("was paused", "暂停过");
+pub(crate) const WAS_CUT_OFF: Text = Text::new("was cut off", "曾被隔离");
+pub(crate) const DAMAGE: Text = Text::new("damage: {}", "问题：{}");
+pub(crate) const EARLIER: Text = Text::new("earlier: {}", "此前：{}");
 pub(crate) const CLOCK: Text = Text::new("clock {}", "时钟 {}");
 pub(crate) const ITS_CLOCK: Text = Text::new("clock", "本机时钟");
 pub(crate) const WAITS: Text = Text::new("waits {}", "等待 {}");

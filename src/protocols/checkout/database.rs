@@ -55,7 +55,7 @@ impl Stored {
     }
 
     fn slips(&self) -> Vec<Slip> {
-        let order = self.status().map(|it| Slip::new(ORDER_42, it.word(), it.stamp()));
+        let order = self.status().map(|it| Slip::new(ORDER_42, it.word(), it.stamp()).about(ORDER));
         let earlier = Text::new("was before", "之前是");
         let earlier = self.gone_back_from.map(|it| Slip::new(earlier, it.word(), Stamp::Wrong));
         let parcel = |nth: usize| {

@@ -183,7 +183,7 @@ impl Records {
             };
             Slip::new(of.label(), value, stamp)
         };
-        let payment = (self.trade != Trade::Unknown).then_some(payment);
+        let payment = (self.trade != Trade::Unknown).then_some(payment.about(ORDER));
         payment.into_iter().chain(self.notifications.iter().map(notification))
     }
 }

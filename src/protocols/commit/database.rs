@@ -252,7 +252,10 @@ impl Database {
         for transfer in workload.transfers() {
             let number = (workload.transfers > 1).then_some(transfer);
             let bookings = self.bookings(transfer).enumerate();
-            disk.extend(bookings.map(|(nth, it)| items::promise(number, it, nth > 0)));
+            disk.extend(
+                bookings
+                    .map(|(nth, it)| items::promise(number, it, nth > 0).about(transfer).into()),
+            );
         }
         Card::of(lock.map(Item::Lock), disk)
     }

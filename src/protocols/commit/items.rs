@@ -16,7 +16,7 @@ pub(super) const IN_OUTBOX: Text = Text::new("in outbox", "在消息表中");
 
 /// Makes the slip that says how far a transfer is, or what it has booked.
 pub(super) fn transfer(id: PaymentId, value: impl Into<Phrase>, stamp: Stamp) -> Item {
-    Slip::new(phrase!("transfer {}", "转账 {}", id), value, stamp).into()
+    Slip::new(phrase!("transfer {}", "转账 {}", id), value, stamp).about(id).into()
 }
 
 pub(super) fn under_way(id: PaymentId) -> Item {
@@ -54,7 +54,7 @@ pub(super) fn promise(
     number: Option<PaymentId>,
     (amount, state): (Cents, Booked),
     is_repeated: bool,
-) -> Item {
+) -> Slip {
     let (mut label, stamp) = match state {
         Booked::Pending => (phrase!("promised", "已承诺"), Stamp::Tentative),
         Booked::Refused => (phrase!("aborted", "已中止"), Stamp::Refused),
@@ -67,5 +67,5 @@ pub(super) fn promise(
     }
     // A bank that has voted no has logged no amount.
     let value: Phrase = if amount == Cents(0) { "".into() } else { amount.into() };
-    Slip::new(label, value, stamp).into()
+    Slip::new(label, value, stamp)
 }

@@ -102,7 +102,7 @@ pub(super) fn card(memory: Option<&Memory>, disk: &Stored, engine: Engine, level
     let views: Vec<_> = apps.map(|app| (app, server.sees(session(app)))).collect();
     let tables = server.tables();
     let mut items: Vec<Item> = tables.iter().map(|it| Item::Table(table(it, &views))).collect();
-    let found = |name: &String| Item::from(Slip::new("never", name, Stamp::Wrong));
+    let found = |name: &String| Item::from(Slip::new(phrase!("found", "查出"), name, Stamp::Wrong));
     items.extend(disk.found.iter().map(found));
     // Room for one, so that the card does not tell how the run ends.
     items.extend(disk.found.is_empty().then_some(Item::Space));

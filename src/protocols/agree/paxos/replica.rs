@@ -148,7 +148,7 @@ impl Actor for Replica {
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Acceptor { promised, accepted, chosen } = node.disk;
         let slip = |label: Phrase, deposit, stamp| {
-            Slip::new(label, items::entry(Some(Request::Deposit(deposit))), stamp)
+            Slip::new(label, items::entry(Some(Request::Deposit(deposit))), stamp).about(deposit)
         };
         let value = match chosen.0 {
             Some(deposit) => Some(slip(phrase!("chosen", "已选定"), deposit, Stamp::Done)),

@@ -1,0 +1,63 @@
+//! The marks of broken laws, and their labels on the cards. A label has no room reserved, which would give the damage away.
+
+use super::Icon;
+use super::pen::{Pen, WRONG, bold};
+use crate::engine::Timeline;
+use crate::kernel::NodeId;
+use crate::protocols::damage::{self, Mark, Subject};
+use crate::scene::labels::Rect;
+use crate::words::stage as words;
+
+/// A label of one line hangs at most so far below its card.
+pub(super) const OVERHANG: f64 = 15.0;
+
+/// Lists the marks at a run's current step, those of the most serious law first. There are some exactly when the ledger is red.
+pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
+    // Judging a run takes long.
+    if run.index().standing_breaks(run.position()).next().is_none() {
+        return Vec::new();
+    }
+    let (broken, is_over) = (run.broken(), run.is_over());
+    let mut marks = Vec::new();
+    for (law, _) in &broken {
+        marks.extend(damage::marks(run.world(), *law, is_over));
+    }
+    if let (Some(&(law, step)), []) = (broken.first(), &marks[..]) {
+        // A law stays broken when its facts have passed, as when one of two holders has released the lock.
+        marks = damage::marks(&run.branch().world(step as usize), law, false);
+        for mark in &mut marks {
+            (mark.text, mark.subject) = (words::EARLIER.with([mark.text.clone()]), Subject::Node);
+        }
+        if marks.is_empty() {
+            let actor = (1..=step as usize).rev().find_map(|step| run.index().node(step));
+            let node = actor.unwrap_or(NodeId(0));
+            marks.push(Mark { node, text: law.breach.into(), subject: Subject::Node });
+        }
+    }
+    marks
+}
+
+/// Draws a label at the foot of a card: below its content, which ends at `filled`, and above the stage's `floor`.
+pub(super) fn label(pen: &mut Pen, text: &str, card: Rect, filled: f64, floor: f64) {
+    let is_wide = card.w > 140.0;
+    let (font, inset) = if is_wide { (bold(14.0), 8.0) } else { (bold(12.5), -2.0) };
+    let icon = if card.w > 100.0 { 18.0 } else { 0.0 };
+    let room = card.w - 2.0 * inset - icon - 6.0;
+    let lines = font.lines(text, room);
+    let widest = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max);
+    let (w, h) = ((widest + 10.0).min(room) + icon + 6.0, font.size * lines.len() as f64 + 6.0);
+    // The tags of the card below stand on the right.
+    let x = card.x + if is_wide { inset } else { (card.w - w) / 2.0 };
+    let y = filled.max(card.y + card.h - h - 6.0).min(floor - h);
+    pen.colour = WRONG;
+    pen.rect("s-own s-damage", Rect { x, y, w, h }, 6.0);
+    if icon > 0.0 {
+        pen.icon("s-on", Icon::WARNING, (x + 12.0, y + h / 2.0), 15.0);
+    }
+    let spoken = pen.spoken.len();
+    for (nth, line) in lines.into_iter().enumerate() {
+        let middle = (x + (w + icon) / 2.0, y + 3.0 + font.size * (nth as f64 + 0.5));
+        pen.text("s-on", font.centred(), middle, room, line);
+    }
+    pen.spoken.truncate(spoken);
+}

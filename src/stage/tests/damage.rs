@@ -1,0 +1,131 @@
+//! The marks of broken laws and of past faults.
+
+use std::sync::Arc;
+
+use super::*;
+use crate::lessons::{self, LESSONS, Lecture, Side};
+
+impl Show {
+    fn cover(id: &str) -> Show {
+        let mut lecture = Lecture::new(Arc::clone(lessons::find(id).unwrap())).unwrap();
+        lecture.turn_to(0);
+        lecture.arrive();
+        Show::of_run(lecture.timeline().clone())
+    }
+
+    fn of_run(run: Timeline) -> Show {
+        let survey = Survey::of(&run, Lang::En);
+        Show { layout: Layout::of(&survey.cast, DESKTOP), run, survey }
+    }
+
+    fn now(&mut self) -> Vec<CardDrawing> {
+        let moment = self.at(self.run.position());
+        self.cards(&moment)
+    }
+
+    /// Reads out the cards' red labels.
+    fn damage(&mut self) -> Vec<String> {
+        let label = |card: &CardDrawing| {
+            let (_, said) = card.spoken.split_once("damage: ")?;
+            assert!(shapes(card).any(|shape| shape.paint.contains("s-damage")));
+            Some(format!("{}: {}", card.spoken.split(',').next()?, said.split(',').next()?))
+        };
+        let mut labels: Vec<_> = self.now().iter().filter_map(label).collect();
+        labels.sort();
+        labels
+    }
+
+    fn red_texts(&mut self) -> Vec<String> {
+        let text = |shape: &Shape| match &shape.figure {
+            Figure::Text { text, .. } if shape.colour == WRONG => Some(text.clone()),
+            _ => None,
+        };
+        self.now().iter().flat_map(shapes).filter_map(text).collect()
+    }
+}
+
+#[test]
+fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
+    for lesson in LESSONS.iter() {
+        let mut show = Show::cover(lesson.id);
+        assert_eq!(show.damage().is_empty(), show.run.index().breaks().is_empty(), "{}", lesson.id);
+    }
+}
+
+#[test]
+fn the_stage_is_red_exactly_when_the_ledger_is() {
+    for lesson in LESSONS.iter() {
+        let lecture = Lecture::new(Arc::clone(lesson)).unwrap();
+        for side in [Side::Mistake, Side::Cure] {
+            let mut show = Show::of_run(lecture.rehearsed(side).clone());
+            let news = show.run.index().news().iter().map(|(step, _)| *step as usize);
+            for step in news.chain([show.run.len()]).collect::<Vec<_>>() {
+                show.run.seek(step);
+                let (is_fine, id) = (show.run.broken().is_empty(), lesson.id);
+                assert_eq!(show.damage().is_empty(), is_fine, "{id}, {side:?}, step {step}");
+                assert_eq!(show.red_texts().is_empty(), is_fine, "{id}, {side:?}, step {step}");
+            }
+        }
+    }
+}
+
+#[test]
+fn what_is_missing_is_named_where_it_should_be() {
+    let damage = |id| Show::cover(id).damage();
+    assert_eq!(
+        damage("the-task-that-died-with-its-worker"),
+        ["bank: alice not credited", "redis: task 1 lost"]
+    );
+    assert_eq!(
+        damage("the-forgotten-promise"),
+        ["bank-north: debited 100.00", "bank-south: 100.00 missing"]
+    );
+    assert_eq!(
+        damage("committed-almost"),
+        ["gateway-a: told “done”", "replica-b: deposit 1 missing", "replica-c: deposit 1 missing"]
+    );
+    assert_eq!(
+        damage("in-doubt-for-ever"),
+        ["bank-north: still waits", "bank-south: still waits", "gateway: no result"]
+    );
+}
+
+#[test]
+fn an_overdrawn_wallet_is_red_in_its_table() {
+    let mut show = Show::cover("double-spend");
+    assert_eq!(show.damage(), ["database: alice has -50.00"]);
+    assert!(show.red_texts().contains(&"-50".to_owned()));
+}
+
+#[test]
+fn a_breach_that_has_passed_is_marked_as_earlier() {
+    let mut show = Show::cover("whose-lock-did-you-delete");
+    show.run.seek(25);
+    assert_eq!(show.damage(), ["worker-b: 2 lock holders", "worker-c: 2 lock holders"]);
+    let lesson = scripts::find("whose-lock-did-you-delete").unwrap().text;
+    let (setup, _) = lesson.split_once("\nplay ").unwrap();
+    assert_eq!(
+        Show::of(&format!("{setup}\nplay 25 steps\ncrash worker-c"), Lang::En, DESKTOP).damage(),
+        ["worker-b: earlier: 2 lock holders", "worker-c: earlier: 2 lock holders"]
+    );
+}
+
+#[test]
+fn a_wall_stands_on_the_cover_and_leaves_a_trace_when_it_heals() {
+    let mut show = Show::cover("three-phases-and-a-partition");
+    let (split, healed) = (show.at(show.run.position()), show.at(show.run.len()));
+    let lines = |at: &Moment| (at.walls(&show.layout).len(), at.past.shapes(&show.layout).len());
+    assert_eq!([lines(&split), lines(&healed)], [(1, 0), (0, 1)]);
+    assert!(show.told(&healed).contains("was cut off"));
+}
+
+#[test]
+fn a_crash_and_a_pause_leave_a_tag() {
+    Show::lesson("the-forgotten-promise").plays(&[&["crashed"], &["restarted"]]);
+    Show::lesson("the-lock-that-expired").plays(&[&["paused 30 s"], &["was paused"]]);
+}
+
+#[test]
+fn the_herd_is_being_woken_on_its_cover() {
+    assert!(Show::cover("the-herd").run.world().flights().len() >= 5);
+}
