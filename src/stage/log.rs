@@ -1,4 +1,5 @@
-//! Draws a replicated log: a cell for each entry, dashed until the node knows that it is committed.
+//! Draws a replicated log: a cell for each entry, in the colour of its term. It is hollow until the node knows that it is
+//! committed, and then filled.
 
 use super::items::{Column, GAP, LINE};
 use super::pen::{FAULT, WRONG, around, bold, plain};
@@ -8,6 +9,8 @@ use crate::words::stage as words;
 
 /// A longer log shows its end.
 pub(super) const MOST_CELLS: usize = 5;
+/// The least distance between cells across a card at which their texts are whole.
+const LEAST_APART: f64 = 68.0;
 const TERMS: [&str; 4] = ["s-term-0", "s-term-1", "s-term-2", "s-term-3"];
 
 impl Column<'_> {
@@ -17,12 +20,14 @@ impl Column<'_> {
         let is_across = self.w > 250.0;
         // All logs have cells of one width, so that entries line up.
         let places = self.survey.cast.needs.iter().map(|it| it.cells).fold(3, usize::max);
-        let apart = (self.w + GAP) / places as f64;
-        let first =
-            if is_across { Rect { w: apart - GAP, ..self.area(38.0) } } else { self.area(LINE) };
-        let place = |nth: usize| match is_across {
-            true => Rect { x: first.x + apart * nth as f64, ..first },
-            false => Rect { y: first.y + (LINE + GAP) * nth as f64, ..first },
+        let in_line =
+            if is_across { places.min(((self.w + GAP) / LEAST_APART) as usize) } else { 1 };
+        let apart = (self.w + GAP) / in_line as f64;
+        let first = Rect { w: apart - GAP, ..self.area(if is_across { 38.0 } else { LINE }) };
+        let place = |nth: usize| Rect {
+            x: first.x + apart * (nth % in_line) as f64,
+            y: first.y + (first.h + GAP) * (nth / in_line) as f64,
+            ..first
         };
         if shown.is_empty() {
             self.pen.text(
@@ -45,12 +50,14 @@ impl Column<'_> {
 
     fn cell(&mut self, cell: &Cell, place: Rect, is_numbered: bool) {
         let term = cell.term.map_or(0, |(_, term)| term);
-        self.pen.colour =
-            if cell.is_payment { "s-payment" } else { TERMS[term as usize % TERMS.len()] };
-        if self.guilty.iter().any(|subject| subject.is_cell(cell)) {
-            self.pen.colour = WRONG;
+        let is_guilty = self.guilty.iter().any(|subject| subject.is_cell(cell));
+        self.pen.colour = if is_guilty { WRONG } else { TERMS[term as usize % TERMS.len()] };
+        let (ground, ink) =
+            if cell.is_committed { ("s-own", "s-on") } else { ("s-unsure", "s-own") };
+        self.pen.rect(ground, place, 6.0);
+        if cell.is_payment {
+            self.pen.disc("s-coin", (place.x + place.w - 3.0, place.y + 2.5), 4.5);
         }
-        self.pen.rect(if cell.is_committed { "s-cell" } else { "s-cell s-unsure" }, place, 6.0);
         let (text, font) =
             (self.said(&cell.text), if cell.is_payment { bold(12.0) } else { plain(12.0) });
         let head = match cell.term {
@@ -63,12 +70,12 @@ impl Column<'_> {
         };
         let Rect { x, y, w, h } = place;
         if h > LINE {
-            self.pen.text("s-own", plain(11.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
-            self.pen.text("s-own", font.centred(), (x + w / 2.0, y + 26.5), w - 4.0, &text);
+            self.pen.text(ink, plain(11.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
+            self.pen.text(ink, font.centred(), (x + w / 2.0, y + 26.5), w - 4.0, &text);
         } else {
             let used = plain(11.5).width(&head) + 10.0;
-            self.pen.text("s-own", plain(11.5), (x + 5.0, y + h / 2.0), used, &head);
-            self.pen.text("s-own", font, (x + used, y + h / 2.0), w - used - 3.0, &text);
+            self.pen.text(ink, plain(11.5), (x + 5.0, y + h / 2.0), used, &head);
+            self.pen.text(ink, font, (x + used, y + h / 2.0), w - used - 3.0, &text);
         }
         if cell.is_committed {
             self.pen.say(words::COMMITTED.say(self.survey.lang));

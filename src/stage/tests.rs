@@ -2,6 +2,7 @@
 
 mod damage;
 mod lock_cards;
+mod logs;
 mod queue_cards;
 
 use super::pen::{DANGER, WRONG};
