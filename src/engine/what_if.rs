@@ -13,6 +13,7 @@ use super::timeline::Timeline;
 use crate::catalog::Arena;
 use crate::kernel::Span;
 use crate::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
+use crate::protocols::agree::DEPOSIT_AT;
 use crate::protocols::settings::{Quantity, Range, Value};
 
 /// A fault is tried up to this length, or up to twice its own.
@@ -142,6 +143,8 @@ impl Sweep {
         let quantities = settings.knobs().quantities.iter().filter_map(|quantity| {
             let now = match settings.get(quantity.name)? {
                 Value::Time(span) => span.as_us(),
+                // Its digits are a list, which has no more or less.
+                _ if quantity.name == DEPOSIT_AT.name => return None,
                 Value::Count(count) => count,
                 Value::Choice(_) => return None,
             };

@@ -12,7 +12,7 @@ use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
 use crate::protocols::PLAYGROUNDS;
 use crate::protocols::playground::Playground;
-pub(crate) use requests::{Button, Press};
+pub(crate) use requests::{Button, Press, busiest};
 pub(crate) use tries::{go_to_chance, is_done, tries};
 
 /// Finds a protocol by its name in scripts: `lock/redis`.

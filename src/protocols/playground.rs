@@ -2,7 +2,7 @@
 
 use super::Arena;
 use super::card::Machine;
-use super::settings::Quantity;
+use super::settings::{Quantity, Settings};
 use super::simulation::{Health, Simulation};
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Settlement};
@@ -20,12 +20,41 @@ pub(crate) struct Playground {
 
 /// A kind of command.
 pub(crate) struct Request {
-    /// The button's text. With `{}`, there is a button for each node that is asked.
+    /// The button's text. `{}` is the replica that a routed request asks.
     pub(crate) label: Text,
     /// The first words of its commands in scripts.
     pub(crate) command: &'static str,
-    /// The setting that says how many there are. Without one, a second press repeats the first request.
-    pub(crate) count: Option<&'static Quantity>,
+    pub(crate) further: Further,
+}
+
+/// The way in which a run gets further requests of a kind.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Further {
+    None,
+    /// The customer repeats the request while it is open.
+    Retry,
+    /// A setting counts the requests.
+    Counted(&'static Quantity),
+    /// Each replica has a button. `route` takes the arguments of [`Further::provide`].
+    Routed {
+        most: usize,
+        route: fn(&mut Settings, usize, usize, u8),
+    },
+}
+
+impl Further {
+    /// Changes a workload so that it has its `nth` request, from 0. The others of the first `kept` stay as they are.
+    pub(crate) fn provide(self, settings: &mut Settings, kept: usize, nth: usize, replica: u8) {
+        match self {
+            Further::Counted(count) if settings.offers(count.name) => {
+                let needed = settings.count_of(count).max(nth as u64 + 1);
+                // A count beyond the range changes nothing.
+                let _ = settings.set(count.name, &needed.to_string());
+            }
+            Further::Routed { route, .. } => route(settings, kept, nth, replica),
+            _ => {}
+        }
+    }
 }
 
 pub(crate) struct Try {

@@ -83,9 +83,9 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor({ state: "attached" }); // a line has no area
     await press(button(page, "Deposit at replica-a"));
     await press(button(page, "Deposit at replica-b"));
-    await stepUntil(onStage(page, /^replica-[bc].*deposit 2, committed/));
+    await stepUntil(onStage(page, /^replica-[bc].*deposit 3, committed/));
     const alone = await onStage(page, /^replica-a/).locator("title").textContent();
-    assert.match(alone, /leader.*deposit 4(?!, committed)/);
+    assert.match(alone, /leader.*deposit 2(?!, committed)/);
     assert.equal(await page.locator(".tries .done").count(), 2);
     await close();
   });

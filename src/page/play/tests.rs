@@ -1,5 +1,7 @@
 //! Free play, as somebody at the page has it.
 
+mod customers;
+
 use super::*;
 use crate::engine::cures;
 use crate::engine::partition::Partition;
@@ -216,7 +218,7 @@ fn only_the_majority_takes_a_deposit() {
     page.press("Deposit at replica-a");
     assert_eq!(
         page.faults(),
-        ["partition replica-a | replica-b, replica-c", "request: deposit 2", "request: deposit 4"]
+        ["partition replica-a | replica-b, replica-c", "request: deposit 2", "request: deposit 3"]
     );
     for _ in 0..400 {
         page.0.act(Act::Step);

@@ -3,8 +3,8 @@
 use super::{Notice, Run, State};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference, Timing};
-use crate::engine::{Instruction, Lapse, Timeline, cures, replay, turns};
-use crate::kernel::{Action, NodeId, Span};
+use crate::engine::{Lapse, Timeline, cures, replay, turns};
+use crate::kernel::{NodeId, Span};
 use crate::page::play::{self, Button, Press};
 use crate::protocols::settings::Setting;
 
@@ -107,23 +107,15 @@ impl State {
 
     fn request(&mut self, nth: usize) {
         let old = self.run().look();
-        match Button::all(old.setup()).get(nth).and_then(|it| it.press(&old)) {
-            Some(Press::Give(instruction, _)) => {
+        match Button::all(old.setup()).get(nth).and_then(|button| button.press(&old).ok()) {
+            Some(Press::Give(instruction)) => {
                 drop(old);
                 self.give(&[instruction], None);
             }
-            Some(Press::Grow(setup, command)) => {
+            Some(Press::Grow(setup, instruction)) => {
                 let (mut new, lapses) = interference::retrace(&old, setup);
-                let nth = new
-                    .world()
-                    .commands()
-                    .into_iter()
-                    .find(|it| it.text == command)
-                    .map(|it| it.nth);
                 drop(old);
-                let given = nth
-                    .map(|nth| new.give(Span::ZERO, &Instruction::Do(Action::Command(nth)), None));
-                match given.and_then(Result::err) {
+                match new.give(Span::ZERO, &instruction, None).err() {
                     Some(why) => self.notice = Some(Notice::Refused(why)),
                     None => self.revise((new, lapses)),
                 }

@@ -129,13 +129,24 @@ fn Tries(PlayProps { run, lang, act }: &PlayProps) -> Html {
 fn Customers(PlayProps { run, lang, act }: &PlayProps) -> Html {
     let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
     let now = run.look();
+    let numbered: Vec<_> = buttons.iter().enumerate().collect();
+    // Buttons with one limit share the line that states it, or says why they are disabled.
+    let kind = |kind: &[(usize, &Button)]| {
+        let (first, button) = kind[0];
+        let (id, obstacle) = (format!("request-{first}"), button.press(&now).err());
+        html! {
+            <div class="requests">
+                for (nth, button) in kind {
+                    <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
+                        onclick={on_click(act, Act::Play(PlayAct::Request(*nth)))}>{ phrase(*lang, &button.label) }</button>
+                }
+                <small id={id.clone()}>{ phrase(*lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
+            </div>
+        }
+    };
     html! {
         <div class="customers" role="group" aria-label={CUSTOMERS.say(*lang)}>
-            for (nth, button) in buttons.iter().enumerate() {
-                <button type="button" disabled={button.press(&now).is_none()} onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>
-                    { phrase(*lang, &button.label) }
-                </button>
-            }
+            { for numbered.chunk_by(|(_, one), (_, next)| one.shares_limit(next)).map(kind) }
         </div>
     }
 }

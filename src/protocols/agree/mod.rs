@@ -21,6 +21,7 @@ pub mod phone;
 pub(super) mod playground;
 pub mod propose_accept;
 pub mod raft;
+mod shared_gateway;
 mod trials;
 pub mod wal;
 pub mod wire;
@@ -39,6 +40,9 @@ use crate::text::Text;
 
 pub use laws::LAWS;
 use phone::Phone;
+use shared_gateway::SharedGateway;
+pub(crate) use words::DEPOSIT_AT;
+use words::QUANTITIES;
 pub use words::WORKLOAD;
 
 protocols! {
@@ -66,7 +70,7 @@ pub static ARENA: Arena = Arena {
     ),
     outcome,
     trials: &trials::TRIALS,
-    sources: &["../gateway.rs", "phone.rs"],
+    sources: &["../gateway.rs", "phone.rs", "shared_gateway.rs"],
     names: NAMES,
     protocols: PROTOCOLS,
     notes: NOTES,
@@ -157,10 +161,12 @@ pub fn open_with<A: Actor>(
     administration: Vec<(NodeId, Message)>,
 ) -> Simulation {
     let workload = Workload::of(settings);
-    let gateway = |nth: u8| {
+    let deposits = workload.deposits.max(routes(settings).len() as u8);
+    let gateway_of = |nth: u8| if nth < workload.deposits { nth } else { 0 };
+    let errand = |nth: u8| {
         let mut asks: Vec<NodeId> = workload.replicas().collect();
-        asks.rotate_left((nth % workload.replicas).into());
-        let gateway = Gateway {
+        asks.rotate_left(first_asked(settings, nth).into());
+        Gateway {
             payment: deposit(nth),
             amount: AMOUNT,
             asks,
@@ -168,8 +174,15 @@ pub fn open_with<A: Actor>(
             errand: &wire::ERRAND,
             call: Some((&call::DEPOSIT, vec![AMOUNT.0])),
             tells: Some(PHONE),
-        };
-        Member::new(format!("gateway-{}", letter(nth)), Role::Gateway, gateway)
+        }
+    };
+    let gateway = |gateway: u8| {
+        let name = format!("gateway-{}", letter(gateway));
+        let own = (0..deposits).filter(|nth| gateway_of(*nth) == gateway);
+        match own.clone().count() {
+            1 => Member::new(name, Role::Gateway, errand(gateway)),
+            _ => Member::new(name, Role::Gateway, SharedGateway(own.map(errand).collect())),
+        }
     };
     let replica = |nth| Member::new(format!("replica-{}", letter(nth)), Role::Replica, replica());
     let mut members = vec![Member::new("phone", Role::Gateway, Phone { workload })];
@@ -177,8 +190,10 @@ pub fn open_with<A: Actor>(
     members.extend(helper);
     let first = members.len() as u8;
     members.extend((0..workload.deposits).map(gateway));
-    let begin = |nth| (NodeId(first + nth), Message::new(Submit(wire::ERRAND.noun, deposit(nth))));
-    let commands = (0..workload.deposits).map(begin).chain(administration).collect();
+    let begin = |nth| {
+        (NodeId(first + gateway_of(nth)), Message::new(Submit(wire::ERRAND.noun, deposit(nth))))
+    };
+    let commands = (0..deposits).map(begin).chain(administration).collect();
     Simulation::new(System::new(settings, &LAWS, members, commands, |from, to| {
         let is_outside = from.role == Role::Gateway || to.role == Role::Gateway;
         if is_outside {
@@ -187,6 +202,20 @@ pub fn open_with<A: Actor>(
             between_replicas
         }
     }))
+}
+
+/// Reads the digits of `deposit-at` as replicas, from 0.
+fn routes(settings: &Settings) -> Vec<u8> {
+    if !settings.offers(words::DEPOSIT_AT.name) {
+        return Vec::new();
+    }
+    let digits = settings.count_of(&words::DEPOSIT_AT).to_string();
+    digits.bytes().map(|digit| digit.saturating_sub(b'1')).collect()
+}
+
+/// Returns the replica that a deposit goes to first. Both count from 0.
+fn first_asked(settings: &Settings, nth: u8) -> u8 {
+    routes(settings).get(usize::from(nth)).unwrap_or(&nth) % Workload::of(settings).replicas
 }
 
 fn deposit(nth: u8) -> PaymentId {

@@ -4,7 +4,10 @@ use super::words;
 use crate::kernel::NodeId;
 use crate::ledger::Claimed;
 use crate::protocols::Role;
-use crate::protocols::playground::{Deed, Playground, Request, Try, claiming, waiting_customers};
+use crate::protocols::playground::{
+    Deed, Further, Playground, Request, Try, claiming, waiting_customers,
+};
+use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
@@ -14,7 +17,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     requests: &[Request {
         label: Text::new("Deposit at {}", "存入 {}"),
         command: "submit",
-        count: Some(&words::DEPOSITS),
+        further: Further::Routed { most: words::MOST_DEPOSITS, route },
     }],
     tries: &[
         Try {
@@ -50,6 +53,20 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         },
     ],
 };
+
+/// Sends a deposit to a replica. Gateways without a deposit to keep leave, so that gateway-a makes the new one.
+fn route(settings: &mut Settings, kept: usize, nth: usize, replica: u8) {
+    let digits = (0..kept.max(nth + 1)).fold(0, |digits, deposit| {
+        let asked =
+            if deposit == nth { replica } else { super::first_asked(settings, deposit as u8) };
+        10 * digits + u64::from(asked) + 1
+    });
+    let gateways = settings.count_of(&words::DEPOSITS).min(kept.max(1) as u64);
+    for (quantity, count) in [(words::DEPOSIT_AT, digits), (words::DEPOSITS, gateways)] {
+        // Both are within their ranges.
+        let _ = settings.set(quantity.name, &count.to_string());
+    }
+}
 
 fn replicas(world: &Simulation) -> Vec<NodeId> {
     world.nodes_as(Role::Replica)

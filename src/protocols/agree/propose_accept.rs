@@ -7,7 +7,7 @@
 
 use super::one_entry::Ledger;
 use super::wire::Request;
-use super::{ARENA, NEAR, WORKLOAD, Workload, event, items, open};
+use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -26,7 +26,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
          get two results.",
         "一个副本提议一笔存款，其他副本照单接受。没有承诺，也没有多数派，两个提议者就得到两个结果。",
     ),
-    knobs: Knobs { switches: &[], quantities: &WORKLOAD },
+    knobs: Knobs { switches: &[], quantities: &QUANTITIES },
     sources: &["propose_accept.rs", "one_entry.rs"],
     open: |settings| open(settings, NEAR, || Replica(Workload::of(settings))),
 }];

@@ -6,6 +6,8 @@ use crate::protocols::wording::{MessageWords, TimerWords, Worded, says};
 use crate::text::Text;
 
 pub const WORKLOAD: [Quantity; 3] = [REPLICAS, DEPOSITS, ASK_AGAIN];
+/// The workload of the built-in protocols, which free play can add deposits to.
+pub(super) const QUANTITIES: [Quantity; 4] = [REPLICAS, DEPOSITS, DEPOSIT_AT, ASK_AGAIN];
 
 pub(super) const REPLICAS: Quantity = Quantity {
     name: "replicas",
@@ -22,6 +24,19 @@ pub(super) const DEPOSITS: Quantity = Quantity {
         "每笔 100.00，各由一个网关发起。",
     ),
     range: Range::Count { default: 2, least: 1, most: 4 },
+};
+
+pub(super) const MOST_DEPOSITS: usize = 6;
+
+pub(crate) const DEPOSIT_AT: Quantity = Quantity {
+    name: "deposit-at",
+    title: Text::new("Replicas asked first", "存款首选副本"),
+    gloss: Text::new(
+        "One digit per deposit: with 112, deposits 1 and 2 go to replica-a first, and deposit 3 to replica-b. Digits \
+         beyond “Deposits” add deposits, which gateway-a makes. With 0, the replicas take turns.",
+        "每笔存款对应一位数字：112 表示存款 1 和 2 先发给 replica-a，存款 3 先发给 replica-b。位数超过“存款笔数”时，多出的存款由 gateway-a 发起。0 表示各副本轮流。",
+    ),
+    range: Range::Count { default: 0, least: 0, most: 555_555 },
 };
 
 pub(super) const ASK_AGAIN: Quantity = Quantity {

@@ -3,7 +3,7 @@
 use super::words;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Playground, Request, Try, busy_workers, waiting_customers,
+    Deed, Further, Playground, Request, Try, busy_workers, waiting_customers,
 };
 use crate::text::Text;
 
@@ -14,12 +14,12 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         Request {
             label: Text::new("Pay 80.00", "支付 80.00"),
             command: "submit",
-            count: Some(&words::PAYMENTS),
+            further: Further::Counted(&words::PAYMENTS),
         },
         Request {
             label: Text::new("Read the balance", "读取余额"),
             command: "show",
-            count: Some(&words::READERS),
+            further: Further::Counted(&words::READERS),
         },
     ],
     tries: &[

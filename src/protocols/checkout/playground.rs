@@ -4,7 +4,7 @@ use super::SHOPS;
 use super::order::Trade;
 use super::wire::Http;
 use crate::kernel::NodeId;
-use crate::protocols::playground::{Deed, Playground, Request, Try};
+use crate::protocols::playground::{Deed, Further, Playground, Request, Try};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
@@ -14,7 +14,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     requests: &[Request {
         label: Text::new("Order for 100.00", "下单 100.00"),
         command: "submit",
-        count: None,
+        further: Further::Retry,
     }],
     tries: &[
         Try {

@@ -3,7 +3,7 @@
 use super::{SERVICE, words};
 use crate::ledger::Settlement;
 use crate::protocols::Role;
-use crate::protocols::playground::{Deed, Playground, Request, Try, waiting_customers};
+use crate::protocols::playground::{Deed, Further, Playground, Request, Try, waiting_customers};
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
@@ -13,12 +13,12 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         Request {
             label: Text::new("Transfer", "转账"),
             command: "submit",
-            count: Some(&words::TRANSFERS),
+            further: Further::Counted(&words::TRANSFERS),
         },
         Request {
             label: Text::new("Read all balances", "读取全部余额"),
             command: "audit",
-            count: None,
+            further: Further::None,
         },
     ],
     tries: &[

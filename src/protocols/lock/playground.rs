@@ -3,7 +3,7 @@
 use crate::ledger::Claimed;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Playground, Request, Try, busy_workers, claiming, waiting_customers,
+    Deed, Further, Playground, Request, Try, busy_workers, claiming, waiting_customers,
 };
 use crate::text::Text;
 
@@ -13,7 +13,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     requests: &[Request {
         label: Text::new("Pay again", "再付一次"),
         command: "submit",
-        count: None,
+        further: Further::Retry,
     }],
     tries: &[
         Try {

@@ -3,7 +3,7 @@
 use super::QUEUE;
 use crate::kernel::NodeId;
 use crate::ledger::Claimed;
-use crate::protocols::playground::{Deed, Playground, Request, Try, claiming};
+use crate::protocols::playground::{Deed, Further, Playground, Request, Try, claiming};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
@@ -13,7 +13,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     requests: &[Request {
         label: Text::new("Send the batch again", "再提交一次"),
         command: "submit",
-        count: None,
+        further: Further::Retry,
     }],
     tries: &[
         Try {

@@ -31,7 +31,7 @@ pub mod server;
 pub mod wire;
 mod words;
 
-use super::{ARENA, FIRST_REPLICA, NEAR, WORKLOAD, Workload, open_with};
+use super::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
 use crate::kernel::NodeId;
 use crate::protocols::actor::Member;
 use crate::protocols::settings::{Knobs, Quantity, Range, Settings};
@@ -44,11 +44,12 @@ use server::Server;
 const SOURCES: &[&str] = &["chain/server.rs", "chain/master.rs"];
 
 /// One backup is enough.
-const PAIR: [Quantity; 3] = {
-    let [replicas, deposits, ask_again] = WORKLOAD;
+const PAIR: [Quantity; 4] = {
+    let [replicas, deposits, deposit_at, ask_again] = QUANTITIES;
     [
         Quantity { range: Range::Count { default: 2, least: 2, most: 5 }, ..replicas },
         deposits,
+        deposit_at,
         ask_again,
     ]
 };
@@ -76,7 +77,7 @@ pub static ENTRIES: &[Entry] = &[
         arena: &ARENA,
         id: "chain-replication",
         gloss: words::CHAIN,
-        knobs: Knobs { switches: &words::OF_CHAIN, quantities: &WORKLOAD },
+        knobs: Knobs { switches: &words::OF_CHAIN, quantities: &QUANTITIES },
         sources: SOURCES,
         open: |settings| {
             let options = Options {

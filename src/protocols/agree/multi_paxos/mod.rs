@@ -31,7 +31,7 @@ pub mod state;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, WORKLOAD, Workload, open};
+use super::{ARENA, NEAR, QUANTITIES, Workload, open};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
 
@@ -41,7 +41,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "multi-paxos",
     gloss: words::GLOSS,
-    knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
+    knobs: Knobs { switches: &words::SWITCHES, quantities: &QUANTITIES },
     sources: &["multi_paxos/leader.rs", "multi_paxos/replica.rs", "multi_paxos/state.rs"],
     open: |settings| {
         let workload = Workload::of(settings);

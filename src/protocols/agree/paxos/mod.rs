@@ -22,7 +22,7 @@ pub mod replica;
 pub mod wire;
 mod words;
 
-use super::{ARENA, FAR, WORKLOAD, Workload, open};
+use super::{ARENA, FAR, QUANTITIES, Workload, open};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
 
@@ -32,7 +32,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "paxos",
     gloss: words::GLOSS,
-    knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
+    knobs: Knobs { switches: &words::SWITCHES, quantities: &QUANTITIES },
     sources: &["paxos/replica.rs", "one_entry.rs"],
     open: |settings| {
         let replica = Replica {

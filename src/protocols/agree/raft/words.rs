@@ -1,5 +1,5 @@
 use crate::protocols::Notes;
-use crate::protocols::agree::WORKLOAD;
+use crate::protocols::agree;
 use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
@@ -266,9 +266,9 @@ pub(super) const SNAPSHOTS: Switch = Switch {
     ],
 };
 
-pub(super) const QUANTITIES: [Quantity; 5] = {
-    let [replicas, deposits, ask_again] = WORKLOAD;
-    [replicas, deposits, ask_again, TRANSFERS, JOINS]
+pub(super) const QUANTITIES: [Quantity; 6] = {
+    let [replicas, deposits, deposit_at, ask_again] = agree::QUANTITIES;
+    [replicas, deposits, deposit_at, ask_again, TRANSFERS, JOINS]
 };
 
 pub(super) const TRANSFERS: Quantity = Quantity {

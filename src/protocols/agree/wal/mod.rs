@@ -30,16 +30,16 @@ pub mod disk;
 pub mod server;
 mod words;
 
-use super::{ARENA, NEAR, WORKLOAD, open};
+use super::{ARENA, NEAR, QUANTITIES, open};
 use crate::protocols::Entry;
 use crate::protocols::settings::{Knobs, Quantity};
 
 use server::Server;
 
 /// There is one replica.
-const ALONE: [Quantity; 2] = {
-    let [_, deposits, ask_again] = WORKLOAD;
-    [deposits, ask_again]
+const ALONE: [Quantity; 3] = {
+    let [_, deposits, deposit_at, ask_again] = QUANTITIES;
+    [deposits, deposit_at, ask_again]
 };
 
 pub static ENTRIES: &[Entry] = &[Entry {

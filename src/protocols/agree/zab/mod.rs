@@ -39,7 +39,7 @@ pub mod synchronisation;
 pub mod wire;
 mod words;
 
-use super::{ARENA, NEAR, WORKLOAD, Workload, open};
+use super::{ARENA, NEAR, QUANTITIES, Workload, open};
 use crate::kernel::{Delivery, Link};
 use crate::protocols::Entry;
 use crate::protocols::settings::Knobs;
@@ -50,7 +50,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "zab",
     gloss: words::GLOSS,
-    knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
+    knobs: Knobs { switches: &words::SWITCHES, quantities: &QUANTITIES },
     sources: &[
         "zab/server.rs",
         "zab/election.rs",

@@ -1,0 +1,103 @@
+//! The customers' buttons: their order, their limits, and why they are disabled.
+
+use super::*;
+use crate::engine::Script;
+use crate::page::run::Run;
+
+impl Page {
+    fn of_script(text: &str) -> Page {
+        let mut page = Page::of("lock/redis");
+        page.0.runs[page.0.at] = Run::new(Script::parse(text).unwrap().play().timeline);
+        page
+    }
+
+    /// Reads the line below the first button: `Err` if the button is disabled.
+    fn note(&self) -> Result<String, String> {
+        let button = Button::all(self.run().setup()).remove(0);
+        let said = |phrase| narrate::phrase(Lang::En, &phrase);
+        button.press(&self.run()).map(|_| said(button.limit(&self.run()))).map_err(said)
+    }
+
+    fn last_sent(&self) -> String {
+        let (record, names) =
+            (self.run().record(self.run().position()), self.run().world().names());
+        let sent = &record.unwrap().sent[0];
+        format!("{} -> {}: {}", names[sent.at.from.index()], names[sent.at.to.index()], sent.text)
+    }
+}
+
+#[test]
+fn one_gateway_makes_deposits_in_order_at_any_replica() {
+    let mut page = Page::of("agree/raft");
+    for (number, replica) in (2..).zip(["a", "a", "c", "b", "c"]) {
+        assert_eq!(page.note(), Ok(format!("{} of 6 used", number - 1)));
+        page.press(&format!("Deposit at replica-{replica}"));
+        assert_eq!(
+            page.last_sent(),
+            format!("gateway-a -> replica-{replica}: POST /deposits/{number}")
+        );
+    }
+    assert_eq!(page.note(), Err("Limit: 6 per run".into()));
+    (0..300).for_each(|_| page.0.act(Act::Step));
+    assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
+}
+
+#[test]
+fn every_replicated_ledger_answers_six_deposits_across_a_crash_of_their_gateway() {
+    let requests: String = (1..=6).map(|nth| format!("at 0s submit deposit {nth}\n")).collect();
+    for entry in catalog::all().filter(|entry| entry.arena.id == "agree") {
+        let setup = format!("run {}\nset deposit-at 121131", id(entry));
+        let page =
+            Page::of_script(&format!("{setup}\n{requests}at 5ms crash gateway-a 1s\nplay 8s"));
+        let mut deposits = page.run().world().books().payments;
+        deposits.retain(|deposit| {
+            matches!(deposit.settlement, Settlement::Acknowledged | Settlement::Declined)
+        });
+        assert_eq!(deposits.len(), 6, "{}", entry.id);
+    }
+}
+
+#[test]
+fn a_script_keeps_the_requests_that_it_has_yet_to_make() {
+    let mut page = Page::of_script(
+        "run agree/raft\nat 0s submit deposit 1\nat 1s submit deposit 2\nplay 1 steps",
+    );
+    page.press("Deposit at replica-b");
+    assert_eq!(page.last_sent(), "gateway-a -> replica-b: POST /deposits/3");
+    assert_eq!((page.run().rules().len(), page.note()), (2, Ok("3 of 6 used".into())));
+}
+
+#[test]
+fn a_disabled_button_says_why() {
+    let mut page = Page::of("lock/redis");
+    page.give(Action::Pause(page.node("gateway")), None);
+    assert_eq!(page.note(), Err("gateway is not running".into()));
+    page.play(PlayAct::Undo);
+    (0..11).for_each(|_| page.press("Pay again"));
+    assert_eq!(page.note(), Err("The customer has no retries left".into()));
+    page.0.act(Act::ToEnd);
+    assert_eq!(page.note(), Err("No request is waiting for an answer".into()));
+}
+
+#[test]
+fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
+    for lesson in crate::lessons::LESSONS.iter() {
+        let setup = &lesson.script.setup;
+        for (nth, button) in Button::all(setup).iter().enumerate() {
+            let mut page = Page::of("lock/redis");
+            page.0.runs[page.0.at] = Run::new(Timeline::new(setup.clone(), Vec::new()));
+            let mut presses = 0;
+            while button.press(&page.run()).is_ok() && presses < 12 {
+                page.play(PlayAct::Request(nth));
+                presses += 1;
+                assert_eq!(
+                    (page.run().position(), &page.0.notice),
+                    (presses, &None),
+                    "{}",
+                    lesson.id
+                );
+            }
+            assert!(presses > 0, "{}: {button:?}", lesson.id);
+        }
+    }
+}
