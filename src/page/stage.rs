@@ -3,7 +3,10 @@
 mod hint;
 mod menu;
 mod motion;
+mod plan;
 mod shapes;
+#[cfg(test)]
+mod tests;
 mod touch;
 
 use std::rc::Rc;

@@ -1,5 +1,5 @@
 //! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
-//! of all these arrangements, the one wins that has to shrink least.
+//! of all these arrangements, the one wins that has to shrink least. Once chosen, tiers and their direction stay.
 
 use super::pen::Point;
 use super::survey::{Cast, WIDTHS};
@@ -15,6 +15,8 @@ const WIDE: usize = 5;
 /// The head of a flat card, which has its disk, or else its memory, beside it.
 const SIDE: usize = 3;
 const MOST_ZOOM: f64 = 1.5;
+/// Cards change their shapes only if that reads better by this factor.
+const WORTH_RESHAPING: f64 = 1.15;
 
 /// The areas of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -35,6 +37,8 @@ pub(crate) struct Layout {
     pub(crate) wires: Vec<Wire>,
     /// Whether tiers are rows, as on a phone.
     pub(super) in_rows: bool,
+    /// The names of the machines in each tier.
+    tiers: Vec<Vec<String>>,
 }
 
 /// Cards that have their sizes, and no positions yet.
@@ -129,6 +133,18 @@ impl Tier {
 }
 
 impl Arrangement {
+    /// Lists the arrangements of tiers that may suit a window.
+    fn all(cast: &Cast, tiers: &Tiers, room: Point) -> Vec<Arrangement> {
+        let mut all = Vec::new();
+        for more in [1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
+            all.extend(
+                [WIDE, MEDIUM].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
+            );
+            all.extend([false, true].map(|flat| Self::rows(cast, tiers, room.0 * more, flat)));
+        }
+        all
+    }
+
     /// Arranges tiers as columns. Those that would be higher than `highest` get flat cards.
     fn columns(cast: &Cast, tiers: &Tiers, usual: usize, highest: f64) -> Arrangement {
         let mut merit = if usual == WIDE { 1.0 } else { 0.93 };
@@ -234,24 +250,41 @@ impl Layout {
         let mut all = Vec::new();
         for (nth, tiers) in cast.tierings().iter().enumerate() {
             let first = all.len();
-            for more in [1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
-                all.extend(
-                    [WIDE, MEDIUM]
-                        .map(|usual| Arrangement::columns(cast, tiers, usual, room.1 * more)),
-                );
-                all.extend(
-                    [false, true].map(|flat| Arrangement::rows(cast, tiers, room.0 * more, flat)),
-                );
-            }
+            all.extend(Arrangement::all(cast, tiers, room));
             all[first..].iter_mut().filter(|_| nth > 0).for_each(|it| it.merit *= 0.88);
         }
+        Layout::best(cast, &all, room)
+    }
+
+    /// Lays the machines out again, for other cards or another height, in the same direction and order.
+    pub(crate) fn rearranged(&self, cast: &Cast, room: Point) -> Layout {
+        let mut all = Arrangement::all(cast, &cast.tiers_like(&self.tiers), room);
+        all.retain(|arrangement| arrangement.in_rows == self.in_rows);
+        let shape = |place: &Place| (place.card.w, place.head.w);
+        for arrangement in &mut all {
+            let cards = arrangement.tiers.iter().flat_map(|tier| &tier.cards);
+            if cards.map(shape).eq(self.places.iter().map(shape)) {
+                arrangement.merit *= WORTH_RESHAPING;
+            }
+        }
+        Layout::best(cast, &all, room)
+    }
+
+    fn best(cast: &Cast, all: &[Arrangement], room: Point) -> Layout {
         let best = all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(1.0)) as i32);
         let Some(best) = best else { return Layout::default() };
         // Spare room goes to the wires first.
         let zoom = best.zoom(room).min((0.88 * best.zoom(room)).clamp(1.0, MOST_ZOOM));
         let size = (room.0 / zoom, room.1 / zoom);
-        let mut layout =
-            Layout { size, places: best.spread(size), wires: Vec::new(), in_rows: best.in_rows };
+        let name = |place: &Place| cast.names[place.node.index()].clone();
+        let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();
+        let mut layout = Layout {
+            size,
+            places: best.spread(size),
+            wires: Vec::new(),
+            in_rows: best.in_rows,
+            tiers,
+        };
         layout.wires = layout.connect(cast);
         layout
     }

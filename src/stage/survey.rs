@@ -39,12 +39,38 @@ pub(super) struct Need {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Cast {
     pub(crate) machines: Vec<Machine>,
+    pub(super) names: Vec<String>,
     pub(super) needs: Vec<Need>,
     /// Pairs of nodes, the lower one first.
     pairs: Vec<(NodeId, NodeId)>,
 }
 
 impl Cast {
+    pub(super) fn named(&self, name: &str) -> Option<NodeId> {
+        self.names.iter().position(|known| known == name).map(|at| NodeId(at as u8))
+    }
+
+    /// Adds the room and the wires that machines of the same names have in another run.
+    pub(crate) fn include(&mut self, other: &Cast) {
+        for (name, theirs) in other.names.iter().zip(&other.needs) {
+            let Some(node) = self.named(name) else { continue };
+            let need = &mut self.needs[node.index()];
+            let heights = need.heights.as_flattened_mut().iter_mut();
+            for (height, their_height) in heights.zip(theirs.heights.as_flattened()) {
+                *height = height.max(*their_height);
+            }
+            need.cells = need.cells.max(theirs.cells);
+            need.has_code |= theirs.has_code;
+            need.takes_part |= theirs.takes_part;
+        }
+        for (one, another) in &other.pairs {
+            let ends = [one, another].map(|end| self.named(&other.names[end.index()]));
+            if let [Some(one), Some(another)] = ends {
+                self.connect(one, another);
+            }
+        }
+    }
+
     pub(super) fn talks(&self, one: NodeId, other: NodeId) -> bool {
         self.pairs.contains(&(one.min(other), one.max(other)))
     }
@@ -85,13 +111,14 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    pub(crate) fn of(run: &Timeline, lang: Lang) -> Survey {
+    fn blank(run: &Timeline, lang: Lang) -> Survey {
         let (world, names) = (run.world(), run.world().names());
         let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
-        let mut survey = Survey {
+        Survey {
             lang,
             cast: Cast {
                 machines: world.machines(),
+                names: names.clone(),
                 needs: vec![Need::default(); names.len()],
                 pairs: Vec::new(),
             },
@@ -103,13 +130,24 @@ impl Survey {
             measured: vec![Default::default(); names.len()],
             followed: None,
             names,
-        };
+        }
+    }
+
+    pub(crate) fn of(run: &Timeline, lang: Lang) -> Survey {
+        let mut survey = Survey::blank(run, lang);
         let mut usual = run.undisturbed(0, run.setup().seed);
         // It may end sooner.
         let _ = usual.play(Until::Steps(USUAL_STEPS));
         survey.look_through(&usual);
         survey.follow(run);
         survey
+    }
+
+    /// Makes room for what the same machines show in another run.
+    pub(crate) fn make_room_for(&mut self, run: &Timeline) {
+        let mut other = Survey::blank(run, self.lang);
+        other.look_through(run);
+        self.cast.include(&other.cast);
     }
 
     /// Looks through the run again if it has taken another course, and plays a copy of it on.

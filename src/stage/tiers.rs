@@ -55,6 +55,28 @@ impl Cast {
         all
     }
 
+    /// Sorts the machines as their namesakes stood before. If others take part, or a wire would skip a tier, it
+    /// returns the tiering in which the fewest change their tier.
+    pub(super) fn tiers_like(&self, before: &[Vec<String>]) -> Tiers {
+        let known =
+            |names: &Vec<String>| names.iter().filter_map(|name| self.named(name)).collect();
+        let (kept, all): (Tiers, _) = (before.iter().map(known).collect(), self.tierings());
+        let tier_of = |tiers: &Tiers, node| tiers.iter().position(|tier| tier.contains(&node));
+        let fits = |node| {
+            let own = tier_of(&kept, node);
+            let beyond = kept.iter().skip(own.map_or(kept.len(), |own| own + 2));
+            own.is_some() == tier_of(&all[0], node).is_some()
+                && beyond.flatten().all(|other| !self.is_wired(node, *other))
+        };
+        if self.nodes().all(fits) && kept.iter().all(|tier| !tier.is_empty()) {
+            return kept;
+        }
+        let moved = |tiers: &Tiers| {
+            self.nodes().filter(|node| tier_of(tiers, *node) != tier_of(&kept, *node)).count()
+        };
+        all.into_iter().min_by_key(moved).unwrap_or_default()
+    }
+
     fn tiers(&self) -> Tiers {
         // A bank that customers talk to themselves stands with them, outside the system.
         let serves_phones =

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::UseForceUpdateHandle;
 
-use super::StageProps;
+use super::{StageProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::run::Run;
@@ -73,16 +73,34 @@ impl Picture {
     }
 }
 
-fn lay_out(cast: &Cast, (width, height): (i32, i32)) -> Layout {
-    Layout::of(cast, (width.into(), height.into()))
+/// Lays the stage out. Machines keep the places that they had `before`, unless the stage has another width.
+fn lay_out(cast: &Cast, (width, height): (i32, i32), before: Option<&Motion>) -> Layout {
+    let room = (width.into(), height.into());
+    match before {
+        Some(Motion { layout, planned: (_, size), .. }) if size.0 == width => {
+            layout.rearranged(cast, room)
+        }
+        _ => Layout::of(cast, room),
+    }
 }
 
 impl Motion {
     pub(super) fn new(props: &StageProps) -> Motion {
+        Motion::after(None, props)
+    }
+
+    fn after(before: Option<&Motion>, props: &StageProps) -> Motion {
         let run = props.run.look();
-        let mut survey = Survey::of(&run, props.lang);
+        let mut survey = plan::survey(&props.run, props.lang);
+        // Cards that have grown stay so when a fault is changed or taken back.
+        if let Some(before) = before
+            && before.survey.names == survey.names
+            && (before.run.can_undo() || props.run.can_undo())
+        {
+            survey.cast.include(&before.survey.cast);
+        }
         let moment = Moment::of(&run, &mut survey);
-        let layout = lay_out(&survey.cast, props.size);
+        let layout = lay_out(&survey.cast, props.size, before);
         Motion {
             shown: moment.step,
             now: Picture::of(&layout, moment),
@@ -101,7 +119,7 @@ impl Motion {
         let run = props.run.look();
         if !self.run.is(&props.run) || self.setup != *run.setup() || self.survey.lang != props.lang
         {
-            *self = Motion::new(props);
+            *self = Motion::after(plan::continues(&self.run, &props.run).then_some(self), props);
             return true;
         }
         if self.run == props.run && self.planned.1 == props.size {
@@ -111,8 +129,8 @@ impl Motion {
         self.survey.follow(&run);
         let moment = Moment::of(&run, &mut self.survey);
         if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
+            self.layout = lay_out(&self.survey.cast, props.size, Some(self));
             self.planned = (self.survey.cast.clone(), props.size);
-            self.layout = lay_out(&self.survey.cast, props.size);
         }
         let from = std::mem::replace(&mut self.now, Picture::of(&self.layout, moment));
         let moves = props.motion_ms > 0 && from.moment.step < self.now.moment.step;

@@ -1,0 +1,33 @@
+//! Decides what the stage keeps from one run to the next, so that machines keep their places.
+
+use crate::lessons::Side;
+use crate::page::play;
+use crate::page::run::Run;
+use crate::stage::Survey;
+use crate::words::Lang;
+
+/// Surveys a run, with room for what is to come: a lesson's other run, or the customers' further requests.
+pub(super) fn survey(run: &Run, lang: Lang) -> Survey {
+    let now = run.look();
+    let mut survey = Survey::of(&now, lang);
+    if let Some(lecture) = run.lecture() {
+        let sides = [Side::Mistake, Side::Cure].map(|side| lecture.timeline_of(side));
+        for other in sides.into_iter().filter(|other| !std::ptr::eq(*other, &*now)) {
+            if other.world().names() == survey.names {
+                survey.cast.include(&Survey::of(other, lang).cast);
+            }
+        }
+    } else if let Some(busiest) = play::busiest(now.setup()) {
+        survey.make_room_for(&busiest);
+    }
+    survey
+}
+
+/// Tells whether a run takes over the stage of the one before: in one lesson, or in free play with one system.
+pub(super) fn continues(before: &Run, run: &Run) -> bool {
+    let (old, new) = (before.look(), run.look());
+    let (old, new) = (old.setup(), new.setup());
+    let is_same_system =
+        std::ptr::eq(old.entry, new.entry) && old.settings.program() == new.settings.program();
+    before.is(run) || is_same_system && run.lecture().is_none() && run.script().is_none()
+}

@@ -1,0 +1,71 @@
+//! Machines keep their places.
+
+use super::*;
+use crate::engine::Instruction;
+use crate::kernel::{Action, NodeId};
+use crate::lessons::{LESSONS, Lecture};
+use crate::page::state::{PlayAct, State};
+use crate::scene::labels::Rect;
+
+const DESKTOP: (i32, i32) = (1069, 489);
+/// The stage's place on a phone: at a lesson's cover, and above a question.
+const PHONE: [(i32, i32); 2] = [(390, 510), (390, 350)];
+
+fn props(run: &Run, size: (i32, i32)) -> StageProps {
+    StageProps { run: run.clone(), lang: Lang::En, size, motion_ms: 0, act: Callback::noop() }
+}
+
+fn cards(motion: &Motion) -> Vec<Rect> {
+    motion.layout.places.iter().map(|place| place.card).collect()
+}
+
+#[test]
+fn machines_keep_their_places_through_every_lesson_and_its_cure() {
+    for lesson in LESSONS.iter() {
+        let mut run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
+        let mut motion = Motion::new(&props(&run, DESKTOP));
+        let (names, first) = (motion.survey.names.clone(), cards(&motion));
+        while run.teach(Lecture::next_page) == Some(true) {
+            run.teach(Lecture::arrive);
+            motion.follow(&props(&run, DESKTOP));
+            if motion.survey.names == names {
+                assert_eq!(cards(&motion), first, "{}", lesson.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
+    for lesson in LESSONS.iter() {
+        let run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
+        let mut motion = Motion::new(&props(&run, PHONE[0]));
+        let [cover, question] = PHONE.map(|size| {
+            motion.follow(&props(&run, size));
+            let neighbours = motion.layout.places.windows(2);
+            let is_above = |one: Rect, next: Rect| one.y + one.h < next.y;
+            neighbours
+                .map(|pair| (pair[0].node, is_above(pair[0].card, pair[1].card)))
+                .collect::<Vec<_>>()
+        });
+        assert_eq!(cover, question, "{}", lesson.id);
+    }
+}
+
+#[test]
+fn no_card_moves_at_a_deposit_or_a_crash() {
+    for size in [DESKTOP, PHONE[0]] {
+        let mut state = State::new(Lang::En, true);
+        state.act(Act::OpenProtocol("agree/raft".into()));
+        let mut motion = Motion::new(&props(state.run(), size));
+        let first = cards(&motion);
+        let deposits = [0, 2, 2, 1, 0].map(|replica| Act::Play(PlayAct::Request(replica)));
+        let crash = Instruction::Do(Action::Crash { node: NodeId(1), keep: 0 });
+        for act in deposits.into_iter().chain([Act::Give(vec![crash], None)]) {
+            (0..20).for_each(|_| state.act(Act::Step));
+            state.act(act);
+            motion.follow(&props(state.run(), size));
+            assert_eq!(cards(&motion), first, "{size:?}, step {}", motion.now.moment.step);
+        }
+    }
+}
