@@ -38,6 +38,8 @@ pub(super) struct Page {
     /// The step that the question is about, in the run of the next page.
     pub(super) judged: usize,
     pub(super) predicted: Option<usize>,
+    /// The stored answer to the part's first question, if another has replaced that. It is only saved again.
+    pub(super) outdated: Option<usize>,
     /// How many of a class are for each choice, by hand and by phone; empty if nobody counted.
     pub(super) votes: [Vec<u32>; 2],
 }
@@ -505,6 +507,7 @@ fn pages(script: &Script, rehearsals: &mut Pair<Rehearsal>) -> Result<Vec<Page>,
         answer: None,
         judged: 0,
         predicted: None,
+        outdated: None,
         votes: Default::default(),
     };
     let mut pages: Vec<Page> = Vec::new();

@@ -114,6 +114,36 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
     }
 }
 
+fn session_3(name: &str) -> State {
+    let mut all = SESSIONS_3
+        .lines()
+        .map(|line| serde_json::from_str::<(String, String)>(line).expect("a name and a session"));
+    let (_, session) = all.find(|(known, _)| known == name).expect("it is there");
+    restore(&session, fresh()).expect("a session")
+}
+
+#[test]
+fn an_answer_does_not_count_for_the_question_that_has_replaced_its_own() {
+    let answer = |page: &State| page.run().lecture().expect("a lesson").predictions().nth(2);
+    let mut page = session_3("lesson-shipped-twice-answered");
+    assert_eq!(answer(&page), Some(None));
+    page.act(Act::Follow("lesson-shipped-twice-3".to_owned()));
+    page.act(Act::Lesson { onward: true });
+    page.act(Act::Predict(1));
+    assert_eq!(answer(&restore(&save(&page), fresh()).expect("a session")), Some(Some(1)));
+}
+
+#[test]
+fn votes_on_a_replaced_question_stay_apart_from_new_ones() {
+    let mut page = session_3("class-results-zh");
+    page.act(Act::Follow("lesson-double-spend-3".to_owned()));
+    page.act(Act::CountHands);
+    page.act(Act::Lesson { onward: true });
+    page.act(Act::Vote { choice: 0, count: 2 });
+    let saved = save(&page);
+    assert!(saved.contains(r#""double-spend/3""#) && saved.contains(r#""double-spend/3.1""#));
+}
+
 #[test]
 fn a_truncated_released_session_keeps_what_comes_before_the_cut() {
     let (_, session) =

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::engine::{BranchId, Move, Script, Timeline, Until};
-use crate::lessons::{self, Lecture, Lesson};
+use crate::lessons::{self, Lecture, Lesson, RevisedAnswer};
 use crate::page::run::Run;
 use crate::page::scripts;
 
@@ -21,7 +21,10 @@ pub(super) struct SavedLesson {
     pub id: String,
     /// The part that is shown, from 1; 0 is the prologue.
     pub part: usize,
+    /// The answer to the question that each part had at first.
     pub predictions: Vec<Option<usize>>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub revised: Vec<RevisedAnswer>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -48,10 +51,14 @@ pub(super) enum Fit {
 
 impl SavedRun {
     pub(super) fn of(run: &Run) -> SavedRun {
-        let lesson = run.lecture().map(|lecture| SavedLesson {
-            id: lecture.lesson().id.to_owned(),
-            part: lecture.number(),
-            predictions: lecture.predictions().collect(),
+        let lesson = run.lecture().map(|lecture| {
+            let (predictions, revised) = lecture.saved_answers();
+            SavedLesson {
+                id: lecture.lesson().id.to_owned(),
+                part: lecture.number(),
+                predictions,
+                revised,
+            }
         });
         let told = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
         SavedRun { lesson, timeline: told.unwrap_or_else(|| run.survey(save_timeline)) }
@@ -85,13 +92,7 @@ impl SavedLesson {
         let lesson =
             lessons::find(&self.id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
         let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
-        for (part, predicted) in (1..).zip(&self.predictions) {
-            if let Some(choice) = predicted
-                && lecture.turn_to(part)
-            {
-                lecture.predict(*choice);
-            }
-        }
+        lecture.restore_answers(&self.predictions, &self.revised);
         lecture.turn_to(self.part);
         Some(lecture)
     }

@@ -115,7 +115,12 @@ fn optional<T: FromStr>(from: &mut Reader) -> Option<Option<T>> {
 }
 
 fn lesson_with(id: &str, from: &mut Reader) -> Option<SavedLesson> {
-    Some(SavedLesson { id: id.to_owned(), part: from.number()?, predictions: from.list(optional)? })
+    Some(SavedLesson {
+        id: id.to_owned(),
+        part: from.number()?,
+        predictions: from.list(optional)?,
+        revised: Vec::new(),
+    })
 }
 
 fn run(from: &mut Reader) -> Option<SavedRun> {

@@ -16,7 +16,10 @@ const LONGEST_LINK: usize = 48 << 10;
 fn question(lecture: &Lecture, page: usize) -> String {
     let lesson = lecture.lesson();
     let name = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
-    format!("{name}/{page}")
+    match lesson.revision(page) {
+        0 => format!("{name}/{page}"),
+        revision => format!("{name}/{page}.{revision}"),
+    }
 }
 
 fn tally(lecture: &Lecture, page: usize, cohort: &Cohort) -> Option<Tally> {
