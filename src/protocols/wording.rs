@@ -49,6 +49,12 @@ pub trait Worded {
     fn short(&self) -> Phrase {
         first_word(&self.words().wire)
     }
+
+    /// Returns the message's yes or no, if a [`Tally`](super::card::Tally) counts it. Captions need this for the last
+    /// vote, after which the tally is gone.
+    fn as_vote(&self) -> Option<bool> {
+        None
+    }
 }
 
 #[inline(never)]

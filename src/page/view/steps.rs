@@ -22,18 +22,18 @@ use crate::words::{Lang, Ui, narrate, stage};
 /// Steps listed before the current one.
 const LISTED: usize = 12;
 
-/// The current step in one sentence, which screen readers announce.
+/// Tells the current step under the stage. Screen readers announce it.
 pub fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
     let ui = Ui::of(props.lang);
     let names = run.world().names();
     let split = partition::at(run.branch().log(), run.position(), &run.world().machines());
-    let text = match run.record(run.position()) {
+    let text = match narrate::caption(props.lang, &run) {
         Some(_) if let Some((cuts, partition)) = &split => fill(
             if *cuts { stage::SPLIT } else { stage::JOINED }.say(props.lang),
             &[narrate::groups(props.lang, &names, partition)],
         ),
-        Some(record) => narrate::step_sentence(props.lang, &names, &record),
+        Some(caption) => caption,
         None => ui.before_first.to_owned(),
     };
     // A new element for each step: words that move within one count as a shift of the page.

@@ -179,6 +179,10 @@ impl<T: ?Sized + Worded> Worded for Opaque<T> {
     fn short(&self) -> Phrase {
         self.0.short()
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        self.0.as_vote()
+    }
 }
 
 impl<T: ?Sized + Timed> Timed for Opaque<T> {

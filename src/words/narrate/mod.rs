@@ -3,6 +3,7 @@
 //! Nothing here knows a lesson. Names that are not known are said as they are, so that a protocol
 //! that comes later can be told before anybody has written words for it.
 
+mod caption;
 #[cfg(test)]
 mod coverage;
 mod events;
@@ -20,6 +21,7 @@ mod steps;
 mod tests;
 mod units;
 
+pub(crate) use caption::caption;
 pub use events::event_sentence;
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::{groups, interference, message_phrase};

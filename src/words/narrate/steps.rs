@@ -29,7 +29,7 @@ pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> Strin
     }
 }
 
-fn cause_clause(lang: Lang, names: &[String], record: &StepRecord) -> String {
+pub(super) fn cause_clause(lang: Lang, names: &[String], record: &StepRecord) -> String {
     if let Some(fault) = fault_clause(lang, names, record) {
         return fault;
     }
@@ -47,7 +47,7 @@ fn cause_clause(lang: Lang, names: &[String], record: &StepRecord) -> String {
     }
 }
 
-fn acting(names: &[String], record: &StepRecord) -> String {
+pub(super) fn acting(names: &[String], record: &StepRecord) -> String {
     record.node.map_or_else(String::new, |id| name(names, id))
 }
 
@@ -88,15 +88,7 @@ fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<St
     } else {
         it(lang).into()
     };
-    let mut clauses: Vec<String> = Vec::new();
-    for event in &record.events {
-        let who = if clauses.is_empty() { it.as_str() } else { "" };
-        let clause = event_clause(lang, names, event, who).trim_start().to_string();
-        clauses.push(match whose_lock(lang, names, record, event.verb.name) {
-            Some(aside) => format!("{clause}{aside}"),
-            None => clause,
-        });
-    }
+    let clauses = event_clauses(lang, names, record, &it, Vec::new());
     if clauses.is_empty() {
         return ignored_clause(lang, &it, record);
     }
@@ -106,9 +98,31 @@ fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<St
     })
 }
 
+/// Adds the step's events to `clauses`, which lack their subject. Only the first of all gets it.
+pub(super) fn event_clauses(
+    lang: Lang,
+    names: &[String],
+    record: &StepRecord,
+    subject: &str,
+    mut clauses: Vec<String>,
+) -> Vec<String> {
+    if let Some(first) = clauses.first_mut() {
+        *first = format!("{subject}{}{first}", Text::new(" ", "").say(lang));
+    }
+    for event in &record.events {
+        let who = if clauses.is_empty() { subject } else { "" };
+        let clause = event_clause(lang, names, event, who).trim_start().to_string();
+        clauses.push(match whose_lock(lang, names, record, event.verb.name) {
+            Some(aside) => format!("{clause}{aside}"),
+            None => clause,
+        });
+    }
+    clauses
+}
+
 /// Whether the cause has another subject than the node that acts, so that "it" would be anybody: "A
 /// customer submits order 42 to gateway", "lock:order:42 expires at redis".
-fn speaks_of_another(record: &StepRecord) -> bool {
+pub(super) fn speaks_of_another(record: &StepRecord) -> bool {
     record.command.is_some()
         || record.fired.as_ref().is_some_and(|timer| timer.fired.en.starts_with("{}"))
 }
@@ -124,7 +138,7 @@ fn whose_lock(lang: Lang, names: &[String], record: &StepRecord, verb: &str) -> 
     })
 }
 
-fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Option<String> {
+pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Option<String> {
     let done_nothing =
         record.sent.is_empty() && record.changes.is_empty() && record.timers.is_empty();
     match (record.rule?, lang) {
@@ -142,7 +156,7 @@ fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Option<String> {
 }
 
 /// Whether an event says the same as this message: "gateway asks worker-a to pay order 42".
-fn is_told(record: &StepRecord, sent: &Sent) -> bool {
+pub(super) fn is_told(record: &StepRecord, sent: &Sent) -> bool {
     let mut asks = record.events.iter().filter(|event| event.verb.name == "asks");
     asks.any(|event| event.number("node") == Some(sent.at.to.into()))
 }
@@ -155,12 +169,8 @@ fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<S
         let to = name(names, sent.at.to);
         send_clause(lang, &to, &sent.text, sent.means.as_ref(), answers)
     });
-    let timers = record.timers.iter().filter_map(|(timer, change)| match change {
-        TimerChange::Set(after) => set_clause(lang, timer, *after),
-        TimerChange::Cancelled => None,
-    });
     let crash = matches!(record.step.action, Action::Crash { .. });
-    let effects = sends.chain(timers).filter(|_| !crash);
+    let effects = sends.chain(timer_clauses(lang, record)).filter(|_| !crash);
     let effects: Vec<String> = effects.chain(crash_clause(lang, names, record)).collect();
     (!effects.is_empty()).then(|| match lang {
         Lang::En => effects.join(", and "),
@@ -168,8 +178,16 @@ fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<S
     })
 }
 
+/// Lists the timers that were set and are worth saying, as clauses without their subject.
+pub(super) fn timer_clauses(lang: Lang, record: &StepRecord) -> impl Iterator<Item = String> {
+    record.timers.iter().filter_map(move |(timer, change)| match change {
+        TimerChange::Set(after) => set_clause(lang, timer, *after),
+        TimerChange::Cancelled => None,
+    })
+}
+
 /// That the node crashed in the middle of the step, as a clause without its subject.
-fn crash_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
+pub(super) fn crash_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
     let unsent = record.unsent.iter().map(|unsent| {
         let MessageWords { wire, means, .. } = &unsent.words;
         send_clause(lang, &name(names, unsent.to), wire, means.as_ref(), false)

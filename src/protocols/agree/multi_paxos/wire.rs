@@ -141,4 +141,8 @@ impl Worded for Packet {
             Packet::Forward { request, .. } => request.short(),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Packet::Promise { .. }).then_some(true)
+    }
 }

@@ -168,7 +168,9 @@ impl Actor for Replica {
             Phase::One(heard) => {
                 items::majority(items::PROMISES, all, &|it| heard.contains_key(it))
             }
-            Phase::Two(_, heard) => items::majority(items::ACCEPTED, all, &|it| heard.contains(it)),
+            Phase::Two(_, heard) => {
+                items::majority(Text::new("accepts", "接受票"), all, &|it| heard.contains(it))
+            }
         };
         Card::of([tally], disk).role(phrase!("proposer", "提议者")).status(number)
     }

@@ -90,4 +90,8 @@ impl Worded for Packet {
             Packet::Chosen(_) => phrase!("chosen", "已选定"),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Packet::Promise(..) | Packet::Accepted(_)).then_some(true)
+    }
 }

@@ -215,6 +215,11 @@ impl Worded for Rpc {
             Rpc::TimeoutNow { .. } => phrase!("stand now", "立即参选"),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Rpc::PreVoted { granted: true, .. } | Rpc::Voted { granted: true, .. })
+            .then_some(true)
+    }
 }
 
 impl AppendEntries {

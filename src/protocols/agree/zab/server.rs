@@ -231,7 +231,7 @@ impl Actor for Server {
             Some(Part::Follower { .. }) => card.role(items::FOLLOWER),
             Some(Part::Leader(Leading { phase: Phase::Broadcast, .. })) => card.role(LEADER),
             Some(Part::Leader(Leading { followers, .. })) => {
-                let (label, all) = (Text::new("quorum", "多数派"), self.workload.replicas());
+                let (label, all) = (Text::new("backers", "支持"), self.workload.replicas());
                 let tally = items::majority(label, all, &|it| followers.contains_key(it));
                 Card { memory: vec![tally], ..card }.role(CANDIDATE)
             }

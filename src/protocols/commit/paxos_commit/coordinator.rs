@@ -115,7 +115,7 @@ impl Actor for Coordinator {
                 Phase::Decided(decision) => return Some(decision.slip(it.transfer)),
                 _ if it.heard.is_empty() => return None,
                 Phase::One => phrase!("promises", "承诺"),
-                Phase::Two => phrase!("accepted", "已接受"),
+                Phase::Two => phrase!("accepts", "接受票"),
             };
             let votes = self.cast.coordinators().map(|id| (id, it.heard.get(&id).map(|_| true)));
             Some(Item::Tally(Tally { label, votes: votes.collect(), needed: self.cast.majority() }))
@@ -126,7 +126,7 @@ impl Actor for Coordinator {
                 let vote =
                     |bank| (bank, accepted.values.get(&bank).map(|it| *it == Value::Prepared));
                 let (label, needed) =
-                    (phrase!("votes on {}", "{} 的投票", transfer), workload.banks.into());
+                    (phrase!("votes on {}", "投票（{}）", transfer), workload.banks.into());
                 disk.push(Item::Tally(Tally {
                     label,
                     votes: workload.banks().map(vote).collect(),

@@ -52,6 +52,10 @@ impl Worded for About {
             Packet::Inquire => phrase!("decided?", "决定了吗？"),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self.1, Packet::Phase1b(..) | Packet::Phase2b(_)).then_some(true)
+    }
 }
 
 impl Packet {

@@ -78,6 +78,10 @@ impl Worded for Packet {
             Packet::State(_, State::Decided(decision)) => decision.into(),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Packet::Vote(_, true) | Packet::Acknowledge(_)).then_some(true)
+    }
 }
 
 impl fmt::Display for State {

@@ -46,4 +46,8 @@ impl Worded for Packet {
             Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Packet::Vote(_, true) | Packet::Acknowledge(_)).then_some(true)
+    }
 }

@@ -95,6 +95,11 @@ impl Worded for Message {
             ),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        // Any later message serves as a reply.
+        Some(true)
+    }
 }
 
 type Cx<'a, 'w> = super::Cx<'a, 'w, Lamport>;

@@ -123,6 +123,10 @@ pub struct Message {
 impl Dated for Message {}
 
 impl crate::protocols::wording::Worded for Message {
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self.says, Says::Locked).then_some(true)
+    }
+
     fn words(&self) -> MessageWords {
         let of = self.of;
         match self.says {

@@ -105,6 +105,10 @@ impl Worded for Message {
             }
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Message::Reply { .. }).then_some(true)
+    }
 }
 
 type Cx<'a, 'w> = super::Cx<'a, 'w, RicartAgrawala>;

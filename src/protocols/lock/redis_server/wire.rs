@@ -90,6 +90,15 @@ impl Worded for Message {
             Message::Published(_) => phrase!("lock is free", "锁已释放"),
         }
     }
+
+    fn as_vote(&self) -> Option<bool> {
+        match self {
+            Message::Reply { call: Call { ask: Ask::Lock, .. }, reply } => {
+                Some(*reply == Reply::ok())
+            }
+            _ => None,
+        }
+    }
 }
 
 fn on_one_line(reply: &Reply) -> String {

@@ -36,8 +36,8 @@ use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::card::Item;
+use crate::protocols::quorum::Count;
 use crate::protocols::settings::Knobs;
-use crate::protocols::wording::phrase;
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
 use crate::services::redis::{Reply, Request};
@@ -211,9 +211,8 @@ impl Lock for Redlock {
 
     fn items(&self, client: &Client, _: &[NodeId]) -> Vec<Item> {
         // No `Tally`: the client counts grants, and does not remember whose they are.
-        let needed = self.masters / 2 + 1;
         let count =
-            phrase!("{}/{}, needs {}", "{}/{}，需要 {}", client.granted, self.masters, needed);
-        Vec::from_iter(client.is_asking.then(|| Item::fact(Text::new("grants", "已同意"), count)))
+            || Count::anonymous(Text::new("grants", "同意票"), client.granted, self.masters);
+        Vec::from_iter(client.is_asking.then(count))
     }
 }

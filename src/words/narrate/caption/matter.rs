@@ -1,0 +1,71 @@
+//! The damage that a caption begins with, and the reason why a blocked run does not go on.
+
+use super::changes::items;
+use crate::engine::Timeline;
+use crate::kernel::NodeId;
+use crate::ledger::Claimed;
+use crate::protocols::card::{Item, LockState};
+use crate::protocols::simulation::{Health, Simulation};
+use crate::words::narrate::units::{list, name};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
+
+/// Names the law that the current step breaks. A step without news names one that is still broken.
+pub(super) fn damage(lang: Lang, run: &Timeline, is_news: bool) -> Option<String> {
+    let step = run.position();
+    let breaks = || run.index().standing_breaks(step);
+    let mut older =
+        breaks().filter(|(law, _)| !is_news && law.is_broken(&run.world().score(), || true));
+    let (law, _) = breaks().find(|(_, at)| *at as usize == step).or_else(|| older.next())?;
+    let mut breach = law.breach.say(lang).to_owned();
+    if lang == Lang::En
+        && let Some(initial) = breach.get_mut(..1)
+    {
+        initial.make_ascii_uppercase();
+    }
+    let obstacles = if law.is_of_the_end { obstacles(lang, run.world()) } else { Vec::new() };
+    if obstacles.is_empty() {
+        return Some(breach);
+    }
+    Some(labelled(lang, &breach, &obstacles.join(Text::new("; ", "；").say(lang))))
+}
+
+/// Lists who waits, who keeps a lock, and who is away.
+fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
+    let (names, claims) = (world.names(), world.score().claims);
+    let nodes = || (0..names.len() as u8).map(NodeId);
+    let cards: Vec<_> = nodes().filter_map(|node| world.card(node)).collect();
+    let mut told = Vec::new();
+    for item in cards.iter().flat_map(items) {
+        if let Item::Lock(LockState { holder: Some(holder), waiting, .. }) = item {
+            let waits = Text::new("{} waits for {}", "{} 在等 {}").say(lang);
+            told.extend(
+                waiting
+                    .iter()
+                    .map(|waiter| fill(waits, &[name(&names, *waiter), name(&names, *holder)])),
+            );
+        }
+    }
+    let is_queued = !told.is_empty();
+    let mut tell = |words: Text, is_one: &dyn Fn(NodeId) -> bool| {
+        let who: Vec<String> =
+            nodes().filter(|node| is_one(*node)).map(|node| name(&names, node)).collect();
+        if !who.is_empty() {
+            let is = if who.len() == 1 { "is" } else { "are" };
+            told.push(fill(words.say(lang), &[list(lang, &who).as_str(), is]));
+        }
+    };
+    let has = |kind: Claimed, node| kind.among(&claims).any(|claim| claim.lane == node);
+    tell(Text::new("{} {} in doubt", "{} 仍未决"), &|node| has(Claimed::InDoubt, node));
+    tell(Text::new("money is still reserved at {}", "{} 仍预留着钱"), &|node| {
+        has(Claimed::Reserved, node)
+    });
+    tell(Text::new("the lock still belongs to {}", "锁仍登记在 {} 名下"), &|node| {
+        !is_queued && Claimed::OnRecord.among(&claims).any(|claim| claim.whose == node)
+    });
+    tell(Text::new("{} {} down", "{} 已停机"), &|node| world.health(node) == Some(Health::Down));
+    tell(Text::new("{} {} paused", "{} 已暂停"), &|node| {
+        world.health(node) == Some(Health::Paused)
+    });
+    told
+}
