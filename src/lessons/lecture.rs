@@ -52,6 +52,8 @@ pub struct Lecture {
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
     pub(super) prologue: bool,
+    /// The step at which the prologue rests, unless the texts end before it.
+    cover: Option<usize>,
     /// Whether the page has gone on to its question, and so past the fault of its exercise, or on to the cured run.
     is_at_question: bool,
 }
@@ -83,6 +85,7 @@ impl Lecture {
         let stages = Pair { mistake: stage(&rehearsals.mistake), cure };
         let pages = pages(script, &mut rehearsals)?;
         let mut lecture = Lecture {
+            cover: cover::telling_step(script, &rehearsals.mistake),
             lesson,
             stages,
             rehearsals,
@@ -284,11 +287,7 @@ impl Lecture {
         }
         let fault = self.after_exercise().find(|it| self.is_at_question && is_fault(it.1));
         let step = fault.map_or(self.pages[self.at].step, |it| it.0);
-        if self.prologue {
-            let telling = cover::telling_step(&self.lesson.script, &self.rehearsals.mistake);
-            return step.min(telling.unwrap_or(step));
-        }
-        step
+        if self.prologue { step.min(self.cover.unwrap_or(step)) } else { step }
     }
 
     /// How many steps lead here from the page before; at least one.

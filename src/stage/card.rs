@@ -79,7 +79,8 @@ impl Painter<'_> {
         let (head, tags) = (layer("s-head", Self::head), layer("s-tags", Self::tags));
         let (memory, disk) = (layer("s-memory", Self::memory), layer("s-disk", Self::disk));
         let layers = [head, memory, disk, layer("s-marks", Self::damage), tags];
-        let class = format!("s-card {} {health}", self.survey.colour(node));
+        let damaged = self.moment.marks(node).next().map_or("", |_| " s-damaged");
+        let class = format!("s-card {} {health}{damaged}", self.survey.colour(node));
         CardDrawing { node, class, spoken: self.pen.spoken.join(", "), layers }
     }
 
@@ -259,14 +260,18 @@ impl Painter<'_> {
         }
     }
 
-    /// Frames a card at which a broken law shows, and spells out its most serious mark.
+    /// Spells out the card's most serious mark.
     fn damage(&mut self) {
-        let Place { node, card, .. } = *self.place;
+        let Place { node, card, memory, disk, .. } = *self.place;
         let Some(worst) = self.moment.marks(node).next() else { return };
-        self.pen.colour = WRONG;
-        self.pen.rect("s-frame", card, CORNER);
         let text = phrase(self.lang, &worst.text);
-        damage::label(&mut self.pen, &text, card, self.filled, self.floor);
+        // In an empty memory, no envelope or neighbour gets in its way.
+        let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
+        let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };
+        // A deadlock has its own label, on arrows that would cross this one.
+        if !self.moment.waits.iter().any(|wait| wait.waiter == node && wait.is_in_cycle) {
+            damage::label(&mut self.pen, &text, area, filled, self.floor);
+        }
         for mark in self.moment.marks(node) {
             let said = phrase(self.lang, &words::DAMAGE.with([mark.text.clone()]));
             if !self.pen.spoken.contains(&said) {

@@ -3,7 +3,8 @@
 use super::Icon;
 use super::pen::{Pen, WRONG, bold};
 use crate::engine::Timeline;
-use crate::kernel::NodeId;
+use crate::kernel::{Action, NodeId};
+use crate::ledger::PaymentId;
 use crate::protocols::damage::{self, Mark, Subject};
 use crate::scene::labels::Rect;
 use crate::words::stage as words;
@@ -17,14 +18,14 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
     if run.index().standing_breaks(run.position()).next().is_none() {
         return Vec::new();
     }
-    let (broken, is_over) = (run.broken(), run.is_over());
+    let (broken, is_over, forgotten) = (run.broken(), run.is_over(), forgotten(run));
     let mut marks = Vec::new();
     for (law, _) in &broken {
-        marks.extend(damage::marks(run.world(), *law, is_over));
+        marks.extend(damage::marks(run.world(), *law, is_over, &forgotten));
     }
     if let (Some(&(law, step)), []) = (broken.first(), &marks[..]) {
         // A law stays broken when its facts have passed, as when one of two holders has released the lock.
-        marks = damage::marks(&run.branch().world(step as usize), law, false);
+        marks = damage::marks(&run.branch().world(step as usize), law, false, &[]);
         for mark in &mut marks {
             (mark.text, mark.subject) = (words::EARLIER.with([mark.text.clone()]), Subject::Node);
         }
@@ -35,6 +36,22 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
         }
     }
     marks
+}
+
+/// Lists the promises that crashes have erased so far.
+fn forgotten(run: &Timeline) -> Vec<(NodeId, PaymentId)> {
+    let (changes, mut promises) = (run.index().posting_changes(), Vec::new());
+    let log = &run.branch().log()[..run.position()];
+    for ((_, before), (step, after)) in changes.iter().zip(&changes[1..]) {
+        if let Some(Action::Crash { .. }) =
+            log.get(*step as usize - 1).map(|entry| entry.step.action)
+        {
+            let gone =
+                before.iter().filter(|posting| posting.times == 0 && !after.contains(posting));
+            promises.extend(gone.map(|posting| (posting.at, posting.payment)));
+        }
+    }
+    promises
 }
 
 /// Draws a label at the foot of a card: below its content, which ends at `filled`, and above the stage's `floor`.

@@ -2,7 +2,6 @@
 //!
 //! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
 
-use super::layout::Place;
 use super::pen::{FAULT, Pen, Shape, around, bold, countdown, plain};
 use super::{Icon, Layout, Moment, Survey};
 use crate::engine::Timeline;
@@ -123,17 +122,7 @@ impl Envelope {
     /// Places the envelopes, and tells whether each has found room.
     fn slide(layout: &Layout, moment: &Moment, all_bare: bool) -> (Vec<Envelope>, bool) {
         let mut is_tidy = true;
-        let mut taken: Vec<Rect> = layout.places.iter().map(|it| it.card).collect();
-        // The tag of a wrong clock stands above its card, and is all that shows it.
-        let is_wrong = |it: &&Place| moment.nodes[it.node.index()].clock.set_ms != 0;
-        taken.extend(layout.places.iter().filter(is_wrong).map(|it| Rect {
-            y: it.head.y - 14.0,
-            h: 14.0,
-            ..it.head
-        }));
-        for place in layout.places.iter().filter(|place| moment.marks(place.node).count() > 0) {
-            taken.push(Rect { h: place.card.h + super::damage::OVERHANG, ..place.card });
-        }
+        let mut taken = moment.covered(layout);
         let (walls, cuts) = (moment.walls(layout), moment.lone_cuts());
         for wire in &layout.wires {
             taken.extend(

@@ -14,6 +14,7 @@ use crate::protocols::damage::Mark;
 use crate::protocols::simulation::{Health, TimerView};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::Says;
+use crate::scene::labels::Rect;
 
 pub(crate) struct Moment {
     pub(crate) step: usize,
@@ -62,6 +63,20 @@ impl Moment {
     /// Returns the colour of whatever is wrong: red only while a law is broken.
     pub(super) fn alarm(&self) -> &'static str {
         if self.marks.is_empty() { DANGER } else { WRONG }
+    }
+
+    /// Lists the areas of the cards, with their labels, and with tags that are the only sign of a fault.
+    pub(crate) fn covered(&self, layout: &Layout) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for place in &layout.places {
+            let label = self.marks(place.node).next().map_or(0.0, |_| damage::OVERHANG);
+            areas.push(Rect { h: place.card.h + label, ..place.card });
+            let NodeState { clock, health, .. } = self.nodes[place.node.index()];
+            if clock.set_ms != 0 || !self.past.tags(place.node, health).is_empty() {
+                areas.push(Rect { y: place.head.y - 14.0, h: 14.0, ..place.head });
+            }
+        }
+        areas
     }
 
     pub(crate) fn walls(&self, layout: &Layout) -> Vec<Wall> {

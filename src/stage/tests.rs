@@ -220,6 +220,12 @@ fn no_text_in_a_lessons_memories_and_disks_is_cut() {
         for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
         {
             let mut show = Show::of(&lesson.source, lang, room);
+            // As on the page, the same machines have room for their cured run too.
+            let cured = lesson.script.cured().map(|cured| cured.play().timeline);
+            if let Some(cured) = cured.filter(|cured| cured.world().names() == show.survey.names) {
+                show.survey.make_room_for(&cured);
+                show.layout = Layout::of(&show.survey.cast, room);
+            }
             for card in show.moments().iter().flat_map(|it| show.cards(it)) {
                 for shape in card.layers[1..].iter().flat_map(|(_, shapes)| shapes) {
                     if let Figure::Text { text, font, .. } = &shape.figure

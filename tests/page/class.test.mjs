@@ -50,6 +50,17 @@ test("one key leaves pictures, sentence and ledger, with no text around them bel
   await close();
 });
 
+test("machines stay where they are when a slide asks its question", async () => {
+  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#lesson-did-the-charge-go-through-1", first: true });
+  const places = () => page.locator(".s-card .s-shadow").evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().toJSON()));
+  await page.locator(".s-card").first().waitFor();
+  const before = await places();
+  await page.keyboard.press("PageDown");
+  await page.locator(".question").waitFor();
+  assert.deepEqual(await places(), before);
+  await close();
+});
+
 test("presenting is in the link, and at 1280 × 720 all lanes are in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
   await headlineIs(page, "Order 42 charged twice");

@@ -129,7 +129,7 @@ test("a session with SQL of one's own opens again, and nothing of it is set asid
   const [, session] = sessions.find(([name]) => name === "own-sql-voucher");
   const prepare = (context) => context.addInitScript((session) => localStorage.setItem("faultline", session), session);
   const { page, close } = await site.open({ ...FIRST, prepare });
-  await page.getByText("a “never” query finds a row").first().waitFor();
+  await board(page).getByText("a “never” query finds a row").first().waitFor();
   assert.equal(await page.evaluate(() => localStorage.getItem("faultline-unreadable")), null);
   await close();
 });

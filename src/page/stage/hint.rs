@@ -38,7 +38,7 @@ pub(super) fn at_an_envelope(lang: Lang, layout: &Layout, frame: &Frame) -> Opti
     let text = TAP_OR_DRAG.say(lang);
     let w = width(text, Face::Sans);
     let areas = frame.envelopes.iter().map(|moving| moving.envelope.area(moving.at, lang));
-    let taken: Vec<_> = layout.places.iter().map(|place| place.card).chain(areas).collect();
+    let taken: Vec<_> = frame.picture.moment.covered(layout).into_iter().chain(areas).collect();
     let under_way = frame.envelopes.iter().filter(|moving| moving.envelope.is_under_way());
     let mut rooms = under_way.flat_map(|moving| {
         let (area, (x, y)) = (moving.envelope.area(moving.at, lang), moving.at);

@@ -57,7 +57,13 @@ impl Subject {
 }
 
 /// Finds where a broken law shows in a world. Finds nothing if no fact is guilty any more, or if the law has no rule.
-pub(crate) fn marks(world: &Simulation, law: Law, is_over: bool) -> Vec<Mark> {
+/// `forgotten` are the promises that crashes have erased, which no world remembers.
+pub(crate) fn marks(
+    world: &Simulation,
+    law: Law,
+    is_over: bool,
+    forgotten: &[(NodeId, PaymentId)],
+) -> Vec<Mark> {
     let Some(rule) = rules::of(law) else { return Vec::new() };
     let (score, parts) = (world.score(), world.reports());
     let guilty = |is_over| -> Vec<Fact> {
@@ -68,7 +74,7 @@ pub(crate) fn marks(world: &Simulation, law: Law, is_over: bool) -> Vec<Mark> {
     let facts = facts.unwrap_or_else(|| guilty(true));
     let mut marks = Vec::new();
     for fact in facts {
-        let case = Case { world, score: &score, parts: &parts, law, fact, is_over };
+        let case = Case { world, score: &score, parts: &parts, law, fact, is_over, forgotten };
         rule(&case, &mut |node, subject, text| marks.push(Mark { node, text, subject }));
     }
     marks
@@ -84,6 +90,7 @@ struct Case<'a> {
     law: Law,
     fact: Fact,
     is_over: bool,
+    forgotten: &'a [(NodeId, PaymentId)],
 }
 
 impl Case<'_> {

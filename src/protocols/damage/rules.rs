@@ -2,7 +2,7 @@
 
 use super::{Case, Subject};
 use crate::kernel::NodeId;
-use crate::ledger::{Booked, Cents, Claimed, Fact, Law, Payment, PaymentId, Score, Settlement};
+use crate::ledger::{Booked, Cents, Claimed, Fact, Law, Payment, Score, Settlement};
 use crate::protocols::Role;
 use crate::protocols::card::Machine;
 use crate::protocols::wording::{Phrase, phrase};
@@ -11,6 +11,7 @@ use crate::text::Text;
 type Marker<'a> = &'a mut dyn FnMut(NodeId, Subject, Phrase);
 type Rule = fn(&Case, Marker);
 
+const DEPOSIT_MISSING: Text = Text::new("deposit {} missing", "缺少存款 {}");
 const MISSING: Text = Text::new("{} missing", "少了 {}");
 
 pub(super) fn of(law: Law) -> Option<Rule> {
@@ -114,9 +115,12 @@ fn half_done(case: &Case, mark: Marker) {
         let text = match own.map_or(0, net) {
             // With a shared limit, a transfer involves only some of the banks.
             0 if has(Booked::Pending) || !case.score.books.share_a_limit.is_empty() => continue,
+            0 if case.forgotten.contains(&(*bank, transfer.id)) => {
+                phrase!("promise forgotten", "忘了承诺")
+            }
             0 if nth == 0 => phrase!("not debited", "没有扣款"),
             0 => MISSING.with([transfer.amount.into()]),
-            net => phrase!("{} {}", "已{} {}", debited_or_credited(net), Cents(net.abs())),
+            net => phrase!("transfer {} {}", "转账 {} 已{}", transfer.id, debited_or_credited(net)),
         };
         mark(*bank, Subject::Payment(transfer.id), text.clone());
         mark(*bank, Subject::Money, text);
@@ -140,7 +144,7 @@ fn unbalanced(case: &Case, mark: Marker) {
 }
 
 fn off_by(excess: i64) -> Phrase {
-    let text = if excess < 0 { MISSING } else { Text::new("{} too much", "多了 {}") };
+    let text = if excess < 0 { MISSING } else { Text::new("{} from nowhere", "凭空多出 {}") };
     text.with([Cents(excess.abs()).into()])
 }
 
@@ -204,7 +208,7 @@ fn deposit_lost(case: &Case, mark: Marker) {
     customer(case, mark);
     for (replica, part) in case.parts.iter().filter(|(_, part)| !part.decided.is_empty()) {
         if case.payment(part).is_none() {
-            mark(*replica, Subject::Money, phrase!("deposit {} missing", "缺少存款 {}", case.id()));
+            mark(*replica, Subject::Money, DEPOSIT_MISSING.with([case.id().into()]));
         }
     }
 }
@@ -233,7 +237,7 @@ fn not_credited(case: &Case, mark: Marker) {
 fn order_blocked(case: &Case, mark: Marker) {
     customer(case, mark);
     // While the run goes on, a lock may be rightly held.
-    if !case.is_over {
+    if !case.world.world().is_quiet() {
         return;
     }
     for claim in Claimed::OnRecord.among(&case.score.claims) {
@@ -271,16 +275,23 @@ fn second_leader(case: &Case, mark: Marker) {
 
 fn disagreement(case: &Case, mark: Marker) {
     let place = case.fact.about as u32;
+    let entry = |entries: &[u32]| {
+        entries.get(place as usize - 1).copied().filter(|entry| *entry != Score::REPLACED)
+    };
+    let deposit = |entry| case.score.books.payments.iter().find(|deposit| deposit.id.0 == entry);
     for (replica, entries) in &case.score.decided {
-        let entry = entries.get(place as usize - 1).filter(|entry| **entry != Score::REPLACED);
-        let Some(id) = entry.copied().map(PaymentId) else { continue };
-        if case.score.books.payments.iter().any(|deposit| deposit.id == id) {
-            let text = phrase!("entry {}: deposit {}", "第 {} 条：存款 {}", place, id);
-            mark(*replica, Subject::Payment(id), text);
-        } else {
-            let text = phrase!("entry {}: no deposit", "第 {} 条：无存款", place);
-            mark(*replica, Subject::Entry(place), text);
-        }
+        let Some(own) = entry(entries) else { continue };
+        let mut rivals = case.score.decided.iter().filter_map(|(_, other)| deposit(entry(other)?));
+        let missing = rivals.find(|rival| rival.bookings.iter().all(|copy| copy.at != *replica));
+        let text = match missing {
+            Some(rival) => DEPOSIT_MISSING.with([rival.id.into()]),
+            None => phrase!("entry {} disputed", "第 {} 条不一致", place),
+        };
+        mark(
+            *replica,
+            deposit(own).map_or(Subject::Entry(place), |own| Subject::Payment(own.id)),
+            text,
+        );
     }
 }
 

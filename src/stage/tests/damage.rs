@@ -27,7 +27,7 @@ impl Show {
     fn damage(&mut self) -> Vec<String> {
         let label = |card: &CardDrawing| {
             let (_, said) = card.spoken.split_once("damage: ")?;
-            assert!(shapes(card).any(|shape| shape.paint.contains("s-damage")));
+            shapes(card).find(|shape| shape.paint.contains("s-damage"))?;
             Some(format!("{}: {}", card.spoken.split(',').next()?, said.split(',').next()?))
         };
         let mut labels: Vec<_> = self.now().iter().filter_map(label).collect();
@@ -78,7 +78,19 @@ fn what_is_missing_is_named_where_it_should_be() {
     );
     assert_eq!(
         damage("the-forgotten-promise"),
-        ["bank-north: debited 100.00", "bank-south: 100.00 missing"]
+        ["bank-north: transfer 7 debited", "bank-south: promise forgotten"]
+    );
+    assert_eq!(
+        damage("the-event-nobody-published"),
+        ["bank-north: transfer 7 debited", "bank-south: 100.00 missing"]
+    );
+    assert_eq!(
+        damage("the-backup-took-over-too-soon"),
+        ["replica-a: deposit 2 missing", "replica-b: deposit 1 missing"]
+    );
+    assert_eq!(
+        damage("setnx-then-the-lights-went-out"),
+        ["gateway: no result", "redis: still locked"]
     );
     assert_eq!(
         damage("committed-almost"),
@@ -123,6 +135,13 @@ fn a_wall_stands_on_the_cover_and_leaves_a_trace_when_it_heals() {
 fn a_crash_and_a_pause_leave_a_tag() {
     Show::lesson("the-forgotten-promise").plays(&[&["crashed"], &["restarted"]]);
     Show::lesson("the-lock-that-expired").plays(&[&["paused 30 s"], &["was paused"]]);
+}
+
+#[test]
+fn a_cover_waits_for_the_money_that_moves_with_the_damage() {
+    let alice = |id| Show::cover(id).run.world().books().accounts[0].balance.to_string();
+    assert_eq!(alice("the-undo-that-undid-nothing"), "1000.00");
+    assert_eq!(alice("two-leaders-in-one-term"), "100.00");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::*;
 use crate::engine::Script;
 use crate::page::run::Run;
+use crate::page::say;
 
 impl Page {
     fn of_script(text: &str) -> Page {
@@ -40,6 +41,12 @@ fn one_gateway_makes_deposits_in_order_at_any_replica() {
     assert_eq!(page.note(), Err("Limit: 6 per run".into()));
     (0..300).for_each(|_| page.0.act(Act::Step));
     assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
+    let (arena, books) = (page.run().setup().entry.arena, page.run().world().books());
+    let headline = narrate::headline(Lang::En, arena, &books);
+    let [(told, true)] = &say::parts(Lang::En, arena, &books, &headline)[..] else {
+        panic!("{headline}")
+    };
+    assert_eq!(told, "Deposit 1, 2, 3, 4, 5, 6 credited");
 }
 
 #[test]
