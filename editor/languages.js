@@ -40,7 +40,7 @@ const sql = simpleMode({
 const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because");
 /** The statements whose text goes on in indented lines. */
 const PARAGRAPHS = anyOf("say slide try note given because zh en");
-const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay fire crash restart pause resume jump skew cut heal");
+const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay slow fire crash restart pause resume jump skew cut heal");
 
 /** Reads a token of a script: see docs/scripts.md. */
 function scriptToken(stream, state) {

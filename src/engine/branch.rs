@@ -158,8 +158,9 @@ impl Branch {
     pub(super) fn push(&mut self, entry: Entry, record: &StepRecord, world: &Simulation) {
         let now = self.index.time(self.len()) + entry.step.wait;
         self.director.follow(&entry, record.events.iter(), now);
+        self.director.slow.follow(record);
         self.log.push(entry);
-        self.index.push(record, world, self.director.is_idle());
+        self.index.push(entry.by, record, world, &self.director);
         if self.log.len().is_multiple_of(STRIDE) {
             self.kept.push(Kept::of(world, &self.index, &self.director));
         }
@@ -175,6 +176,9 @@ impl Branch {
             let events = self.index.events_between(number, number).iter();
             let events = events.map(|(_, event)| event);
             director.follow(&self.log[number - 1], events, self.index.time(number));
+            if director.slow.is_concerned_by(self.log[number - 1].step.action) {
+                self.record(number).iter().for_each(|record| director.slow.follow(record));
+            }
         }
         Cow::Owned(director)
     }

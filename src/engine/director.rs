@@ -1,9 +1,10 @@
-//! Chooses the next step: what is due next, or an instruction whose time has come.
+//! Chooses the next step: what is due next, a slow wire's delay, or an instruction whose time has come.
 
 use litemap::LiteMap;
 
 use super::branch::{By, Entry};
 use super::instruction::{Instruction, Rule, Trigger};
+use super::slow::SlowWires;
 use crate::kernel::{Action, Span, Step};
 use crate::protocols::simulation::{Event, Simulation};
 use crate::sorted;
@@ -36,6 +37,7 @@ pub struct Director {
     planned: u32,
     /// Rules that wait for an event, and how often it has happened.
     waiting: Vec<(Rule, u32)>,
+    pub(super) slow: SlowWires,
 }
 
 impl Director {
@@ -63,7 +65,12 @@ impl Director {
         let agenda = self.agenda.into_iter().filter(|(_, it)| it.instruction.is_harmless());
         let agenda = sorted::map(agenda.map(|((time, nth), it)| ((time.minus(now), nth), it)));
         let waiting = self.waiting.into_iter().filter(|(it, _)| it.instruction.is_harmless());
-        Director { agenda, planned: self.planned, waiting: waiting.collect() }
+        Director {
+            agenda,
+            planned: self.planned,
+            waiting: waiting.collect(),
+            slow: SlowWires::default(),
+        }
     }
 
     /// The rules whose event or time has not come.
@@ -80,8 +87,16 @@ impl Director {
         self.agenda.is_empty()
     }
 
+    /// Tells whether a world goes on as it would by itself.
+    pub(super) fn leaves_alone(&self, world: &Simulation) -> bool {
+        self.is_idle() && !self.slow.will_disturb(world)
+    }
+
     /// Chooses the next step at time `now`. `None`: nothing more happens by itself.
     pub fn choose(&self, world: &Simulation, now: Span) -> Option<Choice> {
+        if let Some(delay) = self.slow.next_delay(world) {
+            return Some(Choice::Natural(Step::now(delay)));
+        }
         let horizon = world.horizon();
         if let Some(((time, _), planned)) = self.agenda.iter().next() {
             let wait = time.minus(now);

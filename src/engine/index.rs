@@ -3,8 +3,11 @@
 
 use litemap::LiteMap;
 
+use super::branch::By;
+use super::director::Director;
 use super::instruction::Instruction;
 use super::news::News;
+use super::repeats::FreshSteps;
 use crate::kernel::{Action, Fate, InFlight, NodeId, Refusal, Span};
 use crate::ledger::{Booked, Books, Claim, Law, PaymentId, Score};
 use crate::protocols::simulation::{Event, Health, Simulation, StepRecord};
@@ -63,6 +66,7 @@ pub struct Index {
     misfires: Vec<Misfire>,
     /// The steps that matter to somebody who looks at the whole run.
     news: Vec<(u32, News)>,
+    fresh: FreshSteps,
     /// At the last step.
     score: Score,
 }
@@ -84,6 +88,7 @@ impl Index {
             recoveries: Vec::new(),
             misfires: Vec::new(),
             news: Vec::new(),
+            fresh: FreshSteps::default(),
             score,
         }
     }
@@ -152,6 +157,11 @@ impl Index {
 
     pub(crate) fn is_news(&self, step: usize) -> bool {
         self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
+    }
+
+    /// Counts the repeats in a row that end with a step: heartbeats, polls and retries like earlier ones.
+    pub(crate) fn repeats(&self, step: usize) -> usize {
+        self.fresh.repeats(step)
     }
 
     /// Tells whether a step is news, or sends a message whose arrival is.
@@ -229,8 +239,13 @@ impl Index {
         self.misfires.push(Misfire { step, line, instruction, why });
     }
 
-    /// `idle`: no instruction is still to come.
-    pub(super) fn push(&mut self, record: &StepRecord, world: &Simulation, idle: bool) {
+    pub(super) fn push(
+        &mut self,
+        by: By,
+        record: &StepRecord,
+        world: &Simulation,
+        director: &Director,
+    ) {
         self.times.push(self.time(self.len()) + record.step.wait);
         self.nodes.push(record.node);
         let step = self.len() as u32;
@@ -240,7 +255,11 @@ impl Index {
         for law in world.laws() {
             // A node that is away may still settle what is open. But what it has not promised by now, nobody will do.
             let is_at_rest = || !law.is_of_the_end && world.world().is_at_rest();
-            let is_over = || idle && (world.world().is_over() || is_at_rest());
+            let is_over = || {
+                director.is_idle()
+                    && (world.world().is_over() || is_at_rest())
+                    && director.leaves_alone(world)
+            };
             let was_broken = self.standing_breaks(self.len()).any(|(broken, _)| broken == law);
             if !was_broken && law.is_broken(&score, is_over) {
                 self.breaks.push((*law, step));
@@ -250,6 +269,10 @@ impl Index {
         }
         let broke = self.breaks.last().is_some_and(|(_, at)| *at == step);
         let news = if broke { Some(News::Broken) } else { News::of(record, &self.score, &score) };
+        // That a wire is slow is news, but not each of its delays.
+        let is_routine = by == By::Director && record.moved.is_some();
+        let news = news.filter(|_| broke || !is_routine);
+        self.fresh.push(step, record, by != By::Director, news.is_some());
         self.news.extend(news.map(|news| (step, news)));
         push_changed(&mut self.claims, step, &score.claims);
         push_changed(&mut self.postings, step, &postings(&score.books));
@@ -274,6 +297,7 @@ impl Index {
             recoveries: self.recoveries.iter().filter(|(_, at)| keep(at)).copied().collect(),
             misfires: self.misfires.iter().filter(|one| keep(&one.step)).cloned().collect(),
             news: self.news.iter().filter(|(at, _)| keep(at)).copied().collect(),
+            fresh: self.fresh.until(step),
             score,
         };
         for message in &mut index.messages {

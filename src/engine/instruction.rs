@@ -1,5 +1,6 @@
 //! What a person or a script can tell a run to do, independent of any world.
 
+use super::slow::Slow;
 use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
 use crate::protocols::simulation::{Event, Simulation};
 
@@ -33,15 +34,38 @@ impl Instruction {
             Action::Pause(node) => Action::Resume(node),
             Action::Skew(node, _) => Action::Skew(node, crate::kernel::Rate::TRUE),
             Action::Cut(from, to) => Action::Heal(from, to),
-            _ => return None,
+            other => Slow { by: Span::ZERO, ..Slow::of(other)? }.action(),
         };
         Some(Instruction::Do(inverse))
+    }
+
+    /// Tells whether a learner's fault or turn differs from this one only in details.
+    pub(crate) fn is_met_by(&self, made: Action) -> bool {
+        use Action::{Crash, CrashSending, Delay, Drop, Duplicate, Fire};
+        let Instruction::Do(asked) = *self else { return false };
+        match (asked, made) {
+            (
+                Crash { node: one, .. } | CrashSending { node: one, .. },
+                Crash { node: other, .. },
+            )
+            | (Fire { node: one, .. }, Fire { node: other, .. }) => one == other,
+            (Drop(one), Drop(other))
+            | (Duplicate(one), Duplicate(other))
+            | (Delay(one, _), Delay(other, _)) => (one.from, one.to) == (other.from, other.to),
+            _ => asked == made && !self.is_harmless(),
+        }
+    }
+
+    pub(crate) fn slow(&self) -> Option<Slow> {
+        let Instruction::Do(action) = self else { return None };
+        Slow::of(*action)
     }
 
     /// Whether it is work for the protocol, or ends a fault.
     pub fn is_harmless(&self) -> bool {
         match self {
             Instruction::Do(Action::Skew(_, rate)) => *rate == crate::kernel::Rate::TRUE,
+            Instruction::Do(Action::Delay(at, by)) => at.is_every() && by.is_zero(),
             Instruction::Do(action) => matches!(
                 action,
                 Action::Command(_)
@@ -73,7 +97,7 @@ impl Instruction {
                 | Action::Drop(at)
                 | Action::Duplicate(at)
                 | Action::Delay(at, _),
-            ) => Some(*at),
+            ) if !at.is_every() => Some(*at),
             _ => None,
         }
     }

@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::branch::By;
 use super::cue;
 use super::instruction::{Instruction, Rule, Trigger};
-use super::partition::{gesture, link};
+use super::partition::{LinkChange, gesture};
 use super::renumber::Renumbering;
 use super::replay::Lapse;
 use super::timeline::Timeline;
@@ -34,7 +34,7 @@ pub(crate) enum Source {
 }
 
 impl Interference {
-    fn action(&self) -> Option<Action> {
+    pub(crate) fn action(&self) -> Option<Action> {
         match self.instructions[0] {
             Instruction::Do(action) => Some(action),
             Instruction::Fire { .. } => None,
@@ -58,8 +58,8 @@ impl Interference {
     /// Returns its length if it can have another: a delay, or a fault that can end. The inner `None` is for good.
     pub(crate) fn length(&self) -> Option<Option<Span>> {
         match self.action() {
-            Some(Action::Delay(_, by)) => Some(Some(by)),
             _ if self.is_repair() => None,
+            Some(Action::Delay(_, by)) => Some(Some(by)),
             _ => self.instructions[0].inverse().map(|_| self.lasts),
         }
     }
@@ -86,18 +86,20 @@ impl Interference {
     }
 
     pub(crate) fn set_length(&mut self, length: Option<Span>) {
-        match &mut self.instructions[0] {
-            Instruction::Do(Action::Delay(_, by)) => *by = length.unwrap_or(*by),
-            fault => self.lasts = length.filter(|_| fault.inverse().is_some()),
+        for instruction in &mut self.instructions {
+            match instruction {
+                Instruction::Do(Action::Delay(_, by)) => *by = length.unwrap_or(*by),
+                fault => self.lasts = length.filter(|_| fault.inverse().is_some()),
+            }
         }
     }
 }
 
 /// Lists the rules of a run, then its steps by hand up to `last`.
 pub(crate) fn list(run: &Timeline, last: usize) -> Vec<Interference> {
-    let cuts =
-        |rule: &Rule| link(&rule.instruction).map(|(cuts, _)| (cuts, rule.trigger, rule.lasts));
-    let ruled = run.rules().chunk_by(|one, next| cuts(one).is_some() && cuts(one) == cuts(next));
+    let change = |rule: &Rule| Some((LinkChange::of(&rule.instruction)?, rule.trigger, rule.lasts));
+    let ruled =
+        run.rules().chunk_by(|one, next| change(one).is_some() && change(one) == change(next));
     let ruled = ruled.map(|rules| Interference {
         source: Source::Rule(rules[0].trigger, rules[0].line),
         instructions: rules.iter().map(|rule| rule.instruction.clone()).collect(),

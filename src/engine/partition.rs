@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::branch::{By, Entry};
 use super::instruction::Instruction;
-use crate::kernel::{Action, NodeId};
+use crate::kernel::{Action, NodeId, Span};
 use crate::protocols::card::Machine;
 use crate::sorted;
 
@@ -92,12 +92,31 @@ pub(super) fn link(instruction: &Instruction) -> Option<(bool, Cut)> {
     }
 }
 
-/// Returns the steps that one gesture made: `step` alone, or all its cuts, or all its heals.
+/// The change that one gesture makes to several links.
+#[derive(PartialEq)]
+pub(super) enum LinkChange {
+    Cut,
+    Heal,
+    Slow(Span),
+}
+
+impl LinkChange {
+    pub(super) fn of(instruction: &Instruction) -> Option<LinkChange> {
+        match link(instruction) {
+            Some((true, _)) => Some(LinkChange::Cut),
+            Some((false, _)) => Some(LinkChange::Heal),
+            None => Some(LinkChange::Slow(instruction.slow()?.by)),
+        }
+    }
+}
+
+/// Returns the steps that one gesture made: `step` alone, or all that change links in the same way.
 pub(crate) fn gesture(log: &[Entry], step: usize) -> Range<usize> {
     let kind = |entry: &Entry| {
         let is_scripted = matches!(entry.by, By::Rule(1..));
-        let (cuts, _) = link(&Instruction::Do(entry.step.action)).filter(|_| !is_scripted)?;
-        Some((cuts, entry.by))
+        let change =
+            LinkChange::of(&Instruction::Do(entry.step.action)).filter(|_| !is_scripted)?;
+        Some((change, entry.by))
     };
     let goes_on = |step: &usize| match log.get(step.wrapping_sub(2)).zip(log.get(step - 1)) {
         Some((before, it)) => {

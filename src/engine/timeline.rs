@@ -6,6 +6,7 @@ use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};
 use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
+use super::slow::Slow;
 use crate::catalog::Setup;
 use crate::kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
 use crate::protocols::simulation::{Simulation, StepRecord};
@@ -126,7 +127,17 @@ impl Timeline {
     }
 
     pub fn is_quiet(&self) -> bool {
-        self.branch().director(self.position).is_idle() && self.world.world().is_quiet()
+        self.stays(|| self.world.world().is_quiet())
+    }
+
+    /// Tells whether something is so, and no rule or slow wire will change it.
+    fn stays(&self, is_so: impl FnOnce() -> bool) -> bool {
+        let director = self.branch().director(self.position);
+        director.is_idle() && is_so() && director.leaves_alone(&self.world)
+    }
+
+    pub(crate) fn slow_wires(&self) -> Vec<Slow> {
+        self.branch().director(self.position).slow.wires.clone()
     }
 
     /// Tells whether no rule is planned, and no fault waits for its end.
@@ -136,12 +147,15 @@ impl Timeline {
 
     /// Only then does an open order stay open.
     pub fn is_over(&self) -> bool {
-        self.branch().director(self.position).is_idle() && self.world.world().is_over()
+        self.stays(|| self.world.world().is_over())
     }
 
     pub fn next_in(&self) -> Option<Span> {
-        let planned = self.branch().director(self.position).next_planned();
-        let planned = planned.map(|time| time.minus(self.now()));
+        let director = self.branch().director(self.position);
+        if director.slow.next_delay(&self.world).is_some() {
+            return Some(Span::ZERO);
+        }
+        let planned = director.next_planned().map(|time| time.minus(self.now()));
         planned.into_iter().chain(self.world.horizon()).min()
     }
 

@@ -45,9 +45,11 @@ fn instructions(run: &Timeline) -> Vec<Interference> {
 
 /// Lists the places and lengths of the [`faults`] among a run's instructions.
 fn lengths(all: &[Interference]) -> impl Iterator<Item = (usize, Span)> {
-    let lasting = all.iter().enumerate().filter_map(|(at, fault)| Some((at, fault.lasts?)));
+    let lasting = all.iter().enumerate().filter(|(_, fault)| fault.lasts.is_some());
     let others = all.iter().enumerate().filter(|(_, fault)| fault.lasts.is_none());
-    lasting.chain(others.filter_map(|(at, delay)| Some((at, delay.length()??))))
+    lasting
+        .chain(others)
+        .filter_map(|(at, fault)| Some((at, fault.length().flatten().or(fault.lasts)?)))
 }
 
 /// What became of the money with one value.

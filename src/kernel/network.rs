@@ -44,6 +44,17 @@ pub struct InFlight {
     pub nth: u16,
 }
 
+impl InFlight {
+    /// Stands for every message of a link. To delay it changes no world: it asks the director for a slow wire.
+    pub(crate) const fn every(from: NodeId, to: NodeId) -> InFlight {
+        InFlight { from, to, nth: u16::MAX }
+    }
+
+    pub(crate) const fn is_every(self) -> bool {
+        self.nth == u16::MAX
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Network<M> {
     /// No queue is ever empty.

@@ -169,7 +169,7 @@ impl Lecture {
     pub(crate) fn is_exercise(&self, action: Action) -> bool {
         let is_open =
             !self.is_at_question && self.is_on_its_way() && self.position() <= self.target();
-        is_open && self.after_exercise().any(|(_, it)| are_alike(it, action))
+        is_open && self.after_exercise().any(|(_, asked)| Instruction::Do(asked).is_met_by(action))
     }
 
     /// Returns the action that the task asks for, while the run waits for it: the first fault, or else the first turn.
@@ -469,21 +469,6 @@ impl Lecture {
 /// Returns the sentence that stands for a part.
 pub(super) fn slide(part: &Part, lang: Lang) -> &str {
     if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
-}
-
-/// Tells whether two faults, or two turns of a scheduler, differ only in details.
-fn are_alike(one: Action, other: Action) -> bool {
-    use Action::{Crash, CrashSending, Cut, Delay, Drop, Duplicate, Fire, Pause};
-    match (one, other) {
-        (Pause(one), Pause(other))
-        | (Crash { node: one, .. } | CrashSending { node: one, .. }, Crash { node: other, .. })
-        | (Fire { node: one, .. }, Fire { node: other, .. }) => one == other,
-        (Drop(one), Drop(other))
-        | (Duplicate(one), Duplicate(other))
-        | (Delay(one, _), Delay(other, _)) => (one.from, one.to) == (other.from, other.to),
-        (Cut(..), _) => one == other,
-        _ => false,
-    }
 }
 
 fn first_sentence(text: &str) -> &str {

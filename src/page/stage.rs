@@ -1,6 +1,7 @@
 //! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
 
 mod hint;
+mod lengths;
 mod menu;
 mod motion;
 mod plan;
@@ -106,7 +107,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 }
             </svg>
             // Always a node: Yew would else build the drawing anew, and lose its focus.
-            { menu::menu(&touch, &motion).unwrap_or_default() }
+            { menu::menu(&touch, &motion, &props.run.look()).unwrap_or_default() }
         </>
     }
 }
@@ -146,6 +147,13 @@ fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame, next: Option<Ta
             class = format!("{class} s-lit {}", envelope.colour);
             tips.extend(wire.tip(direction.0, envelope.colour));
         }
+    }
+    let slow = frame.picture.moment.slow_wires.iter();
+    for slow in slow.filter(|slow| directions.contains(&(slow.from, slow.to))) {
+        let ([from, to], by) = (names((slow.from, slow.to)), narrate::span(survey.lang, slow.by));
+        label += &fill(words::IS_SLOW.say(survey.lang), &[&by, from, to]);
+        class += " s-slow";
+        tips.extend(wire.clock(slow.from));
     }
     html! { <Link {nth} wire={wire.clone()} {class} {label} {tips} is_next={next == Some(Target::Wire(nth))} /> }
 }

@@ -214,6 +214,11 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
         Action::Heal(a, b) => {
             fault(MarkKind::Link, a, fill(words.heal, &to(b).each_ref().map(|s| s.as_str())))
         }
+        Action::Delay(at, by) if at.is_every() => {
+            let said = if by.is_zero() { stage::FAST_TO } else { stage::SLOW_TO };
+            let said = fill(said.say(words.lang), &to(at.to));
+            fault(MarkKind::Link, at.from, said.to_lowercase())
+        }
         Action::Delay(at, by) => {
             let said = fill(words.delayed, &[&duration(by)]);
             Some((MarkKind::Message, Err(at), Some(said)))

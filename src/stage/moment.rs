@@ -8,6 +8,7 @@ use super::survey::{Survey, cards, claims};
 use super::{Layout, Wall, damage};
 use crate::engine::Timeline;
 use crate::engine::partition::{Cut, Partition};
+use crate::engine::slow::Slow;
 use crate::kernel::{Action, Jump, NodeId, Rate, Span};
 use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::damage::Mark;
@@ -21,6 +22,7 @@ pub(crate) struct Moment {
     pub(crate) time: Span,
     pub(crate) nodes: Vec<NodeState>,
     pub(crate) cuts: Vec<(NodeId, NodeId)>,
+    pub(crate) slow_wires: Vec<Slow>,
     pub(super) partitions: Vec<Partition>,
     pub(super) actor: Option<NodeId>,
     pub(super) waits: Vec<Wait>,
@@ -139,6 +141,7 @@ impl Moment {
             nodes,
             partitions: Partition::among(&world.cuts(), &survey.cast.machines),
             cuts: world.cuts(),
+            slow_wires: run.slow_wires(),
             actor: run.index().node(step),
             waits: locking.waits,
             mail,

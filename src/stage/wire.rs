@@ -93,6 +93,14 @@ impl Wire {
         pen.shapes
     }
 
+    /// Draws a clock near the end that a slow direction leads to.
+    pub(crate) fn clock(&self, from: NodeId) -> Vec<Shape> {
+        let (mut pen, centre) = (Pen { colour: FAULT, ..Pen::default() }, self.at(from, 0.8));
+        pen.disc("s-own", centre, 10.5);
+        pen.icon("s-on", Icon::CLOCK, centre, 14.0);
+        pen.shapes
+    }
+
     /// Draws the arrowhead where messages from one end arrive.
     pub(crate) fn tip(&self, from: NodeId, colour: &'static str) -> Vec<Shape> {
         let mut pen = Pen { colour, ..Pen::default() };

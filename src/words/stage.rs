@@ -100,3 +100,12 @@ pub(crate) const LOCK_HOLDER: Text = Text::new("locked by", "持锁者");
 pub(crate) const RUN_NEXT: Text = Text::new("Run this line", "执行这一行");
 pub(crate) const RUN_NEXT_OF: Text =
     Text::new("Let {} run its next statement", "让 {} 执行下一条语句");
+
+// Slow wires
+
+pub(crate) const SLOW: Text = Text::new("Slow", "减速");
+pub(crate) const SLOW_TO: Text = Text::new("Slow → {}", "减速 → {}");
+pub(crate) const FAST: Text = Text::new("Speed up", "恢复速度");
+pub(crate) const FAST_TO: Text = Text::new("Speed up → {}", "恢复速度 → {}");
+pub(crate) const IS_SLOW: Text = Text::new(", {} slower from {} to {}", "，延迟 {}（从 {} 到 {}）");
+pub(crate) const HOW_LONG: Text = Text::new("How long", "持续时间");

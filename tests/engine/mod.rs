@@ -11,5 +11,6 @@ mod minimise;
 mod random_runs;
 mod script;
 mod script_properties;
+mod slow_wires;
 mod trials;
 mod why;

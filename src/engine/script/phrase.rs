@@ -4,14 +4,16 @@ use super::error::{ErrorKind, Name, ScriptError, Want};
 use super::vocabulary::{Vocabulary, unknown};
 use super::words::{Word, Words};
 use crate::engine::instruction::{Anchor, Instruction};
+use crate::engine::slow::Slow;
 use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
 
 /// The first words of instructions, except commands of the protocol.
-pub(super) const INSTRUCTIONS: [&str; 14] = [
+pub(super) const INSTRUCTIONS: [&str; 15] = [
     "deliver",
     "drop",
     "duplicate",
     "delay",
+    "slow",
     "fire",
     "crash",
     "restart",
@@ -25,7 +27,7 @@ pub(super) const INSTRUCTIONS: [&str; 14] = [
 ];
 
 pub(super) struct Told {
-    /// Two if a link is cut or healed both ways.
+    /// Two if a link is changed both ways.
     pub(super) instructions: Vec<Instruction>,
     /// After this long they are undone.
     pub(super) lasts: Option<Span>,
@@ -116,6 +118,7 @@ impl<'t> Phrase<'_, 't> {
         self.words.take();
         let told = match first {
             "cut" | "heal" => self.link(first == "cut")?,
+            "slow" => self.slow()?,
             "crash" => self.crash()?,
             "pause" => Told {
                 instructions: vec![Instruction::Do(Action::Pause(self.node()?))],
@@ -165,18 +168,30 @@ impl<'t> Phrase<'_, 't> {
         })
     }
 
-    fn link(&mut self, cut: bool) -> Read<Told> {
+    /// Reads `a -> b` or `a <-> b`.
+    fn directions(&mut self) -> Read<impl Iterator<Item = (NodeId, NodeId)> + use<>> {
         let from = self.node()?;
         let both = self.words.take_if("<->");
         if !both && !self.words.take_if("->") {
             return Err(self.words.expected(Want::AnyArrow));
         }
         let to = self.node()?;
-        let one_way = |from, to| {
+        Ok(std::iter::once((from, to)).chain(both.then_some((to, from))))
+    }
+
+    /// Reads `a -> b 40s for 2m`.
+    fn slow(&mut self) -> Read<Told> {
+        let (directions, by) = (self.directions()?, self.span()?);
+        let slow = directions.map(|(from, to)| Instruction::Do(Slow { from, to, by }.action()));
+        let lasts = if self.words.take_if("for") { Some(self.span()?) } else { self.lasts()? };
+        Ok(Told { instructions: slow.collect(), lasts })
+    }
+
+    fn link(&mut self, cut: bool) -> Read<Told> {
+        let one_way = |(from, to)| {
             Instruction::Do(if cut { Action::Cut(from, to) } else { Action::Heal(from, to) })
         };
-        let back = both.then(|| one_way(to, from));
-        let instructions = std::iter::once(one_way(from, to)).chain(back).collect();
+        let instructions = self.directions()?.map(one_way).collect();
         Ok(Told { instructions, lasts: if cut { self.lasts()? } else { None } })
     }
 

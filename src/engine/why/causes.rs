@@ -80,6 +80,7 @@ struct Scan {
     crashes: LiteMap<NodeId, u32>,
     cuts: LiteMap<(NodeId, NodeId), u32>,
     heals: LiteMap<(NodeId, NodeId), u32>,
+    slow_wires: LiteMap<(NodeId, NodeId), u32>,
     /// The step that last wrote each line of a disk.
     writes: Vec<((NodeId, Phrase), u32)>,
     /// The last delay of each message, by its index.
@@ -120,6 +121,10 @@ impl Scan {
             if matches!(record.step.action, Action::Delay(..)) {
                 self.delays.insert(number, step);
             }
+            if timeline.branch().log()[step as usize - 1].by == By::Director {
+                let slowed = self.slow_wires.get(&(from.from, from.to));
+                ties.extend(slowed.map(|slowed| (*slowed, Tie::Fault)));
+            }
         }
         let Some(arrived) = &record.arrived else { return };
         let (from, to) = (arrived.at.from, arrived.at.to);
@@ -155,6 +160,9 @@ impl Scan {
             }
             Action::CrashSending { node, .. } => {
                 self.crashes.insert(node, step);
+            }
+            Action::Delay(at, _) if at.is_every() => {
+                self.slow_wires.insert((at.from, at.to), step);
             }
             Action::Cut(from, to) => {
                 self.cuts.insert((from, to), step);

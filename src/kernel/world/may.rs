@@ -12,6 +12,7 @@ impl<P: Protocol> World<P> {
         match *action {
             Action::Elapse => Ok(()),
             Action::Deliver(at) => self.may_deliver(at),
+            Action::Delay(at, _) if at.is_every() => self.has_link(at.from, at.to),
             Action::Drop(at) | Action::Delay(at, _) => self.exists(at),
             Action::Duplicate(at) => {
                 self.exists(at)?;
@@ -77,10 +78,15 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn may_change_link(&self, from: NodeId, to: NodeId, cut: bool) -> Result<(), Refusal> {
+    fn has_link(&self, from: NodeId, to: NodeId) -> Result<(), Refusal> {
         self.existing(from)?;
         self.existing(to)?;
-        if from == to || self.state.network.is_cut(from, to) != cut {
+        if from == to { Err(Refusal::LinkAlready(from, to)) } else { Ok(()) }
+    }
+
+    fn may_change_link(&self, from: NodeId, to: NodeId, cut: bool) -> Result<(), Refusal> {
+        self.has_link(from, to)?;
+        if self.state.network.is_cut(from, to) != cut {
             return Err(Refusal::LinkAlready(from, to));
         }
         Ok(())

@@ -7,10 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::lengths::{self, Timers};
 use super::motion::Motion;
 use super::touch::{Target, Touch};
-use crate::engine::Instruction;
 use crate::engine::partition::{Cut, Partition};
+use crate::engine::slow::Slow;
+use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Refusal, Span};
 use crate::page::selection::Selection;
 use crate::page::state::Act;
@@ -19,10 +21,8 @@ use crate::scene::digits::tenths;
 use crate::scene::duration;
 use crate::stage::{Envelope, Icon, Point, Wire, around};
 use crate::words::text::fill;
-use crate::words::{Text, narrate, stage as words};
+use crate::words::{Lang, Text, narrate, stage as words};
 
-/// The lengths of a delay or a pause.
-const WHILES: [Span; 4] = [Span::s(1), Span::s(5), Span::s(15), Span::s(40)];
 /// An envelope that is pulled so far from its wire is lost.
 const OFF_THE_WIRE: f64 = 40.0;
 
@@ -37,10 +37,8 @@ fn choice(motion: &Motion, icon: Icon, text: Text, value: &str, actions: &[Actio
     Choice { icon, text: fill(text.say(motion.survey.lang), &[value]), act }
 }
 
-/// Picks a time that outlasts the timers of this run, so that the fault is noticed.
 fn a_while(motion: &Motion) -> Span {
-    let [.., longest] = WHILES;
-    WHILES.into_iter().find(|it| *it > motion.survey.longest_timer()).unwrap_or(longest)
+    lengths::outlasting(motion.survey.longest_timer())
 }
 
 /// Returns the action that cuts these links, unless all are cut.
@@ -64,12 +62,12 @@ fn for_links(motion: &Motion, node: NodeId) -> Choice {
     }
 }
 
-fn for_node(motion: &Motion, node: NodeId, health: Health) -> Vec<Choice> {
+fn for_node(motion: &Motion, node: NodeId, health: Health, lasts: Span) -> Vec<Choice> {
     let one = |icon, text, action| choice(motion, icon, text, "", &[action]);
     let crash = one(Icon::POWER, words::CRASH, Action::Crash { node, keep: 0 });
     match health {
         Health::Up => {
-            let (lasts, pause) = (a_while(motion), Action::Pause(node));
+            let pause = Action::Pause(node);
             let act = Act::Give(vec![Instruction::Do(pause)], Some(lasts));
             let timed = Choice {
                 act,
@@ -82,8 +80,7 @@ fn for_node(motion: &Motion, node: NodeId, health: Health) -> Vec<Choice> {
     }
 }
 
-fn for_envelope(motion: &Motion, &Envelope { at, .. }: &Envelope) -> [Choice; 3] {
-    let by = a_while(motion);
+fn for_envelope(motion: &Motion, &Envelope { at, .. }: &Envelope, by: Span) -> [Choice; 3] {
     [
         choice(motion, Icon::CLOCK, words::DELAY, &duration(by), &[Action::Delay(at, by)]),
         choice(motion, Icon::CROSS, words::LOSE, "", &[Action::Drop(at)]),
@@ -93,36 +90,68 @@ fn for_envelope(motion: &Motion, &Envelope { at, .. }: &Envelope) -> [Choice; 3]
 
 /// Decides what it means to let go of an envelope there.
 pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> Choice {
-    let [delay, lose, _] = for_envelope(motion, envelope);
+    let [delay, lose, _] = for_envelope(motion, envelope, a_while(motion));
     let wire = motion.layout.wire(envelope.at.from, envelope.at.to);
     if wire.is_some_and(|it| it.distance(to) < OFF_THE_WIRE) { delay } else { lose }
 }
 
-fn for_wire(motion: &Motion, wire: &Wire) -> Vec<Choice> {
-    let is_cut = |direction: &(NodeId, NodeId)| motion.now.moment.cuts.contains(direction);
-    let toggle = |directions: &[(NodeId, NodeId)], [cut, mend]: [Text; 2]| {
-        let (icon, text, action): (_, _, fn(NodeId, NodeId) -> Action) =
-            match is_cut(&directions[0]) {
-                true => (Icon::TICK, mend, Action::Heal),
-                false => (Icon::SCISSORS, cut, Action::Cut),
-            };
-        let actions: Vec<_> = directions.iter().map(|(from, to)| action(*from, *to)).collect();
-        choice(motion, icon, text, motion.survey.name(directions[0].1), &actions)
+fn for_wire(motion: &Motion, wire: &Wire, by: Span) -> Vec<Choice> {
+    let moment = &motion.now.moment;
+    let cut = |(from, to): Cut| match moment.cuts.contains(&(from, to)) {
+        true => (Icon::TICK, [words::MEND, words::MEND_TO], Action::Heal(from, to)),
+        false => (Icon::SCISSORS, [words::CUT, words::CUT_TO], Action::Cut(from, to)),
     };
-    let both = wire.directions();
-    let whole =
-        (is_cut(&both[0]) == is_cut(&both[1])).then(|| toggle(&both, [words::CUT, words::MEND]));
-    whole.into_iter().chain(both.map(|it| toggle(&[it], [words::CUT_TO, words::MEND_TO]))).collect()
+    let slow = |(from, to): Cut| {
+        let action = |by| Slow { from, to, by }.action();
+        match moment.slow_wires.iter().any(|slow| (slow.from, slow.to) == (from, to)) {
+            true => (Icon::TICK, [words::FAST, words::FAST_TO], action(Span::ZERO)),
+            false => (Icon::CLOCK, [words::SLOW, words::SLOW_TO], action(by)),
+        }
+    };
+    let (directions, mut choices) = (wire.directions(), Vec::new());
+    for ways @ [(icon, texts, there), (_, others, back)] in
+        [directions.map(cut), directions.map(slow)]
+    {
+        choices
+            .extend((texts == others).then(|| choice(motion, icon, texts[0], "", &[there, back])));
+        for ((icon, [_, one_way], action), (_, to)) in ways.into_iter().zip(directions) {
+            choices.push(choice(motion, icon, one_way, motion.survey.name(to), &[action]));
+        }
+    }
+    choices
+}
+
+/// Draws the lengths to choose from, and says what the chosen one outlasts.
+fn length_choice(touch: &Rc<Touch>, lang: Lang, timers: &Timers, chosen: Span) -> Html {
+    let button = |length: Span| {
+        let touch = Rc::clone(touch);
+        html! {
+            <button type="button" aria-pressed={(length == chosen).to_string()}
+                onclick={move |_| touch.choose_length(Some(length))}>{ duration(length) }</button>
+        }
+    };
+    html! {
+        <>
+            <span class="lengths" role="group" aria-label={words::HOW_LONG.say(lang)}>
+                <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={Icon::CLOCK.0} /></svg>
+                { for timers.lengths().into_iter().map(button) }
+            </span>
+            <small class="outlasts" aria-live="polite">{ timers.compared(lang, chosen) }</small>
+        </>
+    }
 }
 
 /// Draws the menu that is open, if its target is still there.
-pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
+pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option<Html> {
     let (survey, layout, target) = (&motion.survey, &motion.layout, touch.open.get()?);
-    let mut remark = None;
+    let length = touch.length.get().unwrap_or_else(|| a_while(motion));
+    // The nodes whose timers run while a fault of that length lasts.
+    let (mut waiting, mut remark) = (Vec::new(), None);
     let (title, area, choices, more) = match target {
         Target::Node(node) => {
-            let mut choices =
-                for_node(motion, node, motion.now.moment.nodes.get(node.index())?.health);
+            let health = motion.now.moment.nodes.get(node.index())?.health;
+            waiting.extend(run.world().world().node_ids().filter(|_| health == Health::Up));
+            let mut choices = for_node(motion, node, health, length);
             choices.push(for_links(motion, node));
             (
                 survey.name(node).to_owned(),
@@ -133,7 +162,9 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
         }
         Target::Message(number) => {
             let envelope = motion.now.envelope(number).filter(|it| it.is_under_way())?;
-            let (at, mut choices) = (envelope.at, Vec::from(for_envelope(motion, envelope)));
+            let (at, mut choices) =
+                (envelope.at, Vec::from(for_envelope(motion, envelope, length)));
+            waiting.extend([at.from, at.to]);
             if envelope.fifo {
                 choices.pop();
                 remark =
@@ -155,8 +186,14 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
         }
         Target::Wire(nth) => {
             let wire = layout.wires.get(nth)?;
+            waiting.extend(wire.ends);
             let title = wire.ends.map(|it| survey.name(it)).join(" ↔ ");
-            (title, around(wire.at(wire.ends[0], 0.5), 0.0, 20.0), for_wire(motion, wire), None)
+            (
+                title,
+                around(wire.at(wire.ends[0], 0.5), 0.0, 20.0),
+                for_wire(motion, wire, length),
+                None,
+            )
         }
     };
     let button = |class: &'static str, Choice { icon, text, act }| {
@@ -182,6 +219,7 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion) -> Option<Html> {
         <Popover title={title.clone()} {at} {is_above} {dismiss}>
             <code>{ title }</code>
             <div>{ for choices.into_iter().map(|it| button("", it)) }</div>
+            if !waiting.is_empty() { { length_choice(touch, survey.lang, &Timers::of(run, &waiting), length) } }
             { more.map(|it| button("quiet", it)) }
             if let Some(remark) = remark { <small>{ remark }</small> }
         </Popover>

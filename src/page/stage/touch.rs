@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::menu;
 use super::motion::Motion;
 use crate::engine::partition::Partition;
-use crate::kernel::NodeId;
+use crate::kernel::{NodeId, Span};
 use crate::page::state::{Act, PlayAct};
 use crate::stage::Point;
 
@@ -84,6 +84,8 @@ pub(super) struct Touch {
     pub(super) drawing: NodeRef,
     /// The target whose menu is open.
     pub(super) open: Cell<Option<Target>>,
+    /// The length that was chosen in that menu.
+    pub(super) length: Cell<Option<Span>>,
     press: Cell<Option<Press>>,
     /// The last press, for the click that follows it.
     released: Cell<Option<Press>>,
@@ -100,8 +102,8 @@ impl Touch {
         act: Callback<Act>,
         redraw: UseForceUpdateHandle,
     ) -> Touch {
-        let (drawing, open, press, released, step) = Default::default();
-        Touch { drawing, open, press, released, step, motion, act, redraw }
+        let (drawing, open, length, press, released, step) = Default::default();
+        Touch { drawing, open, length, press, released, step, motion, act, redraw }
     }
 
     /// Closes the menu when the run has gone on.
@@ -234,6 +236,11 @@ impl Touch {
             return self.act.emit(Act::Play(PlayAct::Turn(node)));
         }
         self.open.set(menu);
+        self.choose_length(None);
+    }
+
+    pub(super) fn choose_length(&self, length: Option<Span>) {
+        self.length.set(length);
         self.redraw.force_update();
     }
 

@@ -28,6 +28,17 @@ pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) ->
             ),
             vec![node(at.from), node(at.to)],
         ),
+        Action::Delay(at, by) if at.is_every() && by.is_zero() => (
+            Text::new("The link from {} to {} is fast again", "从 {} 到 {} 的链路恢复正常速度"),
+            vec![node(at.from), node(at.to)],
+        ),
+        Action::Delay(at, by) if at.is_every() => (
+            Text::new(
+                "The link from {} to {} becomes slow: each message takes {} longer",
+                "从 {} 到 {} 的链路变慢了：每条消息多花 {}",
+            ),
+            vec![node(at.from), node(at.to), time(by)],
+        ),
         Action::Delay(at, by) => (
             Text::new(
                 "A message from {} to {} is delayed by {}",

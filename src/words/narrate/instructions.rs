@@ -5,7 +5,7 @@ use super::units::{factor, list, name, ordinal, quoted, span};
 use crate::engine::interference::{Interference, Source};
 use crate::engine::partition::Partition;
 use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, InFlight, Jump, Rate, Span};
+use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
 use crate::protocols::gateway::asks_again;
 use crate::protocols::wording::Phrase;
 use crate::protocols::wording::next_statement;
@@ -20,7 +20,9 @@ pub fn instruction_phrase(
     lasts: Option<Span>,
 ) -> String {
     let phrase = match instruction {
-        Instruction::Do(action) => action_phrase(lang, names, action),
+        Instruction::Do(action) => {
+            action_phrase(lang, names, action, &|at| message_phrase(lang, names, at))
+        }
         Instruction::Fire { node, timer } if *timer == next_statement().name => fill(
             Text::new("{} runs a statement", "{} 执行一条语句").say(lang),
             &[name(names, *node)],
@@ -30,6 +32,10 @@ pub fn instruction_phrase(
             fill(text.say(lang), &[name(names, *node), quoted(timer)])
         }
     };
+    lasting(lang, phrase, lasts)
+}
+
+fn lasting(lang: Lang, phrase: String, lasts: Option<Span>) -> String {
     match lasts {
         None => phrase,
         Some(lasts) => {
@@ -61,22 +67,18 @@ pub(crate) fn interference(lang: Lang, run: &Timeline, it: &Interference) -> Str
             (_, Some(partition)) => {
                 (Text::new("partition {}", "分区 {}"), vec![groups(lang, &names, &partition)])
             }
-            (Instruction::Do(Action::Cut(..) | Action::Heal(..)), _) => {
-                let links = it.instructions.iter().filter_map(|it| match it {
-                    Instruction::Do(Action::Cut(from, to) | Action::Heal(from, to)) => {
-                        Some((*from, *to))
-                    }
-                    _ => None,
-                });
+            _ if changed_link(first).is_some() => {
+                let links = it.instructions.iter().filter_map(changed_link);
                 let wire = |(from, to)| match links.clone().any(|it| it == (to, from)) {
                     true => (from < to)
                         .then(|| format!("{} ↔ {}", name(&names, from), name(&names, to))),
                     false => Some(format!("{} → {}", name(&names, from), name(&names, to))),
                 };
-                let text = if it.is_repair() {
-                    Text::new("mend {}", "接通 {}")
-                } else {
-                    Text::new("cut {}", "切断 {}")
+                let text = match (first.slow(), it.is_repair()) {
+                    (None, true) => Text::new("mend {}", "接通 {}"),
+                    (None, false) => Text::new("cut {}", "切断 {}"),
+                    (Some(_), true) => Text::new("speed up {}", "恢复速度 {}"),
+                    (Some(_), false) => Text::new("slow {}", "减速 {}"),
                 };
                 (text, vec![list(lang, &links.clone().filter_map(wire).collect::<Vec<_>>())])
             }
@@ -106,6 +108,35 @@ pub(crate) fn interference(lang: Lang, run: &Timeline, it: &Interference) -> Str
     fill(text.say(lang), &values)
 }
 
+fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
+    match *instruction {
+        Instruction::Do(Action::Cut(from, to) | Action::Heal(from, to)) => Some((from, to)),
+        _ => instruction.slow().map(|slow| (slow.from, slow.to)),
+    }
+}
+
+/// Says a fault that the learner could make, with its length. An envelope that is under way goes by its words.
+pub(crate) fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
+    let (names, first) = (run.world().names(), &fault.instructions[0]);
+    let message = |at: InFlight| {
+        let flight = run.world().flights().into_iter().find(|flight| flight.at == at);
+        let short = flight.map(|flight| quoted(&phrase(lang, &flight.short)));
+        let short = short.unwrap_or_else(|| Text::new("a message", "消息").say(lang).into());
+        let [from, to] = [at.from, at.to].map(|node| name(&names, node));
+        match lang {
+            Lang::En => format!("{short} from {from} to {to}"),
+            Lang::Zh => format!("从 {from} 发往 {to} 的{short}"),
+        }
+    };
+    let what = match first {
+        Instruction::Do(Action::Cut(..)) | Instruction::Fire { .. } => {
+            interference(lang, run, fault)
+        }
+        Instruction::Do(action) => action_phrase(lang, &names, action, &message),
+    };
+    lasting(lang, what, fault.lasts)
+}
+
 fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
     let Source::Hand(steps, _) = &it.source else { return None };
     let line = run.index().messages().get(run.under_way(steps.start - 1).number(at)? as usize)?;
@@ -123,6 +154,12 @@ fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
 pub(crate) fn message_phrase(lang: Lang, names: &[String], at: InFlight) -> String {
     let node = |id| name(names, id);
     match lang {
+        Lang::En if at.is_every() => {
+            format!("every message from {} to {}", node(at.from), node(at.to))
+        }
+        Lang::Zh if at.is_every() => {
+            format!("从 {} 发往 {} 的每条消息", node(at.from), node(at.to))
+        }
         Lang::En => {
             format!("message {} from {} to {}", ordinal(at.nth), node(at.from), node(at.to))
         }
@@ -132,10 +169,14 @@ pub(crate) fn message_phrase(lang: Lang, names: &[String], at: InFlight) -> Stri
     }
 }
 
-fn action_phrase(lang: Lang, names: &[String], action: &Action) -> String {
+fn action_phrase(
+    lang: Lang,
+    names: &[String],
+    action: &Action,
+    message: &dyn Fn(InFlight) -> String,
+) -> String {
     let node = |id| name(names, id);
     let time = |by| span(lang, by);
-    let message = |at| message_phrase(lang, names, at);
     let (text, values) = match *action {
         Action::Elapse => (Text::new("let time pass", "让时间流逝"), vec![]),
         Action::Deliver(at) => (Text::new("deliver {} now", "立即送达{}"), vec![message(at)]),

@@ -24,7 +24,7 @@ mod units;
 pub(crate) use caption::caption;
 pub use events::event_sentence;
 pub use instructions::instruction_phrase;
-pub(crate) use instructions::{groups, interference, message_phrase};
+pub(crate) use instructions::{groups, interference, message_phrase, suggestion};
 pub use labels::phrase;
 pub use laws::verdict_word;
 pub use money::{

@@ -1,0 +1,93 @@
+//! The choice of how long a delay or a pause lasts, and the leases and time-outs that it outlasts.
+
+use crate::engine::{Timeline, Until};
+use crate::kernel::{NodeId, Span, TimerChange};
+use crate::protocols::wording::Phrase;
+use crate::sorted;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, narrate};
+
+const OUTLASTS: Text = Text::new("Outlasts {}.", "长于{}。");
+const SHORTER: Text = Text::new("Does not outlast {}.", "不超过{}。");
+const TIMER: Text = Text::new("“{}” ({})", "“{}”（{}）");
+
+/// The lengths that are always offered.
+const USUAL: [Span; 4] = [Span::s(1), Span::s(5), Span::s(15), Span::s(40)];
+/// The lengths that are offered where one is the first to outlast a timer.
+const OTHERS: [Span; 6] =
+    [Span::ms(100), Span::s(90), Span::s(300), Span::s(900), Span::s(2_400), Span::s(7_200)];
+/// The steps without faults in which timers are looked for.
+const STEPS: u32 = 80;
+
+/// Picks a usual length that outlasts a timer, so that the fault is noticed.
+pub(super) fn outlasting(timer: Span) -> Span {
+    let [.., longest] = USUAL;
+    USUAL.into_iter().find(|length| *length > timer).unwrap_or(longest)
+}
+
+struct Timer {
+    title: Phrase,
+    length: Span,
+}
+
+/// The timers that a fault runs against: leases first, then the longest.
+pub(super) struct Timers(Vec<Timer>);
+
+impl Timers {
+    /// Finds all leases of a run, and the other timers of the nodes that wait.
+    pub(super) fn of(run: &Timeline, waiting: &[NodeId]) -> Timers {
+        let mut found = Vec::new();
+        for start in [0, run.position()] {
+            let mut usual = run.undisturbed(start, run.setup().seed);
+            // It may end sooner.
+            let _ = usual.play(Until::Steps(STEPS));
+            for record in (1..=usual.len()).filter_map(|step| usual.record(step)) {
+                let waits = record.node.is_some_and(|node| waiting.contains(&node));
+                for (words, change) in &record.timers {
+                    if let (TimerChange::Set(length), true) = (*change, waits || words.ends_lease) {
+                        let rank = (!words.ends_lease, Span::LONGEST.minus(length), !waits);
+                        found.push((rank, words.title, Timer { title: words.title(), length }));
+                    }
+                }
+            }
+        }
+        sorted::sort_by_key(&mut found, |(rank, ..)| *rank);
+        let (mut kinds, mut timers) = (Vec::new(), Vec::new());
+        for ((is_other, ..), title, timer) in found {
+            // A holder and its server count the same lease.
+            let kind = is_other.then_some(title);
+            if !kinds.contains(&kind) {
+                kinds.push(kind);
+                timers.push(timer);
+            }
+        }
+        Timers(timers)
+    }
+
+    /// Lists the lengths to choose from, the shortest first.
+    pub(super) fn lengths(&self) -> Vec<Span> {
+        let beyond = |timer: &Timer| {
+            USUAL.into_iter().chain(OTHERS).filter(|length| *length > timer.length).min()
+        };
+        let mut lengths: Vec<_> = self.0.iter().filter_map(beyond).chain(USUAL).collect();
+        sorted::sort(&mut lengths);
+        lengths.dedup();
+        lengths
+    }
+
+    /// Names two timers that a length outlasts, and the next that it does not.
+    pub(super) fn compared(&self, lang: Lang, length: Span) -> String {
+        let named = |timer: &Timer| {
+            let values = [narrate::phrase(lang, &timer.title), narrate::span(lang, timer.length)];
+            fill(TIMER.say(lang), &values)
+        };
+        let (shorter, longer): (Vec<_>, Vec<_>) =
+            self.0.iter().partition(|timer| timer.length < length);
+        let shorter: Vec<_> = shorter.into_iter().take(2).map(named).collect();
+        let outlasts = (!shorter.is_empty()).then(|| (OUTLASTS, narrate::list(lang, &shorter)));
+        let next = longer.into_iter().min_by_key(|timer| timer.length);
+        let sentences = outlasts.into_iter().chain(next.map(|timer| (SHORTER, named(timer))));
+        let sentences = sentences.map(|(text, timers)| fill(text.say(lang), &[timers]));
+        sentences.collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
+    }
+}
