@@ -1,6 +1,7 @@
 //! Free play: a protocol at its beginning, its customers' buttons, and things to try.
 
 mod requests;
+mod tasks;
 #[cfg(test)]
 mod tests;
 mod tries;
@@ -10,10 +11,26 @@ use crate::engine::grid::all_at_once;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
+use crate::lessons::{self, Lesson};
 use crate::protocols::PLAYGROUNDS;
 use crate::protocols::playground::Playground;
 pub(crate) use requests::{Button, Press, busiest};
-pub(crate) use tries::{go_to_chance, is_done, tries};
+pub(crate) use tasks::{Attack, Task, tasks};
+
+/// The lesson and the task that free play follows.
+#[derive(Clone, Default)]
+pub(crate) struct Guide {
+    /// The id of the lesson that it was opened from.
+    pub(crate) lesson: Option<String>,
+    /// The [id](Task::id) of the chosen task.
+    pub(crate) task: Option<&'static str>,
+}
+
+impl Guide {
+    pub(crate) fn lesson(&self) -> Option<&'static Lesson> {
+        Some(lessons::find(self.lesson.as_ref()?)?)
+    }
+}
 
 /// Finds a protocol by its name in scripts: `lock/redis`.
 pub(crate) fn find(id: &str) -> Option<&'static Entry> {
@@ -28,19 +45,32 @@ fn playground(entry: &Entry) -> Option<&'static Playground> {
     PLAYGROUNDS.iter().copied().find(|it| it.arena == entry.arena)
 }
 
-/// Opens a protocol with its own defaults, and with its first request under way. Where statements interleave, all are.
+/// Opens a protocol with its own defaults.
 pub(crate) fn opening(entry: &'static Entry) -> Timeline {
-    if Setup::of(entry).open().interleaves() {
-        return all_at_once(Setup::of(entry));
-    }
-    let instruction = Instruction::Do(Action::Command(0));
-    let request = Rule { trigger: Trigger::At(Span::ZERO), instruction, lasts: None, line: 1 };
-    under_way(Timeline::new(Setup::of(entry), vec![request]))
+    under_way(Setup::of(entry), Vec::new())
 }
 
-/// Takes a new run's first step, if it has one. Where statements interleave, it takes that of each request.
-pub(crate) fn under_way(mut run: Timeline) -> Timeline {
-    let steps = if run.world().interleaves() { run.rules().len() as u32 } else { 1 };
+/// Opens the setup of a run with the requests of its rules, and without its faults.
+pub(crate) fn begun_again(run: &Timeline) -> Timeline {
+    let is_request = |rule: &&Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
+    under_way(run.setup().clone(), run.rules().iter().filter(is_request).cloned().collect())
+}
+
+/// Starts a run, and makes its first request if that is due at once. Where statements interleave, it makes all. A run
+/// without requests gets the usual ones.
+fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
+    let (interleaves, at_once) = (setup.open().interleaves(), Trigger::At(Span::ZERO));
+    if requests.is_empty() {
+        if interleaves {
+            return all_at_once(setup);
+        }
+        let instruction = Instruction::Do(Action::Command(0));
+        requests.push(Rule { trigger: at_once, instruction, lasts: None, line: 1 });
+    }
+    let is_due = requests.iter().any(|request| request.trigger == at_once);
+    let steps = if interleaves { requests.len() as u32 } else { is_due.into() };
+    let mut run = Timeline::new(setup, requests);
+    // A rule is always a step.
     let _ = run.play(Until::Steps(steps));
     run
 }

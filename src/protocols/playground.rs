@@ -16,6 +16,8 @@ pub(crate) struct Playground {
     pub(crate) requests: &'static [Request],
     /// A protocol offers the first three that are possible in its run.
     pub(crate) tries: &'static [Try],
+    /// A task in which a delay alone does damage, and its script.
+    pub(crate) delay: Option<(Text, &'static str)>,
 }
 
 /// A kind of command.

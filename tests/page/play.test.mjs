@@ -50,12 +50,14 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await close();
   });
 
-  test(`on ${device}, a pause has an order charged twice`, async () => {
+  test(`on ${device}, a pause has an order charged twice, unless fencing is on`, async () => {
     const { page, press, stepUntil, toEnd, close } = await visit(how);
     await stepUntil(onStage(page, /^worker-a.*I hold the lock/));
     await press(onStage(page, /^worker-a/));
     await press(inMenu(page, "Pause 40 s"));
     await toEnd();
+    await headlineIs(page, "Order 42 charged twice");
+    await press(page.getByRole("group", { name: "Fencing tokens" }).getByRole("button", { name: "on" }));
     await page.getByText("No harm done, thanks to “Fencing tokens: on”. Without: order charged twice.").waitFor();
     await assertAccessible(page, "free play");
     await press(button(page, "Run it with “Fencing tokens: off”"));
@@ -118,16 +120,18 @@ test("a message that has arrived is lost after all, on the stage and on the time
   await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "10 s later" }).click();
   await stepIs(page, 3, 3);
   assert.deepEqual(await faults(page).allInnerTexts(), ["delay “lock?” worker-a → redis"]);
+  await page.getByText("It lacks what came later: lose “OK” redis → worker-a.").waitFor();
+  await button(page, "Back to the old branch").click();
+  await faults(page).getByText("lose “OK”").waitFor();
   await close();
 });
 
 test("a fault is changed, removed and brought back, and other protocols are put to it", async () => {
   const { page, toEnd, close } = await visit();
-  await button(page, /^Pause the worker that holds the lock/).click();
+  await button(page, /^As in the lesson/).click();
   await onStage(page, /^worker-a.*I hold the lock/).click();
   await inMenu(page, "Pause 40 s").click();
   await toEnd();
-  await button(page, /^Run it with/).click();
   await headlineIs(page, "Order 42 charged twice");
   await page.getByLabel("How long: pause worker-a").selectOption("5 s");
   await headlineIs(page, "Order 42 charged once");

@@ -1,5 +1,6 @@
 //! Free play, as somebody at the page has it.
 
+mod breaking;
 mod customers;
 
 use super::*;
@@ -10,7 +11,6 @@ use crate::kernel::NodeId;
 use crate::ledger::{Law, Settlement};
 use crate::page::address::Address;
 use crate::page::state::{Act, PlayAct, State};
-use crate::protocols::playground::Deed;
 use crate::protocols::program::recipes;
 use crate::words::{Lang, narrate};
 
@@ -75,6 +75,24 @@ impl Page {
         said
     }
 
+    /// Does what the page suggests for a task, until that is ticked off.
+    fn do_task(&mut self, nth: usize) {
+        let task = self.0.run().tasks().remove(nth);
+        for _ in 0..10 {
+            self.play(PlayAct::Approach(nth));
+            let fault = task.fault(&self.run());
+            match fault {
+                Some(fault) => self.0.act(Act::Give(fault.instructions, fault.lasts)),
+                None if task.attack().is_none() => self.play(PlayAct::Request(0)),
+                None => {}
+            }
+            if task.is_done(&self.run()) {
+                return;
+            }
+        }
+        panic!("{}: {}, {:?}", self.run().setup().entry.id, task.id(), self.0.notice);
+    }
+
     /// The Redis lock, with its holder paused for 40 s.
     fn paused() -> Page {
         let mut page = Page::of("lock/redis");
@@ -95,31 +113,18 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
             let is_sent = !run.world().flights().is_empty();
             assert_eq!((run.position(), is_sent), (1, true), "{}", entry.id);
         }
-        assert_eq!(tries(run.setup()).len(), 3, "{}", entry.id);
+        let tries = tasks(&run, None).into_iter().filter(|task| task.attack().is_none());
+        assert_eq!(tries.count(), 3, "{}", entry.id);
     }
 }
 
 #[test]
 fn each_thing_to_try_ticks_itself_off() {
     for entry in catalog::all() {
-        for (nth, it) in tries(&Setup::of(entry)).into_iter().enumerate() {
+        for (nth, task) in tasks(&opening(entry), None).iter().enumerate() {
             let mut page = Page::of(&id(entry));
-            page.play(PlayAct::Approach(nth));
-            assert!(!is_done(&page.run(), it));
-            let target = tries::chances(page.run().world(), it)[0];
-            let sent =
-                page.run().world().flights().into_iter().find(|flight| flight.at.from == target);
-            match it.deed {
-                Deed::Crash => page.give(Action::Crash { node: target, keep: 0 }, None),
-                Deed::Pause => page.give(Action::Pause(target), None),
-                Deed::LoseFrom => page.give(Action::Drop(sent.unwrap().at), None),
-                Deed::CutOff | Deed::AskDivided => page.cut_off(target),
-                Deed::Ask => {}
-            }
-            if matches!(it.deed, Deed::Ask | Deed::AskDivided) {
-                page.play(PlayAct::Request(0));
-            }
-            assert!(is_done(&page.run(), it), "{}: {}, {:?}", entry.id, it.text.en, page.0.notice);
+            assert!(!task.is_done(&page.run()));
+            page.do_task(nth);
         }
     }
 }

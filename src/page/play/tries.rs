@@ -1,70 +1,78 @@
-//! Things to try. They tick themselves off from what was done to the run.
+//! An arena's things to try. They tick themselves off from what was done to the run.
 
-use crate::catalog::Setup;
-use crate::engine::{By, Timeline};
-use crate::kernel::{Action, NodeId};
+use crate::engine::interference::{Interference, Source};
+use crate::engine::partition::Partition;
+use crate::engine::{By, Instruction, Timeline, Trigger};
+use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::protocols::playground::{Deed, Try};
-use crate::protocols::simulation::Simulation;
+use crate::protocols::simulation::{Health, Simulation};
 
-const OFFERED: usize = 3;
-/// A chance that has not come after so many steps will not come.
-const PATIENCE: usize = 150;
 /// Only so many of the latest steps by hand are looked at.
 const MOST_BY_HAND: usize = 64;
-
-/// Lists the things to try with a protocol.
-pub(crate) fn tries(setup: &Setup) -> Vec<&'static Try> {
-    let all = super::playground(setup.entry).map_or(&[][..], |it| it.tries);
-    let mut run = super::opening(setup.entry);
-    all.iter().filter(|it| go_to_chance(&mut run, it)).take(OFFERED).collect()
-}
+const PAUSE: Span = Span::s(40);
 
 /// Lists the nodes that it can be done to in this world.
-pub(super) fn chances(world: &Simulation, it: &Try) -> Vec<NodeId> {
-    let mut targets = (it.targets)(world);
-    if it.deed == Deed::LoseFrom {
-        targets.retain(|node| world.world().network().flights().any(|(at, _)| at.from == *node));
-    }
+pub(super) fn chances(world: &Simulation, to_try: &Try) -> Vec<NodeId> {
+    let mut targets = (to_try.targets)(world);
+    targets.retain(|node| match to_try.deed {
+        Deed::LoseFrom => last_from(world, *node).is_some(),
+        _ => world.health(*node) == Some(Health::Up),
+    });
     targets
 }
 
-/// Goes to the next moment at which it can be done, or else to the first. Returns whether there is one.
-pub(crate) fn go_to_chance(run: &mut Timeline, it: &Try) -> bool {
-    let here = run.position();
-    for start in [here, 0] {
-        run.seek(start);
-        for _ in 0..PATIENCE {
-            if !chances(run.world(), it).is_empty() {
-                return true;
-            }
-            if run.step().is_err() {
-                break;
-            }
+/// Finds a node's message to the machine with the highest number: customers come first, and matter least.
+fn last_from(world: &Simulation, node: NodeId) -> Option<InFlight> {
+    world.world().network().flights().map(|(at, _)| at).filter(|at| at.from == node).last()
+}
+
+/// Returns the fault that it asks for at the run's current step.
+pub(super) fn fault(run: &Timeline, to_try: &Try) -> Option<Interference> {
+    let world = run.world();
+    let node = *chances(world, to_try).first()?;
+    let actions = match to_try.deed {
+        Deed::Crash => vec![Action::Crash { node, keep: 0 }],
+        Deed::Pause => vec![Action::Pause(node)],
+        Deed::LoseFrom => vec![Action::Drop(last_from(world, node)?)],
+        Deed::AskDivided if !world.cuts().is_empty() => Vec::new(),
+        Deed::CutOff | Deed::AskDivided => {
+            let wall = Partition::around(node, &world.machines());
+            let whole = wall.cuts().filter(|link| !world.cuts().contains(link));
+            whole.map(|(from, to)| Action::Cut(from, to)).collect()
         }
+        Deed::Ask => Vec::new(),
+    };
+    (!actions.is_empty()).then(|| Interference {
+        source: Source::Rule(Trigger::At(run.now()), 0),
+        instructions: actions.into_iter().map(Instruction::Do).collect(),
+        lasts: (to_try.deed == Deed::Pause).then_some(PAUSE),
+    })
+}
+
+/// Returns the kind of a fault, and its target.
+pub(super) fn deed(action: Action) -> Option<(Deed, NodeId)> {
+    match action {
+        Action::Crash { node, .. } | Action::CrashSending { node, .. } => Some((Deed::Crash, node)),
+        Action::Pause(node) => Some((Deed::Pause, node)),
+        Action::Cut(node, _) => Some((Deed::CutOff, node)),
+        Action::Drop(at) => Some((Deed::LoseFrom, at.from)),
+        _ => None,
     }
-    run.seek(here);
-    false
 }
 
 /// Tells whether somebody has done it by hand in this branch.
-pub(crate) fn is_done(run: &Timeline, it: &Try) -> bool {
+pub(super) fn is_done(run: &Timeline, to_try: &Try) -> bool {
     let log = run.branch().log().iter().enumerate().rev();
     let by_hand = log.filter(|(_, entry)| matches!(entry.by, By::Hand { .. })).take(MOST_BY_HAND);
     by_hand.into_iter().any(|(before, entry)| {
-        let target = match (it.deed, entry.step.action) {
-            (Deed::Crash, Action::Crash { node, .. } | Action::CrashSending { node, .. })
-            | (Deed::Pause, Action::Pause(node))
-            | (Deed::CutOff, Action::Cut(node, _)) => Some(node),
-            (Deed::LoseFrom, Action::Drop(at)) => Some(at.from),
-            (Deed::Ask | Deed::AskDivided, Action::Command(_) | Action::Fire { .. }) => None,
-            _ => return false,
-        };
-        let world = run.branch().world(before);
-        let targets = (it.targets)(&world);
-        match target {
-            Some(node) => targets.contains(&node),
-            None if it.deed == Deed::AskDivided => !world.cuts().is_empty(),
-            None => run.index().node(before + 1).is_some_and(|node| targets.contains(&node)),
+        let world = || run.branch().world(before);
+        let is_target = |node| (to_try.targets)(&world()).contains(&node);
+        let asks = matches!(entry.step.action, Action::Command(_) | Action::Fire { .. });
+        match to_try.deed {
+            Deed::Ask => asks && run.index().node(before + 1).is_some_and(is_target),
+            Deed::AskDivided => asks && !world().cuts().is_empty(),
+            asked => deed(entry.step.action)
+                .is_some_and(|(done, target)| done == asked && is_target(target)),
         }
     })
 }

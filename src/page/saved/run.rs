@@ -13,6 +13,9 @@ use crate::page::scripts;
 pub(super) struct SavedRun {
     pub lesson: Option<SavedLesson>,
     pub timeline: SavedTimeline,
+    /// The id of the lesson that free play was opened from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub opened_from: Option<String>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -61,7 +64,11 @@ impl SavedRun {
             }
         });
         let told = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
-        SavedRun { lesson, timeline: told.unwrap_or_else(|| run.survey(save_timeline)) }
+        SavedRun {
+            lesson,
+            timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
+            opened_from: run.guide.lesson.clone(),
+        }
     }
 
     /// Returns the script of the current branch.
@@ -75,7 +82,7 @@ impl SavedRun {
         let lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
         // If the lesson is gone or has other settings, the run is still good.
         let lecture = lecture.filter(|lecture| lecture.timeline().setup() == timeline.setup());
-        let run = match (lecture, own) {
+        let mut run = match (lecture, own) {
             (Some(mut lecture), _) => {
                 *lecture.timeline_mut() = timeline;
                 Run::of_lesson(lecture)
@@ -83,6 +90,7 @@ impl SavedRun {
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
         };
+        run.guide.lesson.clone_from(&self.opened_from);
         Some((run, fit))
     }
 }

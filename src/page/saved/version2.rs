@@ -133,7 +133,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         position: from.number()?,
         branches: from.list(branch)?,
     };
-    Some(SavedRun { lesson, timeline })
+    Some(SavedRun { lesson, timeline, opened_from: None })
 }
 
 fn branch(from: &mut Reader) -> Option<SavedBranch> {

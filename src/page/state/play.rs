@@ -2,10 +2,11 @@
 
 use super::{Notice, Run, State};
 use crate::catalog::Entry;
-use crate::engine::interference::{self, Interference, Timing};
+use crate::engine::interference::{self, Interference};
 use crate::engine::{Lapse, Timeline, cures, replay, turns};
 use crate::kernel::{NodeId, Span};
-use crate::page::play::{self, Button, Press};
+use crate::page::play::{self, Button, Guide, Press};
+use crate::page::run;
 use crate::protocols::settings::Setting;
 
 /// An action of free play. Numbers are places in the lists that the page shows.
@@ -15,15 +16,16 @@ pub enum PlayAct {
     Request(usize),
     /// Let a node run its next statement.
     Turn(NodeId),
-    /// Go to a moment at which a thing to try can be done.
+    /// Choose a task, and go to its next moment.
     Approach(usize),
     RemoveFault(usize),
     /// Let a fault last this long, or for good.
     FaultLasts(usize, Option<Span>),
     /// Take back the last fault, request or change.
     Undo,
+    /// Begin with the same setup and requests, and no fault. From a lesson, this opens free play.
     BeginAgain,
-    /// Switch cures off, and play to the harm.
+    /// Flip switches, and play the same faults to their result.
     Risk(Vec<Setting>),
 }
 
@@ -33,12 +35,7 @@ impl State {
         match act {
             PlayAct::Request(nth) => self.request(nth),
             PlayAct::Turn(node) => self.by_hand(|run| turns::take_turn(run, node)),
-            PlayAct::Approach(nth) => {
-                let tries = play::tries(self.run().look().setup());
-                let found =
-                    tries.get(nth).is_some_and(|it| self.change(|run| play::go_to_chance(run, it)));
-                self.notice = (!found).then_some(Notice::NoChance);
-            }
+            PlayAct::Approach(nth) => self.take_task(nth),
             PlayAct::RemoveFault(nth) => self.edit(nth, |list| drop(list.remove(nth))),
             PlayAct::FaultLasts(nth, length) => self.edit(nth, |list| list[nth].set_length(length)),
             PlayAct::Undo => {
@@ -46,25 +43,77 @@ impl State {
                     self.put(run);
                 }
             }
-            PlayAct::BeginAgain => {
-                let old = self.run().look();
-                let mut work = interference::list(&old, 0);
-                work.retain(Interference::is_routine);
-                let (new, _) =
-                    interference::play(&old, &work, old.setup().clone(), Timing::ByClock);
-                drop(old);
-                self.revise((play::under_way(new), Vec::new()));
+            PlayAct::BeginAgain => self.begin_again(),
+            PlayAct::Risk(settings) => self.flip(&settings),
+        }
+    }
+
+    /// Returns the guide for a run that is made from the one that is shown.
+    pub(super) fn guide(&self) -> Guide {
+        match self.run().lecture() {
+            Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), task: None },
+            None => self.run().guide.clone(),
+        }
+    }
+
+    fn begin_again(&mut self) {
+        let guide = Guide { task: None, ..self.guide() };
+        let opening = play::begun_again(&self.run().look());
+        if self.is_free() {
+            self.revise((opening, Vec::new()));
+        } else {
+            self.make_way();
+            let is_unused = |run: &Run| {
+                guide.lesson.is_some()
+                    && run.guide.lesson == guide.lesson
+                    && is_as(&run.look(), &opening)
+            };
+            if let Some(unused) =
+                self.runs.iter().find(|run| is_unused(run) && !run.can_undo()).cloned()
+            {
+                self.close_run(&unused);
             }
-            PlayAct::Risk(mistakes) => {
-                let old = self.run().look();
-                let list = interference::list(&old, old.len());
-                let setup = cures::with_settings(old.setup(), &mistakes);
-                let (mut new, lapses) = replay::played_out(&old, &list, setup);
-                drop(old);
-                new.seek(new.telling_step());
-                self.revise((new, lapses));
+            self.open(Run::new(opening));
+            (self.fit, self.selected) = (true, None);
+        }
+        self.runs[self.at].guide = guide;
+    }
+
+    fn take_task(&mut self, nth: usize) {
+        let Some(task) = self.run().tasks().into_iter().nth(nth) else {
+            self.notice = Some(Notice::NoChance);
+            return;
+        };
+        let mut moment = task.moment(&self.run().look());
+        let goes_on = self.run().guide.task == Some(task.id()) && moment.is_some();
+        if let Some(attack) = task.attack().filter(|_| !goes_on) {
+            let opening = &attack.opening;
+            moment = task.moment(opening).or(Some(opening.position()));
+            let run = self.run().look();
+            let is_ready = is_as(&run, opening) && run.len() == opening.len();
+            drop(run);
+            if !is_ready {
+                self.revise((opening.clone(), Vec::new()));
             }
         }
+        self.runs[self.at].guide.task = Some(task.id());
+        match moment {
+            Some(step) => self.change(|run| run::go_to(run, step)),
+            None => self.notice = Some(Notice::NoChance),
+        }
+    }
+
+    fn flip(&mut self, settings: &[Setting]) {
+        let old = self.run().look();
+        let list = interference::list(&old, old.len());
+        let setup = cures::with_settings(old.setup(), settings);
+        let (mut new, lapses) = replay::revised(&old, &list, setup);
+        if !list.iter().all(Interference::is_routine) {
+            new.seek(new.len());
+            new.seek(new.telling_step());
+        }
+        drop(old);
+        self.revise((new, lapses));
     }
 
     /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.
@@ -159,9 +208,13 @@ impl State {
 }
 
 fn is_untouched(run: &Timeline) -> bool {
-    let opening = play::opening(run.setup().entry);
+    is_as(run, &play::opening(run.setup().entry))
+}
+
+/// Tells whether a run has only been played since an opening.
+fn is_as(run: &Timeline, opening: &Timeline) -> bool {
     let list = |run: &Timeline| {
         interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()
     };
-    run.branches().len() == 1 && run.setup() == opening.setup() && list(run) == list(&opening)
+    run.branches().len() == 1 && run.setup() == opening.setup() && list(run) == list(opening)
 }

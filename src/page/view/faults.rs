@@ -7,10 +7,13 @@ use super::icons::{Icon, icon};
 use super::lesson::on_press;
 use super::named::coloured;
 use super::on_click;
+use super::playground::{PlayProps, use_in_sight};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{Timeline, Trigger};
-use crate::kernel::Span;
+use crate::kernel::{Action, Span};
+use crate::page::play;
 use crate::page::state::{Act, PlayAct, State};
+use crate::words::stage::HOW_LONG;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui, narrate};
 
@@ -18,13 +21,18 @@ const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");
 const UNDO: Text = Text::new("Undo", "撤销");
 const REMOVE: Text = Text::new("Remove", "删除");
-const LENGTH: Text = Text::new("How long", "持续时间");
+const LEFT_BEHIND: Text = Text::new(
+    "You went back, so this is a new branch. It lacks what came later: {}.",
+    "你回到了之前的步骤，所以这是一条新分支，不含后来的操作：{}。",
+);
+const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_UNDONE: Text = Text::new("until back", "直到恢复");
 const EARLIER: Text = Text::new("{} earlier ones are in the script.", "更早的 {} 项见脚本。");
 const LENGTHS: [Span; 6] =
     [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
 const MOST_LISTED: usize = 20;
+const MOST_NAMED: usize = 3;
 
 pub(super) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
@@ -42,7 +50,38 @@ pub(super) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if !earlier.is_empty() { <p class="gloss">{ fill(EARLIER.say(lang), &[earlier.len().to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
+            <LeftBehind run={state.run().clone()} {lang} {act} />
         </section>
+    }
+}
+
+/// Names the later faults that stayed in the old branch when this one began.
+#[component]
+fn LeftBehind(PlayProps { run, lang, act }: &PlayProps) -> Html {
+    let run = run.look();
+    let later = use_memo((*lang, run.current(), play::course(&run)), |_| {
+        let (parent, fork) = run.branch().parent?;
+        let mut old = run.clone();
+        old.switch(parent);
+        let is_later = |made: &&Interference| {
+            matches!(&made.source, Source::Hand(steps, _) if steps.start > fork)
+                && !made.is_routine()
+        };
+        let all = interference::list(&old, old.len());
+        let mut later =
+            all.iter().filter(is_later).map(|made| narrate::interference(*lang, &old, made));
+        let mut named: Vec<_> = later.by_ref().take(MOST_NAMED).collect();
+        named.extend(later.next().map(|_| "…".into()));
+        (!named.is_empty()).then(|| (parent, named.join(" · ")))
+    });
+    let place = use_in_sight(Option::clone(&later));
+    html! {
+        <div class="left-behind" role="status" ref={place}>
+            if let Some((parent, named)) = &*later {
+                { fill(LEFT_BEHIND.say(*lang), &[named]) }{ " " }
+                <button type="button" class="link" onclick={on_click(act, Act::Branch(*parent))}>{ OLD_BRANCH.say(*lang) }</button>
+            }
+        </div>
     }
 }
 
@@ -66,7 +105,7 @@ fn line(lang: Lang, run: &Timeline, all: &[Interference], nth: usize, act: &Call
                 <span class="line">{ said }</span>
             }
             if let Some(length) = it.length() {
-                { lengths(lang, &what, length, it.instructions[0].message().is_none().then_some(unending), &act.reform(move |it| Act::Play(PlayAct::FaultLasts(nth, it)))) }
+                { lengths(lang, &what, length, (!matches!(it.action(), Some(Action::Delay(..)))).then_some(unending), &act.reform(move |it| Act::Play(PlayAct::FaultLasts(nth, it)))) }
             }
             <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
                 onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
@@ -97,7 +136,7 @@ fn lengths(
     // A choice by hand outlives the `selected` attribute, so another length is another element.
     html! {
         for key in [format!("{now:?}")] {
-            <select {key} aria-label={labelled(lang, LENGTH.say(lang), what)} onchange={&onchange}>
+            <select {key} aria-label={labelled(lang, HOW_LONG.say(lang), what)} onchange={&onchange}>
                 { for all.iter().copied().map(Some).chain(unending.map(|_| None)).map(option) }
             </select>
         }

@@ -2,17 +2,18 @@
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::course::course;
 use super::faults::faults;
-use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::lesson::task;
-use super::named::coloured;
 use super::on_click;
 use super::saviour::Saviour;
 use super::sql;
+use super::switches::switches;
+use super::tasks::Tasks;
 use crate::lab::Command;
 use crate::lessons;
 use crate::page::address;
@@ -28,12 +29,13 @@ pub(super) const FREE_PLAY: Text = Text::new("Free play", "自由演练");
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const MORE: Text = Text::new("More", "更多");
 const SYSTEMS: Text = Text::new("Systems to play with", "可演练的系统");
-const TRY: Text = Text::new("Try this", "试一试");
-const GO_THERE: Text = Text::new("Go to a moment for it", "跳到合适的时机");
 const CUSTOMERS: Text = Text::new("Customers", "顾客");
 
-/// Returns the action that opens the current protocol for free play.
+/// Returns the action that opens free play: with the lesson's system, or else with the protocol's defaults.
 pub(super) fn free_play(state: &State) -> Act {
+    if !state.is_free() {
+        return Act::Play(PlayAct::BeginAgain);
+    }
     Act::OpenProtocol(play::id(state.run().look().setup().entry))
 }
 
@@ -49,9 +51,10 @@ pub(super) fn playground(state: &State, act: &Callback<Act>) -> Html {
                 if is_bare { { systems(state, act) } }
                 { task(state, run.look().setup().entry.gloss.say(lang)) }
                 if is_free {
-                    if is_sql { { sql::actions(state, act) } }
+                    if is_bare { { switches(state, act) } }
                     <Saviour run={run.clone()} {lang} {act} />
-                    if is_bare { <Tries run={run.clone()} {lang} {act} /> }
+                    if is_bare { <Tasks run={run.clone()} {lang} is_playing={state.playing} {act} /> }
+                    if is_sql { { sql::actions(state, act) } }
                     { faults(state, act) }
                 }
                 // Whoever is to cure it begins with the settings, above the diagram.
@@ -99,30 +102,19 @@ pub(super) struct PlayProps {
     pub(super) act: Callback<Act>,
 }
 
-#[component]
-fn Tries(PlayProps { run, lang, act }: &PlayProps) -> Html {
-    let tries = use_memo(play::id(run.look().setup().entry), |_| play::tries(run.look().setup()));
-    let done = use_memo(play::course(&run.look()), |_| {
-        tries.iter().map(|it| play::is_done(&run.look(), it)).collect::<Vec<_>>()
+/// Scrolls the story until an element is in sight, whenever `news` changes. The page itself stays where it is.
+#[hook]
+pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
+    let place = use_node_ref();
+    use_effect_with((news, place.clone()), |(news, place)| {
+        let Some(shown) = place.cast::<Element>().filter(|_| news.is_some()) else { return };
+        let Ok(Some(story)) = shown.closest(".story") else { return };
+        let (room, shown) = (story.get_bounding_client_rect(), shown.get_bounding_client_rect());
+        let hidden =
+            (shown.bottom() - room.bottom()).max(0.0) - (room.top() - shown.top()).max(0.0);
+        story.set_scroll_top(story.scroll_top() + hidden as i32);
     });
-    let now = run.look();
-    html! {
-        <section class="tries" aria-labelledby="tries-title">
-            <h3 id="tries-title">{ TRY.say(*lang) }</h3>
-            <ul>
-                for (nth, (it, is_done)) in tries.iter().zip(done.iter()).enumerate() {
-                    <li class={is_done.then_some("done")}>
-                        <button type="button" class="line" title={GO_THERE.say(*lang)} onclick={on_click(act, Act::Play(PlayAct::Approach(nth)))}>
-                            <span class="box" role={is_done.then_some("img")} aria-label={is_done.then_some(Ui::of(*lang).done)}>
-                                if *is_done { { icon(Icon::Good) } }
-                            </span>
-                            <span class="what">{ coloured(now.world(), it.text.say(*lang)) }</span>
-                        </button>
-                    </li>
-                }
-            </ul>
-        </section>
-    }
+    place
 }
 
 #[component]

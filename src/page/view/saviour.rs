@@ -1,11 +1,10 @@
 //! Says which cure has kept a run's faults from doing harm, and offers its switch.
 
 use gloo::timers::callback::Timeout;
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::on_click;
-use super::playground::PlayProps;
+use super::playground::{PlayProps, use_in_sight};
 use crate::engine::Timeline;
 use crate::engine::cures::{self, Harm};
 use crate::engine::interference::{Interference, Source};
@@ -76,16 +75,7 @@ pub(super) fn Saviour(PlayProps { run, lang, act }: &PlayProps) -> Html {
         html! { <p>{ fill(REPEATED.say(*lang), &[recognised]) }</p> }
     });
     let saved = if repeat.is_some() { NEEDED } else { SAVED };
-    let place = use_node_ref();
-    use_effect_with((harm.is_some(), place.clone()), |(is_shown, place)| {
-        let shown = place.cast::<Element>().filter(|_| *is_shown);
-        if let Some((story, it)) = shown.and_then(|it| Some((it.parent_element()?, it))) {
-            // Only the story scrolls, and only if it has to.
-            let (room, it) = (story.get_bounding_client_rect(), it.get_bounding_client_rect());
-            let hidden = (it.bottom() - room.bottom()).max(0.0) - (room.top() - it.top()).max(0.0);
-            story.set_scroll_top(story.scroll_top() + hidden as i32);
-        }
-    });
+    let place = use_in_sight(harm.as_ref().map(drop));
     let named = |settings: &[Setting]| {
         let each: Vec<_> =
             settings.iter().map(|it| format!("“{}”", narrate::setting(*lang, it))).collect();

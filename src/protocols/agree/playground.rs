@@ -52,6 +52,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: replicas,
         },
     ],
+    delay: None,
 };
 
 /// Sends a deposit to a replica. Gateways without a deposit to keep leave, so that gateway-a makes the new one.

@@ -50,4 +50,5 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: |world| world.nodes_as(Role::Server),
         },
     ],
+    delay: None,
 };

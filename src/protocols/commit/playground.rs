@@ -51,4 +51,14 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: waiting_customers,
         },
     ],
+    delay: Some((
+        Text::new(
+            "Freeze money by a delay alone: let Cancel overtake Try.",
+            "只靠延迟冻结资金：让 Cancel 比 Try 先到。",
+        ),
+        "run commit/tcc
+         set empty-rollback ignored
+         at 0s submit transfer 7
+         at 6ms delay transfers -> bank-north 5s",
+    )),
 };

@@ -28,4 +28,5 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: busy_workers,
         },
     ],
+    delay: None,
 };

@@ -1,0 +1,161 @@
+//! The tasks of free play: the lesson's faults, a delay that does damage, and the arena's things to try.
+
+use super::tries;
+use crate::engine::interference::{self, Interference, Source};
+use crate::engine::{By, Instruction, Script, Timeline, Trigger};
+use crate::lessons::Lesson;
+use crate::protocols::playground::{Deed, Try};
+use crate::words::Text;
+
+const MOST_TRIES: usize = 3;
+const MOST_TASKS: usize = 4;
+/// A moment that has not come after so many steps will not come.
+const PATIENCE: usize = 150;
+
+pub(crate) enum Task {
+    /// The faults of the lesson that free play was opened from.
+    Lesson(Attack),
+    Delay(Text, Attack),
+    Try(&'static Try),
+}
+
+/// The faults of a script, which the learner makes by hand.
+pub(crate) struct Attack {
+    /// The script's setup and requests, without its faults.
+    pub(crate) opening: Timeline,
+    pub(crate) faults: Vec<Interference>,
+}
+
+/// Lists the tasks for a run.
+pub(crate) fn tasks(run: &Timeline, lesson: Option<&Lesson>) -> Vec<Task> {
+    let Some(playground) = super::playground(run.setup().entry) else { return Vec::new() };
+    let taught = lesson.map(|lesson| Attack::of(&lesson.script));
+    let delay = playground.delay.and_then(|(text, script)| {
+        let attack = Attack::of(&Script::parse(script).ok()?);
+        let is_taught = taught.as_ref().is_some_and(|taught| taught.is_like(&attack));
+        (!is_taught).then_some(Task::Delay(text, attack))
+    });
+    let deed = taught.as_ref().and_then(Attack::deed);
+    let opening = super::begun_again(run);
+    let tries = playground.tries.iter().filter(|other| Some(other.deed) != deed).map(Task::Try);
+    let tries = tries.filter(|task| task.moment(&opening).is_some()).take(MOST_TRIES);
+    match taught.map(Task::Lesson) {
+        Some(taught) => [taught].into_iter().chain(delay).chain(tries).take(MOST_TASKS).collect(),
+        None => tries.chain(delay).collect(),
+    }
+}
+
+impl Task {
+    /// Returns a name that stays the same while the list of tasks changes.
+    pub(crate) fn id(&self) -> &'static str {
+        match self {
+            Task::Lesson(_) => "lesson",
+            Task::Delay(..) => "delay",
+            Task::Try(to_try) => to_try.text.en,
+        }
+    }
+
+    pub(crate) fn attack(&self) -> Option<&Attack> {
+        match self {
+            Task::Lesson(attack) | Task::Delay(_, attack) => Some(attack),
+            Task::Try(_) => None,
+        }
+    }
+
+    /// Tells whether all its faults were made by hand in this branch.
+    pub(crate) fn is_done(&self, run: &Timeline) -> bool {
+        match self {
+            Task::Lesson(attack) | Task::Delay(_, attack) => {
+                attack.fits(run) && attack.left(run).is_empty()
+            }
+            Task::Try(to_try) => tries::is_done(run, to_try),
+        }
+    }
+
+    /// Returns the fault to make at the run's current step, if this is its moment. A request has its own button.
+    pub(crate) fn fault(&self, run: &Timeline) -> Option<Interference> {
+        match self {
+            Task::Lesson(attack) | Task::Delay(_, attack) => {
+                attack.left(run).into_iter().find(|fault| attack.fits(run) && is_due(run, fault))
+            }
+            Task::Try(to_try) => tries::fault(run, to_try),
+        }
+    }
+
+    pub(crate) fn is_due(&self, run: &Timeline) -> bool {
+        match self {
+            Task::Try(to_try) => !tries::chances(run.world(), to_try).is_empty(),
+            _ => self.fault(run).is_some(),
+        }
+    }
+
+    /// Finds the next step at which it can be done, or else the first.
+    pub(crate) fn moment(&self, run: &Timeline) -> Option<usize> {
+        let mut scout = run.clone();
+        [run.position(), 0].into_iter().find_map(|start| {
+            scout.seek(start);
+            while !self.is_due(&scout) {
+                scout.step().ok().filter(|()| scout.position() < start + PATIENCE)?;
+            }
+            Some(scout.position())
+        })
+    }
+}
+
+impl Attack {
+    fn of(script: &Script) -> Attack {
+        let run = script.timeline();
+        let mut faults = interference::list(&run, 0);
+        faults.retain(|fault| !fault.is_routine());
+        Attack { opening: super::begun_again(&run), faults }
+    }
+
+    /// Tells whether a run has the machines that the faults are meant for.
+    pub(crate) fn fits(&self, run: &Timeline) -> bool {
+        run.world().names() == self.opening.world().names()
+    }
+
+    fn is_like(&self, other: &Attack) -> bool {
+        let first = |attack: &Attack| attack.faults.first().map(|fault| fault.instructions.clone());
+        self.opening.setup() == other.opening.setup() && first(self) == first(other)
+    }
+
+    /// Returns the kind of its fault, if it has only one.
+    fn deed(&self) -> Option<Deed> {
+        let [fault] = &self.faults[..] else { return None };
+        Some(tries::deed(fault.action()?)?.0)
+    }
+
+    /// Lists the faults that are still to be made.
+    fn left(&self, run: &Timeline) -> Vec<Interference> {
+        let mut left = self.faults.clone();
+        for entry in run.branch().log().iter().filter(|entry| matches!(entry.by, By::Hand { .. })) {
+            let made = left.iter().enumerate().find_map(|(nth, fault)| {
+                let is_made = |asked: &Instruction| asked.is_met_by(entry.step.action);
+                Some((nth, fault.instructions.iter().position(is_made)?))
+            });
+            if let Some((nth, instruction)) = made {
+                left[nth].instructions.remove(instruction);
+            }
+        }
+        left.retain(|fault| !fault.instructions.is_empty());
+        left
+    }
+}
+
+/// Tells whether a script would make its fault next.
+fn is_due(run: &Timeline, fault: &Interference) -> bool {
+    let has_come = match fault.source {
+        Source::Rule(Trigger::At(time), _) => {
+            let wait = time.minus(run.now());
+            run.now() <= time && run.next_in().is_none_or(|next| wait <= next)
+        }
+        Source::Rule(Trigger::When(anchor), _) => {
+            let events = run.index().events_between(1, run.position()).iter();
+            let cue = events.filter(|(_, event)| anchor.is(event)).nth(anchor.nth as usize - 1);
+            cue.is_some_and(|(step, _)| run.index().time(*step as usize) == run.now())
+        }
+        Source::Hand(..) => false,
+    };
+    has_come && fault.action().is_some_and(|action| run.world().world().may(&action).is_ok())
+}

@@ -1,0 +1,103 @@
+//! "Break it yourself": the lesson's system, its tasks, and no waiting for nothing.
+
+use super::*;
+use crate::lessons::LESSONS;
+use crate::page::notice::Notice;
+
+impl Page {
+    fn from_cover(lesson: &'static str) -> Page {
+        let mut page = Page(State::new(Lang::En, true));
+        page.0.act(Act::OpenLesson(lesson));
+        page.play(PlayAct::BeginAgain);
+        page
+    }
+
+    /// Presses Play, and returns the milliseconds until it stops.
+    fn watch(&mut self) -> u32 {
+        self.0.act(Act::TogglePlay);
+        let mut watched = 0;
+        while self.0.playing {
+            watched += self.0.pause_ms();
+            self.0.act(Act::Tick);
+        }
+        watched
+    }
+
+    fn broken(&self) -> Option<&'static str> {
+        self.run().broken().first().map(|(law, _)| law.name)
+    }
+}
+
+#[test]
+fn the_first_task_after_any_cover_does_the_damage_of_its_lesson() {
+    let end = |run: &Timeline| run.clone().play_out_within(300);
+    let differs = |lesson: &&std::sync::Arc<Lesson>| {
+        let mut page = Page::from_cover(lesson.id);
+        assert_eq!((page.run().setup(), page.faults()), (&lesson.script.setup, vec![]));
+        page.do_task(0);
+        end(&page.run()) != end(&lesson.script.play().timeline)
+    };
+    let others: Vec<_> = LESSONS.iter().filter(differs).map(|lesson| lesson.id).collect();
+    assert_eq!(others, [""; 0]);
+}
+
+#[test]
+fn damage_comes_after_about_15_seconds_of_playing() {
+    for (lesson, task, fault, law) in [
+        ("the-lock-that-expired", 0, "pause worker-a", "an_order_is_charged_once"),
+        ("the-lock-that-expired", 1, "slow worker-a → bank", "an_order_is_charged_once"),
+        ("in-doubt-for-ever", 0, "crash transfers", "every_transfer_is_settled"),
+        ("in-doubt-for-ever", 1, "delay", "every_transfer_is_settled"),
+        ("shipped-twice", 1, "delay", "an_order_is_shipped_once"),
+        ("double-spend", 0, "", "no_wallet_is_overdrawn"),
+    ] {
+        let mut page = Page::from_cover(lesson);
+        page.do_task(task);
+        let (faults, watched) = (page.faults(), page.watch());
+        assert!(faults.len() <= 1 && faults.concat().starts_with(fault), "{faults:?}");
+        assert_eq!(page.broken(), Some(law), "{lesson}");
+        assert!(watched <= 16_000, "{lesson}, task {task}: {watched} ms");
+    }
+}
+
+#[test]
+fn a_flipped_switch_plays_the_same_slow_wire_again() {
+    let mut page = Page::from_cover("the-lock-that-expired");
+    page.do_task(1);
+    let switches = page.run().setup().entry.knobs.switches;
+    let fencing = switches.iter().find(|switch| switch.name == "fencing").unwrap();
+    for (value, charges) in fencing.values.iter().zip([1, 2]) {
+        page.play(PlayAct::Risk(vec![fencing.at(value)]));
+        assert_eq!((page.charges(), page.faults().len(), page.0.runs.len()), (charges, 1, 2));
+    }
+}
+
+#[test]
+fn a_task_that_begins_again_can_be_undone() {
+    let mut page = Page::from_cover("the-lock-that-expired");
+    page.do_task(0);
+    page.play(PlayAct::Approach(1));
+    assert_eq!(page.faults(), [""; 0]);
+    page.play(PlayAct::Undo);
+    assert_eq!(page.faults(), ["pause worker-a"]);
+}
+
+#[test]
+fn to_the_end_stops_when_only_heartbeats_are_left() {
+    for entry in catalog::all() {
+        let mut page = Page::of(&id(entry));
+        page.0.act(Act::ToEnd);
+        page.0.act(Act::ToEnd);
+        assert!(page.run().len() < 400, "{}: {} steps", entry.id, page.run().len());
+        assert_ne!(page.0.notice, Some(Notice::Unending), "{}", entry.id);
+    }
+}
+
+#[test]
+fn play_hurries_through_the_heartbeats_of_a_long_pause() {
+    let mut page = Page::of("agree/raft");
+    page.0.act(Act::ToEnd);
+    page.give(Action::Pause(page.node("replica-c")), Some(Span::s(15)));
+    let watched = page.watch();
+    assert!(page.run().len() > 500 && watched < 30_000, "{watched} ms");
+}

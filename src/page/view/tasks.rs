@@ -1,0 +1,147 @@
+//! The tasks of free play. The chosen one has a button for the next thing to do.
+
+use yew::prelude::*;
+
+use super::icons::{Icon, icon};
+use super::lesson::on_press;
+use super::named::coloured;
+use super::playground::use_in_sight;
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::page::play::{self, Attack, Task};
+use crate::page::run::Run;
+use crate::page::state::{Act, PlayAct};
+use crate::words::text::fill;
+use crate::words::{Lang, Text, Ui, narrate};
+
+const TITLE: Text = Text::new("Try this", "试一试");
+const AS_TAUGHT: Text = Text::new("As in the lesson: {}.", "照课上的做法：{}。");
+const SEVERAL: Text = Text::new("{} faults, one after the other", "依次制造 {} 个故障");
+const NO_FAULT: Text =
+    Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
+const OWN_SETUP: Text = Text::new("Own setup: {}.", "自带设置：{}。");
+const TAUGHT_SETUP: Text = Text::new("Takes the lesson’s setup.", "会换回课上的设置。");
+const AFRESH: Text = Text::new("Begins again; Undo brings your run back.", "会重新开始，可撤销。");
+const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
+const NOW: Text = Text::new("Now: {}", "就是现在：{}");
+const ASK: Text =
+    Text::new("Now: press a customer’s button below.", "就是现在：点下方的顾客按钮。");
+const WATCH: Text = Text::new("Watch what happens", "看看会发生什么");
+const SKIP: Text = Text::new("Skip to the result", "直接看结果");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct TasksProps {
+    pub(super) run: Run,
+    pub(super) lang: Lang,
+    pub(super) is_playing: bool,
+    pub(super) act: Callback<Act>,
+}
+
+#[component]
+pub(super) fn Tasks(props: &TasksProps) -> Html {
+    let TasksProps { run, lang, act, .. } = props;
+    let (now, lesson) = (run.look(), run.guide.lesson.clone());
+    let system = (lesson.clone(), now.setup().clone(), now.rules().to_vec());
+    let tasks = use_memo(system, |_| run.tasks());
+    let course = play::course(&now);
+    let is_touched = course.1.iter().any(|made| !made.is_routine());
+    let done = use_memo((lesson, course), |_| {
+        tasks.iter().map(|task| task.is_done(&now)).collect::<Vec<_>>()
+    });
+    let chosen = use_in_sight(run.guide.task);
+    let line = |(nth, (task, &is_done)): (usize, (&Task, &bool))| {
+        let is_chosen = run.guide.task == Some(task.id());
+        let next = is_chosen.then(|| next(props, nth, task, is_done)).flatten();
+        let is_first = nth == 0 && run.guide.task.is_none() && !is_touched;
+        let has_faults = task.attack().is_none_or(|attack| !attack.faults.is_empty());
+        let is_ticked = is_done && (has_faults || is_chosen && next.is_none());
+        let begins = task.attack().is_some() && is_touched && next.is_none();
+        let notes = setup_note(*lang, run, task, next.is_some()).into_iter();
+        let notes: Vec<_> = notes.chain(begins.then(|| AFRESH.say(*lang).into())).collect();
+        html! {
+            <li class={classes!(is_ticked.then_some("done"), (is_first || next.is_some()).then_some("chosen"))}
+                ref={if is_chosen { chosen.clone() } else { NodeRef::default() }}>
+                <button type="button" class="line" data-next={(is_first || is_chosen && next.is_none()).then_some("")}
+                    onclick={on_press(act, Act::Play(PlayAct::Approach(nth)))}>
+                    <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(Ui::of(*lang).done)}>
+                        { icon(if is_ticked { Icon::Good } else { Icon::Step }) }
+                    </span>
+                    <span class="what">
+                        { coloured(now.world(), &text(*lang, task)) }
+                        if !notes.is_empty() { <small>{ " " }{ notes.join(" ") }</small> }
+                    </span>
+                </button>
+                { next.unwrap_or_default() }
+            </li>
+        }
+    };
+    html! {
+        <section class="tries" aria-labelledby="tries-title">
+            <h3 id="tries-title">{ TITLE.say(*lang) }</h3>
+            <ul>{ for tasks.iter().zip(done.iter()).enumerate().map(line) }</ul>
+        </section>
+    }
+}
+
+fn text(lang: Lang, task: &Task) -> String {
+    let Attack { opening, faults } = match task {
+        Task::Lesson(attack) => attack,
+        Task::Delay(text, _) => return text.say(lang).into(),
+        Task::Try(to_try) => return to_try.text.say(lang).into(),
+    };
+    let what = match &faults[..] {
+        [] => NO_FAULT.say(lang).into(),
+        [fault] => narrate::suggestion(lang, opening, fault),
+        _ => fill(SEVERAL.say(lang), &[faults.len().to_string()]),
+    };
+    fill(AS_TAUGHT.say(lang), &[what])
+}
+
+/// Says how a task's setup differs from the run's. Once the run has it, from the one that free play began with.
+fn setup_note(lang: Lang, run: &Run, task: &Task, is_begun: bool) -> Option<String> {
+    let (own, mut other) = (task.attack()?.opening.setup(), run.look().setup().clone());
+    if matches!(task, Task::Lesson(_)) {
+        return (*own != other && !is_begun).then(|| TAUGHT_SETUP.say(lang).into());
+    }
+    if *own == other {
+        let taught = run.guide.lesson().map(|lesson| lesson.script.setup.clone());
+        other = taught.unwrap_or_else(|| Setup::of(own.entry));
+    }
+    let mut changes = Vec::new();
+    if own.entry.id != other.entry.id {
+        changes.push(narrate::protocol_title(lang, own.entry.arena, own.entry.id).to_owned());
+        other = Setup::of(own.entry);
+    }
+    let changed = own.settings.iter().filter(|set| other.settings.get(set.name) != Some(set.value));
+    changes.extend(changed.map(|setting| narrate::setting(lang, &setting)));
+    (!changes.is_empty()).then(|| fill(OWN_SETUP.say(lang), &[changes.join(" · ")]))
+}
+
+/// Draws the next thing to do for a task, until its result is there.
+fn next(props: &TasksProps, nth: usize, task: &Task, is_done: bool) -> Option<Html> {
+    let (run, lang) = (props.run.look(), props.lang);
+    let say = |text: Text| text.say(lang).to_owned();
+    let (label, does) = if task.attack().is_some_and(|attack| !attack.fits(&run)) {
+        return None;
+    } else if is_done && props.is_playing {
+        (say(SKIP), Act::ToEnd)
+    } else if is_done {
+        (!shows_result(&run)).then(|| (say(WATCH), Act::TogglePlay))?
+    } else if let Some(fault) = task.fault(&run) {
+        let label = fill(NOW.say(lang), &[narrate::suggestion(lang, &run, &fault)]);
+        (label, Act::Give(fault.instructions, fault.lasts))
+    } else if task.is_due(&run) {
+        return Some(html! { <p class="gloss">{ ASK.say(lang) }</p> });
+    } else {
+        (say(GO_THERE), Act::Play(PlayAct::Approach(nth)))
+    };
+    Some(html! {
+        <button type="button" class="primary" data-next="" onclick={on_press(&props.act, does)}>{ label }</button>
+    })
+}
+
+/// Tells whether the damage is done, or none will come. Two holders of a lock are only the way to it.
+pub(super) fn shows_result(run: &Timeline) -> bool {
+    let worst = run.broken().first().map(|(law, _)| *law);
+    run.is_quiet() || worst.is_some() && worst == run.world().laws().first().copied()
+}

@@ -1,0 +1,93 @@
+// "Break it yourself", from the cover of a lesson, doing only what the page suggests.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, start, started } from "./harness.mjs";
+import { focusIs, headline, headlineIs } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const DEVICES = { "a desktop": {}, "a phone": { width: 390, height: 844, touch: true } };
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
+
+/** Notes the waits that the page asks for, and cuts them short: their sum does not depend on the machine. */
+function noteWaits() {
+  const setTimer = window.setTimeout;
+  window.waits = [];
+  window.setTimeout = (then, ms) => setTimer(() => (window.waits.push(ms), then()), ms / 4);
+}
+
+/** Tells whether the middle of an element can be pressed without scrolling. */
+function isInSight(element) {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
+const DAMAGE = [
+  ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/, "Now: pause worker-a for 40 s"], /charged twice/],
+  ["a delay charges twice", "the-lock-that-expired", [/by a delay alone.*Bank time-out/, /^Now: delay every message/], /charged twice/],
+  ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/, "Now: crash transfers"], /blocked: banks in doubt/],
+  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /wallet overdrawn/],
+];
+
+for (const [device, how] of Object.entries(DEVICES)) {
+  for (const [what, lesson, task, damage] of DAMAGE) {
+    const presses = ["Break it yourself", ...task, "Watch what happens"];
+    test(`on ${device}, ${what} after ${presses.length} presses and about 15 s`, async () => {
+      const { page, close } = await site.open({ ...how, first: true, path: `#lesson-${lesson}-0` });
+      for (const name of presses) {
+        const target = button(page, name);
+        await page.waitForFunction(isInSight, await target.elementHandle());
+        if (name === presses.at(-1)) await page.evaluate(noteWaits);
+        await (how.touch ? target.tap() : target.click());
+      }
+      await headline(page).getByText(damage).waitFor({ timeout: 60_000 });
+      const played = await page.evaluate(() => window.waits.reduce((sum, ms) => sum + ms));
+      assert(played > 3_000 && played < 17_000, `${played} ms`);
+      await button(page, "Play").waitFor();
+      await close();
+    });
+  }
+}
+
+test("a wire is slowed on the stage, by a length that names what it outlasts", async () => {
+  const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
+  await button(page, "Break it yourself").click();
+  await button(page, /by a delay alone/).click();
+  await onStage(page, /worker-a and bank/).press("Enter");
+  const menu = page.locator(".stage-menu");
+  await menu.getByText(/^Outlasts “lease over” \(30 s\).*Does not outlast “bank time-out”/).waitFor();
+  await button(menu, "5 s").click();
+  await menu.getByText(/Does not outlast “lease over” \(30 s\)/).waitFor();
+  await assertAccessible(page, "the menu of a wire");
+  await button(menu, "Slow").click();
+  await onStage(page, /5 s slower from worker-a to bank/).waitFor({ state: "attached" });
+  await button(page, "To the end").click();
+  await headlineIs(page, "Order 42 charged once");
+  await page.getByLabel("How long: slow worker-a ↔ bank").selectOption("40 s");
+  await headlineIs(page, "Order 42 charged twice");
+  await page.reload();
+  await started(page);
+  await headlineIs(page, "Order 42 charged twice");
+  await button(page, /^As in the lesson.*Takes the lesson’s setup/).waitFor();
+  await close();
+});
+
+test("Enter alone leads from free play's first task to the damage, and to its cure", async () => {
+  const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
+  await button(page, "Break it yourself").press("Enter");
+  for (const name of [/^As in the lesson/, /^Now: pause/, "Watch what happens", "Skip to the result", "on"]) {
+    await focusIs(button(page, name));
+    await page.keyboard.press("Enter");
+  }
+  await headlineIs(page, "Order 42 charged once");
+  await close();
+});
+
+test("a protocol that is opened by itself says which cures are on", async () => {
+  const { page, close } = await site.open({ first: true, path: "#play-lock/redis" });
+  await page.getByText(/^Cures that are on: .*Fencing tokens: on/).waitFor();
+  await close();
+});
