@@ -245,7 +245,8 @@ impl<'r> RunReport<'r> {
                 Seed::Least => SeedReport::Word("least"),
             },
             steps: Steps { timeline, vocabulary: Vocabulary::of(setup) },
-            goes_round: timeline.world().world().goes_round(),
+            goes_round: timeline.world().world().goes_round()
+                && (timeline.slow_wires().is_empty() || timeline.is_quiet()),
             laws: laws(timeline),
             expectations: expectations(script, performance, judged && error.is_none()),
             questions: questions(script),

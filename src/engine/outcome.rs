@@ -10,7 +10,17 @@ const MOST_STEPS: usize = 5_000;
 /// Waiting for faults to end may take so many times as long, since heartbeats go on meanwhile.
 const WAITING: usize = 4;
 
+/// Laws whose breach leads to the damage, and has cost no customer anything yet.
+const PRECURSORS: [Law; 3] =
+    [Law::AT_MOST_ONE_HOLDER, Law::ONE_LEADER_A_TERM, Law::REPLICAS_NEVER_DISAGREE];
+
 impl Timeline {
+    /// Finds the first breach that harms a customer and still stands at a step.
+    pub(crate) fn first_damage(&self, step: usize) -> Option<(Law, usize)> {
+        let mut breaks = self.index().standing_breaks(step);
+        breaks.find(|(law, _)| !PRECURSORS.contains(law)).map(|(law, at)| (*law, *at as usize))
+    }
+
     /// Lists the laws that are broken at the current step, the most serious first, each with the step that broke it.
     pub(crate) fn broken(&self) -> Vec<(Law, u32)> {
         judge(self).into_iter().filter_map(|report| Some((report.law, report.broken_at?))).collect()

@@ -23,7 +23,7 @@ fn begins(caption: &str, expected: &str) {
 fn redlock_counts_its_grants_whichever_reply_comes_last() {
     let at = |step| at("the-clock-that-jumped", step);
     begins(&at(8), "worker-a has 1 of 5 grants, and needs 3. It got “OK” from redis-1.");
-    begins(&at(11), "worker-a gets no reply in time: it has 3 of 5 grants, and now believes");
+    begins(&at(11), "worker-a gets no reply in time; it has 3 of 5 grants, and now believes");
     begins(&at(27), "Two hold the lock. worker-b has 3 of 5 grants, and now believes");
 }
 

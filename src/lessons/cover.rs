@@ -3,11 +3,6 @@
 use super::rehearsal::Rehearsal;
 use crate::engine::Script;
 use crate::kernel::Span;
-use crate::ledger::Law;
-
-/// Laws whose breach leads to the damage, and has cost no customer anything yet.
-const PRECURSORS: [Law; 3] =
-    [Law::AT_MOST_ONE_HOLDER, Law::ONE_LEADER_A_TERM, Law::REPLICAS_NEVER_DISAGREE];
 
 /// A balance that changes so soon after a breach is part of the same picture.
 const SOON: Span = Span::ms(50);
@@ -19,8 +14,7 @@ pub(super) fn telling_step(script: &Script, mistake: &Rehearsal) -> Option<usize
         let question = script.task.parts.iter().rfind(|part| !part.cured)?.question.as_ref()?;
         return mistake.step_at(question.moment.as_ref()?.what, &run.world().names());
     }
-    let (_, step) = run.index().breaks().iter().find(|(law, _)| !PRECURSORS.contains(law))?;
-    let (broken, index) = (*step as usize, run.index());
+    let ((_, broken), index) = (run.first_damage(run.len())?, run.index());
     let accounts = |step| run.branch().world(step).books().accounts;
     let mut soon = broken + 1..index.first_after(index.time(broken) + SOON);
     Some(

@@ -48,6 +48,10 @@ const REPLACED: &[(&str, usize)] = &[
     ("two-leaders-in-one-term", 2),
     ("committed-almost", 4),
     ("where-was-i", 3),
+    ("the-undo-that-undid-nothing", 4),
+    ("the-stampede", 2),
+    ("one-node-more", 2),
+    ("the-herd", 4),
 ];
 
 impl Lesson {

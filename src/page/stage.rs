@@ -96,10 +96,10 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <g>{ for wires }</g>
                 <g class="s-inert">{ shapes(&scissors) }</g>
                 <g class="s-inert">{ shapes(&moment.past.shapes(layout)) }</g>
+                <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for walls }</g>
                 <g>{ for cards }</g>
                 <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
-                <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for envelopes }</g>
                 <g>{ for turns }</g>
                 if let Some([from, to]) = touch.stroke() {

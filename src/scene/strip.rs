@@ -3,14 +3,17 @@
 use super::labels::{Face, LINE, Label, Rect, width};
 use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
-use crate::engine::{News, partition};
+use crate::engine::partition::Partition;
+use crate::engine::{Instruction, News};
 use crate::kernel::Action;
 use crate::sorted;
-use crate::words::Text;
 use crate::words::text::{fill, labelled};
+use crate::words::{Text, stage};
 
 const LOST: Text = Text::new("message lost", "消息丢失");
 const DELAYED: Text = Text::new("delay {}", "延迟 {}");
+const SLOW: Text = Text::new("{} slower", "变慢 {}");
+const FAST: Text = Text::new("fast again", "恢复速度");
 const CUT: Text = Text::new("cut", "断开");
 const MENDED: Text = Text::new("mended", "接通");
 
@@ -20,6 +23,10 @@ const MOST: usize = 32;
 const ROW: f64 = 16.5;
 /// The least distance between two names in a row.
 const GAP: f64 = 6.0;
+/// The furthest that a fault's name stands from its sign, where others leave no room beside it.
+const REACH: f64 = 160.0;
+/// The most ways of sharing the rows that are followed.
+const WAYS: usize = 6;
 
 /// Lists the steps that may have a mark: the news that are drawn, and the latest faults even where they are folded.
 pub(super) fn steps(plan: &Plan<'_>) -> Vec<usize> {
@@ -37,7 +44,9 @@ pub(super) fn steps(plan: &Plan<'_>) -> Vec<usize> {
 enum Priority {
     Damage,
     Fault,
-    /// The end of a fault, or a kind of fault that has been named before.
+    /// A kind of fault that has been named before.
+    Repeat,
+    /// The end of a fault, or its announcement.
     Sequel,
     Routine,
 }
@@ -50,7 +59,16 @@ struct Name<'a> {
     texts: [String; 2],
     /// The text that has found room, and its width.
     chosen: Option<(usize, f64)>,
+    /// The distance that it may have from its place.
+    reach: f64,
     label: &'a mut Option<Label>,
+}
+
+impl Name<'_> {
+    /// Returns the leftmost start for a text of width `w`, in a row that is taken up to `end`.
+    fn leftmost(&self, w: f64, end: f64) -> f64 {
+        end.max(self.x + GAP - w - self.reach)
+    }
 }
 
 /// Names as many flags and marks as fit. Routine marks without a name are removed.
@@ -60,16 +78,22 @@ pub(super) fn label(plan: &Plan<'_>, flags: &mut [Flag], marks: &mut Vec<Mark>) 
     let mut order: Vec<_> = (0..names.len()).collect();
     sorted::sort_by_key(&mut order, |nth| names[*nth].priority);
     order.truncate(MOST);
-    // Every fault gets a word before any gets its full name.
-    for (last, text) in [(Priority::Fault, 0), (Priority::Routine, 1), (Priority::Sequel, 0)] {
+    // Every kind of fault gets a word before any gets its full name.
+    let rounds = [Priority::Fault, Priority::Repeat, Priority::Routine];
+    for (last, text) in
+        rounds.into_iter().flat_map(|last| [(last.min(Priority::Sequel), 0), (last, 1)])
+    {
         for &nth in &order {
             let Name { priority, chosen, .. } = names[nth];
-            if priority > last || text == 0 && chosen.is_some() {
+            if priority > last || chosen.is_some_and(|(chosen, _)| chosen >= text) {
                 continue;
             }
             let face = if priority == Priority::Damage { Face::Strong } else { Face::Sans };
             names[nth].chosen = Some((text, width(&names[nth].texts[text], face) + 6.0));
-            if arrange(plan, &names).is_none() {
+            if priority == Priority::Fault && text == 0 && rows(plan, &names).is_none() {
+                names[nth].reach = REACH;
+            }
+            if rows(plan, &names).is_none() {
                 names[nth].chosen = chosen;
             }
         }
@@ -86,14 +110,28 @@ fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> V
     for mark in marks {
         let Some((mut priority, texts)) = wording(plan, mark) else { continue };
         if names.iter().any(|name| name.texts[0] == texts[0]) {
-            priority = priority.max(Priority::Sequel);
+            priority = priority.max(Priority::Repeat);
         }
-        names.push(Name { x: mark.at.0, priority, texts, chosen: None, label: &mut mark.label });
+        names.push(Name {
+            x: mark.at.0,
+            priority,
+            texts,
+            chosen: None,
+            reach: 0.0,
+            label: &mut mark.label,
+        });
     }
     for Flag { x, laws, label, .. } in flags {
         let breaches: Vec<_> = laws.iter().map(|law| plan.words.breach(*law)).collect();
         let texts = [breaches[0].to_owned(), breaches.join(" · ")];
-        names.push(Name { x: *x, priority: Priority::Damage, texts, chosen: None, label });
+        names.push(Name {
+            x: *x,
+            priority: Priority::Damage,
+            texts,
+            chosen: None,
+            reach: 0.0,
+            label,
+        });
     }
     names
 }
@@ -105,12 +143,17 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     let priority = match action {
         Action::Heal(..) | Action::Restart(_) | Action::Resume(_) => Priority::Sequel,
         Action::CrashSending { .. } => Priority::Sequel,
+        Action::Delay(_, by) if by.is_zero() => Priority::Sequel,
         _ if mark.kind.is_fault() => Priority::Fault,
         _ if plan.frame.width < super::Frame::NARROW => return None,
         _ => Priority::Routine,
     };
-    if partition::at(log, mark.step, &plan.machines).is_some() {
-        return Some((priority, [word.to_owned(), word.to_owned()]));
+    if mark.kind == MarkKind::Link {
+        let (last, links) = links_at_once(plan, mark.step);
+        if Partition::made_by(&links, &plan.machines).is_some() {
+            let word = if priority == Priority::Fault { stage::PARTITION } else { MENDED };
+            return (mark.step == last).then(|| (priority, [word.say(lang); 2].map(str::to_owned)));
+        }
     }
     let wire = |from, to| format!("{} → {}", plan.name(from), plan.name(to));
     let node = || plan.index.node(mark.step).map(|node| plan.name(node).to_owned());
@@ -119,6 +162,10 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
         Action::Heal(from, to) => (wire(from, to), MENDED.say(lang).to_owned()),
         Action::Drop(at) => (wire(at.from, at.to), LOST.say(lang).to_owned()),
         Action::Duplicate(at) => (wire(at.from, at.to), word.to_owned()),
+        Action::Delay(at, by) if at.is_every() => {
+            let what = if by.is_zero() { FAST } else { SLOW };
+            (wire(at.from, at.to), fill(what.say(lang), &[duration(by)]))
+        }
         Action::Delay(at, by) => (wire(at.from, at.to), fill(DELAYED.say(lang), &[duration(by)])),
         _ if mark.kind == MarkKind::Crash => (node()?, plan.words.crash.to_owned()),
         _ => (node()?, word.to_owned()),
@@ -127,19 +174,47 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     Some((priority, [what, full]))
 }
 
-/// Gives each chosen name a room that reaches over its place. `None` if the two rows cannot hold them all.
+/// Finds the cuts, or the mends, that were made together with that of `step`. Returns their last step, and all of them.
+fn links_at_once(plan: &Plan<'_>, step: usize) -> (usize, Vec<Instruction>) {
+    let action = |step: usize| plan.timeline.branch().log()[step - 1].step.action;
+    let kind = |step| (std::mem::discriminant(&action(step)), plan.index.time(step));
+    let is_alike = |other: &usize| kind(*other) == kind(step);
+    let last = (step..=plan.position).take_while(is_alike).last().unwrap_or(step);
+    (last, (1..=last).rev().take_while(is_alike).map(action).map(Instruction::Do).collect())
+}
+
+/// Chooses a row for each of the names, one bit a name. `None` if the two rows cannot hold them all.
+fn rows(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<u64> {
+    // Each way has the right ends of both rows, and the rows chosen so far.
+    let mut ways = vec![([plan.left() + 4.0; 2], 0)];
+    let chosen = names.iter().filter_map(|name| Some((name, name.chosen?.1)));
+    for (bit, (name, w)) in chosen.enumerate() {
+        for (ends, rows) in std::mem::take(&mut ways) {
+            // The first name stands above, so that no way mirrors another.
+            for row in 0..=bit.min(1) {
+                let (x, mut ends) = (name.leftmost(w, ends[row]), ends);
+                ends[row] = x + w + GAP;
+                if x <= name.x + name.reach - 2.0 && x + w <= plan.right() {
+                    ways.push((ends, rows | ((row as u64) << bit)));
+                }
+            }
+        }
+        sorted::sort_by_key(&mut ways, |([above, below], _)| (above + below) as i64);
+        ways.truncate(WAYS);
+    }
+    ways.first().map(|(_, rows)| *rows)
+}
+
+/// Gives each chosen name its room.
 fn arrange(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<Vec<(usize, Rect)>> {
-    let (rail, mut rooms) = (plan.frame.rail(), Vec::new());
+    let (rail, rows, mut rooms) = (plan.frame.rail(), rows(plan, names)?, Vec::new());
     let mut ends = [plan.left() + 4.0; 2];
     for (nth, name) in names.iter().enumerate() {
         let Some((_, w)) = name.chosen else { continue };
-        let [above, below] = ends.map(|end| end.max(name.x + GAP - w));
-        let (row, x, y) = if above <= below { (0, above, -ROW) } else { (1, below, ROW) };
-        if x > name.x - 2.0 || x + w > plan.right() {
-            return None;
-        }
+        let row = ((rows >> rooms.len()) & 1) as usize;
+        let x = name.leftmost(w, ends[row]);
         ends[row] = x + w + GAP;
-        rooms.push((nth, Rect { x, y: rail + y - LINE / 2.0, w, h: LINE }));
+        rooms.push((nth, Rect { x, y: rail + [-ROW, ROW][row] - LINE / 2.0, w, h: LINE }));
     }
     // All stand as far left as they can. Flags stay there, and the others move towards their middles.
     let mut starts = [plan.right(); 2];

@@ -12,11 +12,14 @@ const DEVICES = { "a desktop": {}, "a phone": { width: 390, height: 844, touch: 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
 
-/** Notes the waits that the page asks for, and cuts them short: their sum does not depend on the machine. */
+/** Notes the waits after which the run goes on, and cuts all short: their sum does not depend on the machine. */
 function noteWaits() {
   const setTimer = window.setTimeout;
+  let last = 0;
   window.waits = [];
-  window.setTimeout = (then, ms) => setTimer(() => (window.waits.push(ms), then()), ms / 4);
+  window.setTimeout = (then, ms) => setTimer(() => ((last = ms), then()), ms / 4);
+  const steps = new MutationObserver(() => (window.waits.push(last), (last = 0)));
+  steps.observe(document.querySelector(".clock .count"), { subtree: true, childList: true, characterData: true });
 }
 
 /** Tells whether the middle of an element can be pressed without scrolling. */
@@ -35,7 +38,7 @@ const DAMAGE = [
 for (const [device, how] of Object.entries(DEVICES)) {
   for (const [what, lesson, task, damage] of DAMAGE) {
     const presses = ["Break it yourself", ...task, "Watch what happens"];
-    test(`on ${device}, ${what} after ${presses.length} presses and about 15 s`, async () => {
+    test(`on ${device}, ${what} after ${presses.length} presses and about 15 s`, async (t) => {
       const { page, close } = await site.open({ ...how, first: true, path: `#lesson-${lesson}-0` });
       for (const name of presses) {
         const target = button(page, name);
@@ -43,8 +46,9 @@ for (const [device, how] of Object.entries(DEVICES)) {
         if (name === presses.at(-1)) await page.evaluate(noteWaits);
         await (how.touch ? target.tap() : target.click());
       }
-      await headline(page).getByText(damage).waitFor({ timeout: 60_000 });
+      await headline(page).getByText(damage).waitFor({ timeout: 30_000 });
       const played = await page.evaluate(() => window.waits.reduce((sum, ms) => sum + ms));
+      t.diagnostic(`${played} ms of playing`);
       assert(played > 3_000 && played < 17_000, `${played} ms`);
       await button(page, "Play").waitFor();
       await close();
@@ -58,9 +62,9 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await button(page, /by a delay alone/).click();
   await onStage(page, /worker-a and bank/).press("Enter");
   const menu = page.locator(".stage-menu");
-  await menu.getByText(/^Outlasts “lease over” \(30 s\).*Does not outlast “bank time-out”/).waitFor();
+  await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast “bank time-out”/).waitFor();
   await button(menu, "5 s").click();
-  await menu.getByText(/Does not outlast “lease over” \(30 s\)/).waitFor();
+  await menu.getByText(/Does not outlast the lease \(30 s\)/).waitFor();
   await assertAccessible(page, "the menu of a wire");
   await button(menu, "Slow").click();
   await onStage(page, /5 s slower from worker-a to bank/).waitFor({ state: "attached" });
@@ -88,6 +92,7 @@ test("Enter alone leads from free play's first task to the damage, and to its cu
 
 test("a protocol that is opened by itself says which cures are on", async () => {
   const { page, close } = await site.open({ first: true, path: "#play-lock/redis" });
-  await page.getByText(/^Cures that are on: .*Fencing tokens: on/).waitFor();
+  await page.getByText(/^Cures that are on: [1-9]/).click();
+  await page.locator(".switches li").getByText("Fencing tokens: on").waitFor();
   await close();
 });

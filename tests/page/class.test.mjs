@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { headlineIs, runScript, sheet, stepIs, walk } from "./visitor.mjs";
+import { headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -64,8 +64,10 @@ test("machines stay where they are when a slide asks its question", async () => 
 test("presenting is in the link, and at 1280 × 720 all lanes are in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
   await headlineIs(page, "Order 42 charged twice");
-  assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
+  await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
   await assertAccessible(page, "presenting");
+  await showLanes(page);
+  assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
   await close();
 });
 
@@ -271,6 +273,8 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   assert(!(await page.locator(".tools").isVisible()) && !(await page.locator(".tabs").isVisible()));
   const [wide, high] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   assert(wide <= 960 && high <= 540, `${wide} × ${high}`);
+  await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
+  await showLanes(page);
   assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
   await page.getByRole("button", { name: "How could that happen?" }).click();
   await stepIs(page, 1);

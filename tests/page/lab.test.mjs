@@ -103,7 +103,8 @@ test("the double charge is found, opened where it happens, and explained", async
   const number = Number(await sentences.first().locator(".at").innerText());
   await sentences.first().click();
   await stepIs(page, number);
-  await page.locator(".caption").getByText((await sentences.first().locator(".what").innerText()).split("\n")[0].slice(0, 30)).waitFor();
+  await sentences.first().getByText("worker-a gets “OK” from redis").waitFor();
+  await page.locator(".caption").getByText("worker-a now believes it holds the lock. It got “OK” from redis").waitFor();
   await assertAccessible(page, "the cause");
 
   await inLab(page, "Close").click();

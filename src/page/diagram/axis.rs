@@ -44,8 +44,13 @@ fn rail(scene: &Scene) -> Html {
     let mut stems = String::new();
     for (x, label) in marks.chain(scene.flags.iter().map(|flag| (flag.x, &flag.label))) {
         if let Some(label) = label {
-            let x = x + scene.shift;
-            stems += &way((x, y), (x, y + 11f64.copysign(label.room.y - y)));
+            // A name that stands aside is reached along the rail.
+            let aside = x.max(label.room.x + 2.0).min(label.room.x + label.room.w - 2.0);
+            let (x, aside) = (x + scene.shift, aside + scene.shift);
+            let [bend, end] = [5.0, 11.0].map(|by: f64| y + by.copysign(label.room.y - y));
+            for pair in [(x, y), (x, bend), (aside, bend), (aside, end)].windows(2) {
+                stems += &way(pair[0], pair[1]);
+            }
         }
     }
     html! {

@@ -9,7 +9,7 @@ use crate::protocols::playground::{Further, Request};
 use crate::protocols::settings::Range;
 use crate::protocols::simulation::{CommandView, Health};
 use crate::protocols::wording::Phrase;
-use crate::text::Text;
+use crate::words::Text;
 
 const USED: Text = Text::new("{} of {} used", "已用 {} 次，共 {} 次");
 const USED_UP: Text = Text::new("Limit: {} per run", "已达上限：{} 次");

@@ -3,12 +3,13 @@
 use super::tries;
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{By, Instruction, Script, Timeline, Trigger};
+use crate::kernel::Span;
 use crate::lessons::Lesson;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::Text;
 
-const MOST_TRIES: usize = 3;
-const MOST_TASKS: usize = 4;
+/// The most things to try, and the most tasks after a lesson.
+const OFFERED: usize = 3;
 /// A moment that has not come after so many steps will not come.
 const PATIENCE: usize = 150;
 
@@ -38,9 +39,9 @@ pub(crate) fn tasks(run: &Timeline, lesson: Option<&Lesson>) -> Vec<Task> {
     let deed = taught.as_ref().and_then(Attack::deed);
     let opening = super::begun_again(run);
     let tries = playground.tries.iter().filter(|other| Some(other.deed) != deed).map(Task::Try);
-    let tries = tries.filter(|task| task.moment(&opening).is_some()).take(MOST_TRIES);
+    let tries = tries.filter(|task| task.moment(&opening).is_some()).take(OFFERED);
     match taught.map(Task::Lesson) {
-        Some(taught) => [taught].into_iter().chain(delay).chain(tries).take(MOST_TASKS).collect(),
+        Some(taught) => [taught].into_iter().chain(delay).chain(tries).take(OFFERED).collect(),
         None => tries.chain(delay).collect(),
     }
 }
@@ -76,7 +77,14 @@ impl Task {
     pub(crate) fn fault(&self, run: &Timeline) -> Option<Interference> {
         match self {
             Task::Lesson(attack) | Task::Delay(_, attack) => {
-                attack.left(run).into_iter().find(|fault| attack.fits(run) && is_due(run, fault))
+                let is_next = |fault: &Interference| attack.fits(run) && is_due(run, fault);
+                let mut fault = attack.left(run).into_iter().find(is_next)?;
+                // By hand it begins with a step, a little early. It must end when the script's does.
+                if let Source::Rule(Trigger::At(time), _) = fault.source {
+                    let early = Span::ms(time.minus(run.now()).as_ms());
+                    fault.lasts = fault.lasts.map(|lasts| lasts + early);
+                }
+                Some(fault)
             }
             Task::Try(to_try) => tries::fault(run, to_try),
         }
@@ -103,10 +111,18 @@ impl Task {
 }
 
 impl Attack {
+    /// Takes the faults of a script, but for those that come after its damage.
     fn of(script: &Script) -> Attack {
-        let run = script.timeline();
+        let run = script.play().timeline;
+        let damage = run.first_damage(run.len()).map_or(run.len(), |(_, step)| step);
+        let is_late = |line| {
+            let mut log = run.branch().log().iter();
+            log.position(|entry| entry.by == By::Rule(line)).is_some_and(|before| before >= damage)
+        };
         let mut faults = interference::list(&run, 0);
-        faults.retain(|fault| !fault.is_routine());
+        faults.retain(|fault| {
+            !fault.is_routine() && !matches!(fault.source, Source::Rule(_, line) if is_late(line))
+        });
         Attack { opening: super::begun_again(&run), faults }
     }
 

@@ -15,20 +15,22 @@ const TAP_OR_DRAG: Text = Text::new("tap or drag", "可点击或拖动");
 
 /// Finds what the lesson asks the learner to touch, once the stage is at rest.
 pub(super) fn exercise(run: &Run, layout: &Layout, frame: &Frame) -> Option<Target> {
+    let wire = |from, to| {
+        let mut wires = layout.wires.iter();
+        wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)
+    };
     match run.lecture()?.solution()? {
         _ if frame.is_moving => None,
         Action::Pause(node) | Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
             Some(Target::Node(node))
         }
         Action::Fire { node, .. } => Some(Target::Turn(node)),
+        Action::Delay(at, _) if at.is_every() => wire(at.from, at.to),
         Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _) => {
             let envelope = frame.picture.envelopes.iter().find(|envelope| envelope.at == at)?;
             Some(Target::Message(envelope.number))
         }
-        Action::Cut(from, to) => {
-            let mut wires = layout.wires.iter();
-            wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)
-        }
+        Action::Cut(from, to) => wire(from, to),
         _ => None,
     }
 }

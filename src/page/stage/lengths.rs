@@ -2,6 +2,7 @@
 
 use crate::engine::{Timeline, Until};
 use crate::kernel::{NodeId, Span, TimerChange};
+use crate::protocols::settings::Value;
 use crate::protocols::wording::Phrase;
 use crate::sorted;
 use crate::words::text::fill;
@@ -9,6 +10,7 @@ use crate::words::{Lang, Text, narrate};
 
 const OUTLASTS: Text = Text::new("Outlasts {}.", "长于{}。");
 const SHORTER: Text = Text::new("Does not outlast {}.", "不超过{}。");
+const LEASE: Text = Text::new("the lease ({})", "租约（{}）");
 const TIMER: Text = Text::new("“{}” ({})", "“{}”（{}）");
 
 /// The lengths that are always offered.
@@ -26,7 +28,8 @@ pub(super) fn outlasting(timer: Span) -> Span {
 }
 
 struct Timer {
-    title: Phrase,
+    /// `None` for the lease of the settings.
+    title: Option<Phrase>,
     length: Span,
 }
 
@@ -36,7 +39,7 @@ pub(super) struct Timers(Vec<Timer>);
 impl Timers {
     /// Finds all leases of a run, and the other timers of the nodes that wait.
     pub(super) fn of(run: &Timeline, waiting: &[NodeId]) -> Timers {
-        let mut found = Vec::new();
+        let (lease, mut found) = (run.setup().settings.get("lease"), Vec::new());
         for start in [0, run.position()] {
             let mut usual = run.undisturbed(start, run.setup().seed);
             // It may end sooner.
@@ -45,8 +48,13 @@ impl Timers {
                 let waits = record.node.is_some_and(|node| waiting.contains(&node));
                 for (words, change) in &record.timers {
                     if let (TimerChange::Set(length), true) = (*change, waits || words.ends_lease) {
+                        let is_lease = words.ends_lease && lease == Some(Value::Time(length));
                         let rank = (!words.ends_lease, Span::LONGEST.minus(length), !waits);
-                        found.push((rank, words.title, Timer { title: words.title(), length }));
+                        found.push((
+                            rank,
+                            words.title,
+                            Timer { title: (!is_lease).then(|| words.title()), length },
+                        ));
                     }
                 }
             }
@@ -56,7 +64,8 @@ impl Timers {
         for ((is_other, ..), title, timer) in found {
             // A holder and its server count the same lease.
             let kind = is_other.then_some(title);
-            if !kinds.contains(&kind) {
+            let is_counted = timers.iter().any(|known: &Timer| known.length == timer.length);
+            if !kinds.contains(&kind) && !is_counted {
                 kinds.push(kind);
                 timers.push(timer);
             }
@@ -78,8 +87,11 @@ impl Timers {
     /// Names two timers that a length outlasts, and the next that it does not.
     pub(super) fn compared(&self, lang: Lang, length: Span) -> String {
         let named = |timer: &Timer| {
-            let values = [narrate::phrase(lang, &timer.title), narrate::span(lang, timer.length)];
-            fill(TIMER.say(lang), &values)
+            let lasts = narrate::span(lang, timer.length);
+            match &timer.title {
+                Some(title) => fill(TIMER.say(lang), &[narrate::phrase(lang, title), lasts]),
+                None => fill(LEASE.say(lang), &[lasts]),
+            }
         };
         let (shorter, longer): (Vec<_>, Vec<_>) =
             self.0.iter().partition(|timer| timer.length < length);

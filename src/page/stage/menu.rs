@@ -226,6 +226,14 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option
     })
 }
 
+/// Moves a menu up or down by as much as the window would cut off.
+fn keep_in_window(menu: &HtmlElement) {
+    let shift = |pixels| drop(menu.style().set_property("margin-top", &(tenths(pixels) + "px")));
+    shift(0.0);
+    let (place, window) = (menu.get_bounding_client_rect(), gloo::utils::document_element());
+    shift((f64::from(window.client_height()) - place.bottom()).min(0.0) - place.top().min(0.0));
+}
+
 #[derive(Properties, PartialEq)]
 struct PopoverProps {
     title: String,
@@ -247,6 +255,7 @@ fn Popover(props: &PopoverProps) -> Html {
             for (name, share) in [("--x", at.0), ("--y", at.1)] {
                 let _ = menu.style().set_property(name, &(tenths(100.0 * share) + "%"));
             }
+            keep_in_window(&menu);
             let _ = menu
                 .query_selector("button")
                 .ok()

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::on_click;
-use super::tasks::shows_result;
 use crate::catalog::Setup;
 use crate::engine::script::Change;
 use crate::lessons::Lesson;
@@ -15,8 +14,7 @@ use crate::words::{Text, Ui, narrate};
 
 const TITLE: Text =
     Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");
-const CURES: Text = Text::new("Cures that are on: {}.", "已启用的对策：{}。");
-const MISTAKES: Text = Text::new("Other mistakes: {}.", "其他错误做法：{}。");
+const CURES: Text = Text::new("Cures that are on: {} of {}", "已启用的对策：{}/{}");
 const ALL: Text = Text::new("All settings", "全部设置");
 const MOST_SHOWN: usize = 2;
 
@@ -24,7 +22,7 @@ pub(super) fn switches(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let (setup, lesson) = (run.setup(), state.run().guide.lesson());
     let shown = that_matter(setup, lesson);
-    let wants_cure = !run.broken().is_empty() && shows_result(&run);
+    let wants_cure = run.first_damage(run.position()).is_some();
     let button = |label: &'static str, is_on: bool, is_mistake: bool, does: Act| {
         html! {
             <button type="button" class={is_mistake.then_some("mistake")} aria-pressed={is_on.to_string()}
@@ -51,30 +49,34 @@ pub(super) fn switches(state: &State, act: &Callback<Act>) -> Html {
         });
         row(Ui::of(lang).protocol, protocols.collect())
     });
-    let (mut cures, mut mistakes) = (Vec::new(), Vec::new());
-    for switch in setup.entry.knobs.switches.iter().filter(|switch| has_mistake(switch)) {
-        let Some(Value::Choice(value)) = setup.settings.get(switch.name) else { continue };
-        let said = narrate::setting(lang, &switch.at(value));
-        match value.is_mistake {
-            true if !shown.contains(&switch) => mistakes.push(said),
-            false if lesson.is_none() => cures.push(said),
-            _ => {}
-        }
-    }
-    let besides = [(CURES, cures), (MISTAKES, mistakes)].into_iter();
-    let besides: Vec<_> = besides
-        .filter(|(_, settings)| !settings.is_empty())
-        .map(|(text, settings)| fill(text.say(lang), &[settings.join(" · ")]) + " ")
-        .collect();
+    let curable = setup.entry.knobs.switches.iter().filter(|switch| has_mistake(switch));
+    let chosen = |switch: &'static Switch| match setup.settings.get(switch.name)? {
+        Value::Choice(value) => Some((switch, value)),
+        _ => None,
+    };
+    let curable: Vec<_> = curable.filter_map(chosen).collect();
+    let cured = curable.iter().filter(|(_, value)| !value.is_mistake).count();
+    // A lesson's switches say all, unless a further mistake is made.
+    let is_listed = curable
+        .iter()
+        .any(|(switch, value)| lesson.is_none() || value.is_mistake && !shown.contains(switch));
     html! {
         <section class="switches" aria-label={TITLE.say(lang)}>
             { rivals }
             { for shown.iter().map(switch) }
-            if !besides.is_empty() {
-                <p class="gloss">
-                    { besides.concat() }
+            if is_listed {
+                <details>
+                    <summary>{ fill(CURES.say(lang), &[cured.to_string(), curable.len().to_string()]) }</summary>
+                    <ul>
+                        for (switch, value) in &curable {
+                            <li>
+                                { narrate::setting(lang, &switch.at(value)) }
+                                if value.is_mistake { <b>{ " · " }{ Ui::of(lang).mistake }</b> }
+                            </li>
+                        }
+                    </ul>
                     <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Settings)))}>{ ALL.say(lang) }</button>
-                </p>
+                </details>
             }
         </section>
     }

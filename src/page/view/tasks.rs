@@ -5,9 +5,9 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::lesson::on_press;
 use super::named::coloured;
+use super::on_click;
 use super::playground::use_in_sight;
 use crate::catalog::Setup;
-use crate::engine::Timeline;
 use crate::page::play::{self, Attack, Task};
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct};
@@ -21,7 +21,7 @@ const NO_FAULT: Text =
     Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
 const OWN_SETUP: Text = Text::new("Own setup: {}.", "自带设置：{}。");
 const TAUGHT_SETUP: Text = Text::new("Takes the lesson’s setup.", "会换回课上的设置。");
-const AFRESH: Text = Text::new("Begins again; Undo brings your run back.", "会重新开始，可撤销。");
+const AFRESH: Text = Text::new("Drops your faults.", "会清除现有故障。");
 const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
 const NOW: Text = Text::new("Now: {}", "就是现在：{}");
 const ASK: Text =
@@ -48,7 +48,7 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
     let done = use_memo((lesson, course), |_| {
         tasks.iter().map(|task| task.is_done(&now)).collect::<Vec<_>>()
     });
-    let chosen = use_in_sight(run.guide.task);
+    let chosen = use_in_sight(Some((run.guide.task, now.setup().entry.id)));
     let line = |(nth, (task, &is_done)): (usize, (&Task, &bool))| {
         let is_chosen = run.guide.task == Some(task.id());
         let next = is_chosen.then(|| next(props, nth, task, is_done)).flatten();
@@ -60,9 +60,9 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
         let notes: Vec<_> = notes.chain(begins.then(|| AFRESH.say(*lang).into())).collect();
         html! {
             <li class={classes!(is_ticked.then_some("done"), (is_first || next.is_some()).then_some("chosen"))}
-                ref={if is_chosen { chosen.clone() } else { NodeRef::default() }}>
+                ref={if is_chosen || is_first { chosen.clone() } else { NodeRef::default() }}>
                 <button type="button" class="line" data-next={(is_first || is_chosen && next.is_none()).then_some("")}
-                    onclick={on_press(act, Act::Play(PlayAct::Approach(nth)))}>
+                    onclick={on_click(act, Act::Play(PlayAct::Approach(nth)))}>
                     <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(Ui::of(*lang).done)}>
                         { icon(if is_ticked { Icon::Good } else { Icon::Step }) }
                     </span>
@@ -126,7 +126,8 @@ fn next(props: &TasksProps, nth: usize, task: &Task, is_done: bool) -> Option<Ht
     } else if is_done && props.is_playing {
         (say(SKIP), Act::ToEnd)
     } else if is_done {
-        (!shows_result(&run)).then(|| (say(WATCH), Act::TogglePlay))?
+        (run.first_damage(run.position()).is_none() && !run.is_quiet())
+            .then(|| (say(WATCH), Act::TogglePlay))?
     } else if let Some(fault) = task.fault(&run) {
         let label = fill(NOW.say(lang), &[narrate::suggestion(lang, &run, &fault)]);
         (label, Act::Give(fault.instructions, fault.lasts))
@@ -135,13 +136,9 @@ fn next(props: &TasksProps, nth: usize, task: &Task, is_done: bool) -> Option<Ht
     } else {
         (say(GO_THERE), Act::Play(PlayAct::Approach(nth)))
     };
+    // A double click on "Watch" must not skip.
+    let onclick = if props.is_playing { on_press } else { on_click }(&props.act, does);
     Some(html! {
-        <button type="button" class="primary" data-next="" onclick={on_press(&props.act, does)}>{ label }</button>
+        <button type="button" class="primary" data-next="" {onclick}>{ label }</button>
     })
-}
-
-/// Tells whether the damage is done, or none will come. Two holders of a lock are only the way to it.
-pub(super) fn shows_result(run: &Timeline) -> bool {
-    let worst = run.broken().first().map(|(law, _)| *law);
-    run.is_quiet() || worst.is_some() && worst == run.world().laws().first().copied()
 }

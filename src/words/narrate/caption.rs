@@ -17,8 +17,6 @@ use crate::protocols::simulation::{Sent, StepRecord};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
-const AND: Text = Text::new(", and ", "，");
-
 /// Tells the current step of a run. `None` before the first.
 pub(crate) fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     let record = run.record(run.position())?;
@@ -33,9 +31,9 @@ pub(crate) fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     if changed.is_empty() && arrived.is_some() {
         changed.extend(changes::on_card(lang, &who, &record, &before, after));
     }
-    let money = changes::money(lang, run.setup().entry.arena, &before, after);
+    let money = changes::money(lang, run.setup().entry.arena, &record, &before, after);
     let is_news = !changed.is_empty() || money.is_some();
-    let point = (!changed.is_empty()).then(|| changed.join(AND.say(lang)));
+    let point = (!changed.is_empty()).then(|| joined(lang, &changed));
 
     let mut clauses = Vec::from_iter(matter::damage(lang, run, is_news));
     let mut effects = effects(lang, &names, &record);
@@ -49,7 +47,7 @@ pub(crate) fn caption(lang: Lang, run: &Timeline) -> Option<String> {
         // A fault, a timer or a customer is news itself, and comes first.
         (Some(point), None) => match point.strip_prefix(&who) {
             Some(rest) if !speaks_of_another(&record) => {
-                labelled(lang, &cause, &format!("{}{rest}", it(lang)))
+                fill(Text::new("{}; it{}", "{}；它{}").say(lang), &[cause.trim_end(), rest])
             }
             _ => labelled(lang, &cause, &point),
         },
@@ -60,10 +58,20 @@ pub(crate) fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     };
     clauses.push(told + &money.unwrap_or_default());
     if !effects.is_empty() {
-        clauses.push(fill(Text::new("It {}", "它{}").say(lang), &[effects.join(AND.say(lang))]));
+        clauses.push(fill(Text::new("It {}", "它{}").say(lang), &[joined(lang, &effects)]));
     }
     let sentences: Vec<String> = clauses.iter().map(|clause| sentence(lang, clause)).collect();
     Some(sentences.join(Text::new(" ", "").say(lang)))
+}
+
+/// Joins the clauses of one subject: `a, b, and c`.
+fn joined(lang: Lang, clauses: &[String]) -> String {
+    match (lang, clauses) {
+        (Lang::En, [first @ .., last]) if !first.is_empty() => {
+            format!("{}, and {last}", first.join(", "))
+        }
+        _ => clauses.join("，"),
+    }
 }
 
 /// Lists what the node sends and sets, as clauses without their subject. A broadcast is one clause.
@@ -81,7 +89,10 @@ fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Vec<String> {
     let sends = broadcasts.map(|all| {
         let to: Vec<String> = all.iter().map(|sent| name(names, sent.at.to)).collect();
         let answers = all.len() == 1 && asker == Some(all[0].at.to);
-        send_clause(lang, &list(lang, &to), &all[0].text, all[0].means.as_ref(), answers)
+        // The clause is worded for one receiver: “asks each of a and b for its vote”.
+        let each = if lang == Lang::En && to.len() > 1 { "each of " } else { "" };
+        let to = format!("{each}{}", list(lang, &to));
+        send_clause(lang, &to, &all[0].text, all[0].means.as_ref(), answers)
     });
     sends.chain(timer_clauses(lang, record)).chain(crash_clause(lang, names, record)).collect()
 }

@@ -119,6 +119,9 @@ fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
 pub(crate) fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     let (names, first) = (run.world().names(), &fault.instructions[0]);
     let message = |at: InFlight| {
+        if at.is_every() {
+            return message_phrase(lang, &names, at);
+        }
         let flight = run.world().flights().into_iter().find(|flight| flight.at == at);
         let short = flight.map(|flight| quoted(&phrase(lang, &flight.short)));
         let short = short.unwrap_or_else(|| Text::new("a message", "消息").say(lang).into());

@@ -30,7 +30,11 @@ impl Page {
 
 #[test]
 fn the_first_task_after_any_cover_does_the_damage_of_its_lesson() {
-    let end = |run: &Timeline| run.clone().play_out_within(300);
+    let end = |run: &Timeline| {
+        let mut run = run.clone();
+        run.play_out_within(300);
+        run.first_damage(run.len()).map(|(law, _)| law)
+    };
     let differs = |lesson: &&std::sync::Arc<Lesson>| {
         let mut page = Page::from_cover(lesson.id);
         assert_eq!((page.run().setup(), page.faults()), (&lesson.script.setup, vec![]));

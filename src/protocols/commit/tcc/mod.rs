@@ -123,6 +123,11 @@ impl Worded for Packet {
         }
     }
 
+    fn as_vote(&self) -> Option<bool> {
+        matches!(self, Packet::Tried(_, true) | Packet::Confirmed(_) | Packet::Cancelled(_))
+            .then_some(true)
+    }
+
     fn short(&self) -> Phrase {
         match self {
             Packet::Try(..) => "Try".into(),

@@ -3,7 +3,7 @@
 use crate::catalog::Arena;
 use crate::kernel::{Action, NodeId};
 use crate::ledger::Account;
-use crate::protocols::card::{Card, Cell, Item, Slip};
+use crate::protocols::card::{Card, Cell, Item, Machine, Slip};
 use crate::protocols::quorum::Count;
 use crate::protocols::simulation::{Health, Simulation, StepRecord};
 use crate::protocols::wording::{Phrase, Worded, phrase};
@@ -58,9 +58,13 @@ pub(super) fn counts(
             _ => return None,
         };
         let words = match open {
-            _ if yes >= count.needed => Text::new("has {} of {} {}", "已获得 {}/{} 的{}"),
-            Some(_) => Text::new("has {} of {} {}, and needs {}", "已获得 {}/{} 的{}，需要 {} 个"),
-            None => Text::new("has only {} of {} {}", "只获得 {}/{} 的{}"),
+            Some(_) if yes < count.needed && count.needed < count.of => {
+                Text::new("has {} of {} {}, and needs {}", "已获得 {}/{} 的{}，至少要 {3}/{1}")
+            }
+            None if (1..count.needed).contains(&yes) => {
+                Text::new("has only {} of {} {}", "只获得 {}/{} 的{}")
+            }
+            _ => Text::new("has {} of {} {}", "已获得 {}/{} 的{}"),
         };
         let values = [yes.into(), count.of.into(), count.label.clone(), count.needed.into()];
         Some(narrate::phrase(lang, &words.with(values)))
@@ -147,16 +151,21 @@ pub(super) fn on_card(
     };
     let known: Vec<String> = items(&old).filter_map(line).collect();
     let line = items(&new).filter_map(line).find(|line| !known.contains(line))?;
-    Some(said(&phrase!("{} notes “{}”", "{}记下“{}”", who, line)))
+    Some(said(&phrase!("{} notes “{}”", "{}记下“{}”", who, line.replace(['“', '”'], ""))))
 }
 
 /// Tells in brackets how the step has changed balances.
 pub(super) fn money(
     lang: Lang,
     arena: &Arena,
+    record: &StepRecord,
     before: &Simulation,
     after: &Simulation,
 ) -> Option<String> {
+    // A phone only shows a balance, and its event says so.
+    if after.machines()[record.node?.index()] == Machine::Phone {
+        return None;
+    }
     let (old, new) = (before.books().accounts, after.books().accounts);
     let moved = |(old, new): (&Account, &Account)| {
         (old.owner == new.owner && old.balance != new.balance).then(|| {

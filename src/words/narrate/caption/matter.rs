@@ -3,20 +3,23 @@
 use super::changes::items;
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
-use crate::ledger::Claimed;
+use crate::ledger::{Claimed, Law};
 use crate::protocols::card::{Item, LockState};
 use crate::protocols::simulation::{Health, Simulation};
+use crate::words::narrate::drift;
 use crate::words::narrate::units::{list, name};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
-/// Names the law that the current step breaks. A step without news names one that is still broken.
+/// Names the law that the current step breaks. A step without news says so if the run is still blocked.
 pub(super) fn damage(lang: Lang, run: &Timeline, is_news: bool) -> Option<String> {
     let step = run.position();
     let breaks = || run.index().standing_breaks(step);
-    let mut older =
-        breaks().filter(|(law, _)| !is_news && law.is_broken(&run.world().score(), || true));
+    let mut older = breaks().filter(|(law, _)| !is_news && law.is_of_the_end);
     let (law, _) = breaks().find(|(_, at)| *at as usize == step).or_else(|| older.next())?;
+    if *law == Law::MONEY_IS_CONSERVED {
+        return drift(lang, run.world().books().drift());
+    }
     let mut breach = law.breach.say(lang).to_owned();
     if lang == Lang::En
         && let Some(initial) = breach.get_mut(..1)

@@ -1,0 +1,171 @@
+// Small screens and keys: what matters is named and in sight, and the focus is on the next thing to do.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { assertAccessible, root, start } from "./harness.mjs";
+import { focusIs, runScript } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 844, touch: true };
+const SCRIPTS = join(root, "src/scripts");
+/** The lessons, each with the number of its questions. */
+const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
+  const id = /^\d+-(.+)\.script$/.exec(file)?.[1];
+  return id ? [[id, readFileSync(join(SCRIPTS, file), "utf8").match(/^ask /gm)?.length ?? 0]] : [];
+});
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
+const follow = (page, link) => page.evaluate((link) => (location.hash = link), link);
+const assertInSight = async (target) => assert(await target.evaluate((element) => window.isInSight(element)), `${target}`);
+
+/** Runs in the page: an element is in sight if nothing covers or clips its edges. */
+function defineSight() {
+  window.isInSight = (element) => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return [left + 8, right - 8].every((x) => [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(x, y))));
+  };
+}
+
+const open = (how) => site.open({ reducedMotion: "reduce", first: true, prepare: (context) => context.addInitScript(defineSight), ...how });
+
+/** Runs in the page: goes through a lesson's questions in both languages, and lists the answers out of sight. */
+async function hiddenAnswers([id, questions]) {
+  const story = () => document.querySelector(".lesson").innerHTML;
+  const change = async (act, seen = story) => {
+    const [old, deadline] = [seen(), Date.now() + 20_000];
+    act();
+    while (seen() === old) {
+      if (Date.now() > deadline) throw new Error(`${id} does not go on`);
+      await new Promise((done) => setTimeout(done));
+    }
+  };
+  const press = (key) => change(() => document.dispatchEvent(new KeyboardEvent("keydown", { key })));
+  const hidden = () => [...document.querySelectorAll("#asked, .choices button")].filter((part) => !window.isInSight(part)).map((part) => `${id}: ${part.textContent}`);
+  const found = [];
+  const title = () => document.querySelector("#lesson-title").textContent;
+  await change(() => (location.hash = `lesson-${id}-1`), title);
+  for (let asked = 0; asked < questions; asked++) {
+    while (!document.querySelector(".question")) await press("n");
+    found.push(...hidden());
+    await press("l");
+    found.push(...hidden());
+    await press("1");
+  }
+  return found;
+}
+
+for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone": PHONE })) {
+  test(`on ${name}, the strip names the fault and the damage, and has no lanes`, async () => {
+    const { page, close } = await open(screen);
+    const names = (text) => page.locator(".diagram-strip text", { hasText: text }).waitFor();
+    await names("worker-a: pause");
+    await names("order charged twice");
+    await follow(page, "lesson-in-doubt-for-ever-0");
+    await names("transfers: crash");
+    await follow(page, "lesson-three-phases-and-a-partition-0");
+    await names("partition");
+    assert.equal(await page.locator(".diagram-lane").count(), 0);
+    await close();
+  });
+
+  test(`on ${name}, "for ever" has no tick, and leaves the clock and the choice of picture in sight`, async () => {
+    const { page, close } = await open(screen);
+    const blocked = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\n";
+    await (await runScript(page, blocked)).waitFor({ state: "detached" });
+    await page.keyboard.press("End");
+    await page.locator(".toast.endless", { hasText: "for ever" }).waitFor();
+    for (const part of [".clock", ".views", ".diagram-strip", ".headline"]) await assertInSight(page.locator(part));
+    await close();
+  });
+
+  test(`on ${name}, every answer to every question is in sight`, async () => {
+    const { page, close } = await open(screen);
+    assert(LESSONS.filter(([, questions]) => questions > 0).length > 40);
+    const hidden = [];
+    for (const lesson of LESSONS) hidden.push(...(await page.evaluate(hiddenAnswers, lesson)));
+    assert.deepEqual(hidden, []);
+    await close();
+  });
+}
+
+test("on a phone, each icon of the bar has a word, and the hint and What if? are in sight", async () => {
+  const { page, close } = await open(PHONE);
+  const tools = page.locator(".tools button");
+  const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);
+  const words = await Promise.all((await tools.all()).map((tool) => tool.evaluate(word)));
+  assert.deepEqual(words, ["Lessons", "Free play", "Settings", "Script", "Share", "简体中文", "Colours", "Help"]);
+  await assertInSight(tools.last());
+  for (const onward of ["Break it yourself", "What if?"]) {
+    await assertInSight(page.locator(".stage p", { hasText: "Tap a machine" }));
+    await assertInSight(button(page, "What if?"));
+    await button(page, onward).tap();
+    await page.locator(".prologue").waitFor({ state: "detached" });
+  }
+  await page.locator("#lab-title").waitFor();
+  await close();
+});
+
+test("Enter and a digit lead through a lesson", async () => {
+  const { page, close } = await open(LAPTOP);
+  assert.equal(await page.locator(":focus").count(), 0, "the first screen takes no focus");
+  await button(page, "How could that happen?").press("Enter");
+  await focusIs(button(page, "Next"));
+  await page.keyboard.press("2");
+  await page.keyboard.press("Enter");
+  await page.getByRole("img", { name: "2 of 10" }).waitFor();
+
+  await follow(page, "lesson-the-lock-that-expired-4");
+  await page.getByRole("img", { name: "4 of 10" }).waitFor();
+  await page.keyboard.press("Enter");
+  await focusIs(page.locator(".question"));
+  await assertAccessible(page, "a question");
+  await button(page, "nobody").waitFor();
+  // Neither a further Enter nor a digit without an answer chooses one.
+  for (const key of ["Enter", "9", "1"]) await page.keyboard.press(key);
+  await page.getByText("You said: nobody").waitFor();
+  await page.getByRole("img", { name: "5 of 10" }).waitFor();
+  await focusIs(button(page, "Next"));
+  await close();
+});
+
+for (const [lesson, part, target, tool, reducedMotion = "reduce"] of [
+  ["the-lock-that-expired", 2, /^worker-a/, /^Pause/, "no-preference"],
+  ["did-the-charge-go-through", 1, /^Envelope.*charged/, "Lose"],
+  ["double-spend", 1, /^Let app-b run/],
+]) {
+  test(`"Your turn" puts the focus on what it names, and then back on the lesson: ${lesson}`, async () => {
+    const { page, close } = await open({ ...LAPTOP, reducedMotion, path: `#lesson-${lesson}-${part - 1}` });
+    await page.locator(".lesson-nav .primary").press("Enter");
+    await focusIs(onStage(page, target));
+    await page.keyboard.press("Enter");
+    if (tool) await page.locator(".stage-menu").getByRole("button", { name: tool }).first().press("Enter");
+    await page.locator(".lesson [data-next]:focus").waitFor();
+    await close();
+  });
+}
+
+test("Space still plays after the page has moved the focus for a mouse", async () => {
+  const { page, close } = await open(LAPTOP);
+  await button(page, "How could that happen?").click();
+  await focusIs(button(page, "Next"));
+  await page.keyboard.press("Space");
+  await button(page, "Stop playing").waitFor();
+  await close();
+});
+
+test("an envelope says that it can be tapped or dragged, until one was", async () => {
+  const { page, close } = await open({ ...PHONE, path: "#lesson-the-lock-that-expired-1" });
+  const hint = page.locator(".stage-drawing").getByText("tap or drag");
+  await hint.waitFor();
+  await onStage(page, /^Envelope/).tap();
+  await page.locator(".stage-menu").waitFor();
+  await page.keyboard.press("Escape");
+  await hint.waitFor({ state: "detached" });
+  await close();
+});
