@@ -9,7 +9,7 @@ mod tries;
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::grid::all_at_once;
 use crate::engine::interference::{self, Interference};
-use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
+use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
 use crate::lessons::{self, Lesson};
 use crate::protocols::PLAYGROUNDS;
@@ -18,15 +18,26 @@ pub(crate) use requests::{Button, Press, busiest};
 pub(crate) use tasks::{Attack, Task, tasks};
 
 /// The lesson and the task that free play follows.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[serde(default)]
 pub(crate) struct Guide {
     /// The id of the lesson that it was opened from.
     pub(crate) lesson: Option<String>,
     /// The [id](Task::id) of the chosen task.
-    pub(crate) task: Option<&'static str>,
+    pub(crate) task: Option<String>,
+    /// The names of the switches that the learner has flipped. No task sets them back.
+    pub(crate) flipped: Vec<String>,
 }
 
 impl Guide {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Guide::default()
+    }
+
+    pub(crate) fn follows(&self, task: &Task) -> bool {
+        self.task.as_deref() == Some(task.id())
+    }
+
     pub(crate) fn lesson(&self) -> Option<&'static Lesson> {
         Some(lessons::find(self.lesson.as_ref()?)?)
     }
@@ -73,6 +84,12 @@ fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
     // A rule is always a step.
     let _ = run.play(Until::Steps(steps));
     run
+}
+
+/// Finds the last fault, booking, answer or refusal of a branch: what follows only tidies up.
+pub(crate) fn last_decisive_step(run: &Timeline) -> usize {
+    let last = run.index().news().iter().rfind(|(_, news)| *news >= News::Fault);
+    last.map_or(0, |(step, _)| *step as usize)
 }
 
 /// Returns a value that stays the same while a run only plays.

@@ -78,6 +78,10 @@ impl Moment {
                 areas.push(Rect { y: place.head.y - 14.0, h: 14.0, ..place.head });
             }
         }
+        for slow in &self.slow_wires {
+            let wire = layout.wire(slow.from, slow.to);
+            areas.extend(wire.map(|wire| Rect::around(wire.clock_at(slow.from), 22.0, 22.0)));
+        }
         areas
     }
 

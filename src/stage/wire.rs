@@ -93,9 +93,13 @@ impl Wire {
         pen.shapes
     }
 
+    pub(super) fn clock_at(&self, from: NodeId) -> Point {
+        self.at(from, 0.8)
+    }
+
     /// Draws a clock near the end that a slow direction leads to.
     pub(crate) fn clock(&self, from: NodeId) -> Vec<Shape> {
-        let (mut pen, centre) = (Pen { colour: FAULT, ..Pen::default() }, self.at(from, 0.8));
+        let (mut pen, centre) = (Pen { colour: FAULT, ..Pen::default() }, self.clock_at(from));
         pen.disc("s-own", centre, 10.5);
         pen.icon("s-on", Icon::CLOCK, centre, 14.0);
         pen.shapes

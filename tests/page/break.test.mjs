@@ -70,12 +70,14 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await onStage(page, /5 s slower from worker-a to bank/).waitFor({ state: "attached" });
   await button(page, "To the end").click();
   await headlineIs(page, "Order 42 charged once");
+  assert.equal(await page.locator(".tries .done").count(), 0, "no tick without damage");
   await page.getByLabel("How long: slow worker-a ↔ bank").selectOption("40 s");
   await headlineIs(page, "Order 42 charged twice");
   await page.reload();
   await started(page);
   await headlineIs(page, "Order 42 charged twice");
-  await button(page, /^As in the lesson.*Takes the lesson’s setup/).waitFor();
+  await page.locator(".tries .done").getByText("by a delay alone").waitFor();
+  await button(page, /^As in the lesson.*This task sets: Bank time-out: 10 s/).waitFor();
   await close();
 });
 

@@ -76,8 +76,8 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
 
   test(`on ${name}, "for ever" has no tick, and leaves the clock and the choice of picture in sight`, async () => {
     const { page, close } = await open(screen);
-    const blocked = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\n";
-    await (await runScript(page, blocked)).waitFor({ state: "detached" });
+    const heartbeats = "run agree/raft\nat 0s submit deposit 1\nplay 4 steps\n";
+    await (await runScript(page, heartbeats)).waitFor({ state: "detached" });
     await page.keyboard.press("End");
     await page.locator(".toast.endless", { hasText: "for ever" }).waitFor();
     for (const part of [".clock", ".views", ".diagram-strip", ".headline"]) await assertInSight(page.locator(part));

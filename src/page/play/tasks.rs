@@ -1,11 +1,11 @@
 //! The tasks of free play: the lesson's faults, a delay that does damage, and the arena's things to try.
 
-use super::tries;
+use super::{Guide, tries};
 use crate::engine::interference::{self, Interference, Source};
-use crate::engine::{By, Instruction, Script, Timeline, Trigger};
+use crate::engine::{By, Instruction, Script, Timeline, Trigger, cures};
 use crate::kernel::Span;
-use crate::lessons::Lesson;
 use crate::protocols::playground::{Deed, Try};
+use crate::protocols::settings::Setting;
 use crate::words::Text;
 
 /// The most things to try, and the most tasks after a lesson.
@@ -28,11 +28,13 @@ pub(crate) struct Attack {
 }
 
 /// Lists the tasks for a run.
-pub(crate) fn tasks(run: &Timeline, lesson: Option<&Lesson>) -> Vec<Task> {
+pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     let Some(playground) = super::playground(run.setup().entry) else { return Vec::new() };
-    let taught = lesson.map(|lesson| Attack::of(&lesson.script));
+    let is_flipped = |setting: &Setting| guide.flipped.iter().any(|name| name == setting.name);
+    let flipped: Vec<_> = run.setup().settings.iter().filter(is_flipped).collect();
+    let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let delay = playground.delay.and_then(|(text, script)| {
-        let attack = Attack::of(&Script::parse(script).ok()?);
+        let attack = Attack::of(&Script::parse(script).ok()?, &flipped);
         let is_taught = taught.as_ref().is_some_and(|taught| taught.is_like(&attack));
         (!is_taught).then_some(Task::Delay(text, attack))
     });
@@ -60,6 +62,14 @@ impl Task {
         match self {
             Task::Lesson(attack) | Task::Delay(_, attack) => Some(attack),
             Task::Try(_) => None,
+        }
+    }
+
+    /// Returns the run that it begins with, unless it goes on with this one. After damage, nothing would tell what it adds.
+    pub(crate) fn opening(&self, run: &Timeline) -> Option<Timeline> {
+        match self.attack() {
+            Some(attack) => Some(attack.opening.clone()),
+            None => run.first_damage(run.position()).map(|_| super::begun_again(run)),
         }
     }
 
@@ -112,7 +122,7 @@ impl Task {
 
 impl Attack {
     /// Takes the faults of a script, but for those that come after its damage.
-    fn of(script: &Script) -> Attack {
+    fn of(script: &Script, flipped: &[Setting]) -> Attack {
         let run = script.play().timeline;
         let damage = run.first_damage(run.len()).map_or(run.len(), |(_, step)| step);
         let is_late = |line| {
@@ -123,7 +133,8 @@ impl Attack {
         faults.retain(|fault| {
             !fault.is_routine() && !matches!(fault.source, Source::Rule(_, line) if is_late(line))
         });
-        Attack { opening: super::begun_again(&run), faults }
+        let own = Timeline::new(cures::with_settings(&script.setup, flipped), script.rules.clone());
+        Attack { opening: super::begun_again(&own), faults }
     }
 
     /// Tells whether a run has the machines that the faults are meant for.

@@ -113,7 +113,8 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
             let is_sent = !run.world().flights().is_empty();
             assert_eq!((run.position(), is_sent), (1, true), "{}", entry.id);
         }
-        let tries = tasks(&run, None).into_iter().filter(|task| task.attack().is_none());
+        let tries =
+            tasks(&run, &Guide::default()).into_iter().filter(|task| task.attack().is_none());
         assert_eq!(tries.count(), 3, "{}", entry.id);
     }
 }
@@ -121,7 +122,7 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
 #[test]
 fn each_thing_to_try_ticks_itself_off() {
     for entry in catalog::all() {
-        for (nth, task) in tasks(&opening(entry), None).iter().enumerate() {
+        for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {
             let mut page = Page::of(&id(entry));
             assert!(!task.is_done(&page.run()));
             page.do_task(nth);

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::{BranchId, Move, Script, Timeline, Until};
 use crate::lessons::{self, Lecture, Lesson, RevisedAnswer};
+use crate::page::play::Guide;
 use crate::page::run::Run;
 use crate::page::scripts;
 
@@ -13,9 +14,8 @@ use crate::page::scripts;
 pub(super) struct SavedRun {
     pub lesson: Option<SavedLesson>,
     pub timeline: SavedTimeline,
-    /// The id of the lesson that free play was opened from.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub opened_from: Option<String>,
+    #[serde(default, skip_serializing_if = "Guide::is_empty")]
+    pub guide: Guide,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -67,7 +67,7 @@ impl SavedRun {
         SavedRun {
             lesson,
             timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
-            opened_from: run.guide.lesson.clone(),
+            guide: run.guide.clone(),
         }
     }
 
@@ -90,7 +90,7 @@ impl SavedRun {
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
         };
-        run.guide.lesson.clone_from(&self.opened_from);
+        run.guide.clone_from(&self.guide);
         Some((run, fit))
     }
 }

@@ -51,7 +51,7 @@ impl State {
     /// Returns the guide for a run that is made from the one that is shown.
     pub(super) fn guide(&self) -> Guide {
         match self.run().lecture() {
-            Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), task: None },
+            Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), ..Guide::default() },
             None => self.run().guide.clone(),
         }
     }
@@ -85,18 +85,24 @@ impl State {
             return;
         };
         let mut moment = task.moment(&self.run().look());
-        let goes_on = self.run().guide.task == Some(task.id()) && moment.is_some();
-        if let Some(attack) = task.attack().filter(|_| !goes_on) {
-            let opening = &attack.opening;
-            moment = task.moment(opening).or(Some(opening.position()));
+        let goes_on = self.run().guide.follows(&task)
+            && moment.is_some()
+            && !task.is_done(&self.run().look());
+        let opening = task.opening(&self.run().look()).filter(|_| !goes_on);
+        if let Some(opening) = opening {
+            moment = if task.is_done(&opening) {
+                Some(opening.position())
+            } else {
+                task.moment(&opening)
+            };
             let run = self.run().look();
-            let is_ready = is_as(&run, opening) && run.len() == opening.len();
+            let is_ready = is_as(&run, &opening) && run.len() == opening.len();
             drop(run);
             if !is_ready {
-                self.revise((opening.clone(), Vec::new()));
+                self.revise((opening, Vec::new()));
             }
         }
-        self.runs[self.at].guide.task = Some(task.id());
+        self.runs[self.at].guide.task = Some(task.id().into());
         match moment {
             Some(step) => self.change(|run| run::go_to(run, step)),
             None => self.notice = Some(Notice::NoChance),
@@ -109,11 +115,13 @@ impl State {
         let setup = cures::with_settings(old.setup(), settings);
         let (mut new, lapses) = replay::revised(&old, &list, setup);
         if !list.iter().all(Interference::is_routine) {
-            new.seek(new.len());
-            new.seek(new.telling_step());
+            seek_result(&mut new);
         }
         drop(old);
         self.revise((new, lapses));
+        let flipped = &mut self.runs[self.at].guide.flipped;
+        flipped.retain(|name| settings.iter().all(|setting| setting.name != name));
+        flipped.extend(settings.iter().map(|setting| setting.name.into()));
     }
 
     /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.
@@ -204,6 +212,19 @@ impl State {
         let at = self.at.min(self.runs.len() - 1);
         self.runs[at] = run;
         self.show_run(at);
+    }
+}
+
+/// Goes to the damage of a run that is played out, or else to the step at which its cure works.
+fn seek_result(run: &mut Timeline) {
+    run.seek(run.len());
+    if !run.broken().is_empty() {
+        return run.seek(run.telling_step());
+    }
+    let books = run.world().books();
+    run.seek(play::last_decisive_step(run));
+    if run.is_unsettled() || run.world().books() != books {
+        run.seek(run.len());
     }
 }
 

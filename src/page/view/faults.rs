@@ -39,10 +39,13 @@ pub(super) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let all = interference::list(&run, run.len());
     let own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
     let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
+    let has_requests = own.iter().any(|(_, made)| {
+        matches!(made.action(), Some(Action::Command(_) | Action::Fire { .. }) | None)
+    });
     html! {
         <section class="faults" aria-labelledby="faults-title">
             <div class="panel-head">
-                <h3 id="faults-title">{ if run.world().interleaves() { MOVES } else { TITLE }.say(lang) }</h3>
+                <h3 id="faults-title">{ if run.world().interleaves() || has_requests { MOVES } else { TITLE }.say(lang) }</h3>
                 <button type="button" class="quiet small" disabled={!state.run().can_undo()}
                     onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(lang) }</button>
                 <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>

@@ -45,6 +45,7 @@ pub(super) fn playground(state: &State, act: &Callback<Act>) -> Html {
     let (has_lesson, is_free) = (state.lesson_at().is_some(), state.is_free());
     let is_bare = is_free && run.script().is_none();
     let is_sql = run.look().world().interleaves();
+    let made = || html! { <>if is_sql { { sql::actions(state, act) } }{ faults(state, act) }</> };
     html! {
         <>
             <div class={classes!("story", is_bare.then_some("playground"))}>
@@ -53,9 +54,11 @@ pub(super) fn playground(state: &State, act: &Callback<Act>) -> Html {
                 if is_free {
                     if is_bare { { switches(state, act) } }
                     <Saviour run={run.clone()} {lang} {act} />
-                    if is_bare { <Tasks run={run.clone()} {lang} is_playing={state.playing} {act} /> }
-                    if is_sql { { sql::actions(state, act) } }
-                    { faults(state, act) }
+                    if is_bare {
+                        <Tasks run={run.clone()} {lang} is_playing={state.playing} {act}>{ made() }</Tasks>
+                    } else {
+                        { made() }
+                    }
                 }
                 // Whoever is to cure it begins with the settings, above the diagram.
                 if run.script_to_cure().is_none() {

@@ -53,8 +53,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     ],
     delay: Some((
         Text::new(
-            "Freeze money by a delay alone: let Cancel overtake Try.",
-            "只靠延迟冻结资金：让 Cancel 比 Try 先到。",
+            "Freeze money by a delay alone: a request arrives after its cancellation.",
+            "只靠延迟冻结资金：让撤销比请求先到。",
         ),
         "run commit/tcc
          set empty-rollback ignored

@@ -137,6 +137,9 @@ pub(crate) fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> St
         }
         Instruction::Do(action) => action_phrase(lang, &names, action, &message),
     };
+    if matches!(fault.action(), Some(Action::Crash { .. })) && fault.lasts == Some(Span::ZERO) {
+        return fill(Text::new("{}, and restart it at once", "{}并立即重启").say(lang), &[what]);
+    }
     lasting(lang, what, fault.lasts)
 }
 

@@ -33,7 +33,8 @@ fn the_first_task_after_any_cover_does_the_damage_of_its_lesson() {
     let end = |run: &Timeline| {
         let mut run = run.clone();
         run.play_out_within(300);
-        run.first_damage(run.len()).map(|(law, _)| law)
+        let first = run.index().breaks().first().map(|(law, _)| *law);
+        (first, run.first_damage(run.len()).map(|(law, _)| law))
     };
     let differs = |lesson: &&std::sync::Arc<Lesson>| {
         let mut page = Page::from_cover(lesson.id);
@@ -74,6 +75,30 @@ fn a_flipped_switch_plays_the_same_slow_wire_again() {
         page.play(PlayAct::Risk(vec![fencing.at(value)]));
         assert_eq!((page.charges(), page.faults().len(), page.0.runs.len()), (charges, 1, 2));
     }
+}
+
+#[test]
+fn a_flip_shows_the_cure_at_work_and_no_task_sets_it_back() {
+    let mut page = Page::from_cover("the-lock-that-expired");
+    page.do_task(0);
+    let cured = Setup::of(page.run().setup().entry).settings;
+    page.play(PlayAct::Risk(cured.iter().filter(|setting| setting.name == "fencing").collect()));
+    let caption = narrate::caption(Lang::En, &page.run()).unwrap();
+    assert!(caption.starts_with("bank refuses"), "{caption}");
+    for task in [1, 0] {
+        page.do_task(task);
+        page.watch();
+        assert_eq!(page.charges(), 1);
+    }
+}
+
+#[test]
+fn after_damage_any_task_begins_again() {
+    let mut page = Page::from_cover("the-lock-that-expired");
+    page.do_task(0);
+    page.watch();
+    page.do_task(2);
+    assert_eq!((page.broken(), page.faults().len()), (None, 1));
 }
 
 #[test]
