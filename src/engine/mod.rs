@@ -2,40 +2,28 @@
 //!
 //! Nothing here knows what a protocol does. Almost everything goes through
 //! [`Simulation`](crate::protocols::simulation::Simulation).
+//!
+//! The files are grouped by their job. Callers leave the group out: `explain/why` is `engine::why`.
 
-pub mod branch;
-pub mod compare;
-pub mod costs;
-mod cue;
-pub(crate) mod cures;
-pub mod director;
-pub mod experiment;
+mod explain;
 pub mod explore;
-pub(crate) mod grid;
-pub mod index;
-pub mod instruction;
-pub(crate) mod interference;
 pub mod link;
-pub mod lost;
-pub mod map;
-pub mod minimise;
-pub(crate) mod news;
-mod outcome;
-pub(crate) mod partition;
-pub mod program;
-mod reduce;
-mod renumber;
-mod repeats;
+mod measure;
+mod own_code;
 pub mod replay;
-pub mod rerun;
+mod run;
 pub mod script;
-pub(crate) mod slow;
-pub mod timeline;
-pub mod trials;
-pub(crate) mod turns;
-pub mod undone;
-pub mod what_if;
-pub mod why;
+
+pub use explain::{compare, lost, map, minimise, what_if, why};
+pub use measure::{costs, experiment, trials};
+pub use own_code::program;
+pub use replay::rerun;
+pub use run::{branch, director, index, instruction, timeline, undone};
+
+pub(crate) use explain::cures;
+pub(crate) use own_code::grid;
+pub(crate) use replay::interference;
+pub(crate) use run::{news, partition, slow, turns};
 
 pub use branch::{Branch, BranchId, By, Entry};
 pub use director::Director;

@@ -97,25 +97,10 @@ impl Site {
 
 /// The file that a request's path names; hidden files and `..` are refused.
 pub(super) fn name(path: &str) -> Option<String> {
-    let path = percent_decode(path.strip_prefix('/')?)?;
+    let path = percent_encoding::percent_decode_str(path.strip_prefix('/')?).decode_utf8().ok()?;
     let names: Vec<_> = path.split('/').filter(|name| !name.is_empty()).collect();
     let is_strange = |name: &&str| name.starts_with('.') || name.contains(['\\', ':', '\0']);
     (!names.iter().any(is_strange)).then(|| names.join("/"))
-}
-
-fn percent_decode(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'%' => {
-                let mut digit = || (rest.next()? as char).to_digit(16);
-                (digit()? * 16 + digit()?) as u8
-            }
-            other => other,
-        });
-    }
-    String::from_utf8(bytes).ok()
 }
 
 pub(super) fn content_type(name: &str) -> &'static str {

@@ -6,7 +6,7 @@ use super::vocabulary::Vocabulary;
 use super::{Lined, Script};
 use crate::catalog::{Setup, find};
 use crate::engine::instruction::{Instruction, Move, Rule, Until};
-use crate::engine::renumber::Renumbering;
+use crate::engine::replay::renumber::Renumbering;
 use crate::kernel::{Action, Span};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

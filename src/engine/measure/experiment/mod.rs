@@ -11,7 +11,7 @@ pub use fit::Logistic;
 pub use measured::{HEAD, Measured};
 pub use tally::Tally;
 
-use super::script::{Performance, Script};
+use crate::engine::script::{Performance, Script};
 use crate::kernel::{Rng, Seed, Span};
 use crate::text::Text;
 

@@ -4,10 +4,10 @@
 use std::fmt;
 
 use super::grid::all_at_once;
-use super::instruction::{Move, Until};
-use super::script::{Script, judge};
-use super::timeline::Timeline;
 use crate::catalog::{self, Setup};
+use crate::engine::instruction::{Move, Until};
+use crate::engine::script::{Script, judge};
+use crate::engine::timeline::Timeline;
 use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
 use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};

@@ -2,14 +2,14 @@
 
 use std::ops::Range;
 
-use super::branch::By;
+use super::Lapse;
 use super::cue;
-use super::instruction::{Instruction, Rule, Trigger};
-use super::partition::{LinkChange, gesture};
 use super::renumber::Renumbering;
-use super::replay::Lapse;
-use super::timeline::Timeline;
 use crate::catalog::Setup;
+use crate::engine::branch::By;
+use crate::engine::instruction::{Instruction, Rule, Trigger};
+use crate::engine::partition::{LinkChange, gesture};
+use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Refusal, Span};
 
 /// The number of faults and requests up to which cues are looked for. More would take long.
@@ -71,7 +71,7 @@ impl Interference {
     }
 
     /// Takes the cuts of a gesture apart.
-    pub(super) fn split(self) -> impl Iterator<Item = Interference> {
+    pub(in crate::engine) fn split(self) -> impl Iterator<Item = Interference> {
         let Interference { source, instructions, lasts } = self;
         instructions.into_iter().enumerate().map(move |(nth, instruction)| {
             let source = match &source {

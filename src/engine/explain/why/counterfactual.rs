@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::causes::rule_of;
 use crate::engine::branch::By;
-use crate::engine::reduce::reduce;
+use crate::engine::explain::reduce::reduce;
 use crate::engine::rerun::{Breach, Effort, Recipe, patience, retry};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Span};

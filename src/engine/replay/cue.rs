@@ -1,8 +1,8 @@
 //! Finds the moment of one run's step in another run: by the clock, or by what had just happened.
 
-use super::instruction::{Anchor, Instruction};
 use super::renumber::Renumbering;
-use super::timeline::Timeline;
+use crate::engine::instruction::{Anchor, Instruction};
+use crate::engine::timeline::Timeline;
 use crate::kernel::{InFlight, NodeId, Span};
 
 /// The number of earlier events that are tried as a cue, the latest first.

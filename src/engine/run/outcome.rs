@@ -1,8 +1,8 @@
 //! The outcome of a run. Everything that says what became of a run asks here, so that all say the same.
 
 use super::instruction::Until;
-use super::script::judge;
 use super::timeline::Timeline;
+use crate::engine::script::judge;
 use crate::ledger::{Law, Settlement, Verdict};
 
 /// A run that takes more steps after its last fault has ended may have no end.
@@ -35,7 +35,7 @@ impl Timeline {
     }
 
     /// Tells whether a viewer would take the current step for the run's result.
-    pub(super) fn looks_decided(&self) -> bool {
+    pub(in crate::engine) fn looks_decided(&self) -> bool {
         self.position() > 0
             && (!self.is_unsettled() || !self.broken().is_empty() || self.is_quiet())
     }

@@ -1,7 +1,12 @@
 //! Plays the same faults under another setup.
 
-use super::cue::play_up_to;
-use super::interference::{self, Interference, Timing};
+mod cue;
+pub(crate) mod interference;
+pub(super) mod renumber;
+pub mod rerun;
+
+use self::cue::play_up_to;
+use self::interference::{Interference, Timing};
 use super::timeline::Timeline;
 use crate::catalog::Setup;
 use crate::kernel::Refusal;

@@ -9,9 +9,9 @@ mod signature;
 
 use litemap::LiteMap;
 
-use super::branch::{Branch, BranchId};
-use super::timeline::Timeline;
 use crate::catalog::Arena;
+use crate::engine::branch::{Branch, BranchId};
+use crate::engine::timeline::Timeline;
 use crate::ledger::Books;
 use crate::sorted;
 use signature::Signature;

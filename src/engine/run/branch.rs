@@ -24,7 +24,7 @@ const STRIDE: usize = 64;
 const KEPT_STRETCHES: usize = 8;
 const KEPT_SINGLES: usize = 512;
 
-/// An index into [`Timeline::branches`](super::Timeline::branches).
+/// An index into [`Timeline::branches`](crate::engine::Timeline::branches).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub usize);
 

@@ -79,7 +79,7 @@ impl Instruction {
     }
 
     /// Points an instruction at another message, if there is one.
-    pub(super) fn about(self, message: Option<InFlight>) -> Instruction {
+    pub(in crate::engine) fn about(self, message: Option<InFlight>) -> Instruction {
         let (Instruction::Do(action), Some(at)) = (&self, message) else { return self };
         Instruction::Do(match *action {
             Action::Deliver(_) => Action::Deliver(at),

@@ -94,14 +94,14 @@ pub(super) fn link(instruction: &Instruction) -> Option<(bool, Cut)> {
 
 /// The change that one gesture makes to several links.
 #[derive(PartialEq)]
-pub(super) enum LinkChange {
+pub(in crate::engine) enum LinkChange {
     Cut,
     Heal,
     Slow(Span),
 }
 
 impl LinkChange {
-    pub(super) fn of(instruction: &Instruction) -> Option<LinkChange> {
+    pub(in crate::engine) fn of(instruction: &Instruction) -> Option<LinkChange> {
         match link(instruction) {
             Some((true, _)) => Some(LinkChange::Cut),
             Some((false, _)) => Some(LinkChange::Heal),

@@ -11,9 +11,9 @@ mod trial;
 
 pub use trial::without;
 
-use super::instruction::{Move, Until};
 use super::reduce::reduce;
-use super::script::{Expectation, Lined, Script};
+use crate::engine::instruction::{Move, Until};
+use crate::engine::script::{Expectation, Lined, Script};
 use crate::ledger::{Law, Verdict};
 use trial::{Item, Search, items, keeping};
 

@@ -3,10 +3,10 @@
 //! A step that is left out is replaced by one that does nothing. All other steps keep their
 //! numbers, and so their random draws: the two runs are equal until the difference matters.
 
-use super::instruction::{Instruction, Move, Rule, Until};
-use super::script::judge;
-use super::timeline::{PlayError, Timeline};
 use crate::catalog::Setup;
+use crate::engine::instruction::{Instruction, Move, Rule, Until};
+use crate::engine::script::judge;
+use crate::engine::timeline::{PlayError, Timeline};
 use crate::kernel::{Action, Span};
 use crate::ledger::{Law, Verdict};
 

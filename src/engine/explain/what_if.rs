@@ -5,12 +5,12 @@
 
 use litemap::LiteMap;
 
-use super::instruction::Instruction;
-use super::interference::{self, Interference};
-use super::replay::played_out;
-use super::script::{Vocabulary, judge};
-use super::timeline::Timeline;
 use crate::catalog::Arena;
+use crate::engine::instruction::Instruction;
+use crate::engine::interference::{self, Interference};
+use crate::engine::replay::played_out;
+use crate::engine::script::{Vocabulary, judge};
+use crate::engine::timeline::Timeline;
 use crate::kernel::Span;
 use crate::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
 use crate::protocols::agree::DEPOSIT_AT;
@@ -320,7 +320,7 @@ mod tests {
     use super::*;
     use crate::engine::Script;
 
-    const EXPIRED: &str = include_str!("../scripts/020-the-lock-that-expired.script");
+    const EXPIRED: &str = include_str!("../../scripts/020-the-lock-that-expired.script");
 
     fn run() -> Timeline {
         Script::parse(EXPIRED).unwrap().play().timeline

@@ -358,7 +358,7 @@ impl Timeline {
     }
 
     /// What a step did, with a timer's name instead of its number.
-    pub(super) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
+    pub(in crate::engine) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
         let fired = self.record(step).and_then(|record| record.fired.clone());
         match (entry.step.action, fired) {
             (Action::Fire { node, .. }, Some(timer)) => {

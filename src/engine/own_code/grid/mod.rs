@@ -2,9 +2,9 @@
 
 mod search;
 
-use super::instruction::{Instruction, Rule, Trigger, Until};
-use super::timeline::Timeline;
 use crate::catalog::Setup;
+use crate::engine::instruction::{Instruction, Rule, Trigger, Until};
+use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, Span};
 use crate::protocols::settings::Switch;
 use crate::protocols::wallet::coverage::{Coverage, Warning};

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use super::experiment::HEAD;
 use super::trials::{Candidate, GATEWAY};
-use super::{Instruction, Rule, Timeline, Trigger, Until};
 use crate::catalog::{self, Arena, Entry, Setup};
+use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Claimed;
 use crate::protocols::Role;

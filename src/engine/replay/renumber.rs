@@ -6,13 +6,13 @@ use crate::protocols::Role;
 use crate::protocols::simulation::Simulation;
 
 #[derive(Clone, Debug)]
-pub(super) struct Renumbering {
+pub(in crate::engine) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
     commands: Vec<Option<u16>>,
 }
 
 impl Renumbering {
-    pub(super) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
+    pub(in crate::engine) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
         let (names, commands) = (new.names(), new.commands());
         let node = |name| names.iter().position(|it| *it == name).map(|at| NodeId(at as u8));
         let command = |text| commands.iter().find(|it| it.text == text).map(|it| it.nth);
@@ -23,7 +23,7 @@ impl Renumbering {
     }
 
     /// Lets servers without a namesake stand for each other, in their order: `redis` for `zookeeper`.
-    pub(super) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
+    pub(in crate::engine) fn match_servers(&mut self, old: &Simulation, new: &Simulation) {
         let mut free = new.nodes_as(Role::Server);
         free.retain(|it| !self.nodes.contains(&Some(*it)));
         let mut free = free.into_iter();
@@ -33,7 +33,7 @@ impl Renumbering {
         }
     }
 
-    pub(super) fn node(&self, old: NodeId) -> Option<NodeId> {
+    pub(in crate::engine) fn node(&self, old: NodeId) -> Option<NodeId> {
         self.nodes.get(old.index()).copied().flatten()
     }
 
@@ -42,7 +42,7 @@ impl Renumbering {
     }
 
     /// `None`: a node or the command does not exist there.
-    pub(super) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
+    pub(in crate::engine) fn instruction(&self, instruction: &Instruction) -> Option<Instruction> {
         Some(match instruction {
             Instruction::Do(action) => Instruction::Do(self.action(*action)?),
             Instruction::Fire { node, timer } => {
@@ -51,7 +51,7 @@ impl Renumbering {
         })
     }
 
-    pub(super) fn rule(&self, rule: &Rule) -> Option<Rule> {
+    pub(in crate::engine) fn rule(&self, rule: &Rule) -> Option<Rule> {
         let trigger = match rule.trigger {
             Trigger::When(anchor) => {
                 Trigger::When(Anchor { node: self.node(anchor.node)?, ..anchor })

@@ -1,7 +1,7 @@
 //! What if two numbers of a run had been others? A grid of runs.
 
-use super::Timeline;
 use super::what_if::{Dial, Ending, Sweep};
+use crate::engine::Timeline;
 
 /// How many values of a number are tried.
 const COLUMNS: u64 = 30;
@@ -38,7 +38,7 @@ mod tests {
 
     #[test]
     fn a_pause_does_harm_only_if_it_outlasts_the_lease() {
-        let text = include_str!("../scripts/020-the-lock-that-expired.script");
+        let text = include_str!("../../scripts/020-the-lock-that-expired.script");
         let run = Script::parse(text).unwrap().play().timeline;
         let all = Sweep::all(&run);
         let lease = all.iter().find(|sweep| sweep.dial.name(&run) == "lease").unwrap();

@@ -1,8 +1,8 @@
 //! Finds the cure that kept a run's faults from doing harm, by playing them again with each mistake.
 
-use super::interference::{self, Interference, Timing};
-use super::timeline::Timeline;
 use crate::catalog::Setup;
+use crate::engine::interference::{self, Interference, Timing};
+use crate::engine::timeline::Timeline;
 use crate::ledger::Law;
 use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Event;

@@ -1,8 +1,8 @@
 //! When was it lost? From each step of a run that broke a law, the run is continued many times, with other latencies
 //! and without further faults. At the step that decided it, the share of bad endings jumps.
 
-use super::script::judge;
-use super::timeline::Timeline;
+use crate::engine::script::judge;
+use crate::engine::timeline::Timeline;
 use crate::kernel::Seed;
 use crate::ledger::{Law, Verdict};
 
@@ -81,7 +81,7 @@ mod tests {
     /// Long before the second charge.
     #[test]
     fn the_pause_decides_that_alice_pays_twice() {
-        let script = include_str!("../scripts/020-the-lock-that-expired.script");
+        let script = include_str!("../../scripts/020-the-lock-that-expired.script");
         let lost = lost(script).unwrap();
         let (step, before, after) = lost.decisive().unwrap();
         assert_eq!((before, after), (0, WAYS));

@@ -13,8 +13,8 @@ mod removal;
 mod standstill;
 mod tell;
 
-use super::rerun::breach;
-use super::timeline::Timeline;
+use crate::engine::rerun::breach;
+use crate::engine::timeline::Timeline;
 use crate::kernel::Action;
 use crate::ledger::Law;
 use causes::Causes;
