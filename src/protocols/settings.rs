@@ -5,6 +5,7 @@ mod read;
 use std::fmt;
 use std::sync::Arc;
 
+use super::descriptor;
 use super::program::{Language, Program};
 use crate::kernel::Span;
 use crate::text::{Short, Text};
@@ -98,24 +99,19 @@ pub const SHORTEST_SLEEP: Quantity = Quantity {
     range: Range::Time { default: Span::s(1), least: Span::ms(1), most: Span::s(60) },
 };
 
-/// A protocol that has a switch with this gloss runs SQL that somebody brings.
-pub(crate) const OWN_SQL: Text = Text::new(
-    "The database that runs your SQL. A line that ends in “-- postgres” or “-- mysql” is for that one alone.",
-    "运行你的 SQL 的数据库。以“-- postgres”或“-- mysql”结尾的行只用于那一种。",
-);
-
 impl Knobs {
     /// Whether the protocol runs a program that somebody brings.
     pub fn run_programs(&self) -> bool {
         self.language().is_some()
     }
 
-    /// Returns the language of that program.
+    /// Returns the language of that program, as the built-in protocol with these switches declares it.
     pub(crate) fn language(&self) -> Option<Language> {
-        if self.quantities.contains(&SHORTEST_SLEEP) {
-            return Some(Language::Python);
+        match descriptor::languages().find(|(_, entry)| entry.knobs.switches == self.switches) {
+            Some((language, _)) => Some(language),
+            // Another crate's protocol has no descriptor.
+            None => self.quantities.contains(&SHORTEST_SLEEP).then_some(Language::Python),
         }
-        self.switches.iter().any(|it| it.gloss == OWN_SQL).then_some(Language::Sql)
     }
 }
 

@@ -31,6 +31,7 @@ pub mod zab;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Actor, Member, Message, System};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -56,6 +57,8 @@ protocols! {
         ("chain-replication", "Chain replication", "链式复制");
     wal = ("write-ahead-log", "Checkpoint and write-ahead log", "检查点与预写日志");
 }
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[paxos::DESCRIPTORS, raft::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "agree",

@@ -30,6 +30,7 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -54,6 +55,8 @@ protocols! {
     nodes = ("several-nodes", "Several cache nodes", "多个缓存节点");
     through = ("write-through", "Write-through and write-behind", "直写与延迟回写");
 }
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[lease::DESCRIPTORS, nodes::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "cache",

@@ -8,6 +8,9 @@ use super::words::{
     PAYS_AFTER, RECOVERY,
 };
 use super::{ARENA, open};
+use crate::ledger::Law;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
@@ -50,6 +53,34 @@ pub(super) static ENTRIES: &[Entry] = &[
         sources: &["handler.rs", "server.rs"],
         open: |settings| open(settings, shop(settings), settings.is_at(&CUSTOMER, "returns")),
     },
+];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("webhooks").workloads(&[shows(
+        "cancel shop-only",
+        Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED,
+    )
+    .with(&["pays-after 30m"])]),
+    // Its cures cover for each other, so a mistake shows only once the others are off.
+    Descriptor::of("ask-and-reconcile").workloads(&[
+        shows("duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)
+            .with(&["complete check-first", "customer closes-tab", "recovery none"])
+            .under(&[Fault::Pause]),
+        shows("early accept-unknown", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["customer closes-tab", "recovery none"]),
+        shows("early fail-unknown", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["recovery none"])
+            .under(&[Fault::Crash])
+            .of(&["shop-a"]),
+        shows("answer first", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["customer closes-tab", "recovery none"])
+            .under(&[Fault::Crash])
+            .of(&["shop-b"]),
+        shows("cancel shop-only", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["recovery none", "pays-after 30m"]),
+        shows("recovery none", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .under(&[Fault::Cut, Fault::Cut]),
+    ]),
 ];
 
 fn shop(settings: &Settings) -> Shop {

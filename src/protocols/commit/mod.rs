@@ -40,6 +40,7 @@ mod words;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Account, Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Actor, Member, Message, System};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
 use crate::protocols::settings::Settings;
@@ -65,6 +66,15 @@ protocols! {
     outbox = ("outbox", "Local transaction and outbox", "本地事务与消息表");
     percolator = ("percolator", "Percolator", "Percolator 事务");
 }
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
+    two_phase::DESCRIPTORS,
+    three_phase::DESCRIPTORS,
+    paxos_commit::DESCRIPTORS,
+    saga::DESCRIPTORS,
+    outbox::DESCRIPTORS,
+    percolator::DESCRIPTORS,
+];
 
 pub static ARENA: Arena = Arena {
     id: "commit",

@@ -31,6 +31,7 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
@@ -53,6 +54,8 @@ protocols! {
         ("sharing", "Sharing the load", "分摊负载");
     bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
 }
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[claims::DESCRIPTORS, broker::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "queue",

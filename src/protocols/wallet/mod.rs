@@ -31,6 +31,7 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System, World};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
@@ -65,6 +66,8 @@ protocols! {
         ("unlock-after-commit", "Commit, then unlock", "先提交，后解锁"),
         ("sql", "Your own SQL", "你自己的 SQL");
 }
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[recipes::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "wallet",

@@ -2,7 +2,7 @@
 
 use crate::kernel::Span;
 use crate::protocols::Notes;
-use crate::protocols::settings::{Knobs, OWN_SQL, Quantity, Range, Switch, choice};
+use crate::protocols::settings::{Knobs, Quantity, Range, Switch, choice};
 use crate::text::Text;
 
 pub(super) const KNOBS: Knobs =
@@ -10,6 +10,11 @@ pub(super) const KNOBS: Knobs =
 
 pub(super) const LOCKING_KNOBS: Knobs =
     Knobs { quantities: &[LEASE, IDLE_TIMEOUT, REPLY_TIMEOUT], ..KNOBS };
+
+const OWN_SQL: Text = Text::new(
+    "The database that runs your SQL. A line that ends in “-- postgres” or “-- mysql” is for that one alone.",
+    "运行你的 SQL 的数据库。以“-- postgres”或“-- mysql”结尾的行只用于那一种。",
+);
 
 pub(super) const OWN_KNOBS: Knobs = Knobs {
     switches: &[Switch { gloss: OWN_SQL, ..ENGINE }, ISOLATION, ROW_COUNT, NO_REPLY],

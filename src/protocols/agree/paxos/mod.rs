@@ -23,7 +23,10 @@ pub mod wire;
 mod words;
 
 use super::{ARENA, FAR, QUANTITIES, Workload, open};
+use crate::ledger::Law;
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
 
 use replica::Replica;
@@ -43,5 +46,10 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, FAR, || replica)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("paxos").workloads(&[
+    shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
+    shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
+])];
 
 pub use words::NOTES;

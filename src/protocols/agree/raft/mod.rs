@@ -48,7 +48,10 @@ pub mod wire;
 mod words;
 
 use super::{ARENA, NEAR, Workload, open_with};
+use crate::ledger::Law;
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 
 use membership::Membership;
@@ -78,6 +81,59 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open_with(settings, NEAR, || server, None, administration.collect())
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("raft").only_costly(&["pre-vote off"]).workloads(&[
+        shows("vote in-memory", Law::ONE_LEADER_A_TERM)
+            .with(&["deposits 1"])
+            .under(&[Fault::Crash, Fault::Pause]),
+        shows("up-to-date-check off", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+            .with(&["deposits 1"])
+            .under(&[Fault::Pause, Fault::Pause]),
+        shows("reads lease", Law::A_BALANCE_READ_IS_CURRENT)
+            .with(&["deposits 1"])
+            .under(&[Fault::Pause, Fault::Skew])
+            .of(&["replica-a"]),
+        shows("snapshots without-sessions", Law::A_DEPOSIT_IS_CREDITED_ONCE)
+            .with(&["deposits 1"])
+            .under(&[Fault::Crash, Fault::Drop])
+            .of(&["replica-a"]),
+        // Figure 8 of the paper.
+        shows("commit older-terms-by-count", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+            .with(&["deposits 1"])
+            .after(
+                "at 0s submit deposit 1
+                when replica-a appends drop replica-a -> replica-b
+                when replica-a appends drop replica-a -> replica-c
+                when replica-a appends crash replica-a 1s
+                when replica-b leads drop replica-b -> replica-c
+                when replica-b leads crash replica-b 1500ms
+                at 1620ms cut replica-a -> replica-c
+                play until 1621ms",
+            )
+            .under(&[Fault::Crash])
+            .of(&["replica-a"]),
+        shows("membership before-own-commit", Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES)
+            .with(&["replicas 4"])
+            .after(
+                "when replica-a leads cut replica-b -> replica-a
+                when replica-a leaves-out cut replica-a -> replica-c 900ms
+                when replica-a leaves-out cut replica-a -> replica-d 900ms
+                at 600ms submit deposit 2
+                play until 783ms",
+            )
+            .under(&[Fault::Cut])
+            .of(&["replica-a"]),
+        shows("join at-once", Law::EVERY_DEPOSIT_IS_SETTLED)
+            .with(&["joins 1", "replicas 4", "deposits 1"])
+            .after(
+                "at 0s crash replica-d
+                at 50ms add replica-d
+                play until 360ms",
+            )
+            .under(&[Fault::Crash])
+            .of(&["replica-a", "replica-b", "replica-c"]),
+    ])];
 
 pub use words::NOTES;
 

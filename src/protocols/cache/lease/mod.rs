@@ -24,8 +24,10 @@ mod words;
 use super::memcached::{balance, cached};
 use super::words::EXPTIME;
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
-use crate::ledger::Cents;
+use crate::ledger::{Cents, Law};
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::services::memcached::{Flag, Key, Mark, Reply, Request};
 use words::{LEASES, ON_EXPIRY, STAMPEDE, STAMPEDE_WORKLOAD};
@@ -47,6 +49,13 @@ pub static ENTRIES: &[Entry] = &[
         sources: &["lease/mod.rs"],
         open: |settings| open(settings, Leases::of(settings)),
     },
+];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("leases").workloads(&[shows("order cache-first", Law::THE_CACHE_CATCHES_UP)
+        .with(&["payments 1"])
+        .under(&[Fault::Pause])]),
+    Descriptor::of("stampede").only_costly(&["on-expiry everybody-reads"]),
 ];
 
 pub use words::NOTES;

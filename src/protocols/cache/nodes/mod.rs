@@ -28,6 +28,7 @@ use super::words::{PLACE, THIRD_NODE};
 use super::{ARENA, CACHES, Caching, Found, cache_name, open};
 use crate::ledger::Cents;
 use crate::protocols::cache::words::CACHED;
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::{Choice, Knobs, Settings};
 use crate::protocols::{Entry, HashRing, HashedKey, Row};
 use crate::services::memcached::{Key, Reply, Request};
@@ -43,6 +44,9 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["lease/mod.rs", "nodes/mod.rs", "nodes/ketama.rs"],
     open: |settings| open(settings, Nodes::of(settings)),
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("several-nodes").only_costly(&["place modulo"])];
 
 pub use words::NOTES;
 

@@ -33,9 +33,11 @@ use super::local::LocalBank;
 use super::wire::Request;
 use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
 use crate::kernel::{Dated, NodeId, Rule};
-use crate::ledger::{Account, PaymentId};
+use crate::ledger::{Account, Law, PaymentId};
 use crate::protocols::actor::{Actor, Cx, Member, Message, Seen};
 use crate::protocols::card::{Card, Machine};
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::protocols::{Entry, Never, Role};
@@ -65,6 +67,11 @@ pub static ENTRIES: &[Entry] = &[Entry {
         nodes.open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("outbox").workloads(&[shows("relay by-position", Law::MONEY_IS_CONSERVED)
+        .with(&["transfers 2"])
+        .under(&[Fault::Pause])])];
 
 pub use words::NOTES;
 

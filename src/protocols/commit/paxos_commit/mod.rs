@@ -38,8 +38,10 @@ mod words;
 use super::database::Transaction;
 use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload};
 use crate::kernel::NodeId;
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::Member;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Role};
 
@@ -76,6 +78,14 @@ pub static ENTRIES: &[Entry] = &[Entry {
         nodes.open(settings, &ISOLATED)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("paxos-commit").workloads(&[shows(
+        "acceptors 1",
+        Law::EVERY_TRANSFER_IS_SETTLED,
+    )
+    .under(&[Fault::Crash])
+    .of(&["transfers"])])];
 
 pub use words::NOTES;
 

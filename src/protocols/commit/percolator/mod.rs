@@ -50,7 +50,9 @@ use std::fmt;
 
 use super::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
 use crate::kernel::{Dated, Span};
+use crate::ledger::Law;
 use crate::protocols::actor::Member;
+use crate::protocols::descriptor::{Descriptor, shows};
 use crate::protocols::settings::Knobs;
 use crate::protocols::{Entry, Role};
 
@@ -82,6 +84,16 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes { others: vec![oracle], auditor, ..nodes }.open(settings, &ALL_LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("percolator").workloads(&[
+    shows("lock-order payer-first", Law::EVERY_TRANSFER_IS_SETTLED)
+        .with(&["payers each-other", "transfers 2"]),
+    shows("reads plain", Law::A_SHARED_LIMIT_HOLDS).with(&[
+        "funds 100",
+        "payers shared-limit",
+        "transfers 2",
+    ]),
+])];
 
 pub use words::NOTES;
 

@@ -29,8 +29,9 @@ mod words;
 use super::local::LocalBank;
 use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
 use crate::kernel::NodeId;
-use crate::ledger::Account;
+use crate::ledger::{Account, Law};
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
 use crate::protocols::settings::{Knobs, Settings};
 
 pub static ENTRIES: &[Entry] = &[
@@ -71,6 +72,17 @@ pub static ENTRIES: &[Entry] = &[
             Nodes::new(workload, service, bank).open(settings, &LAWS)
         },
     },
+];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("saga")
+        .workloads(&[shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN)
+            .with(&["bob spends", "funds 50"])]),
+    Descriptor::of("saga-choreographed").workloads(&[shows(
+        "order credit-first",
+        Law::NO_ACCOUNT_IS_OVERDRAWN,
+    )
+    .with(&["bob spends", "funds 50"])]),
 ];
 
 pub use words::NOTES;

@@ -42,8 +42,10 @@ mod words;
 use super::database::Transaction;
 use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
 use crate::kernel::Span;
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::text::Text;
@@ -65,6 +67,9 @@ pub static ENTRIES: &[Entry] = &[Entry {
         nodes.open(settings, &ISOLATED)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("three-phase")
+    .workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
 
 pub use words::NOTES;
 

@@ -57,9 +57,12 @@ mod words;
 
 use super::{Nodes, Workload};
 use crate::kernel::Span;
+use crate::ledger::Law;
 use crate::protocols::Entry;
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::{ARENA, ISOLATED, WORKLOAD};
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 
 use coordinator::Coordinator;
@@ -78,6 +81,13 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes::new(variant.workload, coordinator, bank).open(settings, &ISOLATED)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("two-phase").workloads(&[shows(
+    "refusal-log lazy",
+    Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED,
+)
+.under(&[Fault::Crash, Fault::Drop, Fault::Delay])
+.of(&["transfers"])])];
 
 pub use words::NOTES;
 

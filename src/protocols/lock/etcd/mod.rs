@@ -38,9 +38,11 @@ mod words;
 
 use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, open, released, short};
 use crate::kernel::{Dated, Rule};
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::connection::Ticket;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
 use crate::protocols::{Entry, Role, Row};
@@ -61,6 +63,20 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, EtcdLock::of(settings), [Member::new("etcd", Role::Server, Etcd)])
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("etcd").workloads(&[
+    shows("watch-from now", Law::EVERY_ORDER_IS_SETTLED)
+        .with(&["ask-again 9999ms"])
+        .under(&[Fault::Drop]),
+    shows("after-waiting unchecked", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .with(&["workers 3", "fencing off", "lease 10s", "ask-again 3s", "work 10s"])
+        .after(
+            "at 0s submit order 42
+            when worker-c waits crash worker-a
+            when worker-c waits pause worker-b
+            play until 7s",
+        ),
+])];
 
 pub use words::NOTES;
 

@@ -49,8 +49,9 @@ use super::{
     third_of,
 };
 use crate::kernel::{Rule, Span};
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
+use crate::protocols::descriptor::{Descriptor, shows};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -72,6 +73,19 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, lock, [Member::new("files", Role::Server, files)])
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("file").workloads(&[shows(
+    "attributes cached",
+    Law::AN_ORDER_IS_CHARGED_ONCE,
+)
+.with(&[
+    "steal unlink",
+    "fencing off",
+    "watchdog on",
+    "work 60s",
+    "ask-again 25s",
+    "bank-timeout 90s",
+])])];
 
 pub use words::NOTES;
 

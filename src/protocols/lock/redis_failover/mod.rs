@@ -25,7 +25,10 @@ use super::redis_server::{
 use super::timers::Timer;
 use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
 use crate::kernel::{Rule, Span};
+use crate::ledger::Law;
 use crate::protocols::actor::{self, Member};
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::lock::ledger::Fence;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Role, Row};
@@ -61,6 +64,17 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, FailoverLock::of(settings), servers)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redis-failover").workloads(&[
+    shows("wait off", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .with(&["work 18s"])
+        .under(&[Fault::Crash, Fault::Drop])
+        .of(&["redis-1"]),
+    shows("persistence off", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .with(&["work 18s"])
+        .under(&[Fault::Crash])
+        .of(&["redis-1"]),
+])];
 
 pub use words::NOTES;
 

@@ -37,8 +37,11 @@ use super::{
     ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, third_of,
 };
 use crate::kernel::{Clock, NodeId, Rule, Span};
+use crate::ledger::Law;
 use crate::protocols::actor::{self, Member};
 use crate::protocols::card::Item;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
 use crate::protocols::{Entry, Role, Row};
 use crate::ran;
@@ -63,6 +66,15 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, lock, [Member::new("redis", Role::Server, redis)])
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redisson").workloads(&[
+    shows("watchdog off", Law::AN_ORDER_IS_CHARGED_ONCE).with(&[
+        "fencing off",
+        "lease 10s",
+        "work 15s",
+    ]),
+    shows("renews-until count-0", Law::EVERY_ORDER_IS_SETTLED).under(&[Fault::Drop, Fault::Drop]),
+])];
 
 pub use words::NOTES;
 

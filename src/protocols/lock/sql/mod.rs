@@ -23,8 +23,9 @@ mod words;
 use super::timers::Timer;
 use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, released, short, worker_of};
 use crate::kernel::{Dated, NodeId, Rule};
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{self, Member};
+use crate::protocols::descriptor::{Descriptor, shows};
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
@@ -65,6 +66,28 @@ pub static ENTRIES: &[Entry] = &[
         open: |settings| open(settings, DatabaseLock::Optimistic(OptimisticVersion::of(settings))),
     },
 ];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("row").workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
+        .with(&["take-over off"])
+        .after(LOST_REQUEST)]),
+    Descriptor::of("pessimistic").workloads(&[
+        shows("lock-order opposite", Law::EVERY_ORDER_IS_SETTLED)
+            .with(&["detection off", "lock-timeout 600s", "ask-again 1s"])
+            .after(CROSSING_LOCKS),
+        shows("detection off", Law::EVERY_ORDER_IS_SETTLED)
+            .with(&["lock-order opposite", "lock-timeout 600s", "ask-again 1s"])
+            .after(CROSSING_LOCKS),
+    ]),
+];
+
+const LOST_REQUEST: &str = "at 0s submit order 42
+when worker-a acquires drop worker-a -> bank
+play until 1s";
+
+const CROSSING_LOCKS: &str = "at 0s submit order 42
+when database grants cut worker-a -> database 2s
+play until 3s";
 
 pub use words::NOTES;
 

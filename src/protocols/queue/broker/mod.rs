@@ -39,6 +39,7 @@ use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, Offset, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
@@ -88,6 +89,9 @@ pub static ENTRIES: &[Entry] = &[
         },
     },
 ];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("sharing").only_costly(&["share round-robin"])];
 
 pub use words::NOTES;
 

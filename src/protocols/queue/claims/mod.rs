@@ -29,9 +29,11 @@ use super::polling::{Misses, PATIENCE, POLL, Wait};
 use super::worker::{Context, Feed, Heard, IGNORED, Token};
 use super::{ARENA, Errand, Nodes, QUEUE, Workload};
 use crate::kernel::{NodeId, Offset, Rule, Span};
-use crate::ledger::PaymentId;
+use crate::ledger::{Law, PaymentId};
 use crate::protocols::actor::{Member, Message};
 use crate::protocols::card::Item;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{Timed, TimerWords};
@@ -50,6 +52,14 @@ pub static ENTRIES: &[Entry] = &[Entry {
     sources: &["claims/mod.rs", "claims/server.rs"],
     open,
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("claimed-jobs").workloads(&[
+    shows("clock worker", Law::A_TOP_UP_IS_CREDITED_ONCE)
+        .with(&["end unconditional"])
+        .under(&[Fault::Jump])
+        .of(&["worker-a", "worker-b"]),
+    shows("heartbeat off", Law::A_TOP_UP_IS_CREDITED_ONCE).with(&["end unconditional", "work 40s"]),
+])];
 
 pub use words::NOTES;
 

@@ -7,6 +7,8 @@ use super::view::{Books, Sum};
 use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
 use super::{ARENA, open};
 use crate::ledger::{Cents, Law};
+use crate::protocols::descriptor::Descriptor;
+use crate::protocols::program::Language;
 use crate::protocols::settings::Settings;
 use crate::protocols::{Entry, Notes};
 use crate::text::Text;
@@ -111,3 +113,5 @@ pub(super) static ENTRIES: &[Entry] = entries! {
         "Your own tables and transactions, run by two application servers or more.",
         "你自己的表和事务，由两台或更多应用服务器同时执行。";
 };
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("sql").running(Language::Sql)];

@@ -1,0 +1,129 @@
+//! The private part of a built-in protocol's definition. Other crates build [`Entry`]s, so that type cannot gain fields.
+//!
+//! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, and its arena lists them.
+
+use super::fault::Fault;
+use super::program::Language;
+use super::{ARENAS, DESCRIPTORS, Entry};
+use crate::ledger::Law;
+
+/// A protocol's language, and how its mistakes show.
+pub(crate) struct Descriptor {
+    id: &'static str,
+    /// The language of the program that somebody brings for it to run.
+    pub(crate) language: Option<Language>,
+    /// The workloads for mistakes that the usual search does not show: one fault, with the default settings.
+    pub(crate) workloads: &'static [Workload],
+    /// The mistakes that cost messages or time, but break no law.
+    pub(crate) only_costly: &'static [&'static str],
+}
+
+impl Descriptor {
+    pub(super) const fn of(id: &'static str) -> Descriptor {
+        Descriptor { id, language: None, workloads: &[], only_costly: &[] }
+    }
+
+    pub(super) const fn running(self, language: Language) -> Descriptor {
+        Descriptor { language: Some(language), ..self }
+    }
+
+    pub(super) const fn workloads(self, workloads: &'static [Workload]) -> Descriptor {
+        Descriptor { workloads, ..self }
+    }
+
+    pub(super) const fn only_costly(self, only_costly: &'static [&'static str]) -> Descriptor {
+        Descriptor { only_costly, ..self }
+    }
+
+    fn all() -> impl Iterator<Item = &'static Descriptor> {
+        DESCRIPTORS.iter().copied().flatten().copied().flatten()
+    }
+
+    fn entries(&self) -> impl Iterator<Item = &'static Entry> {
+        let entries = ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten();
+        entries.filter(|entry| entry.id == self.id)
+    }
+}
+
+impl Entry {
+    /// Returns the protocol's descriptor, or an empty one.
+    pub(crate) fn descriptor(&self) -> &'static Descriptor {
+        const EMPTY: &Descriptor = &Descriptor::of("");
+        Descriptor::all().find(|descriptor| descriptor.id == self.id).unwrap_or(EMPTY)
+    }
+}
+
+/// Lists the built-in protocols that run somebody's program, each with its language.
+pub(super) fn languages() -> impl Iterator<Item = (Language, &'static Entry)> {
+    Descriptor::all()
+        .filter_map(|descriptor| Some((descriptor.language?, descriptor.entries().next()?)))
+}
+
+/// The way to show a mistake: with it the law breaks, and without it the law holds.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Workload {
+    /// A switch and its value, as scripts write them. So are the settings. Empty if the protocol itself is the mistake.
+    pub(crate) mistake: &'static str,
+    pub(crate) law: Law,
+    pub(crate) settings: &'static [&'static str],
+    /// All faults of the search.
+    pub(crate) faults: &'static [Fault],
+    /// The nodes that may suffer them; none: all.
+    pub(crate) victims: &'static [&'static str],
+    /// The moves of a script to begin after, where the mistake needs more faults than a search can try.
+    pub(crate) opening: &'static str,
+}
+
+/// Begins a workload in which `mistake` breaks `law`, with the default settings and no faults.
+pub(super) const fn shows(mistake: &'static str, law: Law) -> Workload {
+    Workload { mistake, law, settings: &[], faults: &[], victims: &[], opening: "" }
+}
+
+impl Workload {
+    pub(super) const fn with(self, settings: &'static [&'static str]) -> Workload {
+        Workload { settings, ..self }
+    }
+
+    pub(super) const fn under(self, faults: &'static [Fault]) -> Workload {
+        Workload { faults, ..self }
+    }
+
+    pub(super) const fn of(self, victims: &'static [&'static str]) -> Workload {
+        Workload { victims, ..self }
+    }
+
+    pub(super) const fn after(self, opening: &'static str) -> Workload {
+        Workload { opening, ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
+
+    #[test]
+    fn a_descriptor_names_one_protocol_and_only_its_mistakes() {
+        for descriptor in Descriptor::all() {
+            let entries: Vec<_> = descriptor.entries().collect();
+            assert_eq!(entries.len(), 1, "{}", descriptor.id);
+            let shown = descriptor.workloads.iter().map(|workload| &workload.mistake);
+            for mistake in shown.chain(descriptor.only_costly).filter(|name| !name.is_empty()) {
+                let (switch, value) = mistake.split_once(' ').expect(mistake);
+                let mut settings = Settings::defaults(entries[0].knobs);
+                settings.set(switch, value).expect(mistake);
+                let is_mistake = matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake);
+                assert!(is_mistake, "{mistake}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_protocols_knobs_tell_its_language() {
+        for entry in ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten() {
+            assert_eq!(entry.knobs.language(), entry.descriptor().language, "{}", entry.id);
+        }
+        let of_another_crate = Knobs { switches: &[], quantities: &[SHORTEST_SLEEP] };
+        assert_eq!(of_another_crate.language(), Some(Language::Python));
+    }
+}
