@@ -73,7 +73,7 @@ pub static ARENA: Arena = Arena {
     ),
     outcome,
     trials: &trials::TRIALS,
-    sources: &["../gateway.rs", "phone.rs", "shared_gateway.rs"],
+    sources: &["../gateway.rs", "phone.rs"],
     names: NAMES,
     protocols: PROTOCOLS,
     notes: NOTES,

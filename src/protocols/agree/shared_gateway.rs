@@ -1,14 +1,12 @@
 //! A gateway that has several deposits. It treats each as a [`Gateway`] treats its only one.
 
-use super::call::DEPOSIT;
-use super::wire::{Answer, Request};
-use super::{AMOUNT, PHONE, event};
+use super::wire::Answer;
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{PaymentId, Score, Settlement};
 use crate::protocols::Glance;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::Card;
-use crate::protocols::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
+use crate::protocols::gateway::{AskAgain, Gateway, Host, MOST_ASKS, Submit};
 use crate::rule;
 
 /// The card shows so many of the latest deposits.
@@ -36,14 +34,8 @@ impl Actor for SharedGateway {
     }
 
     fn boot(&self, cx: &mut Context) -> Asked {
-        let mut asked = vec![None; self.0.len()];
-        for (nth, gateway) in self.0.iter().enumerate() {
-            if cx.disk().0[nth] == Settlement::Open {
-                cx.set_timer(AskAgain(gateway.payment), gateway.patience);
-                asked[nth] = Some(0);
-            }
-        }
-        asked
+        let gateways = self.0.iter().enumerate();
+        gateways.map(|(nth, gateway)| gateway.resume(cx.disk().0[nth], cx)).collect()
     }
 
     fn on_message(
@@ -53,20 +45,21 @@ impl Actor for SharedGateway {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        match (message.get(), message.get()) {
-            (Some(Submit(_, deposit)), _) => rule!(self.take_deposit(asked, *deposit, cx)),
-            (
-                _,
-                Some(answer @ (Answer::Credited { deposit, .. } | Answer::Declined { deposit })),
-            ) => {
-                rule!(self.tell_customer(asked, *deposit, *answer, cx))
+        let deposit = match (message.get(), message.get()) {
+            (Some(Submit(_, deposit)), _)
+            | (_, Some(Answer::Credited { deposit, .. } | Answer::Declined { deposit })) => {
+                *deposit
             }
-            _ => Rule("ignore"),
-        }
+            _ => return Rule("ignore"),
+        };
+        let nth = self.index(deposit);
+        self.0[nth].receive(self, &mut asked[nth], message, cx)
     }
 
     fn on_timer(&self, asked: &mut Asked, timer: AskAgain, cx: &mut Context) -> Rule {
-        rule!(self.ask_next_replica(asked, timer.0, cx))
+        let nth = self.index(timer.0);
+        let gateway = &self.0[nth];
+        rule!(gateway.on_ask_again(self, &mut asked[nth], cx))
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
@@ -89,59 +82,19 @@ impl Actor for SharedGateway {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         for (gateway, settlement) in self.0.iter().zip(&node.disk.0) {
-            score.books.payment(gateway.payment, AMOUNT).settlement = *settlement;
+            score.books.payment(gateway.payment, gateway.amount).settlement = *settlement;
         }
     }
 }
 
-impl SharedGateway {
-    /// Writes down what the customer wants, and asks for it.
-    fn take_deposit(&self, asked: &mut Asked, deposit: PaymentId, cx: &mut Context) {
-        self.settle(deposit, Settlement::Open, cx);
-        cx.happens(event::SUBMITS.of([deposit.into()]));
-        cx.happens(DEPOSIT.asked(deposit, vec![AMOUNT.0]));
-        self.ask_next_replica(asked, deposit, cx);
-    }
-
-    /// Asks the next replica, or gives up.
-    fn ask_next_replica(&self, asked: &mut Asked, deposit: PaymentId, cx: &mut Context) {
-        let nth = self.index(deposit);
-        let (gateway, times) = (&self.0[nth], asked[nth].take().unwrap_or(0));
-        if times == MOST_ASKS {
-            self.settle(deposit, Settlement::GivenUp, cx);
-            return cx.happens(event::GIVES_UP.of([deposit.into()]));
-        }
-        asked[nth] = Some(times + 1);
-        let next = gateway.asks[usize::from(times) % gateway.asks.len()];
-        cx.send(next, Request::Deposit(deposit));
-        cx.set_timer(AskAgain(deposit), gateway.patience);
-        cx.happens(event::ASKS.of([deposit.into(), next.into()]));
-    }
-
-    /// Passes the answer on to the customer, once.
-    fn tell_customer(
-        &self,
-        asked: &mut Asked,
-        deposit: PaymentId,
-        answer: Answer,
-        cx: &mut Context,
-    ) {
-        if asked[self.index(deposit)].take().is_some() {
-            let is_done = matches!(answer, Answer::Credited { .. });
-            let settlement = if is_done { Settlement::Acknowledged } else { Settlement::Declined };
-            cx.cancel_timer(AskAgain(deposit));
-            self.settle(deposit, settlement, cx);
-            cx.happens(event::ACKNOWLEDGES.of([deposit.into()]));
-            cx.happens(DEPOSIT.ended(deposit, is_done));
-            cx.send(PHONE, answer);
-        }
-    }
-
+impl Host for SharedGateway {
     fn settle(&self, deposit: PaymentId, settlement: Settlement, cx: &mut Context) {
         cx.write(|disk| disk.0[self.index(deposit)] = settlement);
         cx.sync();
     }
+}
 
+impl SharedGateway {
     fn index(&self, deposit: PaymentId) -> usize {
         let found = self.0.iter().position(|gateway| gateway.payment == deposit);
         found.expect("replicas answer the gateway that has asked")
