@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+#[allow(deprecated)]
 pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
 use super::sheet::{Place, Sheet};
 use crate::engine::Script;

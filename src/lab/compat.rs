@@ -1,18 +1,26 @@
 //! The laboratory's interface of version 0.1, for programs that use it: commands as words, sheets as HTML.
 
+#![allow(deprecated)]
+
 use std::ops::Deref;
 
 use super::ask::{Command, Goal};
 use super::filled::Filled;
 use super::sheet::{Block, Sheet};
 
+#[deprecated(note = "use `Command::Refresh`")]
 pub const SAY: &str = ".say";
+#[deprecated(note = "use `Command::Pause`")]
 pub const PAUSE: &str = ".pause";
+#[deprecated(note = "use `Command::Stop`")]
 pub const STOP: &str = ".stop";
+#[deprecated(note = "use `Command::Leave`")]
 pub const LEAVE: &str = ".leave";
+#[deprecated(note = "use `Command::Experiments`")]
 pub const EXPERIMENT: &str = "experiment";
 
 /// Tells whether a command is about the current job.
+#[deprecated(note = "use `!Command::begins_job`")]
 pub fn is_aside(command: &str) -> bool {
     !Command::from(command).begins_job()
 }
@@ -91,6 +99,7 @@ impl Drawn {
 
 /// A filter that draws a field with its old value once after each change, so that the field keeps the focus.
 #[derive(Clone, Debug, Default)]
+#[deprecated(note = "draw the `Sheet` as it is")]
 pub struct Drawing {
     drawn: Filled,
     entered: Vec<(String, String)>,

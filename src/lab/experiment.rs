@@ -1,6 +1,7 @@
 //! Measured chances as a figure that becomes sharper while it is looked at, and what a payment costs.
 
 use super::ask::Command;
+#[allow(deprecated)]
 pub use super::compat::EXPERIMENT;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};

@@ -1,5 +1,6 @@
 //! The values that the user has entered into the fields of sheets.
 
+#[allow(deprecated)]
 pub use super::compat::Drawing;
 
 /// Field names and values.

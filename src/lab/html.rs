@@ -4,6 +4,7 @@ use super::ask::Drawn;
 use super::sheet::Sheet;
 
 /// Writes each block as the page draws it. In a browser, [`Drawn::parts`] stays empty.
+#[deprecated(note = "read `Sheet::blocks`")]
 pub fn draw(sheet: &Sheet) -> Drawn {
     let drawn = Drawn::new(sheet.clone());
     #[cfg(not(target_arch = "wasm32"))]

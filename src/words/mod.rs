@@ -1,6 +1,7 @@
 //! What a person reads: the page's labels, sentences about steps, events and laws, in every language.
 
 pub mod compare;
+mod compat;
 pub mod diagram;
 pub mod experiment;
 pub mod explore;

@@ -2,8 +2,8 @@
 
 use super::session::Session;
 use faultline::engine::Script;
+use faultline::lab::Command;
 use faultline::lab::sheet::Place;
-use faultline::lab::{Command, ask};
 use faultline::page::run::Run;
 use faultline::page::state::{Act, LabAct, OpenRun};
 use faultline::words::Lang;
@@ -297,7 +297,7 @@ fn clicks_faster_than_their_delivery_all_count() {
     let press = |session: &mut Session, times| {
         let before = session.page.lab.number();
         for _ in 0..times {
-            session.page.act(Act::Lab(LabAct::Ask(ask::PAUSE.into(), None)));
+            session.page.act(Act::Lab(LabAct::Ask(Command::Pause, None)));
         }
         session.carry(before);
         session.runner.is_busy()
@@ -307,7 +307,7 @@ fn clicks_faster_than_their_delivery_all_count() {
     assert!(!press(&mut session, 4));
     // Changing the language at that moment must not lose a click.
     let before = session.page.lab.number();
-    session.page.act(Act::Lab(LabAct::Ask(ask::PAUSE.into(), None)));
+    session.page.act(Act::Lab(LabAct::Ask(Command::Pause, None)));
     session.page.act(Act::Lang(Lang::Zh));
     session.carry(before);
     assert!(session.runner.is_busy());
@@ -325,5 +325,5 @@ fn answers_to_what_is_no_longer_asked_are_not_shown() {
     assert!(session.page.lab.sheet().is_none() && !session.page.lab.is_open());
     session.page.act(Act::Lab(LabAct::Answered("nonsense".into())));
     assert!(session.page.lab.sheet().is_none());
-    assert!(ask::is_aside(ask::LEAVE));
+    assert!(!Command::Leave.begins_job());
 }

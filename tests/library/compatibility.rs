@@ -6,8 +6,8 @@ use faultline::catalog::{self, Setup};
 use faultline::engine::explore::Bounds;
 use faultline::kernel::{Dated, Delivery, Link, NodeId, Rule, Span};
 use faultline::lab::filled::Drawing;
-use faultline::lab::html;
 use faultline::lab::sheet::{Block, Field, Kind, Sheet};
+use faultline::lab::{Command, ask, html};
 use faultline::ledger::{Claim, Claimed, Score};
 use faultline::protocols::actor::{Actor, Cx, Member, Message, Seen, System, score};
 use faultline::protocols::settings::{Knobs, Settings};
@@ -153,6 +153,12 @@ fn a_reply_can_raise_an_exception_in_python() {
 fn a_context_is_sync() {
     fn is_sync<T: Sync>() {}
     is_sync::<Cx<For5543016>>();
+}
+
+#[test]
+fn a_command_can_be_given_in_words() {
+    assert_eq!(Command::from(ask::PAUSE), Command::Pause);
+    assert!(ask::is_aside(ask::LEAVE));
 }
 
 #[test]

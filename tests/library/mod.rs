@@ -1,7 +1,9 @@
 //! The library, used from another crate.
 
+#[allow(deprecated)]
 mod compatibility;
 #[path = "../../examples/own_lock.rs"]
 mod own_lock;
 mod own_protocols;
+#[allow(deprecated)]
 mod walks;

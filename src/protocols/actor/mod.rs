@@ -44,19 +44,21 @@ pub trait Actor: Send + Sync + Sized + 'static {
     /// The node's timers. Those due together fire in the order of this type.
     type Timer: Data + Ord + Timed;
 
-    /// Returns the disk before the first start. Every actor must implement this or [`Actor::format`].
+    /// Returns the disk before the first start. Every actor must implement this, unless it has the older [`Actor::format`].
     fn new_disk(&self) -> Self::Disk {
         // Each default calls the other. An actor with neither gets a message, not a stack overflow.
         thread_local!(static FORMATTING: Cell<Option<TypeId>> = const { Cell::new(None) });
         let (this, outer) = (Some(TypeId::of::<Self>()), FORMATTING.take());
         assert!(this != outer, "{} must implement Actor::new_disk", type_name::<Self>());
         FORMATTING.set(this);
+        #[allow(deprecated)]
         let disk = self.format();
         FORMATTING.set(outer);
         disk
     }
 
-    /// Returns the same as [`Actor::new_disk`], under its other name.
+    /// Returns the same as [`Actor::new_disk`], under its old name.
+    #[deprecated(note = "use `Actor::new_disk`")]
     fn format(&self) -> Self::Disk {
         self.new_disk()
     }

@@ -4,8 +4,9 @@
 //! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
 //! something on a `Channel`, and their reply is the first `Event` on any channel.
 
+#[allow(deprecated)]
+pub use super::compat::{Call, exception, from_redis, nothing, text};
 use super::http;
-pub use super::walk::{Call, exception, from_redis, nothing, text};
 use crate::kernel::Span;
 use crate::ledger::PaymentId;
 use crate::python::{Data, Reply};

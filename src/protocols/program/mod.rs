@@ -5,12 +5,12 @@
 
 pub(crate) mod answers;
 pub mod call;
+mod compat;
 mod coverage;
 mod http;
 pub mod recipes;
 pub(crate) mod recording;
 pub(crate) mod settings;
-mod walk;
 
 use std::collections::HashMap;
 use std::fmt;
@@ -20,8 +20,9 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use crate::python::{self, Data, Paused, Reply};
 use crate::services::redis::lua;
-pub use call::Call;
 use call::{Channel, Need, Start};
+#[allow(deprecated)]
+pub use compat::{Call, is_awaited};
 pub(crate) use coverage::{Coverage, Lines};
 pub(crate) use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
 use recording::Recording;
@@ -54,11 +55,6 @@ impl Language {
 pub fn connect(interpreter: Interpreter, scripts: lua::Interpreter) {
     let _ = INTERPRETER.set(interpreter);
     lua::connect(scripts);
-}
-
-/// Whether a program was run before there was an interpreter.
-pub fn is_awaited() -> bool {
-    awaited().is_some()
 }
 
 /// Returns the language of a program that was run before its code had been loaded.
@@ -128,6 +124,8 @@ pub struct Place {
     /// Equal if the program goes on alike.
     state: u128,
     /// The call for a walk with [`Program::after`]. Only the places of such a walk have it.
+    #[allow(deprecated)]
+    #[deprecated(note = "use `python::Paused::call`")]
     pub call: Call,
     pub(crate) need: Need,
     /// The requests and timers that the program begins before it waits.
@@ -283,6 +281,7 @@ impl Program {
         Arc::clone(self.start.get_or_init(|| {
             let start = Place {
                 state: 0,
+                #[allow(deprecated)]
                 call: Call::Order,
                 need: Need::Order,
                 starts: Vec::new(),
@@ -333,6 +332,7 @@ impl Program {
             let ((need, starts), next) = (call::read(&name, &arguments), Mutex::default());
             Arc::new(Place {
                 state,
+                #[allow(deprecated)]
                 call: Call::Order,
                 need,
                 starts,

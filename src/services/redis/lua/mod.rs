@@ -4,6 +4,7 @@
 //! bring a program. A search runs the same scripts again and again, so the first commands are remembered; where that memory
 //! ends, the script runs once, from its start and with the replies that it has had. The last such run is remembered, too.
 
+mod compat;
 mod interpreter;
 mod meter;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -19,6 +20,8 @@ use super::commands::{self, Answer};
 use super::database::Database;
 use super::reply::Reply;
 use super::resp::parse_reply;
+#[allow(deprecated)]
+pub use compat::answer;
 
 /// Of all replies that a script gets.
 const MOST_REPLY_BYTES: usize = 4 << 20;
@@ -86,11 +89,6 @@ pub fn connect(interpreter: Interpreter) {
 /// Has `runner` run all scripts in place of the function given to [`connect`].
 pub fn connect_runner(runner: Runner) {
     let _ = RUNNER.set(runner);
-}
-
-/// Runs a script as an [`Interpreter`].
-pub fn answer(task: &[u8]) -> Option<Vec<u8>> {
-    answer_with(task, &mut |_| None)
 }
 
 /// Runs a script as a [`Runner`].

@@ -1,6 +1,8 @@
-//! A simple way to walk through a program: one call at a time, and each reply is the call's result or its exception.
+//! The old way to walk through a program: one call at a time, and each reply is the call's result or its exception.
 //!
 //! A worker needs more than that, such as several requests at once, and uses [`Program::step`].
+
+#![allow(deprecated)]
 
 use std::sync::{Arc, Mutex};
 
@@ -18,6 +20,7 @@ const MOST_SKIPPED: usize = 200;
 
 /// The call at which a program stands.
 #[derive(Clone, Debug, PartialEq)]
+#[deprecated(note = "use `python::run`, which returns a `python::Call`")]
 pub enum Call {
     Redis(redis::Request),
     IsPaid {
@@ -40,19 +43,23 @@ pub enum Call {
 }
 
 /// Makes the reply to a charge or a sleep.
+#[deprecated(note = "build a `python::Reply`")]
 pub fn nothing() -> Reply {
     Reply::Value(Data::None)
 }
 
+#[deprecated(note = "build a `python::Reply`")]
 pub fn text(text: impl Into<String>) -> Reply {
     Reply::Value(Data::Str(text.into()))
 }
 
 /// Makes a reply that raises, such as `TimeoutError` of `builtins` or `redis`, or `Declined` of `bank`.
+#[deprecated(note = "build a `python::Reply`")]
 pub fn exception(module: &str, class: &str, text: impl Into<String>) -> Reply {
     Reply::Raise { module: module.into(), class: class.into(), text: text.into() }
 }
 
+#[deprecated(note = "build a `python::Reply`")]
 pub fn from_redis(reply: &redis::Reply) -> Reply {
     match reply {
         redis::Reply::Error(why) => {
@@ -67,6 +74,7 @@ impl Program {
     ///
     /// Random numbers are 0.5, the process number is 1, and notices succeed. A program that needs something for which there is
     /// no `Call`, such as a pipeline, ends with [`Ending::Raised`].
+    #[deprecated(note = "use `python::run`, or play a script of `lock/python`")]
     pub fn after(&self, place: &Place, reply: Reply) -> Next {
         let known = lock(&self.places).get(&place.state).cloned();
         let mut next = self.step(known.as_deref().unwrap_or(place), translate(place, reply));
@@ -173,4 +181,10 @@ fn translate(place: &Place, reply: Reply) -> Reply {
         },
     };
     event.on(*channel)
+}
+
+/// Tells whether a program was run before there was an interpreter.
+#[deprecated(note = "ask `can_run` before running a program")]
+pub fn is_awaited() -> bool {
+    super::awaited().is_some()
 }

@@ -2,26 +2,12 @@
 //!
 //! Sessions of version 2 are stored in it.
 
+mod compat;
+
 use std::str::FromStr;
 
-#[derive(Default)]
-pub struct Writer(String);
-
-impl Writer {
-    pub fn put(&mut self, field: impl ToString) {
-        let field = field.to_string();
-        self.0 += &format!("{}:{field}\n", field.len());
-    }
-
-    /// `None` is written as an empty field, `Some` with a leading `=`.
-    pub fn put_option(&mut self, field: Option<impl ToString>) {
-        self.put(field.map_or_else(String::new, |field| format!("={}", field.to_string())));
-    }
-
-    pub fn finish(self) -> String {
-        self.0
-    }
-}
+#[allow(deprecated)]
+pub use compat::Writer;
 
 /// Reads fields in order. `None` means that the text is malformed or has ended.
 #[derive(Clone)]
@@ -71,6 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[allow(deprecated)]
     fn what_was_written_is_read() {
         let mut writer = Writer::default();
         writer.put("两行\n3:");
