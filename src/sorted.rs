@@ -2,6 +2,9 @@
 //!
 //! `slice::sort` is compiled anew for each type and each closure, some 5 KB every time. So is the sort behind a
 //! `LiteMap`'s `collect` and `extend`. Code that is part of the page's program calls these functions instead.
+//!
+//! That program is compiled for size, the laboratory's for speed. For size too, its small maps are sorted vectors
+//! (`litemap`).
 
 use std::cmp::Ordering;
 

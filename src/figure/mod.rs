@@ -2,6 +2,8 @@
 //!
 //! Text and lines take the colour of the surrounding text, and the other colours have enough contrast on white and on dark
 //! paper. So a figure follows the page's theme without a style sheet.
+//!
+//! Curves, bars and maps need only some shapes and a scale, so there is no plotting library.
 
 mod bars;
 mod curves;

@@ -2,7 +2,7 @@
 //!
 //! The page sends an [`Ask`] and gets [`Answer`]s, both as JSON. Each answer holds a whole
 //! [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the page draws sheets, and needs
-//! no code for any one job.
+//! no code for any one job. Only figures arrive as SVG.
 
 pub mod ask;
 pub mod compare;

@@ -1,4 +1,6 @@
 //! Laws: what must hold, judged from one moment, so that a run and an exhaustive search judge alike.
+//!
+//! A law is a list of facts, and is broken when one is guilty. `engine::why` starts from the steps that changed a fact.
 
 use std::fmt;
 

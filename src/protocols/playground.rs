@@ -1,4 +1,7 @@
 //! Free play in an arena: what its customers can ask for, and things to try.
+//!
+//! A workload grows on demand: a customer's button raises a count and retraces the run. So a protocol opens without
+//! idle machines.
 
 use super::Arena;
 use super::card::Machine;

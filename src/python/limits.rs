@@ -2,6 +2,8 @@
 //!
 //! Time and memory have one unit, the step: a statement, an expression, an item of a collection or 16 bytes of a
 //! text that are made or looked at.
+//!
+//! A limit on steps, memory or nesting is a gap. So it ends the program, and never the page.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -5,6 +5,12 @@
 //!
 //! The interpreter does what CPython 3.11 does, or it stops with the call `gap`, which no program can catch. Every
 //! `match` on names, arguments or operands ends in a gap; an exception is raised only where CPython raises it too.
+//!
+//! The interpreter is our own, on ruff's parser, and one pure function: nothing is ever suspended. `foresight` saves
+//! most replays of a loop. Whatever Rust keeps across a call must be held (`Interpreter::hold`), or programs that
+//! differ get the same state.
+//!
+//! The page's program does not contain it: `faultline-python` is loaded when there is a program to run.
 
 mod assignments;
 mod attributes;

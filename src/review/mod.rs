@@ -3,7 +3,11 @@
 //! A program that survives is searched in [other worlds](worlds). One that does not is searched under each kind of fault
 //! alone, so that the answer can say what it takes. A run that meets a gap, or rests on an [exaggeration], is no breach.
 //!
-//! The answer is a test result, not a proof: it names what was not tried. No rule here is for a single program.
+//! The answer is a test result, not a proof: no reading of a program's text can tell what else may matter, so a pass
+//! names what was not tried. No rule here is for a single program.
+//!
+//! A `Review` owns a `Survey`, judges each of its findings, and plans further searches. So the search itself knows
+//! nothing of Python.
 
 mod advice;
 mod answer;

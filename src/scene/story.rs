@@ -2,6 +2,9 @@
 //!
 //! A step is drawn with its causes or not at all. The choice does not depend on the playhead, so nothing moves while
 //! somebody scrubs.
+//!
+//! Steps are folded only when there is no room. Those that a lesson's part or “Why?” tells are chosen first, then news
+//! (`engine::news`): steps that change the score, break a law, are a fault, or say no.
 
 use std::ops::Range;
 

@@ -1,4 +1,6 @@
 //! The diagram tells the truth about every built-in script.
+//!
+//! A step is drawn with the messages that led to it, and a label sits on its own arrow or is left out.
 
 use super::*;
 use crate::catalog::{self, Setup};

@@ -1,4 +1,6 @@
 //! The marks of broken laws, and their labels on the cards. A label has no room reserved, which would give the damage away.
+//!
+//! A label uses what is free on its card, or hangs below it.
 
 use super::Icon;
 use super::pen::{Pen, WRONG, bold};

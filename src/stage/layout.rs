@@ -1,5 +1,7 @@
 //! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
 //! of all these arrangements, the one wins that has to shrink least. Once chosen, tiers and their direction stay.
+//!
+//! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`].
 
 use super::pen::Point;
 use super::survey::{Cast, WIDTHS};

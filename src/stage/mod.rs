@@ -2,6 +2,9 @@
 //!
 //! A [`Survey`] of the run finds out who talks to whom, and how much room each card will need. The [`Layout`] places cards
 //! and wires for a window, so nothing moves while the run plays. A [`Moment`] is drawn into those places as [`Shape`]s.
+//!
+//! The shapes become SVG. So the stage needs no browser to be measured, tested or written into the first screen, and no
+//! inline styles.
 
 mod card;
 mod content;

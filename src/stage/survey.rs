@@ -1,6 +1,8 @@
 //! A look through a run before it is drawn: who talks to whom, and how much room each card needs at most.
 //!
 //! A survey only grows. So cards keep their places while a run plays, and when it goes back.
+//!
+//! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
 use super::content::{self, Piece};
 use super::items::Column;

@@ -180,6 +180,20 @@ fn imports_run_one_way() {
 }
 
 #[test]
+fn the_diagram_of_the_architecture_shows_only_allowed_imports() {
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("ARCHITECTURE.md");
+    let page = fs::read_to_string(page).expect("a readable page");
+    let arrows: Vec<_> = page.lines().filter_map(|line| line.trim().split_once(" --> ")).collect();
+    assert!(!arrows.is_empty());
+    for (users, used) in arrows {
+        for user in users.split(" & ") {
+            let (_, may) = MAY_USE.iter().find(|(name, _)| *name == user).expect(user);
+            assert!(used.split(" & ").all(|other| may.contains(&other)), "{user} --> {used}");
+        }
+    }
+}
+
+#[test]
 fn only_the_page_knows_the_browser() {
     for (module, files) in modules().into_iter().filter(|(module, _)| module != "page") {
         for file in files {

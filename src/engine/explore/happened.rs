@@ -1,4 +1,7 @@
 //! What happened in the runs of a search: that every law holds says nothing of what never happened.
+//!
+//! So an answer says in how many steps nodes restarted, leaders changed, or banks said no. `make mutants` shows which
+//! missing rules a search would notice.
 
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 

@@ -15,7 +15,9 @@
 //!   a FIFO link when messages wait on it, and any link when nothing else happens.
 //!
 //! Crashes and clock faults are tried at every moment, because they change what is due: a restarted
-//! node starts its timers anew. A crash may also fall into the next step, between two of its messages.
+//! node starts its timers anew. A crash may also fall into the next step, between two of its messages: a coordinator
+//! has told one bank, and not the other. What it had not written by then is not written.
+//!
 //! Restarts, resumptions and late messages are tried at every moment, too. With fewer moments (before a timer ends,
 //! or a message comes to the node) a search has up to 45 % fewer states, but misses four of the mistakes in
 //! `tests/common/explored`.

@@ -1,4 +1,7 @@
 //! Finds the moment of one run's step in another run: by the clock, or by what had just happened.
+//!
+//! A fault's cue is the message that it hit, or the event before it. By the clock alone, a pause would miss a lock that
+//! takes one more round trip, and a harmless run would seem to be a cure.
 
 use super::renumber::Renumbering;
 use crate::engine::instruction::{Anchor, Instruction};

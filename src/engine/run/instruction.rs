@@ -1,4 +1,6 @@
 //! What a person or a script can tell a run to do, independent of any world.
+//!
+//! Actions mean the same in every protocol, so scripts and links can be moved to another one.
 
 use super::slow::Slow;
 use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};

@@ -1,4 +1,7 @@
 //! The outcome of a run. Everything that says what became of a run asks here, so that all say the same.
+//!
+//! The ledger, `why`, `what_if` and the comparisons do, and they play a run again with `replay::played_out`.
+//! `tests/app/properties.rs` checks on seeded runs that they agree.
 
 use super::instruction::Until;
 use super::timeline::Timeline;

@@ -1,4 +1,6 @@
 //! Partitions: two groups of nodes between which nothing passes. The kernel knows only single cuts.
+//!
+//! A partition is recognised in the cuts, so a script's cuts show as a wall too.
 
 use std::ops::Range;
 

@@ -1,7 +1,8 @@
 //! Slow wires: a policy of the director, which delays each message of a link once.
 //!
 //! A world knows nothing of them. The step that slows a wire is a delay of [every message](InFlight::every), which
-//! changes no world. Ordinary delays follow, each a step of its own.
+//! changes no world. Ordinary delays follow, each a step of its own. So slow wires need no variant of `Action`, and add
+//! no states to a search.
 
 use crate::kernel::world::LONGEST_ROUND;
 use crate::kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};

@@ -2,6 +2,9 @@
 //! counterexamples all use it.
 //!
 //! `docs/scripts.md` describes the language. Begin with [`Script::parse`] and [`Script::play`].
+//!
+//! A run is saved as a script: its setup, rules that wait for their moment, and moves. The editor and the session hold
+//! the same text. A script that no longer fits its protocol opens in the editor, with the reason.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod aftermath;

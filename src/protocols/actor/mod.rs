@@ -1,7 +1,16 @@
 //! Actors: what runs on the nodes. A protocol is a handful of them.
 //!
 //! Every protocol is a [`System`] to the kernel, whatever its actors keep and say: their own types are
-//! hidden behind pointers (`opaque`). So kernel, search and page are compiled once, not once a protocol.
+//! hidden behind pointers (`opaque`). So kernel, search and page are compiled once, not once a protocol,
+//! and the search is as fast as a generic one.
+//!
+//! # Disks and clocks
+//! A crash loses the latest unsynced writes first, as a log is read up to its first gap. An actor whose files can
+//! contradict each other models that itself, as the write-ahead log does with its cache of pages.
+//!
+//! A wrong clock counts only where it is compared with another. An actor that tells others the time keeps its clock's
+//! `Offset` on its disk. No other has one, so setting its clock makes no new worlds. A date that several clocks judge
+//! is a `Deadline`.
 
 mod context;
 mod erased;

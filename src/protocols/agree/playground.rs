@@ -1,4 +1,7 @@
 //! Free play with a replicated ledger.
+//!
+//! The replica that a deposit asks is a setting (`deposit-at`) and no further command, since a search gives every
+//! command.
 
 use super::words;
 use crate::kernel::NodeId;

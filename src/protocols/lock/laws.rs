@@ -1,4 +1,7 @@
 //! What must hold when several workers pay one order.
+//!
+//! A holder is judged by what is true: its lease was granted, has not run out since it was *asked* for, and was not
+//! released. A worker that merely believes it holds the lock is no holder. The timeline's bars show both.
 
 use crate::ledger::{Claimed, Fact, Law, Payment, Score, Settlement, settled};
 use crate::text::Text;

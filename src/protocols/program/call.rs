@@ -1,5 +1,5 @@
-//! The calls of a program, as the simulation understands them. Both engines make the same ones: `python/modules/` and
-//! `python/cpython/`.
+//! The calls of a program, as the simulation understands them. Three engines make the same ones: our interpreter
+//! (`python/modules/`), a real CPython (`python/cpython/`), and a recording of its calls.
 //!
 //! Most calls are answered at once. `wait` and `order` take time: each of their arguments is a list that starts or stops
 //! something on a `Channel`, and their reply is the first `Event` on any channel.

@@ -2,6 +2,9 @@
 //!
 //! A worker remembers only its [`Place`] in the program. A place remembers where each reply led, so a search
 //! interprets a few hundred steps and looks up the rest.
+//!
+//! A real Python is found by the program's text, in one global. Scripts are printed and read again, and a [`Program`]
+//! that owned its engine would lose it.
 
 pub(crate) mod answers;
 pub mod call;

@@ -1,4 +1,7 @@
 //! Records which parts of some SQL take effect in a search. A verdict says nothing about the others.
+//!
+//! A transaction knows which of its statements changed a row. That is not in its fingerprint, which scripts expect, so
+//! the grid adds it to the key of a state.
 
 use std::sync::Arc;
 

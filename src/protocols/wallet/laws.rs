@@ -1,4 +1,6 @@
 //! What must hold of the committed rows. Each law stands for `never` queries of the recipe.
+//!
+//! A statement that is not simulated breaks `every_statement_is_simulated`, so no search can call it safe.
 
 use crate::kernel::NodeId;
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Score};

@@ -7,6 +7,9 @@
 //! A server waits a moment before each statement. Whoever ends those waits by hand is the scheduler, and a search tries them
 //! in every order.
 //!
+//! The database waits too, where a real one could wake or end any of several sessions. All these waits are timers, so
+//! the learner's buttons, `engine::grid` and the search with faults choose who runs next in the same way.
+//!
 //! # What is not modelled
 //! A call that the database refuses, such as after a deadlock, is not repeated. There is no pool of connections, and a
 //! server that connects again ends its old session.

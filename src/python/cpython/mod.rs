@@ -5,6 +5,8 @@
 //!
 //! What is not explored: threads switch only when they wait, and in one order; sets of strings have the same order
 //! in every worker; and what an installed library draws by chance while it is imported is the same in every worker.
+//!
+//! A worker's state is its list of replies, since two frames of CPython can look alike and go on differently.
 
 #[cfg(unix)]
 mod engine;

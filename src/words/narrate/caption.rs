@@ -1,6 +1,9 @@
 //! The caption under the stage: the damage, then what the step changed, and last its messages.
 //!
 //! `Two hold the lock. worker-b has 3 of 5 grants, and now believes it holds the lock. It got “(nil)” from redis-1, …`
+//!
+//! The change comes from comparing the node's card before and after the step, so no protocol words its counts, commits
+//! or balances. The list of steps keeps the order of cause and effect instead.
 
 mod changes;
 mod matter;

@@ -1,4 +1,6 @@
 //! What a search has learnt from the kernel: the states of nodes, the messages, and every step of a node, once.
+//!
+//! A step's key is the node, its input, and the timers whose time it reads.
 
 use super::numbered::{Map, Name, Numbered, bytes_of};
 use super::verdicts::Verdicts;

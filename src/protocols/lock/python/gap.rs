@@ -1,5 +1,6 @@
-//! A gap: something that a program needs and that is not simulated. The program cannot catch it, and it breaks a law of
-//! its own, so no search calls such a program safe.
+//! A gap: something that a program needs and that is not simulated. The call is never answered, so the program cannot
+//! catch it. It breaks `every_line_is_simulated`, which every search adds to its laws, so no search
+//! calls such a program safe.
 
 use super::wire::Gap;
 use crate::kernel::NodeId;

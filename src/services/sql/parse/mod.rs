@@ -3,6 +3,9 @@
 //! `paste` removes what editors and terminals add, `lexer` makes lexemes, and `program` finds the
 //! statements among them. `sqlparser` parses each. Its structs are taken apart field by field, so a
 //! clause that is not modelled is refused and cannot be overlooked.
+//!
+//! The tree has names and types resolved, so the page's program needs no parser: `src/build.rs` lowers the built-in
+//! files, and `faultline-sql` is loaded for any other text.
 
 mod clauses;
 mod column;
