@@ -140,7 +140,16 @@ export async function settle(page) {
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
 }
 
+/** Shows the tools, which a lesson has behind a button. */
+export async function showTools(page) {
+  const toolbox = page.locator(".toolbox[aria-expanded=false]");
+  if (!(await toolbox.isVisible())) return;
+  await toolbox.click();
+  await toolbox.waitFor({ state: "detached" });
+}
+
 export async function openPanels(page) {
+  await showTools(page);
   const closed = page.locator(".tabs button[aria-expanded=false]");
   for (let left = await closed.count(); left > 0; left--) {
     await closed.first().click();

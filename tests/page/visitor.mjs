@@ -1,6 +1,6 @@
 // What a visitor sees of the page and does to it, in the words of the page.
 import assert from "node:assert/strict";
-import { editorIn } from "./harness.mjs";
+import { editorIn, showTools } from "./harness.mjs";
 
 /** What the scoreboard says of the money. */
 export const headline = (page) => page.locator(".board .headline span");
@@ -75,20 +75,42 @@ export async function assertSteps(page) {
   await stepIs(page, step + 1);
 }
 
-/** Opens one of the sheets of the bar. */
+/** Goes to a place's home by the bar: `learn`, `playground`, `code/sql` or `teach`. Returns the home. */
+export async function goTo(page, route) {
+  const [way, home] = [page.locator(`.places a[href^="#${route.split("/")[0]}"]`), page.locator("main.home")];
+  await way.click();
+  await way.and(page.locator("[aria-current]")).waitFor();
+  await way.click(); // the first press leads to the place as it was left
+  await home.waitFor();
+  if (!page.url().endsWith(`#${route}`)) {
+    const tab = home.locator(`a[href="#${route}"]`).first();
+    await tab.click();
+    await tab.and(page.locator("[aria-current]")).waitFor();
+  }
+  return home;
+}
+
+/** Presses one of the player's tools. */
+export async function tool(page, name) {
+  await showTools(page);
+  await page.locator(".tabs").getByRole("button", { name }).click();
+}
+
+/** Opens a dialog of the bar or of the tools, or the editor with the run's script. */
 export async function sheet(page, name) {
-  await page.getByRole("navigation", { name: "Tools" }).getByRole("button", { name }).click();
-  const dialog = page.getByRole("dialog");
-  await dialog.waitFor();
-  return dialog;
+  const inBar = page.locator(".bar").getByRole("button", { name });
+  await ((await inBar.count()) ? inBar.click() : tool(page, name));
+  const opened = page.locator(name === "Script" ? "main.home" : "dialog[open]");
+  await opened.waitFor();
+  return opened;
 }
 
 /** Writes a script and runs it. */
 export async function runScript(page, text) {
-  const dialog = await sheet(page, "Script");
-  await editorIn(dialog).fill(text);
-  await dialog.getByRole("button", { name: "Run this script" }).click();
-  return dialog;
+  const home = await goTo(page, "code/script");
+  await editorIn(home).fill(text);
+  await home.getByRole("button", { name: "Run this script" }).click();
+  return home;
 }
 
 /** Presses Tab until something has the focus, as somebody without a mouse does. */
@@ -100,6 +122,7 @@ export async function tabTo(page, target, most = 120) {
 
 /** Opens the form of a search. "Find a way to break it" searches at once, and has its form behind a button. */
 export async function openForm(page, name, other = "Other bounds") {
+  await showTools(page);
   await page.getByRole("button", { name, exact: true }).first().click();
   const form = page.locator(".lab").getByRole("heading", { name, level: 2 });
   const further = page.locator(".lab").getByRole("button", { name: other, exact: true });

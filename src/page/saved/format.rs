@@ -11,8 +11,10 @@ use crate::engine::script::View;
 use crate::json;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
-use crate::page::results::{Cohort, Tally};
+use crate::page::place::Screen;
 use crate::page::state::{State, Tab, Theme};
+use crate::page::teach::class::Stage;
+use crate::page::teach::results::{Cohort, Tally};
 use crate::words::Lang;
 
 const VERSION: u32 = 3;
@@ -93,6 +95,7 @@ preferences! {
     lang: Lang,
     theme: Theme,
     tabs: Vec<Tab>,
+    shows_tools: bool,
     fit: bool,
     view: Option<View>,
 }
@@ -115,6 +118,20 @@ pub(super) struct Workspace {
     /// The class whose votes are counted.
     #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
     pub cohort: Cohort,
+    pub screen: Option<Screen>,
+    /// The places that were left.
+    #[serde(default)]
+    pub desks: Vec<SavedDesk>,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct SavedDesk {
+    pub screen: Screen,
+    pub run: Option<usize>,
+    pub node: Option<u8>,
+    pub fit: bool,
+    pub stage: Stage,
+    pub slides_turned: usize,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use super::format::{Record, Session};
 use crate::json;
 use crate::page::notice::Part;
-use crate::page::results::Tally;
+use crate::page::teach::results::Tally;
 use crate::sorted;
 
 /// Returns what all tabs share after one has saved: its session `mine`, and whatever others have added to the `shared` one.

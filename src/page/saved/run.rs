@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::{BranchId, Move, Script, Timeline, Until};
 use crate::lessons::{self, Lecture, Lesson, RevisedAnswer};
-use crate::page::play::Guide;
+use crate::page::place::Place;
+use crate::page::playground::Guide;
 use crate::page::run::Run;
 use crate::page::scripts;
 
@@ -16,6 +17,8 @@ pub(super) struct SavedRun {
     pub timeline: SavedTimeline,
     #[serde(default, skip_serializing_if = "Guide::is_empty")]
     pub guide: Guide,
+    /// Without one, a lesson belongs to Learn and any other run to the Playground.
+    pub place: Option<Place>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -68,6 +71,7 @@ impl SavedRun {
             lesson,
             timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
             guide: run.guide.clone(),
+            place: Some(run.place),
         }
     }
 
@@ -91,6 +95,7 @@ impl SavedRun {
             (None, None) => Run::new(timeline),
         };
         run.guide.clone_from(&self.guide);
+        run.place = self.place.unwrap_or(run.place);
         Some((run, fit))
     }
 }

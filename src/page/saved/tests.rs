@@ -5,6 +5,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::engine::{BranchId, Instruction};
 use crate::kernel::Action;
+use crate::kernel::NodeId;
 use crate::mutated::mutated;
 use crate::page::challenge::broken_at_the_end;
 use crate::page::scripts;

@@ -1,7 +1,7 @@
 //! Decides what the stage keeps from one run to the next, so that machines keep their places.
 
 use crate::lessons::Side;
-use crate::page::play;
+use crate::page::playground;
 use crate::page::run::Run;
 use crate::stage::Survey;
 use crate::words::Lang;
@@ -17,7 +17,7 @@ pub(super) fn survey(run: &Run, lang: Lang) -> Survey {
                 survey.cast.include(&Survey::of(other, lang).cast);
             }
         }
-    } else if let Some(busiest) = play::busiest(now.setup()) {
+    } else if let Some(busiest) = playground::busiest(now.setup()) {
         survey.make_room_for(&busiest);
     }
     survey

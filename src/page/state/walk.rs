@@ -40,7 +40,7 @@ impl State {
     }
 
     /// To the next or previous stop. `false` if no recipe is shown.
-    pub(super) fn walk_on(&mut self, onward: bool) -> bool {
+    pub(crate) fn walk_on(&mut self, onward: bool) -> bool {
         let Some(walk) = self.walk_shown() else { return false };
         if let Some(stop) = walk.turn(self.run(), onward) {
             self.go_to_stop(stop);

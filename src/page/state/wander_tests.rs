@@ -9,8 +9,7 @@ use crate::engine::partition::Partition;
 use crate::engine::{Script, cures};
 use crate::kernel::{Action, Jump};
 use crate::lessons::LESSONS;
-use crate::page::address::Address;
-use crate::page::{play, saved, scripts};
+use crate::page::{playground, saved, scripts};
 
 /// Saves and restores the page, and checks that all of it is back.
 #[track_caller]
@@ -23,7 +22,7 @@ fn reloaded(page: &State) -> State {
         runs.collect::<Vec<_>>()
     };
     assert_eq!(again.notice, None, "{}", saved::save(page));
-    assert_eq!((runs(&again), Address::of(&again)), (runs(page), Address::of(page)));
+    assert_eq!((runs(&again), again.route()), (runs(page), page.route()));
     assert_eq!((&again.done, &again.draft, &again.code), (&page.done, &page.draft, &page.code));
     again
 }
@@ -36,7 +35,7 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
         page.act(Act::OpenLesson(lesson.id));
         for (other, entry) in catalog::all().enumerate() {
             let is_carried = lesson.is_in(entry.arena);
-            page.act(Act::Protocol(play::id(entry)));
+            page.act(Act::Protocol(playground::id(entry)));
             let script = scripts::whole(&page.run().look());
             assert!(
                 Script::parse(&script).is_ok_and(|it| it.play().error.is_none()),
@@ -44,7 +43,10 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
                 lesson.id
             );
             if !is_carried {
-                assert_eq!((script, &page.notice), (scripts::whole(&play::opening(entry)), &None));
+                assert_eq!(
+                    (script, &page.notice),
+                    (scripts::whole(&playground::opening(entry)), &None)
+                );
             }
             // A restored lesson is rehearsed again, which takes the time here.
             if is_carried || (nth + other) % 10 == 0 {
@@ -88,7 +90,7 @@ fn fault(rng: &mut Pcg32, run: &Timeline) -> Option<Act> {
 
 fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
     let (run, nth) = (page.run().look(), rng.random_range(0..4));
-    let protocol = play::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
+    let protocol = playground::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
     let knobs = run.setup().entry.knobs;
     Some(match rng.random_range(0..32) {
         0 => Act::OpenLesson(one(rng, &LESSONS)?.id),

@@ -1,75 +1,57 @@
-//! The bar at the top.
+//! The bar at the top: the four places, Share, language, theme and help.
 
 use yew::prelude::*;
 
-use super::icons::{Icon, icon};
+use super::context::Link;
+use super::icons::{self, Icon, icon};
 use super::on_click;
-use super::playground::FREE_PLAY;
-use crate::page::state::{Act, Dialog, Theme};
+#[expect(deprecated)]
+pub use crate::page::compat::{BarProps, bar};
+use crate::page::state::{Act, Dialog, State, Theme};
 use crate::words::{Lang, Text, Ui};
 
-// Short words, which the style sheet writes below the icons in a narrow window.
-const SETTINGS: Text = Text::new("Settings", "设置");
+const PLACES: Text = Text::new("Places", "主导航");
 const HELP: Text = Text::new("Help", "帮助");
 
-pub struct BarProps {
-    pub lang: Lang,
-    pub theme: Theme,
-    pub act: Callback<Act>,
-}
-
-pub fn bar(props: &BarProps) -> Html {
-    bar_with(props, None)
-}
-
-/// Draws the bar, with a button that begins free play.
-pub(super) fn bar_with(props: &BarProps, free_play: Option<Act>) -> Html {
-    let ui = Ui::of(props.lang);
-    let opens = |label: &'static str, word: &'static str, drawing: Icon, dialog: Dialog| {
-        html! {
-            <button type="button" class="quiet" title={label} aria-label={label} data-word={word} aria-haspopup="dialog"
-                onclick={on_click(&props.act, Act::Dialog(Some(dialog)))}>
-                { icon(drawing) }<span class="word">{ label }</span>
-            </button>
-        }
-    };
-    let theme = match props.theme {
+/// Draws the bar. In a narrow window, the style sheet writes each button's `data-word` below its icon.
+pub(crate) fn header(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let theme = match state.theme {
         Theme::Auto => ui.theme_auto,
         Theme::Light => ui.theme_light,
         Theme::Dark => ui.theme_dark,
     };
-    let other = Lang::ALL.into_iter().find(|lang| *lang != props.lang).unwrap_or_default();
+    let theme = format!("{}: {theme}", ui.theme);
+    let other = Lang::ALL.into_iter().find(|other| *other != lang).unwrap_or_default();
     html! {
         <header class="bar">
-            <div class="brand">
+            <div class="brand" title={ui.lead}>
                 <svg viewBox="0 0 24 24" aria-hidden="true" focusable="false">
                     <path d="M2 7h9l-3 5 6 0M22 17h-9l3-5-6 0" />
                 </svg>
                 <h1>{ "Faultline" }</h1>
-                <p>{ ui.lead }</p>
             </div>
-            <nav class="tools" aria-label={ui.tools}>
-                { opens(ui.lessons, ui.lessons, Icon::Lesson, Dialog::Lessons) }
-                if let Some(does) = free_play {
-                    <button type="button" class="quiet" title={FREE_PLAY.say(props.lang)} aria-label={FREE_PLAY.say(props.lang)}
-                        data-word={FREE_PLAY.say(props.lang)} onclick={on_click(&props.act, does)}>
-                        { icon(Icon::Bolt) }<span class="word">{ FREE_PLAY.say(props.lang) }</span>
-                    </button>
+            <nav class="places" aria-label={PLACES.say(lang)}>
+                for way in state.ways() {
+                    <Link to={way.clone()} is_current={way.place() == state.screen.place}>
+                        { icons::place(way.place()) }{ way.place().title().say(lang) }
+                    </Link>
                 }
-                { opens(ui.settings, SETTINGS.say(props.lang), Icon::Settings, Dialog::Settings) }
-                { opens(ui.script, ui.script, Icon::Script, Dialog::Script) }
-                { opens(ui.share, ui.share, Icon::Share, Dialog::Share) }
-                <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()}
-                    onclick={on_click(&props.act, Act::Lang(other))}>
+            </nav>
+            <nav class="tools" aria-label={ui.tools}>
+                <button type="button" class="quiet" title={ui.share} aria-label={ui.share} data-word={ui.share} aria-haspopup="dialog"
+                    disabled={!state.has_run_to_share()} onclick={on_click(act, Act::Dialog(Some(Dialog::Share)))}>
+                    { icon(Icon::Share) }<span class="word">{ ui.share }</span>
+                </button>
+                <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()} onclick={on_click(act, Act::Lang(other))}>
                     <span class="long">{ other.endonym() }</span>
                     <span class="short" aria-hidden="true">{ other.sign() }</span>
                 </button>
-                <button type="button" class="quiet" data-word={ui.theme} title={format!("{}: {theme}", ui.theme)}
-                    aria-label={format!("{}: {theme}", ui.theme)} onclick={on_click(&props.act, Act::NextTheme)}>
+                <button type="button" class="quiet" data-word={ui.theme} title={theme.clone()} aria-label={theme} onclick={on_click(act, Act::NextTheme)}>
                     { icon(Icon::Theme) }
                 </button>
-                <button type="button" class="quiet" aria-label={ui.help} title={ui.help} data-word={HELP.say(props.lang)} aria-haspopup="dialog"
-                    onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Keys)))}>
+                <button type="button" class="quiet" aria-label={ui.help} title={ui.help} data-word={HELP.say(lang)} aria-haspopup="dialog"
+                    onclick={on_click(act, Act::Dialog(Some(Dialog::Keys)))}>
                     { icon(Icon::Help) }
                 </button>
             </nav>

@@ -25,7 +25,7 @@ const HEADLINE_LAWS: [Law; 3] =
     [Law::AN_ORDER_IS_CHARGED_ONCE, Law::MONEY_IS_CONSERVED, Law::EVERY_ORDER_IS_SETTLED];
 
 /// A headline in which only what went wrong has the colour of errors.
-pub(super) fn told(lang: Lang, arena: &Arena, books: &Books, headline: &str) -> Html {
+pub(crate) fn told(lang: Lang, arena: &Arena, books: &Books, headline: &str) -> Html {
     let parts = say::parts(lang, arena, books, headline).into_iter();
     let part = |(part, is_fine)| {
         if is_fine {
@@ -75,8 +75,6 @@ pub fn board(props: &BoardProps) -> Html {
                     <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
                 }
             </p>
-            // For phones, where the panels' buttons are below the first screen.
-            <button type="button" class="small what-if" onclick={on_click(&props.act, ask(Command::WhatIf))}>{ ui.what_if }</button>
             <dl class="accounts">
                 { for books.accounts.iter().map(|account| html! {
                     <div>

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::page::state::State;
 
-pub(super) const NEXT: &str = "data-next";
+pub(crate) const NEXT: &str = "data-next";
 
 thread_local! {
     /// The element that last got the focus, and whether it was the next thing to do.
@@ -32,7 +32,7 @@ pub(super) fn use_next(state: &State) {
         move || drop(listener)
     });
     let part = state.run().lecture().map(|lecture| (lecture.lesson().id, lecture.number()));
-    let screen = (part, state.shows_question(), state.run().look().setup().entry.id);
+    let screen = (state.screen, part, state.shows_question(), state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || if before.replace(screen) == screen { follow() } else { focus_next() });
 }

@@ -3,35 +3,58 @@
 use std::cell::RefCell;
 
 use super::{browser, memory};
-use crate::page::address::Address;
+use crate::page::route::Route;
 use crate::page::state::{Guise, State};
+
+#[derive(Clone, PartialEq)]
+struct Address {
+    route: Route,
+    /// Whether the query has `present`.
+    presents: bool,
+    title: String,
+}
+
+impl Address {
+    fn is_in_bar(&self) -> bool {
+        browser::fragment() == self.route.in_bar()
+            && self.presents == (browser::guise() == Guise::Presented)
+    }
+
+    fn write(&self, is_entry: bool) {
+        if !self.is_in_bar() {
+            browser::set_address(self.presents, &self.route.in_bar(), is_entry);
+        }
+    }
+}
 
 thread_local! {
     static SHOWN: RefCell<Option<Address>> = const { RefCell::new(None) };
 }
 
-/// Follows a change of the page. Another lesson or protocol gets an entry of its own, unless the address led to it.
+/// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
 pub(super) fn note(state: &State) {
-    let new = Address::of(state);
+    let route = state.route();
+    let title = if route.in_bar().is_empty() {
+        "Faultline".into()
+    } else {
+        state.title() + " · Faultline"
+    };
+    let new = Address { route, presents: state.guise == Guise::Presented, title };
     let old = SHOWN.replace(Some(new.clone()));
     if old.as_ref() == Some(&new) {
         return;
     }
     gloo::utils::document().set_title(&new.title);
-    let (Some(old), bar) = (old, browser::fragment()) else { return };
-    if bar != new.fragment && !memory::brings(&bar) {
+    if let Some(old) = old.filter(|_| !memory::brings(&browser::fragment())) {
         // An embedded page shares its history with the page around it.
-        let is_entry =
-            old.place != new.place && bar == old.fragment && state.guise != Guise::Embedded;
-        browser::set_fragment(&new.fragment, is_entry);
+        let may_add = old.is_in_bar() && state.guise != Guise::Embedded;
+        new.write(may_add && old.route.without_part() != new.route.clone().without_part());
     }
 }
 
 /// Puts the page's own address in the place of a link.
 pub(super) fn show() {
-    if let Some(address) =
-        SHOWN.with_borrow(Clone::clone).filter(|it| it.fragment != browser::fragment())
-    {
-        browser::set_fragment(&address.fragment, false);
+    if let Some(address) = SHOWN.with_borrow(Clone::clone) {
+        address.write(false);
     }
 }

@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::page::place::Place;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Icon {
     Start,
@@ -59,6 +61,15 @@ impl Icon {
 
 pub fn icon(icon: Icon) -> Html {
     drawn(if icon.is_solid() { "icon solid" } else { "icon" }, icon.path())
+}
+
+pub(super) fn place(place: Place) -> Html {
+    match place {
+        Place::Learn => icon(Icon::Lesson),
+        Place::Playground => icon(Icon::Bolt),
+        Place::Code(_) => drawn("icon", "M4.5 4.5 1 8l3.5 3.5M11.5 4.5 15 8l-3.5 3.5M9.3 3 6.7 13"),
+        Place::Teach => drawn("icon", "M1 2.5h14M2.5 2.5v8h11v-8M5 14l3-3.5 3 3.5"),
+    }
 }
 
 /// Draws an arrow that goes round.

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::focus::NEXT;
 use crate::page::keys::{self, Focus};
-use crate::page::state::Act;
+use crate::page::state::{Act, Dialog};
 
 /// Listens on the whole document. In a recipe, keys without Shift go to its stops.
 #[hook]
@@ -33,7 +33,8 @@ pub fn use_keys(walks: bool, act: &Callback<Act>) {
                 let focus = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                 let focus =
                     focus.map_or_else(|| Some(Focus::default()), |element| focus_in(&element));
-                if let Some(key) = focus.and_then(|focus| keys::meaning(&event.key(), focus)) {
+                let key = focus.and_then(|focus| keys::meaning(&event.key(), focus));
+                if let Some(key) = key.filter(applies) {
                     event.prevent_default();
                     let walks = *now.borrow();
                     act.emit(if walks && !event.shift_key() { keys::walking(key) } else { key });
@@ -45,6 +46,12 @@ pub fn use_keys(walks: bool, act: &Callback<Act>) {
             });
         move || drop((listener, space))
     });
+}
+
+/// Tells whether a key's act fits the screen. A place's home leaves the player's keys to the browser.
+fn applies(act: &Act) -> bool {
+    matches!(act, Act::NextLang | Act::NextTheme | Act::Dialog(Some(Dialog::Keys)))
+        || !matches!(gloo::utils::document().query_selector("main.home"), Ok(Some(_)))
 }
 
 /// Finds the answer on the screen that a digit chooses.
@@ -79,7 +86,7 @@ fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
             pressed.borrow().as_ref() == Some(&button)
                 || button.has_attribute(NEXT) && !uses_tab.get()
         };
-        if key == " " && button(event).is_some_and(plays) {
+        if key == " " && button(event).is_some_and(plays) && applies(&Act::TogglePlay) {
             event.prevent_default();
             event.stop_propagation();
             act.emit(Act::TogglePlay);
@@ -103,7 +110,7 @@ fn focus_in(element: &Element) -> Option<Focus> {
         return None;
     }
     Some(Focus {
-        writing: is("textarea, code-area, input[type=text], [contenteditable]"),
+        writing: is("textarea, code-area, input[type=text], input[type=search], [contenteditable]"),
         moving: is("select, input:not([type=number], [type=checkbox]), [role=menu]"),
         clicking: invites || is("input[type=number]"),
         pressing: is(PRESSING),

@@ -2,9 +2,11 @@
 
 use yew::prelude::*;
 
+use super::crumb::crumb;
 use super::icons::{Icon, icon};
 use super::on_click;
 use super::sheet::SheetBlock;
+use crate::page::place::{Place, Screen};
 use crate::page::state::{Act, LabAct, State};
 use crate::words::{Text, Ui};
 
@@ -27,6 +29,7 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
     html! {
         <section class="panel lesson lab" aria-labelledby="lab-title" aria-busy={sheet.is_none().to_string()}>
             <link rel="stylesheet" href="static/lab.css" />
+            if matches!(state.screen, Screen { place: Place::Code(_), is_home: false }) { { crumb(state) } }
             <header class="sheet-head">
                 <h2 id="lab-title" class="lesson-title" tabindex="-1">{ title }</h2>
                 <button type="button" class="quiet" aria-label={ui.close} onclick={on_click(act, Act::Lab(LabAct::Leave))}>

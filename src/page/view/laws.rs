@@ -31,7 +31,7 @@ pub fn laws(props: &BoardProps) -> Html {
 }
 
 /// Asks the laboratory about the current run.
-pub(super) fn ask(command: Command) -> Act {
+pub(crate) fn ask(command: Command) -> Act {
     Act::Lab(LabAct::Ask(command, None))
 }
 

@@ -11,7 +11,7 @@ pub fn named(names: &[String], text: &str) -> Html {
     marked(names, &[], text)
 }
 
-pub(super) fn coloured(world: &Simulation, text: &str) -> Html {
+pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
     marked(&world.names(), &palette(world), text)
 }
 

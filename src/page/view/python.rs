@@ -109,7 +109,7 @@ pub fn use_python(act: &Callback<Act>) {
 
 /// Loads the code for a language, and tells whether it is there. While that is `None` it is loading, so set that to try again.
 #[hook]
-pub(super) fn use_loaded(language: Language) -> UseStateHandle<Option<bool>> {
+pub(crate) fn use_loaded(language: Language) -> UseStateHandle<Option<bool>> {
     let loaded = use_state(|| language.is_loaded().then_some(true));
     let set = loaded.setter();
     use_effect_with(loaded.is_none(), move |is_wanted| {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::texts::fetch;
 use crate::catalog::Entry;
 use crate::engine::Timeline;
-use crate::page::own;
+use crate::page::code::own;
 use crate::page::sources::{Sources, files};
 use crate::page::tokens::{self, Kind};
 use crate::words::{Lang, Ui};

@@ -5,6 +5,7 @@ use web_sys::Response;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::state::{Act, State};
 use crate::scripts;
@@ -22,15 +23,16 @@ pub(super) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValu
 }
 
 /// Loads the texts, and tells whether they are there.
-pub(super) fn load(then: Callback<bool>) {
+pub(crate) fn load(then: Callback<bool>) {
     spawn_local(async move {
         let file = fetch("lessons.txt").await;
         then.emit(file.is_ok_and(scripts::load));
     });
 }
 
-/// Tells whether an act has to wait for the texts. Playing the first lesson and beginning it do not.
-pub(super) fn are_awaited_by(act: &Act, state: &State) -> bool {
+/// Tells whether a message has to wait for the texts. Playing the first lesson and beginning it do not.
+pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
+    let Message::Act(act) = message else { return !scripts::are_loaded() };
     match act {
         _ if scripts::are_loaded() => false,
         Act::Lesson { .. } => !state.is_at_prologue(),

@@ -10,7 +10,7 @@ use crate::page::say;
 use crate::page::state::Act;
 use crate::words::{Lang, Text, Ui};
 
-pub(super) const TRY_AGAIN: Text = Text::new("Try again", "重试");
+pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
 
 /// How long news stays.
 const NEWS_MS: u32 = 6_000;

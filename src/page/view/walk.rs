@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use super::icons::{Icon, icon};
-use super::lesson::{comparison, navigation};
 use super::on_click;
 use crate::lessons::{Side, walk};
+use crate::page::learn::view::lesson::{comparison, navigation};
 use crate::page::say;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::walk::Walk;

@@ -9,10 +9,9 @@ use std::hint::black_box;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::bar::{BarProps, bar_with};
+use super::bar::header;
 use super::board::{BoardProps, board};
-use super::lesson::{LessonProps, lesson_panel};
-use super::playground::free_play;
+use super::player::story;
 use super::stage::{stage_place, timeline_place};
 use super::steps::caption;
 use super::transport::transport;
@@ -80,15 +79,12 @@ fn Unseen(props: &UnseenProps) -> Html {
 fn panels(state: &State) -> Html {
     let (lang, act) = (state.lang, Callback::noop());
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
-    let bar = BarProps { lang, theme: state.theme, act: act.clone() };
-    let lesson = LessonProps { state: state.clone(), act: act.clone() };
-    let bar = bar_with(&bar, Some(free_play(state)));
     Html::from_iter([
         board(&facts),
         caption(&facts),
         transport(state, &act),
-        bar,
-        lesson_panel(&lesson),
+        header(state, &act),
+        story(state, &act),
     ])
 }
 

@@ -1,0 +1,4 @@
+//! Your code: SQL, Python and scripts.
+
+pub mod own;
+pub(crate) mod view;

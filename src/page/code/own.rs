@@ -1,0 +1,114 @@
+//! Somebody's own worker or SQL: whether it can run, and which of its lines did.
+
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::engine::grid::all_at_once;
+pub use crate::engine::program::line_of;
+use crate::engine::program::{
+    self, Failure, Raised, failure_in, script_of, script_of_sql, script_that_fits,
+};
+use crate::ledger::Law;
+use crate::page::run::Run;
+use crate::page::scripts::{self, Trouble};
+use crate::protocols::wallet;
+use crate::review::cannot_tell;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+const FAILS: Text = Text::new(
+    "Even without a fault, this breaks “{}”. Does pay(order) charge the order?",
+    "还没有出任何故障，就已经违反了“{}”。pay(order) 里扣款了吗？",
+);
+
+/// The run of a program without faults, if it pays the order. One that never pays would pass every search.
+pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
+    let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
+    let (run, _) = open(&script_of(program))?;
+    let other = script_that_fits(run.look().setup());
+    let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
+    let failure = failure_in(&run.look());
+    match failure {
+        None => Ok(run),
+        Some(Failure { law, raised: Some(Raised { line, error }) })
+            if law == Law::EVERY_LINE_IS_SIMULATED =>
+        {
+            Err(Trouble {
+                line: line as usize,
+                column: 1,
+                what: cannot_tell(lang, &Raised { line: 0, error }),
+            })
+        }
+        Some(Failure { raised: Some(Raised { line, error }), .. }) => {
+            Err(Trouble { line: line as usize, column: 1, what: error })
+        }
+        Some(Failure { law, raised: None }) => {
+            Err(Trouble { line: 0, column: 1, what: fill(FAILS.say(lang), &[law.title.say(lang)]) })
+        }
+    }
+}
+
+/// Opens a run of SQL in which every call has begun, if one of the engines reads it.
+pub(crate) fn open_sql(lang: Lang, sql: &str) -> Result<Run, Trouble> {
+    let run = all_at_once(script_of_sql(sql).setup);
+    match wallet::refusal(run.world().world()) {
+        Some(why) => Err(Trouble { line: why.line as usize, column: 1, what: why.say(lang) }),
+        None => Ok(Run::new(run)),
+    }
+}
+
+/// Returns the SQL of a run, or an example if it has none.
+pub(crate) fn sql_of(setup: &Setup) -> &str {
+    match *setup.entry.arena == wallet::ARENA {
+        true => wallet::text_of(setup.entry.id, &setup.settings),
+        false => wallet::example(),
+    }
+}
+
+/// The line that ran last, up to the current step, and on which node.
+pub fn line_that_ran(run: &Timeline) -> Option<(u32, String)> {
+    let (line, node) = (1..=run.position())
+        .rev()
+        .find_map(|step| Some((line_of(run, step)?, run.index().node(step)?)))?;
+    Some((line, run.world().names().get(node.index())?.clone()))
+}
+
+pub fn in_line(lang: Lang, line: usize) -> String {
+    const LINE: Text = Text::new("Line {}:", "第 {} 行：");
+    fill(LINE.say(lang), &[&line.to_string()])
+}
+
+/// The exception of the current step.
+pub fn exception(run: &Timeline) -> Option<Raised> {
+    program::exception(run, run.position())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CHARGES: &str = "import bank\n\ndef pay(order):\n    bank.charge(order)\n";
+
+    #[test]
+    fn a_program_opens_and_its_lines_are_followed() {
+        let mut run = open(Lang::En, CHARGES).map_err(|trouble| trouble.what).unwrap();
+        assert_eq!(line_that_ran(&run.look()), Some((4, "worker-a".into())));
+        run.change(|run| run.seek(1));
+        assert_eq!(line_that_ran(&run.look()), None);
+    }
+
+    #[test]
+    fn a_program_gets_the_bank_that_it_was_written_for() {
+        let program = include_str!("../../../tests/data/workers/judged/unpaid-is-no-error.py");
+        let run = open(Lang::En, program).map_err(|trouble| trouble.what).unwrap();
+        let changed = run.look().setup().settings.changed();
+        assert_eq!(changed.iter().map(ToString::to_string).collect::<Vec<_>>(), ["unpaid 200"]);
+    }
+
+    #[test]
+    fn a_program_that_cannot_pay_is_refused() {
+        let typo = open(Lang::En, &CHARGES.replace("charge", "chrage")).err().unwrap();
+        assert_eq!(typo.line, 4);
+        let idle = open(Lang::Zh, &CHARGES.replace("bank.charge(order)", "pass")).err().unwrap();
+        assert!(idle.line == 0 && idle.what.contains("确认过的付款不会丢失"), "{}", idle.what);
+    }
+}

@@ -1,0 +1,65 @@
+//! A text area for code. Once `static/editor.js` has loaded, it shows an editor in the text area's place.
+//!
+//! The text area keeps the text and sends the `input` events. Its `value`, `focus`, `selection_start`,
+//! `selection_end` and `set_selection_range` work with and without the editor: see `editor/main.js`.
+
+use std::cell::Cell;
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::page::view::browser::run_script;
+
+thread_local! {
+    static IS_EDITOR_REQUESTED: Cell<bool> = const { Cell::new(false) };
+}
+
+#[derive(Properties, PartialEq)]
+pub struct CodeAreaProps {
+    /// Gets the text area.
+    pub area: NodeRef,
+    /// `sql`, `python` or `script`.
+    pub language: &'static str,
+    pub label: AttrValue,
+    pub value: String,
+    pub oninput: Callback<InputEvent>,
+    /// Errors with their lines, from 1. An error with line 0 marks no line.
+    pub troubles: Vec<(usize, String)>,
+    /// The id of the element that lists the errors.
+    pub described_by: AttrValue,
+}
+
+#[component]
+pub fn CodeArea(props: &CodeAreaProps) -> Html {
+    use_effect_with((), |_| {
+        if !IS_EDITOR_REQUESTED.replace(true) {
+            // If it does not load, the text area stays.
+            let _ = run_script("static/editor.js");
+        }
+    });
+    let mut troubles = String::new();
+    for (line, what) in &props.troubles {
+        troubles += &format!("{line} {}\n", what.replace('\n', " "));
+    }
+    let is_invalid = !props.troubles.is_empty();
+    html! {
+        <code-area>
+            <textarea ref={props.area.clone()} class="code" spellcheck="false" autocomplete="off" autocapitalize="off"
+                aria-label={props.label.clone()} aria-invalid={is_invalid.to_string()} aria-describedby={props.described_by.clone()}
+                data-language={props.language} data-troubles={troubles}
+                value={props.value.clone()} oninput={props.oninput.clone()} />
+        </code-area>
+    }
+}
+
+/// Selects a line, counted from 1, and moves the focus there.
+pub(super) fn select_line(area: &HtmlTextAreaElement, line: usize) {
+    let text = area.value();
+    let before = text.split_inclusive('\n').take(line.saturating_sub(1));
+    let units = |text: &str| text.encode_utf16().count() as u32;
+    let start: u32 = before.map(units).sum();
+    let length = text.lines().nth(line.saturating_sub(1)).map_or(0, units);
+    // Neither fails on a text area.
+    let _ = area.focus();
+    let _ = area.set_selection_range(start, start + length);
+}

@@ -1,0 +1,151 @@
+//! Lines that one can put into a script, with what they do.
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::engine::Until;
+use crate::engine::script::{Vocabulary, words};
+use crate::kernel::Action;
+use crate::page::playground;
+use crate::page::state::Act;
+use crate::protocols::{Entry, Role};
+use crate::words::{Lang, Text};
+
+const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
+
+/// The lines that are the same for every protocol.
+const TEXTS: [(&str, Text); 9] = [
+    ("say What this moment means.", Text::new("a text for this moment", "这一刻的说明文字")),
+    ("slide The sentence that matters.", Text::new("for the projector", "投影上显示的一句话")),
+    (
+        "try Make the fault yourself.",
+        Text::new("right before a fault: the learner makes it", "写在故障之前：让学员亲手制造它"),
+    ),
+    (
+        "ask What would you do?\nchoice Try again\nright Ask the bank first",
+        Text::new("a question with your own choices", "自己写选项的问题"),
+    ),
+    ("given What one must know.", Text::new("below a question: its premise", "写在问题下面：前提")),
+    (
+        "because The reason.",
+        Text::new("below a question: why its answer is right", "写在问题下面：答案的理由"),
+    ),
+    ("note Ask who has seen this.", Text::new("for the speaker", "讲师备注")),
+    (
+        "challenge cure",
+        Text::new("below “run”: others are to find the cure", "写在 run 下面：让别人来修复"),
+    ),
+    ("zh 同一段文字的中文", Text::new("the text above, in Chinese", "上面文字的中文")),
+];
+
+/// The number of a run's first steps that are searched for an event.
+const MOST_STEPS: u32 = 60;
+
+/// Finds the protocol that a script names, also while it has mistakes.
+pub(crate) fn protocol(script: &str) -> Option<&'static Entry> {
+    script.lines().map(words).find_map(|line| match &line[..] {
+        [run, id] if run == "run" => playground::find(id),
+        _ => None,
+    })
+}
+
+/// Lists lines that fit a protocol: its request, an event of its run, a question, and a cure.
+pub(crate) fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
+    let mut run = playground::opening(entry);
+    let _ = run.play(Until::Steps(MOST_STEPS));
+    let (known, world) = (Vocabulary::of(run.setup()), run.world());
+    let events = run.index().events_between(1, run.len()).iter().map(|it| &it.1);
+    let mut inside = events.filter(|it| world.role(it.node) != Some(Role::Gateway));
+    let mut lines = vec![(
+        format!("at 0s {}", known.action(&Action::Command(0))),
+        Text::new("a customer’s request", "顾客的请求"),
+    )];
+    if let Some(event) =
+        inside.clone().find(|it| world.role(it.node) == Some(Role::Worker)).or(inside.next())
+    {
+        let (node, verb) = (known.name(event.node), event.verb.name);
+        lines.extend([
+            (format!("when {node} {verb} pause {node} 40s"), Text::new("a fault", "一个故障")),
+            (format!("play until {node} {verb}"), Text::new("the run stops here", "运行停在这里")),
+            (
+                format!("judged when {node} {verb}"),
+                Text::new("below a question: its moment", "写在问题下面：以哪一刻为准"),
+            ),
+        ]);
+    }
+    let asks = world.books().accounts.first().map(|it| format!("ask balance {}", it.owner));
+    lines.extend(
+        asks.map(|it| (it, Text::new("a question that the run answers", "由运行给出答案的问题"))),
+    );
+    for switch in entry.knobs.switches.iter().filter(|it| it.mistake().is_some()).take(1) {
+        let value = |is_mistake| {
+            switch.values.iter().find(|it| it.is_mistake == is_mistake).map_or("", |it| it.name)
+        };
+        lines.extend([
+            (
+                format!("set {} {}", switch.name, value(true)),
+                Text::new("below “run”: a mistake", "写在 run 下面：一个错误"),
+            ),
+            (
+                format!("cure set {} {}\nplay until quiet", switch.name, value(false)),
+                Text::new("the cure, under the same faults", "同样的故障下，修复后再来一遍"),
+            ),
+        ]);
+    }
+    lines.extend(TEXTS.map(|(line, does)| (line.to_owned(), does)));
+    lines
+}
+
+pub(crate) fn snippets(
+    lang: Lang,
+    lines: &[(String, Text)],
+    area: &NodeRef,
+    act: &Callback<Act>,
+) -> Html {
+    let insert = |text: &str| {
+        let (area, act, text) = (area.clone(), act.clone(), text.to_owned());
+        Callback::from(move |_: MouseEvent| {
+            let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
+            let here = area.selection_end().ok().flatten().unwrap_or_default();
+            // A line of its own, after the one with the cursor.
+            let units: Vec<u16> = area.value().encode_utf16().collect();
+            let rest = units.iter().skip(here as usize).position(|unit| *unit == u16::from(b'\n'));
+            let end = rest.map_or(units.len(), |rest| here as usize + rest);
+            let (before, after) = units.split_at(end);
+            let [before, after] = [before, after].map(String::from_utf16_lossy);
+            act.emit(Act::Draft(Some(format!("{before}\n{text}{after}"))));
+        })
+    };
+    html! {
+        <details class="snippets">
+            <summary>{ TITLE.say(lang) }</summary>
+            <ul>{ for lines.iter().map(|(text, does)| html! {
+                <li><button type="button" class="link" onclick={insert(text)}><code>{ text }</code></button>{ " " }{ does.say(lang) }</li>
+            }) }</ul>
+        </details>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::Script;
+
+    #[test]
+    fn every_protocol_can_read_the_lines_that_it_is_offered() {
+        for entry in crate::catalog::all() {
+            let lines = lines(entry);
+            let all = |starts: &[&str]| -> String {
+                let of = |start| lines.iter().filter(move |it| it.0.starts_with(start));
+                starts.iter().flat_map(of).map(|it| it.0.clone() + "\n").collect()
+            };
+            let body = all(&[
+                "set", "at", "when", "play", "say", "slide", "try", "ask", "given", "judged",
+                "because", "cure",
+            ]);
+            let text = format!("run {}\n{body}", playground::id(entry));
+            assert_eq!(protocol(&text).map(|it| it.id), Some(entry.id));
+            assert_eq!(Script::parse(&text).err(), None, "{text}");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Pieces of the shell, for callers who draw a page of their own.
+
+use yew::prelude::*;
+
+use crate::engine::Timeline;
+use crate::kernel::Span;
+use crate::lessons::plan::Plan;
+use crate::page::place::Place;
+use crate::page::run::Run;
+use crate::page::state::{Act, Dialog, State, Theme};
+use crate::page::teach::class::Class;
+use crate::page::view::bar::header;
+use crate::page::view::context::Shell;
+use crate::page::view::dialogs::open_dialog;
+use crate::page::view::memory::use_address;
+use crate::page::view::modal::Modal;
+use crate::page::view::{home, player};
+use crate::words::Lang;
+
+#[deprecated = "use `page::view::app::App`"]
+pub struct BarProps {
+    pub lang: Lang,
+    pub theme: Theme,
+    pub act: Callback<Act>,
+}
+
+#[deprecated = "use `page::view::app::App`"]
+pub fn bar(props: &BarProps) -> Html {
+    let state = State { theme: props.theme, ..State::new(props.lang, true) };
+    Shell::of_acts(props.lang, &props.act).around(header(&state, &props.act))
+}
+
+#[deprecated = "use `page::view::app::App`"]
+pub struct DialogsProps {
+    pub dialog: Option<Dialog>,
+    pub run: Run,
+    pub draft: Option<String>,
+    pub code: Option<String>,
+    pub done: Vec<String>,
+    pub plan: Plan,
+    pub class: Option<Class>,
+    pub lang: Lang,
+    pub act: Callback<Act>,
+}
+
+/// Draws the open dialog. One that stands for a place has that place's home.
+#[deprecated = "use `page::view::app::App`"]
+pub fn dialogs(props: &DialogsProps) -> Html {
+    let (Some(dialog), lang, act) = (props.dialog, props.lang, &props.act) else {
+        return Html::default();
+    };
+    let mut state = State {
+        runs: vec![props.run.clone()],
+        draft: props.draft.clone(),
+        code: props.code.clone(),
+        done: props.done.clone(),
+        plan: props.plan.clone(),
+        class: props.class.clone(),
+        ..State::new(lang, true)
+    };
+    state.act(Act::Dialog(Some(dialog)));
+    Shell::of_acts(lang, act).around(match Place::of_dialog(dialog) {
+        Some(place) => html! {
+            <Modal title={place.title().say(lang)} {lang} on_close={act.reform(move |()| Act::DialogClosed(dialog))}>
+                { home::content(&state, act) }
+            </Modal>
+        },
+        None => open_dialog(&state, act),
+    })
+}
+
+#[deprecated = "use `page::view::app::App`"]
+pub struct LessonProps {
+    pub state: State,
+    pub act: Callback<Act>,
+}
+
+#[deprecated = "use `page::view::app::App`"]
+pub fn lesson_panel(LessonProps { state, act }: &LessonProps) -> Html {
+    Shell::of_acts(state.lang, act).around(player::story(state, act))
+}
+
+/// Follows the address bar.
+#[hook]
+#[deprecated = "use `page::view::app::App`"]
+pub fn use_links(act: &Callback<Act>) {
+    let shell = use_memo(act.clone(), |act| Shell::of_acts(Lang::default(), act));
+    use_address(&shell.send);
+}
+
+/// Returns the simulated time before the next step.
+#[deprecated = "use `Timeline::index` and `Timeline::next_in`"]
+pub fn next_wait(run: &Timeline) -> Span {
+    let here = run.position();
+    if here < run.len() {
+        run.index().time(here + 1).minus(run.now())
+    } else {
+        run.next_in().unwrap_or(Span::ZERO)
+    }
+}

@@ -1,0 +1,43 @@
+use crate::lab::Command;
+use crate::lessons;
+use crate::page::challenge::Challenge;
+use crate::page::place::Place;
+use crate::page::state::State;
+
+impl State {
+    /// Starts a challenge in a new run, restarts it in its run, or ends it.
+    pub(crate) fn take_up(&mut self, lesson: Option<&'static str>) {
+        let old = self.challenge.take();
+        let lesson = lesson.and_then(lessons::find);
+        let Some(taken) = lesson.and_then(|lesson| Challenge::begin(lesson)) else { return };
+        self.enter_place(Place::Learn);
+        let same = old.filter(|old| old.lesson == taken.lesson);
+        let par = same.as_ref().and_then(|old| old.par);
+        let at = same.and_then(|old| self.runs.iter().position(|run| run.is(&old.run)));
+        match at {
+            Some(at) => {
+                self.replace_run(at, taken.run.clone());
+                self.show_run(at);
+            }
+            None => self.open(taken.run.clone()),
+        }
+        self.challenge = Some(Challenge { par, ..taken });
+        self.make_way();
+        self.ask_for_par();
+    }
+
+    /// The challenge, if its run is shown.
+    pub fn challenge_shown(&self) -> Option<&Challenge> {
+        self.challenge.as_ref().filter(|taken| taken.run.is(self.run()))
+    }
+
+    /// Asks for the fewest faults, unless they are known.
+    pub(crate) fn ask_for_par(&mut self) {
+        let unknown = self.challenge.as_ref().filter(|taken| taken.par.is_none());
+        let at = |taken: &Challenge| self.runs.iter().position(|run| run.is(&taken.run));
+        if let Some((at, law)) = unknown.and_then(|taken| Some((at(taken)?, taken.law))) {
+            let shown = self.slot(at, None).shown;
+            self.tell(Command::Par(law.name.into()), vec![shown]);
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! Lessons: the run plays to the end of the next beat and stops there.
+
+use std::sync::Arc;
+
+use crate::engine::Instruction;
+use crate::kernel::Action;
+use crate::lessons::{self, Lecture, Lesson};
+use crate::page::notice::Notice;
+use crate::page::place::Place;
+use crate::page::run::Run;
+use crate::page::state::{Act, PlayAct, State};
+use crate::page::teach::class::{Phase, Stage};
+
+/// A lesson at its prologue: playing to the damage, or still, with the damage done.
+pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
+    let mut lecture = Lecture::new(Arc::clone(lessons::find(id)?)).ok()?;
+    // Without a teaser, nothing would explain the damage.
+    lecture.turn_to(usize::from(lecture.lesson().script.task.teaser.is_empty()));
+    if still {
+        lecture.arrive();
+    }
+    Some(Run::of_lesson(lecture))
+}
+
+impl State {
+    /// The index of the lesson's run, if one is open.
+    pub fn lesson_at(&self) -> Option<usize> {
+        if self.run().lecture().is_some() {
+            return Some(self.at);
+        }
+        let latest_first = self.desks.iter().rev().map(|desk| desk.screen.place);
+        let lesson_in =
+            |place| self.runs.iter().position(|run| run.place == place && run.lecture().is_some());
+        [self.screen.place]
+            .into_iter()
+            .chain(latest_first)
+            .chain([Place::Learn])
+            .find_map(lesson_in)
+    }
+
+    /// The lesson after this one, in the trainer's course or in the whole one.
+    pub fn lesson_after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
+        if self.plan.lessons.contains(&lesson.id) {
+            return self.plan.after(lesson);
+        }
+        lessons::after(lesson)
+    }
+
+    /// Where the whole run is in sight, only news are drawn.
+    fn tells_of_messages(&self) -> bool {
+        self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
+    }
+
+    /// Whether nothing more is said in this lesson.
+    pub(crate) fn is_at_end(&self) -> bool {
+        self.run().lecture().is_some_and(|it| it.arrived() && it.number() == it.count())
+    }
+
+    /// Whether the damage is shown that a lesson explains.
+    pub fn is_at_prologue(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| lecture.number() == 0)
+    }
+
+    /// Whether the current run is playing to the end of the lesson's beat.
+    pub fn is_under_way(&self) -> bool {
+        self.playing && self.to_beat && self.is_short_of_its_beat()
+    }
+
+    /// Whether the run is elsewhere than where its lesson stops.
+    pub fn is_short_of_its_beat(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| !lecture.arrived())
+    }
+
+    /// Tells whether the lesson's question is on the screen, if it has one.
+    pub(crate) fn shows_question(&self) -> bool {
+        match self.phase() {
+            Some(phase) => matches!(phase, Phase::Open | Phase::Counted),
+            None => !self.leads() && (self.stage != Stage::Begun || !self.asks_apart()),
+        }
+    }
+
+    pub(crate) fn asks_apart(&self) -> bool {
+        self.run().lecture().is_some_and(|it| it.asks_apart())
+    }
+
+    /// Goes to the next or previous screen: a page's text, or its question.
+    pub(crate) fn go_on(&mut self, onward: bool) {
+        match (self.stage, onward) {
+            (Stage::Begun, true) if self.asks_apart() && !self.is_under_way() => {
+                self.enter(Stage::Asked);
+            }
+            (Stage::Asked, false) if self.asks_apart() => self.enter(Stage::Begun),
+            _ => self.turn(onward),
+        }
+    }
+
+    /// Goes to another screen of the same page.
+    pub(crate) fn enter(&mut self, stage: Stage) {
+        self.note_stage(stage);
+        self.come_back();
+    }
+
+    pub(in crate::page) fn note_stage(&mut self, stage: Stage) {
+        self.stage = stage;
+        if let Some(at) = self.lesson_at().filter(|at| self.runs[*at].place == self.screen.place) {
+            self.runs[at].teach(|lecture| {
+                let side = lecture.side();
+                lecture.show_question(stage != Stage::Begun);
+                // Older sessions have not begun the cured run at its question.
+                if lecture.side() != side && lecture.position() == 0 {
+                    lecture.arrive();
+                }
+            });
+        }
+    }
+
+    /// Tells whether the learner is making the fault that the lesson asks for.
+    pub(crate) fn solves_exercise(&self, act: &Act) -> bool {
+        let Some(lecture) = self.run().lecture() else { return false };
+        match act {
+            Act::Give(all, _) => {
+                all.iter().any(|it| matches!(it, Instruction::Do(it) if lecture.is_exercise(*it)))
+            }
+            Act::Play(PlayAct::Turn(node)) => {
+                lecture.is_exercise(Action::Fire { node: *node, timer: 0 })
+            }
+            _ => false,
+        }
+    }
+
+    /// To the next or previous page. While playing, to the end of this one. In a recipe, to the next
+    /// or previous stop.
+    pub(crate) fn turn(&mut self, onward: bool) {
+        if self.walk_on(onward) {
+            return;
+        }
+        let Some(at) = self.lesson_at() else { return };
+        if onward && self.is_under_way() && !self.is_at_prologue() {
+            self.come_back();
+            return;
+        }
+        self.show_run(at);
+        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        let still = self.still || !onward;
+        let plays = self.runs[at].teach(|lecture| {
+            let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
+            let turned = lecture.turn_to(number);
+            let plays = turned && !still && number > 1 && lecture.position() < lecture.target();
+            if !plays {
+                lecture.arrive();
+            }
+            plays
+        });
+        (self.selected, self.to_beat, self.playing) = (None, true, plays == Some(true));
+        if self.tells_of_messages() {
+            self.fit = false;
+        }
+        self.note_done();
+    }
+
+    /// Whether the lesson is done, for the list of lessons.
+    fn note_done(&mut self) {
+        let ended = self.run().lecture().filter(|it| it.number() == it.count());
+        let id = ended.map(|lecture| lecture.lesson().id).filter(|id| !id.is_empty());
+        if let Some(id) = id.filter(|id| !self.done.iter().any(|done| done == id)) {
+            self.done.push(id.to_owned());
+        }
+    }
+
+    /// Back to the lesson's current beat.
+    pub(crate) fn come_back(&mut self) {
+        let Some(at) = self.lesson_at() else { return };
+        self.show_run(at);
+        self.runs[at].teach(Lecture::arrive);
+    }
+
+    pub(crate) fn predict(&mut self, choice: usize) {
+        if let Some(at) = self.lesson_at() {
+            self.runs[at].teach(|lecture| lecture.predict(choice));
+            self.turn(true);
+        }
+    }
+
+    pub(crate) fn vote(&mut self, choice: usize, count: u32) {
+        if let Some(at) = self.lesson_at() {
+            self.runs[at].teach(|lecture| lecture.count_hands(choice, count));
+            self.note_votes(at, None);
+        }
+    }
+
+    /// One step towards the end of the beat.
+    pub(crate) fn approach(&mut self) {
+        let at = self.at;
+        let there = self.runs[at].teach(|lecture| {
+            let stepped = lecture.approach();
+            !stepped || lecture.arrived()
+        });
+        self.playing = there == Some(false);
+    }
+
+    /// Whether a question of the lesson waits for an answer.
+    pub(crate) fn is_asking(&self) -> bool {
+        self.run().lecture().is_some_and(|it| {
+            let is_answered =
+                it.prediction().is_some() || it.votes().iter().any(|count| *count > 0);
+            it.arrived()
+                && !is_answered
+                && self.shows_question()
+                && it.question(self.lang).is_some()
+        })
+    }
+
+    /// Goes to a part of a lesson, and opens the lesson if the place has another.
+    pub(crate) fn open_part(&mut self, id: &str, number: usize) {
+        self.enter_lessons();
+        match self.listed_lesson().filter(|(_, open)| *open == id) {
+            Some((at, _)) => self.show_run(at),
+            None if number == 0 => return self.open_lesson(id),
+            None => self.open_lesson(id),
+        }
+        let at = self.at;
+        self.runs[at].teach(|lecture| {
+            lecture.turn_to(number);
+            lecture.arrive();
+        });
+        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.playing, self.fit) = (false, !self.tells_of_messages());
+    }
+
+    /// Makes way for a lesson: in Teach if that is open, or else in Learn.
+    fn enter_lessons(&mut self) {
+        if self.screen.place != Place::Teach {
+            self.enter_place(Place::Learn);
+        }
+        self.make_way();
+    }
+
+    /// Finds the index and id of the open place's lesson.
+    fn listed_lesson(&self) -> Option<(usize, &'static str)> {
+        let own = self.runs.iter().enumerate().filter(|(_, run)| run.place == self.screen.place);
+        own.filter_map(|(at, run)| Some((at, run.lecture()?.lesson().id)))
+            .find(|(_, id)| !id.is_empty())
+    }
+
+    pub(crate) fn open_lesson(&mut self, id: &str) {
+        let Some(run) = begin(id, self.still) else {
+            self.notice = Some(Notice::NothingFurther);
+            return;
+        };
+        self.enter_lessons();
+        match self.listed_lesson() {
+            Some((at, _)) => {
+                // What the learner did there stays, as runs of the Playground.
+                let own = self.runs[at].teach_aside(Lecture::take_own_runs).unwrap_or_default();
+                self.replace_run(at, run);
+                self.runs.splice(at + 1..at + 1, own.into_iter().map(Run::new));
+                self.show_run(at);
+            }
+            None => self.open(run),
+        }
+        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.playing, self.to_beat, self.fit) = (!self.still, true, true);
+    }
+}

@@ -1,0 +1,242 @@
+//! The lesson: its text, its questions, and the cure under the same faults.
+
+use yew::prelude::*;
+
+use super::question::{question, revealed};
+use crate::lab::Command;
+use crate::lessons::{Lecture, Lesson, Outcome};
+#[expect(deprecated)]
+pub use crate::page::compat::{LessonProps, lesson_panel};
+use crate::page::opening::FIRST_LESSON;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::{Act, Dialog, Guise, PlayAct, State};
+use crate::page::teach::class::Phase;
+use crate::page::teach::speaker::NOTES;
+use crate::page::teach::view::class::class_here;
+use crate::page::view::board::told;
+use crate::page::view::crumb::crumb;
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::laws::ask;
+use crate::page::view::named::coloured;
+use crate::page::view::on_click;
+use crate::protocols::Arena;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui, narrate};
+
+const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
+const NEXT: Text = Text::new("Next lesson", "下一课");
+const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
+const TASK: Text = Text::new("Your task", "任务");
+const YOUR_TURN: Text = Text::new("Your turn: ", "轮到你了：");
+const FOR_ME: Text = Text::new("Show me", "替我操作");
+const APART: Text =
+    Text::new("Present, with these notes in another window", "开始演示，备注放到另一个窗口");
+const MESSAGES: Text = Text::new("messages", "消息");
+const SCENARIO: Text = Text::new("Scenario", "场景");
+const SCENARIOS: [(&str, Text); 2] = [
+    (FIRST_LESSON, Text::new("Lock expiry", "锁过期")),
+    ("double-spend", Text::new("Double spend", "双花")),
+];
+
+/// What the run's script says of it. Without a task, `otherwise`.
+pub(crate) fn task(state: &State, otherwise: &str) -> Html {
+    let lang = state.lang;
+    let run = state.run().look();
+    let (entry, world) = (run.setup().entry, run.world());
+    let script = state.run().script();
+    let title = script.as_ref().map(|it| it.title(lang)).filter(|title| !title.is_empty());
+    let title = title.unwrap_or_else(|| narrate::protocol_title(lang, entry.arena, entry.id));
+    let task = script.iter().flat_map(|it| &it.script.task.text).map(|line| line.say(lang));
+    let mut text: Vec<&str> = task.collect();
+    if text.is_empty() && !otherwise.is_empty() {
+        text.push(otherwise);
+    }
+    html! {
+        <>
+            <h2 id="lesson-title" class="lesson-title">{ title.to_owned() }</h2>
+            { for text.iter().map(|line| html! { <p class="lesson-text">{ coloured(world, line) }</p> }) }
+        </>
+    }
+}
+
+pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> Html {
+    let lang = state.lang;
+    let ui = Ui::of(lang);
+    let lesson = lecture.lesson();
+    let is_prologue = lecture.number() == 0;
+    let left = !is_prologue && !state.is_under_way() && !lecture.arrived();
+    let world = lecture.timeline().world();
+    let phase = state.phase();
+    let is_taught = state.screen.place == Place::Teach;
+    let presents = state.guise == Guise::Presented;
+    // One thing after the other: the answer when the run has given it, and then the next question.
+    let asks = state.shows_question();
+    let only_asks = asks && lecture.asks_apart();
+    let answers = phase.map_or(!state.leads(), |it| it == Phase::Answered) && !only_asks;
+    let text = if only_asks { vec![lecture.key(lang, true)] } else { lecture.text(lang) };
+    let exercise = lecture.exercise(lang).filter(|_| lecture.arrived() && !only_asks);
+    let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
+    let asked = lecture.question(lang).filter(|_| asks);
+    let title = Some(lesson.title(lang)).filter(|title| !title.is_empty());
+    let ends = lecture.number() == lecture.count();
+    let next = ends.then(|| state.lesson_after(lesson)).flatten();
+    let onward = match &next {
+        Some(next) => (NEXT.say(lang), Act::OpenLesson(next.id)),
+        None if exercise.is_some() => (FOR_ME.say(lang), Act::Lesson { onward: true }),
+        None => (ui.next, Act::Lesson { onward: true }),
+    };
+    html! {
+        <>
+            // It may scroll, also where it has no button.
+            <div class="story" tabindex={(!is_prologue).then_some("0")}>
+            if is_prologue && !is_taught { { scenarios(lang, lesson, act) } }
+            { crumb(state) }
+            <h2 id="lesson-title" class="lesson-title">{ title.unwrap_or(TASK.say(lang)).to_owned() }</h2>
+            if let Some(number) = state.plan.number(lesson) {
+                <p class="gloss">{ fill(COURSE.say(lang), &[number.to_string(), state.plan.lessons.len().to_string()]) }</p>
+            }
+            if presents { <p class="lesson-key">{ coloured(world, lecture.key(lang, asked.is_some())) }</p> }
+            <div aria-live="polite">
+                if let Some(verdict) = verdict.filter(|_| answers) { { revealed(lang, &verdict) } }
+                if let Some(change) = lecture.change(lang).filter(|_| !only_asks) { <p class="lesson-change">{ change }</p> }
+                { for text.iter().map(|text| html! { <p class="lesson-text">{ coloured(world, text) }</p> }) }
+                if let Some(exercise) = exercise {
+                    <p class="lesson-try"><b>{ YOUR_TURN.say(lang) }</b>{ coloured(world, exercise) }</p>
+                }
+            </div>
+            if left {
+                <div class="lesson-aside">
+                    <p>{ ui.lesson_left }</p>
+                    <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
+                </div>
+            }
+            if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
+            if is_taught { { notes(lang, lecture, act) } }
+            { class_here(state, act) }
+            if let Some(outcomes) = lecture.outcomes(lang) {
+                { comparison(lang, lecture.timeline().setup().entry.arena, &[&outcomes[..], &lecture.other_outcomes(lang)].concat()) }
+                <div class="buttons-row">
+                    <button type="button" onclick={on_click(act, ask(Command::Compare))}>{ ui.side_by_side }</button>
+                    { challenge(lang, lesson, act) }
+                    <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ ui.more_lessons }</button>
+                </div>
+                if let Some(next) = &next { <p class="gloss">{ labelled(lang, NEXT.say(lang), next.title(lang)) }</p> }
+            }
+            </div>
+            if is_prologue {
+                <div class="lesson-nav">
+                    <button type="button" class="primary" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>{ ui.how }</button>
+                    <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
+                </div>
+            } else if lecture.count() > 1 {
+                { navigation(ui, (lecture.number(), lecture.count()), [!only_asks, next.is_none()], onward, act) }
+            }
+        </>
+    }
+}
+
+/// Offers the two scenarios of the first screen beside each other, if the lesson is one of them.
+fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
+    if SCENARIOS.iter().all(|it| it.0 != lesson.id) {
+        return Html::default();
+    }
+    html! {
+        <div class="systems scenarios" role="group" aria-label={SCENARIO.say(lang)}>
+            for (id, label) in SCENARIOS {
+                <button type="button" aria-pressed={(id == lesson.id).to_string()}
+                    onclick={on_click(act, Act::Follow(Route::lesson(id).to_string()))}>{ label.say(lang) }</button>
+            }
+        </div>
+    }
+}
+
+/// Draws the speaker's notes.
+fn notes(lang: Lang, lecture: &Lecture, act: &Callback<Act>) -> Html {
+    let notes = lecture.notes(lang);
+    if notes.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <details class="lesson-notes" open=true>
+            <summary>{ NOTES.say(lang) }</summary>
+            { for notes.iter().map(|note| html! { <p>{ note.to_string() }</p> }) }
+            <button type="button" class="link" onclick={on_click(act, Act::Speak)}>{ APART.say(lang) }</button>
+        </details>
+    }
+}
+
+/// The results of the mistake and its cures. If the books agree, the costs differ.
+pub(crate) fn comparison(lang: Lang, arena: &Arena, sides: &[Outcome]) -> Html {
+    let cost = sides[0].books == sides[1].books;
+    let side = |side: &Outcome| {
+        let bad = side.is_bad;
+        html! {
+            <div class={classes!(bad.then_some("bad"))}>
+                <h4>{ &side.label }</h4>
+                <p>{ icon(if bad { Icon::Bad } else { Icon::Good }) }{ " " }{ told(lang, arena, &side.books, &side.headline) }</p>
+                <dl>
+                    { for side.accounts.iter().map(|(name, balance)| html! {
+                        <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div>
+                    }) }
+                    if cost { <div><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
+                </dl>
+            </div>
+        }
+    };
+    html! {
+        <>
+            <h3>{ Ui::of(lang).cure }</h3>
+            <div class="comparison">{ for sides.iter().map(side) }</div>
+        </>
+    }
+}
+
+/// Buttons for the previous and the next beat, and the position between them: the current one from 1,
+/// the total, whether it is the first, whether it is the last.
+pub(crate) fn navigation(
+    ui: &Ui,
+    (number, count): (usize, usize),
+    [begins, ends]: [bool; 2],
+    (label, onward): (&'static str, Act),
+    act: &Callback<Act>,
+) -> Html {
+    let dot = |beat: usize| {
+        let class = match beat.cmp(&number) {
+            std::cmp::Ordering::Less => "done",
+            std::cmp::Ordering::Equal => "now",
+            std::cmp::Ordering::Greater => "",
+        };
+        html! { <i {class}></i> }
+    };
+    html! {
+        <div class="lesson-nav">
+            <button type="button" disabled={begins && number == 1} onclick={on_press(act, Act::Lesson { onward: false })}>{ ui.previous }</button>
+            <span class="dots" role="img" aria-label={(ui.beat)(number, count)}>{ for (1..=count).map(dot) }</span>
+            <button type="button" class="primary" data-next="" disabled={ends && number == count}
+                onclick={on_press(act, onward)}>{ label }</button>
+        </div>
+    }
+}
+
+/// The second press of a double click does nothing.
+pub(crate) fn on_press(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
+    let act = act.clone();
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() != 2 {
+            act.emit(does.clone());
+        }
+    })
+}
+
+/// The button that starts the lesson's challenge, if it has one.
+pub(crate) fn challenge(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
+    let ui = Ui::of(lang);
+    if lesson.script.task.challenge.is_none() || lesson.is_own() {
+        return Html::default();
+    }
+    html! {
+        <button type="button" class="link" aria-label={labelled(lang, ui.challenge_take, lesson.title(lang))}
+            onclick={on_click(act, Act::Challenge(Some(lesson.id)))}>{ ui.challenge_take }</button>
+    }
+}

@@ -1,0 +1,113 @@
+//! A question of a lesson and what has come of it: for one learner, or for a class whose hands are counted.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::lessons::{Asked, Lecture, Revealed, Votes};
+use crate::page::state::{Act, Guise, State};
+use crate::page::teach::class::Phase;
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::on_click;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui};
+
+const COUNT: Text = Text::new("Count hands", "统计举手人数");
+const HANDS: Text = Text::new("Hands", "举手人数");
+const VOTED: Text = Text::new("Votes: {}. Phones: {}.", "{} 票，{} 部手机");
+const ANSWER: Text = Text::new("The answer:", "正确答案：");
+const WERE_RIGHT: Text =
+    Text::new("{} of {} were right. The answer:", "{1} 人中有 {0} 人答对。正确答案：");
+
+/// A choice also plays on to the answer. A class sees its votes when voting is over.
+pub(crate) fn question(
+    state: &State,
+    lecture: &Lecture,
+    asked: &Asked,
+    act: &Callback<Act>,
+) -> Html {
+    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let (votes, hands) = (lecture.votes(), lecture.hands(lecture.number()));
+    let voters = votes.iter().sum();
+    let phase = state.phase();
+    let (is_open, is_over) = (phase == Some(Phase::Open), phase == Some(Phase::Counted));
+    let types = state.counts && is_open;
+    let choice = |(at, text): (usize, &String)| {
+        let [count, hands] = [&votes[..], hands].map(|of| of.get(at).copied().unwrap_or_default());
+        let typed = act.reform(move |event: InputEvent| {
+            let typed = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+            Act::Vote { choice: at, count: typed as u32 } // what is no number is 0
+        });
+        html! {
+            <>
+                <button type="button" aria-pressed={(lecture.prediction() == Some(at)).to_string()}
+                    aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
+                    tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
+                if types {
+                    <input type="number" min="0" max="9999" placeholder="0" aria-label={labelled(lang, HANDS.say(lang), text)}
+                        value={if hands > 0 { hands.to_string() } else { String::new() }} oninput={typed} />
+                } else if is_over {
+                    <b>{ count }</b>{ bar(count, voters) }
+                }
+            </>
+        }
+    };
+    let phones = state.class.as_ref().filter(|_| is_open).map(|class| class.phones.to_string());
+    // Another question has fields of its own. It takes the focus as a whole, so that one Enter too many answers nothing.
+    html! {
+        <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
+            <h3>{ ui.predict }</h3>
+            <p id="asked">{ &asked.text }</p>
+            if !asked.moment.is_empty() { <p class="gloss">{ &asked.moment }</p> }
+            <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>
+                { for asked.choices.iter().enumerate().map(choice) }
+            </div>
+            if let Some(phones) = phones {
+                <p class="gloss" role="status">{ fill(VOTED.say(lang), &[voters.to_string(), phones]) }</p>
+            }
+            if state.guise == Guise::Presented && !state.counts && !is_over {
+                <button type="button" class="link" onclick={on_click(act, Act::CountHands)}>{ COUNT.say(lang) }</button>
+            }
+        </div>
+    }
+}
+
+fn bar(count: u32, voters: u32) -> Html {
+    html! { <progress aria-hidden="true" max={voters.max(1).to_string()} value={count.to_string()} /> }
+}
+
+pub(crate) fn revealed(lang: Lang, verdict: &Revealed) -> Html {
+    let ui = Ui::of(lang);
+    let Revealed { question, predicted, votes, truth, why } = verdict;
+    let is_right = predicted.as_ref().map(|(_, right)| *right);
+    let voters: u32 = votes.iter().map(|it| it.count).sum();
+    let word = match is_right {
+        Some(true) => ui.right.to_owned(),
+        Some(false) => ui.not_quite.to_owned(),
+        None if voters == 0 => ANSWER.say(lang).to_owned(),
+        None => {
+            let right: u32 = votes.iter().filter(|it| it.right).map(|it| it.count).sum();
+            fill(WERE_RIGHT.say(lang), &[right.to_string(), voters.to_string()])
+        }
+    };
+    let space = Text::new(" ", "").say(lang);
+    let voted = |it: &Votes| {
+        html! {
+            <li class={classes!(it.right.then_some("right"))}>
+                <span>{ &it.choice }</span><b>{ it.count }</b>{ bar(it.count, voters) }
+            </li>
+        }
+    };
+    html! {
+        <div class={classes!("revealed", (is_right == Some(true)).then_some("right"))}>
+            <p class="said">{ question }</p>
+            if !truth.is_empty() {
+                <p class="truth">
+                    { icon(if is_right == Some(false) { Icon::Open } else { Icon::Good }) }<span><b>{ word }</b>{ space }{ truth }</span>
+                </p>
+            }
+            if let Some((said, false)) = predicted { <p class="said">{ (ui.you_said)(said) }</p> }
+            if voters > 0 { <ul class="votes">{ for votes.iter().map(voted) }</ul> }
+            if !why.is_empty() { <p class="why">{ why }</p> }
+        </div>
+    }
+}

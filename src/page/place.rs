@@ -1,0 +1,190 @@
+//! The four places, and going from one to another.
+//!
+//! There is one player, [`State`]. Each open run belongs to a place, and a place that is left keeps on its [`Desk`] what
+//! the player showed there.
+
+use serde::{Deserialize, Serialize};
+
+use super::notice::Notice;
+use super::route::Route;
+use super::run::Run;
+use super::state::{Dialog, Guise, Lab, State};
+use super::teach::class::Stage;
+use crate::kernel::NodeId;
+use crate::lessons;
+use crate::words::Text;
+use crate::words::narrate::protocol_title;
+
+const UNKNOWN: Text = Text::new(
+    "This browser has no lesson or protocol at that address. Check its spelling, or choose one here.",
+    "这个地址没有对应的课或协议。请检查拼写，或在这里选择。",
+);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Place {
+    Learn,
+    Playground,
+    /// Each editor has its own runs and answer.
+    Code(Editor),
+    Teach,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Editor {
+    Sql,
+    Python,
+    Script,
+}
+
+impl Place {
+    pub(crate) fn title(self) -> Text {
+        match self {
+            Place::Learn => Text::new("Learn", "学习"),
+            Place::Playground => Text::new("Playground", "演练场"),
+            Place::Code(_) => Text::new("Your code", "你的代码"),
+            Place::Teach => Text::new("Teach", "教学"),
+        }
+    }
+
+    /// Finds the place whose home the page shows for a dialog.
+    pub(crate) fn of_dialog(dialog: Dialog) -> Option<Place> {
+        match dialog {
+            Dialog::Lessons => Some(Place::Learn),
+            Dialog::Sql => Some(Place::Code(Editor::Sql)),
+            Dialog::Program => Some(Place::Code(Editor::Python)),
+            Dialog::Script => Some(Place::Code(Editor::Script)),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Screen {
+    pub(crate) place: Place,
+    /// Whether the place shows its home, and not the player.
+    pub(crate) is_home: bool,
+}
+
+/// A place as it was left.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Desk {
+    pub(crate) screen: Screen,
+    pub(crate) run: Option<Run>,
+    pub(crate) lab: Lab,
+    pub(crate) node: Option<NodeId>,
+    pub(crate) fit: bool,
+    pub(crate) stage: Stage,
+    pub(crate) slides_turned: usize,
+}
+
+impl State {
+    pub(crate) fn route(&self) -> Route {
+        let Screen { place, is_home } = self.screen;
+        if is_home { Route::Home(place) } else { Route::of_run(place, self.run()) }
+    }
+
+    /// Returns the title of the home, lesson or run that is shown.
+    pub(crate) fn title(&self) -> String {
+        let (run, lang) = (self.run(), self.lang);
+        if self.screen.is_home {
+            return self.screen.place.title().say(lang).into();
+        }
+        let entry = run.look().setup().entry;
+        let lesson = run.lecture().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
+        let title =
+            lesson.as_ref().map(|lesson| lesson.title(lang)).filter(|title| !title.is_empty());
+        title.unwrap_or(protocol_title(lang, entry.arena, entry.id)).into()
+    }
+
+    /// Tells whether [`State::run`] belongs to the open place, which may have none yet.
+    pub(crate) fn shows_own_run(&self) -> bool {
+        self.run().place == self.screen.place
+    }
+
+    /// Lists the ways to the four places: to each as it was left, and to the home of the open one.
+    pub(crate) fn ways(&self) -> [Route; 4] {
+        let mut visited =
+            self.desks.iter().map(|desk| desk.screen.place).chain([self.screen.place]);
+        let code = visited.rfind(|place| matches!(place, Place::Code(_)));
+        [Place::Learn, Place::Playground, code.unwrap_or(Place::Code(Editor::Sql)), Place::Teach]
+            .map(|place| {
+                let desk =
+                    self.desks.iter().find(|desk| desk.screen == Screen { place, is_home: false });
+                let run =
+                    desk.and_then(|desk| Some(&self.runs[self.index_of(desk.run.as_ref()?)?]));
+                // At a lesson's cover there is nothing to go on with.
+                let is_begun =
+                    |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
+                run.filter(is_begun).map_or(Route::Home(place), |run| Route::of_run(place, run))
+            })
+    }
+
+    pub(crate) fn go(&mut self, route: &Route) {
+        self.dialog = None;
+        self.notice.take_if(|notice| notice.is_answer());
+        self.enter_place(route.place());
+        match route {
+            Route::Home(place) => self.go_home(*place),
+            _ if self.shows_own_run() && *route == Route::of_run(route.place(), self.run()) => {
+                self.screen.is_home = false;
+            }
+            Route::Run(_, entry) => self.return_to(entry),
+            Route::Lesson { place, id, part } => match lessons::find(id) {
+                Some(lesson) => self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0)),
+                None => {
+                    self.go_home(*place);
+                    self.notice = Some(Notice::Link(UNKNOWN.say(self.lang).into()));
+                }
+            },
+        }
+    }
+
+    pub(crate) fn go_home(&mut self, place: Place) {
+        self.enter_place(place);
+        self.stop_playing();
+        (self.screen.is_home, self.dialog) = (true, None);
+        if self.guise == Guise::Presented {
+            self.guise = Guise::Whole;
+        }
+    }
+
+    /// Puts the open place on its desk, and takes up another as it was left.
+    pub(crate) fn enter_place(&mut self, place: Place) {
+        if place == self.screen.place {
+            return;
+        }
+        self.stop_playing();
+        let left = Desk {
+            screen: self.screen,
+            run: self.shows_own_run().then(|| self.run().clone()),
+            lab: self.lab.park(),
+            node: self.node,
+            fit: self.fit,
+            stage: self.stage,
+            slides_turned: self.slides_turned,
+        };
+        let desk = self.desks.extract_if(.., |desk| desk.screen.place == place).next();
+        self.desks.push(left);
+        let shown = desk.as_ref().and_then(|desk| self.index_of(desk.run.as_ref()?));
+        self.at = shown.or(self.runs.iter().rposition(|run| run.place == place)).unwrap_or(self.at);
+        (self.screen, self.selected) = (Screen { place, is_home: true }, None);
+        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        if let Some(desk) = desk.filter(|_| shown.is_some()) {
+            (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
+            (self.stage, self.slides_turned) = (desk.stage, desk.slides_turned);
+            self.resume_lab(desk.lab);
+        }
+        self.deselect();
+    }
+
+    /// Stops a run that goes out of sight. A lesson stops where it was going.
+    pub(crate) fn stop_playing(&mut self) {
+        if self.is_under_way() {
+            self.runs[self.at].teach(lessons::Lecture::arrive);
+        }
+        (self.playing, self.stepped) = (false, false);
+        self.notice.take_if(|notice| notice.is_of_a_run());
+    }
+}

@@ -1,0 +1,245 @@
+//! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
+
+use super::{Button, Guide, Press};
+use crate::catalog::Entry;
+use crate::engine::interference::{self, Interference};
+use crate::engine::{Lapse, Timeline, cures, replay, turns};
+use crate::kernel::{NodeId, Span};
+use crate::page::notice::Notice;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::run;
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::protocols::settings::Setting;
+
+/// An action of free play. Numbers are places in the lists that the page shows.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PlayAct {
+    /// Press a customer's button.
+    Request(usize),
+    /// Let a node run its next statement.
+    Turn(NodeId),
+    /// Choose a task, and go to its next moment.
+    Approach(usize),
+    RemoveFault(usize),
+    /// Let a fault last this long, or for good.
+    FaultLasts(usize, Option<Span>),
+    /// Take back the last fault, request or change.
+    Undo,
+    /// Begin with the same setup and requests, and no fault. From a lesson, this opens free play.
+    BeginAgain,
+    /// Flip switches, and play the same faults to their result.
+    Risk(Vec<Setting>),
+}
+
+impl State {
+    pub(crate) fn play(&mut self, act: PlayAct) {
+        self.playing = false;
+        match act {
+            PlayAct::Request(nth) => self.request(nth),
+            PlayAct::Turn(node) => self.by_hand(|run| turns::take_turn(run, node)),
+            PlayAct::Approach(nth) => self.take_task(nth),
+            PlayAct::RemoveFault(nth) => self.edit(nth, |list| drop(list.remove(nth))),
+            PlayAct::FaultLasts(nth, length) => self.edit(nth, |list| list[nth].set_length(length)),
+            PlayAct::Undo => {
+                if let Some(run) = self.run().undone() {
+                    self.put(run);
+                }
+            }
+            PlayAct::BeginAgain => self.begin_again(),
+            PlayAct::Risk(settings) => self.flip(&settings),
+        }
+    }
+
+    /// Returns the guide for a run that is made from the one that is shown.
+    pub(crate) fn guide(&self) -> Guide {
+        match self.run().lecture() {
+            Some(lecture) => Guide { lesson: Some(lecture.lesson().id.into()), ..Guide::default() },
+            None => self.run().guide.clone(),
+        }
+    }
+
+    fn begin_again(&mut self) {
+        let guide = Guide { task: None, ..self.guide() };
+        let opening = super::begun_again(&self.run().look());
+        if self.is_free() {
+            self.revise((opening, Vec::new()));
+        } else {
+            self.enter_place(Place::Playground);
+            self.make_way();
+            let is_unused = |run: &Run| {
+                guide.lesson.is_some()
+                    && run.guide.lesson == guide.lesson
+                    && is_as(&run.look(), &opening)
+            };
+            let unused = self.runs.iter().find(|run| is_unused(run) && !run.can_undo()).cloned();
+            self.open(Run::new(opening));
+            unused.iter().for_each(|run| self.close_run(run));
+            (self.fit, self.selected) = (true, None);
+        }
+        self.runs[self.at].guide = guide;
+    }
+
+    fn take_task(&mut self, nth: usize) {
+        let Some(task) = self.run().tasks().into_iter().nth(nth) else {
+            self.notice = Some(Notice::NoChance);
+            return;
+        };
+        let mut moment = task.moment(&self.run().look());
+        let goes_on = self.run().guide.follows(&task)
+            && moment.is_some()
+            && !task.is_done(&self.run().look());
+        let opening = task.opening(&self.run().look()).filter(|_| !goes_on);
+        if let Some(opening) = opening {
+            moment = if task.is_done(&opening) {
+                Some(opening.position())
+            } else {
+                task.moment(&opening)
+            };
+            let run = self.run().look();
+            let is_ready = is_as(&run, &opening) && run.len() == opening.len();
+            drop(run);
+            if !is_ready {
+                self.revise((opening, Vec::new()));
+            }
+        }
+        self.runs[self.at].guide.task = Some(task.id().into());
+        match moment {
+            Some(step) => self.change(|run| run::go_to(run, step)),
+            None => self.notice = Some(Notice::NoChance),
+        }
+    }
+
+    fn flip(&mut self, settings: &[Setting]) {
+        let old = self.run().look();
+        let list = interference::list(&old, old.len());
+        let setup = cures::with_settings(old.setup(), settings);
+        let (mut new, lapses) = replay::revised(&old, &list, setup);
+        if !list.iter().all(Interference::is_routine) {
+            seek_result(&mut new);
+        }
+        drop(old);
+        self.revise((new, lapses));
+        let flipped = &mut self.runs[self.at].guide.flipped;
+        flipped.retain(|name| settings.iter().all(|setting| setting.name != name));
+        flipped.extend(settings.iter().map(|setting| setting.name.into()));
+    }
+
+    /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.
+    pub(crate) fn open_protocol(&mut self, entry: &'static Entry) {
+        self.enter_place(Place::Playground);
+        self.make_way();
+        let run = Run::new(super::opening(entry));
+        if self.shows_own_run()
+            && self.is_free()
+            && self.run().script().is_none()
+            && is_untouched(&self.run().look())
+        {
+            self.put(run);
+        } else {
+            self.open(run);
+        }
+        (self.fit, self.selected) = (true, None);
+    }
+
+    /// Goes back to the run of a protocol that was opened last, or opens it.
+    pub(crate) fn return_to(&mut self, entry: &'static Entry) {
+        let route = Route::Run(self.screen.place, entry);
+        let is_it = |run: &Run| Route::of_run(run.place, run) == route;
+        // A run opens right after the one that it was opened from.
+        let nearest = (0..self.runs.len()).filter(|at| is_it(&self.runs[*at]));
+        match nearest.min_by_key(|at| at.abs_diff(self.at)) {
+            Some(at) => {
+                self.make_way();
+                self.show_run(at);
+            }
+            None => self.open_protocol(entry),
+        }
+    }
+
+    /// Tells whether the run that is shown belongs to no lesson, recipe or challenge.
+    pub(crate) fn is_free(&self) -> bool {
+        let run = self.run();
+        run.lecture().is_none()
+            && run.script_to_cure().is_none()
+            && !self.walks()
+            && self.challenge_shown().is_none()
+    }
+
+    fn request(&mut self, nth: usize) {
+        let old = self.run().look();
+        match Button::all(old.setup()).get(nth).and_then(|button| button.press(&old).ok()) {
+            Some(Press::Give(instruction)) => {
+                drop(old);
+                self.give(&[instruction], None);
+            }
+            Some(Press::Grow(setup, instruction)) => {
+                let (mut new, lapses) = interference::retrace(&old, setup);
+                drop(old);
+                match new.give(Span::ZERO, &instruction, None).err() {
+                    Some(why) => self.notice = Some(Notice::Refused(why)),
+                    None => self.revise((new, lapses)),
+                }
+            }
+            None => {}
+        }
+    }
+
+    /// Changes the list of faults, and shows the run that comes of it.
+    fn edit(&mut self, nth: usize, edit: impl FnOnce(&mut Vec<Interference>)) {
+        let old = self.run().look();
+        let mut list = interference::list(&old, old.len());
+        if nth >= list.len() {
+            return;
+        }
+        edit(&mut list);
+        let revised = replay::revised(&old, &list, old.setup().clone());
+        drop(old);
+        self.revise(revised);
+    }
+
+    /// Shows another course in the place of the run. A run stays open beside it if it has more than the new one says.
+    fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
+        let run = self.run().revised(timeline);
+        if self.is_free()
+            && self.run().script().is_none()
+            && self.run().look().branches().len() == 1
+        {
+            self.put(run);
+        } else {
+            self.open(run);
+        }
+        self.notice = (!lapses.is_empty()).then_some(Notice::Lapsed(lapses));
+    }
+
+    fn put(&mut self, run: Run) {
+        self.replace_run(self.at, run);
+        self.show_run(self.at);
+    }
+}
+
+/// Goes to the damage of a run that is played out, or else to the step at which its cure works.
+fn seek_result(run: &mut Timeline) {
+    run.seek(run.len());
+    if !run.broken().is_empty() {
+        return run.seek(run.telling_step());
+    }
+    let books = run.world().books();
+    run.seek(super::last_decisive_step(run));
+    if run.is_unsettled() || run.world().books() != books {
+        run.seek(run.len());
+    }
+}
+
+fn is_untouched(run: &Timeline) -> bool {
+    is_as(run, &super::opening(run.setup().entry))
+}
+
+/// Tells whether a run has only been played since an opening.
+fn is_as(run: &Timeline, opening: &Timeline) -> bool {
+    let list = |run: &Timeline| {
+        interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()
+    };
+    run.branches().len() == 1 && run.setup() == opening.setup() && list(run) == list(opening)
+}

@@ -1,0 +1,100 @@
+//! The Playground: a protocol at its beginning, its customers' buttons, and things to try.
+
+pub(crate) mod acts;
+mod requests;
+mod tasks;
+#[cfg(test)]
+mod tests;
+mod tries;
+pub(crate) mod view;
+
+use crate::catalog::{self, Entry, Setup};
+use crate::engine::grid::all_at_once;
+use crate::engine::interference::{self, Interference};
+use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
+use crate::kernel::{Action, Span};
+use crate::lessons::{self, Lesson};
+use crate::protocols::PLAYGROUNDS;
+use crate::protocols::playground::Playground;
+pub(crate) use requests::{Button, Press, busiest};
+pub(crate) use tasks::{Attack, Task, tasks};
+
+/// The lesson and the task that free play follows.
+#[derive(Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[serde(default)]
+pub(crate) struct Guide {
+    /// The id of the lesson that it was opened from.
+    pub(crate) lesson: Option<String>,
+    /// The [id](Task::id) of the chosen task.
+    pub(crate) task: Option<String>,
+    /// The names of the switches that the learner has flipped. No task sets them back.
+    pub(crate) flipped: Vec<String>,
+}
+
+impl Guide {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Guide::default()
+    }
+
+    pub(crate) fn follows(&self, task: &Task) -> bool {
+        self.task.as_deref() == Some(task.id())
+    }
+
+    pub(crate) fn lesson(&self) -> Option<&'static Lesson> {
+        Some(lessons::find(self.lesson.as_ref()?)?)
+    }
+}
+
+/// Finds a protocol by its name in scripts: `lock/redis`.
+pub(crate) fn find(id: &str) -> Option<&'static Entry> {
+    id.split_once('/').and_then(|(arena, id)| catalog::find(arena, id))
+}
+
+pub(crate) fn id(entry: &Entry) -> String {
+    format!("{}/{}", entry.arena.id, entry.id)
+}
+
+fn playground(entry: &Entry) -> Option<&'static Playground> {
+    PLAYGROUNDS.iter().copied().find(|it| it.arena == entry.arena)
+}
+
+/// Opens a protocol with its own defaults.
+pub(crate) fn opening(entry: &'static Entry) -> Timeline {
+    under_way(Setup::of(entry), Vec::new())
+}
+
+/// Opens the setup of a run with the requests of its rules, and without its faults.
+pub(crate) fn begun_again(run: &Timeline) -> Timeline {
+    let is_request = |rule: &&Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
+    under_way(run.setup().clone(), run.rules().iter().filter(is_request).cloned().collect())
+}
+
+/// Starts a run, and makes its first request if that is due at once. Where statements interleave, it makes all. A run
+/// without requests gets the usual ones.
+fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
+    let (interleaves, at_once) = (setup.open().interleaves(), Trigger::At(Span::ZERO));
+    if requests.is_empty() {
+        if interleaves {
+            return all_at_once(setup);
+        }
+        let instruction = Instruction::Do(Action::Command(0));
+        requests.push(Rule { trigger: at_once, instruction, lasts: None, line: 1 });
+    }
+    let is_due = requests.iter().any(|request| request.trigger == at_once);
+    let steps = if interleaves { requests.len() as u32 } else { is_due.into() };
+    let mut run = Timeline::new(setup, requests);
+    // A rule is always a step.
+    let _ = run.play(Until::Steps(steps));
+    run
+}
+
+/// Finds the last fault, booking, answer or refusal of a branch: what follows only tidies up.
+pub(crate) fn last_decisive_step(run: &Timeline) -> usize {
+    let last = run.index().news().iter().rfind(|(_, news)| *news >= News::Fault);
+    last.map_or(0, |(step, _)| *step as usize)
+}
+
+/// Returns a value that stays the same while a run only plays.
+pub(crate) fn course(run: &Timeline) -> (Setup, Vec<Interference>) {
+    (run.setup().clone(), interference::list(run, run.len()))
+}

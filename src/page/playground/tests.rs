@@ -1,0 +1,306 @@
+//! Free play, as somebody at the page has it.
+
+mod breaking;
+mod customers;
+
+use super::*;
+use crate::engine::cures;
+use crate::engine::partition::Partition;
+use crate::engine::turns::has_turn;
+use crate::kernel::NodeId;
+use crate::ledger::{Law, Settlement};
+use crate::page::state::{Act, PlayAct, State};
+use crate::protocols::program::recipes;
+use crate::words::{Lang, narrate};
+
+struct Page(State);
+
+impl Page {
+    fn of(id: &str) -> Page {
+        let mut state = State::new(Lang::En, true);
+        state.act(Act::OpenProtocol(id.into()));
+        Page(state)
+    }
+
+    fn play(&mut self, act: PlayAct) {
+        self.0.act(Act::Play(act));
+    }
+
+    fn run(&self) -> std::cell::Ref<'_, Timeline> {
+        self.0.run().look()
+    }
+
+    fn node(&self, name: &str) -> NodeId {
+        NodeId(self.run().world().names().iter().position(|it| it == name).unwrap() as u8)
+    }
+
+    fn give(&mut self, action: Action, lasts: Option<Span>) {
+        self.0.act(Act::Give(vec![Instruction::Do(action)], lasts));
+    }
+
+    fn cut_off(&mut self, node: NodeId) {
+        let wall = Partition::around(node, &self.run().world().machines());
+        self.0.act(Act::Give(
+            wall.cuts().map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect(),
+            None,
+        ));
+    }
+
+    fn press(&mut self, label: &str) {
+        let buttons = Button::all(self.run().setup());
+        let nth = buttons.iter().position(|it| narrate::phrase(Lang::En, &it.label) == label);
+        self.play(PlayAct::Request(nth.unwrap_or_else(|| panic!("no {label} in {buttons:?}"))));
+    }
+
+    fn faults(&self) -> Vec<String> {
+        let own = course(&self.run()).1.into_iter().filter(|it| !it.is_routine());
+        own.map(|it| narrate::interference(Lang::En, &self.run(), &it)).collect()
+    }
+
+    fn charges(&self) -> u32 {
+        self.run().world().books().payments.iter().map(|it| it.times()).sum()
+    }
+
+    /// Names the cure that the page offers to switch off, and does so.
+    fn risk(&mut self) -> String {
+        let setup = self.run().setup().clone();
+        let harms = cures::avoided_mistakes(&setup)
+            .into_iter()
+            .filter_map(|it| cures::harm_under(&self.run(), &setup, it));
+        let mistakes =
+            harms.min_by_key(|it| it.rank(&setup)).expect("a cure that matters").mistakes;
+        let said = mistakes.iter().map(ToString::to_string).collect();
+        self.play(PlayAct::Risk(mistakes));
+        said
+    }
+
+    /// Does what the page suggests for a task, until that is ticked off.
+    fn do_task(&mut self, nth: usize) {
+        let task = self.0.run().tasks().remove(nth);
+        for _ in 0..10 {
+            self.play(PlayAct::Approach(nth));
+            let fault = task.fault(&self.run());
+            match fault {
+                Some(fault) => self.0.act(Act::Give(fault.instructions, fault.lasts)),
+                None if task.attack().is_none() => self.play(PlayAct::Request(0)),
+                None => {}
+            }
+            if task.is_done(&self.run()) {
+                return;
+            }
+        }
+        panic!("{}: {}, {:?}", self.run().setup().entry.id, task.id(), self.0.notice);
+    }
+
+    /// The Redis lock, with its holder paused for 40 s.
+    fn paused() -> Page {
+        let mut page = Page::of("lock/redis");
+        page.play(PlayAct::Approach(0));
+        page.give(Action::Pause(page.node("worker-a")), Some(Span::s(40)));
+        page.0.act(Act::ToEnd);
+        page
+    }
+}
+
+#[test]
+fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
+    for entry in catalog::all() {
+        let run = opening(entry);
+        if run.world().interleaves() {
+            assert!([0, 1].iter().all(|app| has_turn(run.world(), NodeId(*app))), "{}", entry.id);
+        } else {
+            let is_sent = !run.world().flights().is_empty();
+            assert_eq!((run.position(), is_sent), (1, true), "{}", entry.id);
+        }
+        let tries =
+            tasks(&run, &Guide::default()).into_iter().filter(|task| task.attack().is_none());
+        assert_eq!(tries.count(), 3, "{}", entry.id);
+    }
+}
+
+#[test]
+fn each_thing_to_try_ticks_itself_off() {
+    for entry in catalog::all() {
+        for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {
+            let mut page = Page::of(&id(entry));
+            assert!(!task.is_done(&page.run()));
+            page.do_task(nth);
+        }
+    }
+}
+
+#[test]
+fn a_workload_that_grows_leaves_the_past_as_it_was() {
+    let told = |page: &Page, last| {
+        let (run, names) = (page.run(), page.run().world().names());
+        let step = |step| {
+            (run.index().time(step), run.index().node(step).map(|it| names[it.index()].clone()))
+        };
+        (1..=last).map(step).collect::<Vec<_>>()
+    };
+    for entry in catalog::all() {
+        let mut page = Page::of(&id(entry));
+        page.0.act(Act::Step);
+        page.0.act(Act::Step);
+        for _ in 0..3 {
+            let here = page.run().position();
+            let before = told(&page, here);
+            page.play(PlayAct::Request(0));
+            assert_eq!((told(&page, here), &page.0.notice), (before, &None), "{}", entry.id);
+        }
+    }
+}
+
+#[test]
+fn a_pause_does_no_harm_until_fencing_is_switched_off() {
+    let mut page = Page::paused();
+    assert_eq!((page.charges(), page.faults()), (1, vec!["pause worker-a".to_owned()]));
+    assert_eq!(page.risk(), "fencing off");
+    assert_eq!(page.charges(), 2);
+}
+
+#[test]
+fn a_fault_is_changed_removed_and_brought_back() {
+    let mut page = Page::paused();
+    page.risk();
+    page.play(PlayAct::FaultLasts(1, Some(Span::s(5))));
+    assert_eq!(page.charges(), 1, "the pause is shorter than the lease");
+    page.play(PlayAct::Undo);
+    assert_eq!(page.charges(), 2);
+    page.play(PlayAct::RemoveFault(1));
+    assert_eq!((page.charges(), page.faults()), (1, vec![]));
+    page.play(PlayAct::Undo);
+    page.play(PlayAct::BeginAgain);
+    assert_eq!((page.run().position(), page.faults(), page.0.runs.len()), (1, vec![], 2));
+    assert_eq!(page.run().setup().settings.changed().len(), 1, "fencing stays off");
+}
+
+#[test]
+fn a_pause_follows_the_grant_of_any_other_lock() {
+    for lock in ["redlock", "zookeeper-sequential", "etcd"] {
+        let mut page = Page::paused();
+        page.risk();
+        page.0.act(Act::Protocol(format!("lock/{lock}")));
+        page.0.act(Act::ToEnd);
+        page.0.act(Act::ToEnd);
+        assert_eq!((page.charges(), &page.0.notice), (2, &None), "{lock}");
+    }
+}
+
+#[test]
+fn a_lost_message_stays_the_same_one_when_an_earlier_fault_goes() {
+    let mut page = Page::of("commit/two-phase");
+    let request = page.run().world().flights()[0].at;
+    page.give(Action::Delay(request, Span::s(1)), None);
+    page.play(PlayAct::Approach(1));
+    let vote =
+        page.run().world().flights().into_iter().find(|it| it.text.starts_with("YES")).unwrap().at;
+    page.give(Action::Drop(vote), None);
+    let lost = page.faults().remove(1);
+    page.play(PlayAct::RemoveFault(1));
+    assert_eq!((page.faults(), &page.0.notice), (vec![lost], &None));
+}
+
+#[test]
+fn one_balance_is_spent_twice() {
+    let mut page = Page::of("cache/cached-decision");
+    page.press("Pay 80.00");
+    page.0.act(Act::ToEnd);
+    assert_eq!(page.risk(), "decide-on cache");
+    assert!(page.run().index().broken_at(Law::NO_ACCOUNT_IS_OVERDRAWN).is_some());
+}
+
+#[test]
+fn only_the_majority_takes_a_deposit() {
+    let mut page = Page::of("agree/raft");
+    page.play(PlayAct::Approach(0));
+    page.cut_off(page.node("replica-a"));
+    let walled = page.run().position();
+    page.0.act(Act::Back);
+    assert_eq!(page.run().position(), walled - 4, "a wall is one step");
+    page.0.act(Act::Step);
+    page.press("Deposit at replica-b");
+    page.press("Deposit at replica-a");
+    assert_eq!(
+        page.faults(),
+        ["partition replica-a | replica-b, replica-c", "request: deposit 2", "request: deposit 3"]
+    );
+    for _ in 0..400 {
+        page.0.act(Act::Step);
+    }
+    let (books, alone) = (page.run().world().books(), page.node("replica-a"));
+    assert_eq!(
+        books.payments.iter().filter(|it| it.settlement == Settlement::Acknowledged).count(),
+        3
+    );
+    assert!(
+        books
+            .payments
+            .iter()
+            .flat_map(|it| it.booked(crate::ledger::Booked::Done))
+            .all(|it| it.at != alone)
+    );
+}
+
+#[test]
+fn the_address_names_the_lesson_or_protocol_and_leads_back_to_it() {
+    let mut page = Page(State::new(Lang::En, true));
+    let mut seen = vec![page.0.route()];
+    for act in [
+        Act::OpenLesson("the-herd"),
+        Act::Lesson { onward: true },
+        Act::OpenProtocol("agree/raft".into()),
+    ] {
+        page.0.act(act);
+        seen.push(page.0.route());
+    }
+    let fragments: Vec<_> =
+        seen.iter().map(|route| route.clone().without_part().in_bar()).collect();
+    assert_eq!(fragments, ["", "learn/the-herd", "learn/the-herd", "playground/agree/raft"]);
+    assert_eq!(page.0.title(), "Raft");
+    page.cut_off(NodeId(1));
+    for address in seen.iter().rev().chain(&seen) {
+        page.0.act(Act::Follow(address.in_bar()));
+        assert_eq!(page.0.route(), *address);
+    }
+    assert_eq!(page.faults().len(), 1, "the run is as it was left");
+}
+
+#[test]
+fn money_is_lost_only_once_its_credit_is() {
+    let crashed = || {
+        let mut page = Page::of("commit/debit-credit");
+        (0..3).for_each(|_| page.0.act(Act::Step));
+        page.give(Action::Crash { node: page.node("transfers"), keep: 0 }, None);
+        page
+    };
+    let is_lost = |page: &Page| page.run().index().broken_at(Law::MONEY_IS_CONSERVED).is_some();
+    let mut page = crashed();
+    page.0.act(Act::ToEnd);
+    assert_eq!((page.charges(), is_lost(&page)), (1, false));
+    let mut page = crashed();
+    let credit = page.run().world().flights()[0].at;
+    page.give(Action::Drop(credit), None);
+    assert!(is_lost(&page));
+}
+
+#[test]
+fn a_service_that_is_cut_off_may_ask_for_ever() {
+    let mut page = Page::of("commit/two-phase");
+    (0..3).for_each(|_| page.0.act(Act::Step));
+    page.cut_off(page.node("transfers"));
+    let setup = page.run().setup().under(find("commit/card").unwrap());
+    for mistakes in cures::avoided_mistakes(&setup) {
+        let harm = cures::harm_under(&page.run(), &setup, mistakes);
+        assert_eq!(harm.filter(|it| !it.law.is_of_the_end), None);
+    }
+}
+
+#[test]
+fn an_example_keeps_the_program_that_was_typed() {
+    let mut page = Page::of("lock/redis");
+    page.0.act(Act::Code("mine".into()));
+    recipes::ALL.iter().for_each(|it| page.0.act(Act::Example(it.text)));
+    page.0.act(Act::TakeSpare(0));
+    assert_eq!((page.0.code.as_deref(), page.0.spare.len()), (Some("mine"), 0));
+}

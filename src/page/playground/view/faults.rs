@@ -1,0 +1,149 @@
+//! The list of a run's faults: each can be changed or removed.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::story::{PlayProps, use_in_sight};
+use crate::engine::interference::{self, Interference, Source};
+use crate::engine::{Timeline, Trigger};
+use crate::kernel::{Action, Span};
+use crate::page::learn::view::lesson::on_press;
+use crate::page::playground;
+use crate::page::state::{Act, PlayAct, State};
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::named::coloured;
+use crate::page::view::on_click;
+use crate::words::stage::HOW_LONG;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui, narrate};
+
+const TITLE: Text = Text::new("My faults", "我制造的故障");
+const MOVES: Text = Text::new("My moves", "我的操作");
+const UNDO: Text = Text::new("Undo", "撤销");
+const REMOVE: Text = Text::new("Remove", "删除");
+const LEFT_BEHIND: Text = Text::new(
+    "You went back, so this is a new branch. It lacks what came later: {}.",
+    "你回到了之前的步骤，所以这是一条新分支，不含后来的操作：{}。",
+);
+const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
+const FOR_GOOD: Text = Text::new("for good", "永久");
+const UNTIL_UNDONE: Text = Text::new("until back", "直到恢复");
+const EARLIER: Text = Text::new("{} earlier ones are in the script.", "更早的 {} 项见脚本。");
+const LENGTHS: [Span; 6] =
+    [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
+const MOST_LISTED: usize = 20;
+const MOST_NAMED: usize = 3;
+
+pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, run) = (state.lang, state.run().look());
+    let all = interference::list(&run, run.len());
+    let own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
+    let has_requests = own.iter().any(|(_, made)| {
+        matches!(made.action(), Some(Action::Command(_) | Action::Fire { .. }) | None)
+    });
+    html! {
+        <section class="faults" aria-labelledby="faults-title">
+            <div class="panel-head">
+                <h3 id="faults-title">{ if run.world().interleaves() || has_requests { MOVES } else { TITLE }.say(lang) }</h3>
+                <button type="button" class="quiet small" disabled={!state.run().can_undo()}
+                    onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(lang) }</button>
+                <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
+            </div>
+            if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
+            if !earlier.is_empty() { <p class="gloss">{ fill(EARLIER.say(lang), &[earlier.len().to_string()]) }</p> }
+            <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
+            <LeftBehind run={state.run().clone()} />
+        </section>
+    }
+}
+
+/// Names the later faults that stayed in the old branch when this one began.
+#[component]
+fn LeftBehind(PlayProps { run }: &PlayProps) -> Html {
+    let (lang, act) = (use_lang(), &use_act());
+    let run = run.look();
+    let later = use_memo((lang, run.current(), playground::course(&run)), |_| {
+        let (parent, fork) = run.branch().parent?;
+        let mut old = run.clone();
+        old.switch(parent);
+        let is_later = |made: &&Interference| {
+            matches!(&made.source, Source::Hand(steps, _) if steps.start > fork)
+                && !made.is_routine()
+        };
+        let all = interference::list(&old, old.len());
+        let mut later =
+            all.iter().filter(is_later).map(|made| narrate::interference(lang, &old, made));
+        let mut named: Vec<_> = later.by_ref().take(MOST_NAMED).collect();
+        named.extend(later.next().map(|_| "…".into()));
+        (!named.is_empty()).then(|| (parent, named.join(" · ")))
+    });
+    let place = use_in_sight(Option::clone(&later));
+    html! {
+        <div class="left-behind" role="status" ref={place}>
+            if let Some((parent, named)) = &*later {
+                { fill(LEFT_BEHIND.say(lang), &[named]) }{ " " }
+                <button type="button" class="link" onclick={on_click(act, Act::Branch(*parent))}>{ OLD_BRANCH.say(lang) }</button>
+            }
+        </div>
+    }
+}
+
+fn line(lang: Lang, run: &Timeline, all: &[Interference], nth: usize, act: &Callback<Act>) -> Html {
+    let it = &all[nth];
+    let unending = if it.is_repaired_by(&all[nth + 1..]) { UNTIL_UNDONE } else { FOR_GOOD };
+    let (when, step) = match &it.source {
+        Source::Hand(steps, _) => {
+            (narrate::span(lang, run.index().time(steps.start)), Some(steps.end - 1))
+        }
+        Source::Rule(Trigger::At(time), _) => (narrate::span(lang, *time), None),
+        Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),
+    };
+    let what = narrate::interference(lang, run, it);
+    let said = html! { <><span class="what">{ coloured(run.world(), &what) }</span><span class="when">{ when }</span></> };
+    html! {
+        <li>
+            if let Some(step) = step {
+                <button type="button" class="line" onclick={on_click(act, Act::Seek(step))}>{ said }</button>
+            } else {
+                <span class="line">{ said }</span>
+            }
+            if let Some(length) = it.length() {
+                { lengths(lang, &what, length, (!matches!(it.action(), Some(Action::Delay(..)))).then_some(unending), &act.reform(move |it| Act::Play(PlayAct::FaultLasts(nth, it)))) }
+            }
+            <button type="button" class="quiet small" aria-label={labelled(lang, REMOVE.say(lang), &what)} title={REMOVE.say(lang)}
+                onclick={on_press(act, Act::Play(PlayAct::RemoveFault(nth)))}>{ icon(Icon::Close) }</button>
+        </li>
+    }
+}
+
+fn lengths(
+    lang: Lang,
+    what: &str,
+    now: Option<Span>,
+    unending: Option<Text>,
+    chosen: &Callback<Option<Span>>,
+) -> Html {
+    let mut all = LENGTHS.to_vec();
+    if let Some((now, at)) = now.and_then(|now| Some((now, all.binary_search(&now).err()?))) {
+        all.insert(at, now);
+    }
+    let option = |length: Option<Span>| {
+        let text = length.map_or(unending.unwrap_or(FOR_GOOD).say(lang).to_owned(), |it| {
+            narrate::span(lang, it)
+        });
+        html! { <option value={length.map(|it| it.to_string()).unwrap_or_default()} selected={length == now}>{ text }</option> }
+    };
+    let onchange = chosen.reform(|event: Event| {
+        event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()
+    });
+    // A choice by hand outlives the `selected` attribute, so another length is another element.
+    html! {
+        for key in [format!("{now:?}")] {
+            <select {key} aria-label={labelled(lang, HOW_LONG.say(lang), what)} onchange={&onchange}>
+                { for all.iter().copied().map(Some).chain(unending.map(|_| None)).map(option) }
+            </select>
+        }
+    }
+}

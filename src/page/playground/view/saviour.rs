@@ -1,0 +1,99 @@
+//! Says which cure has kept a run's faults from doing harm, and offers its switch.
+
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::story::{PlayProps, use_in_sight};
+use crate::engine::Timeline;
+use crate::engine::cures::{self, Harm};
+use crate::engine::interference::{Interference, Source};
+use crate::page::playground;
+use crate::page::state::{Act, PlayAct};
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::on_click;
+use crate::protocols::settings::Setting;
+use crate::words::text::fill;
+use crate::words::{Text, narrate};
+
+const SAVED: Text =
+    Text::new("No harm done, thanks to {}. Without: {}.", "没有造成损失，靠的是{}。否则：{}。");
+const REPEATED: Text = Text::new(
+    "No harm done, though a request comes twice: {}",
+    "同一个请求来了两次，但没有造成损失：{}",
+);
+const NEEDED: Text =
+    Text::new("This run depends on {}. Without: {}.", "这次运行依赖于{}。否则：{}。");
+const RISK: Text = Text::new("Run it with {}", "改成{}再运行");
+/// A run with a later fault is not played again for this.
+const MOST_STEPS: usize = 2_000;
+
+/// Tells whether somebody has interfered, and has seen that all went well.
+fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
+    let is_past = |it: &Interference| !matches!(&it.source, Source::Hand(steps, _) if steps.start > run.position().min(MOST_STEPS));
+    run.index().standing_breaks(run.len()).next().is_none()
+        && list.iter().any(|it| !it.is_routine())
+        && list.iter().all(is_past)
+        && !run.is_unsettled()
+        && (list.iter().all(|it| it.lasts.is_none()) || run.is_undisturbed_from_here())
+}
+
+#[component]
+pub(super) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
+    let (lang, act) = (use_lang(), &use_act());
+    let course = playground::course(&run.look());
+    let asked = is_unharmed(&run.look(), &course.1).then_some(course);
+    // The course that is looked into, the mistakes that are still to be tried, and the most telling harm so far.
+    let search = use_mut_ref(|| (None, Vec::new(), None::<Harm>));
+    let repeat = use_mut_ref(|| None);
+    let redraw = use_force_update();
+    if asked.is_some() && search.borrow().0 != asked {
+        let end = cures::unharmed_end(&run.look());
+        *repeat.borrow_mut() = end.as_ref().and_then(cures::recognised_repeat);
+        let mistakes =
+            if end.is_some() { cures::avoided_mistakes(run.look().setup()) } else { Vec::new() };
+        *search.borrow_mut() = (asked.clone(), mistakes, None);
+    }
+    let left = asked.as_ref().map_or(0, |_| search.borrow().1.len());
+    {
+        // One mistake a task, so that the page keeps answering.
+        let (search, run) = (search.clone(), run.clone());
+        use_effect_with((asked.clone(), left), move |(_, left)| {
+            let next = move || {
+                let (run, (_, mistakes, best)) = (run.look(), &mut *search.borrow_mut());
+                let harm = mistakes.pop().and_then(|it| cures::harm_under(&run, run.setup(), it));
+                *best = harm.into_iter().chain(best.take()).min_by_key(|it| it.rank(run.setup()));
+            };
+            let then = move || {
+                next();
+                redraw.force_update();
+            };
+            let timer = (*left > 0).then(|| Timeout::new(0, then));
+            move || drop(timer)
+        });
+    }
+    let harm = search.borrow().2.clone().filter(|_| asked.is_some() && left == 0);
+    let repeat = asked.as_ref().and(repeat.borrow().as_ref()).map(|event| {
+        let recognised = narrate::event_sentence(lang, &run.look().world().names(), event);
+        html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> }
+    });
+    let saved = if repeat.is_some() { NEEDED } else { SAVED };
+    let place = use_in_sight(harm.as_ref().map(drop));
+    let named = |settings: &[Setting]| {
+        let each: Vec<_> =
+            settings.iter().map(|it| format!("“{}”", narrate::setting(lang, it))).collect();
+        narrate::list(lang, &each)
+    };
+    let told = harm.map(|Harm { mistakes, law }| {
+        let settings = run.look().setup().settings.clone();
+        let cures: Vec<_> = settings.iter().filter(|it| mistakes.iter().any(|other| other.name == it.name)).collect();
+        html! {
+            <>
+                <p>{ fill(saved.say(lang), &[named(&cures).as_str(), law.breach.say(lang)]) }</p>
+                <button type="button" onclick={on_click(act, Act::Play(PlayAct::Risk(mistakes.clone())))}>
+                    { fill(RISK.say(lang), &[named(&mistakes)]) }
+                </button>
+            </>
+        }
+    });
+    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ told }</div> }
+}

@@ -1,0 +1,110 @@
+//! Free play beside the stage: the protocol, things to try, and the customers' buttons.
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::faults::faults;
+use super::saviour::Saviour;
+use super::switches::switches;
+use super::tasks::Tasks;
+use crate::lab::Command;
+use crate::page::code::view::sql;
+use crate::page::learn::view::lesson::task;
+use crate::page::playground::Button;
+use crate::page::run::Run;
+use crate::page::state::{Act, PlayAct, State};
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::crumb::crumb;
+use crate::page::view::laws::ask;
+use crate::page::view::on_click;
+use crate::words::narrate::phrase;
+use crate::words::{Text, Ui};
+
+const CUSTOMERS: Text = Text::new("Customers", "顾客");
+
+/// Draws the story outside the lessons.
+pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
+    let (has_lesson, is_free) = (state.lesson_at().is_some(), state.is_free());
+    let is_bare = is_free && run.script().is_none();
+    let is_sql = run.look().world().interleaves();
+    let made = || html! { <>if is_sql { { sql::actions(state, act) } }{ faults(state, act) }</> };
+    html! {
+        <>
+            <div class={classes!("story", is_bare.then_some("playground"))}>
+                { crumb(state) }
+                { task(state, run.look().setup().entry.gloss.say(lang)) }
+                if is_free {
+                    if is_bare { { switches(state, act) } }
+                    <Saviour run={run.clone()} />
+                    if is_bare {
+                        <Tasks run={run.clone()} is_playing={state.playing}>{ made() }</Tasks>
+                    } else {
+                        { made() }
+                    }
+                }
+                // Whoever is to cure it begins with the settings, above the diagram.
+                if run.script_to_cure().is_none() {
+                    <div class="buttons-row">
+                        <button type="button" onclick={on_click(act, ask(Command::BreakAny))}>{ ui.find_break }</button>
+                        if has_lesson { <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button> }
+                    </div>
+                }
+            </div>
+            if is_free && is_sql {
+                { sql::scheduler(state, act) }
+            } else if is_free {
+                <Customers run={run.clone()} />
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PlayProps {
+    pub(super) run: Run,
+}
+
+/// Scrolls the story until an element is in sight, whenever `news` changes. The page itself stays where it is.
+#[hook]
+pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
+    let place = use_node_ref();
+    use_effect_with((news, place.clone()), |(news, place)| {
+        let Some(shown) = place.cast::<Element>().filter(|_| news.is_some()) else { return };
+        let Ok(Some(story)) = shown.closest(".story") else { return };
+        let (room, shown) = (story.get_bounding_client_rect(), shown.get_bounding_client_rect());
+        let hidden =
+            (shown.bottom() - room.bottom()).max(0.0) - (room.top() - shown.top()).max(0.0);
+        story.set_scroll_top(story.scroll_top() + hidden as i32);
+    });
+    place
+}
+
+#[component]
+fn Customers(PlayProps { run }: &PlayProps) -> Html {
+    let (lang, act) = (use_lang(), &use_act());
+    let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
+    let now = run.look();
+    let numbered: Vec<_> = buttons.iter().enumerate().collect();
+    // Buttons with one limit share the line that states it, or says why they are disabled.
+    let kind = |kind: &[(usize, &Button)]| {
+        let (first, button) = kind[0];
+        let (id, obstacle) = (format!("request-{first}"), button.press(&now).err());
+        html! {
+            <div class="requests">
+                for (nth, button) in kind {
+                    <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
+                        onclick={on_click(act, Act::Play(PlayAct::Request(*nth)))}>{ phrase(lang, &button.label) }</button>
+                }
+                <small id={id.clone()}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
+            </div>
+        }
+    };
+    html! {
+        <div class="customers" role="group" aria-label={CUSTOMERS.say(lang)}>
+            { for numbered.chunk_by(|(_, one), (_, next)| one.shares_limit(next)).map(kind) }
+        </div>
+    }
+}

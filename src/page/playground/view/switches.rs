@@ -1,0 +1,120 @@
+//! The few switches that matter in free play, and the cures that are on besides. A flip plays the same faults again.
+
+use yew::prelude::*;
+
+use crate::catalog::Setup;
+use crate::engine::script::Change;
+use crate::lessons::Lesson;
+use crate::page::playground;
+use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::page::view::on_click;
+use crate::protocols::settings::{Switch, Value};
+use crate::words::text::fill;
+use crate::words::{Text, Ui, narrate};
+
+const TITLE: Text =
+    Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");
+const CURES: Text = Text::new("Cures that are on: {} of {}", "已启用的对策：{}/{}");
+const ALL: Text = Text::new("All settings", "全部设置");
+const MOST_SHOWN: usize = 2;
+
+pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, run) = (state.lang, state.run().look());
+    let (setup, lesson) = (run.setup(), state.run().guide.lesson());
+    let shown = that_matter(setup, lesson);
+    let wants_cure = run.first_damage(run.position()).is_some();
+    let button = |label: &'static str, is_on: bool, is_mistake: bool, does: Act| {
+        html! {
+            <button type="button" class={is_mistake.then_some("mistake")} aria-pressed={is_on.to_string()}
+                title={is_mistake.then_some(Ui::of(lang).mistake)} data-next={(wants_cure && !is_on && !is_mistake).then_some("")}
+                onclick={(!is_on).then(|| on_click(act, does))}>{ label }</button>
+        }
+    };
+    let row = |title: &'static str, buttons: Html| {
+        html! { <div role="group" aria-label={title}><span>{ title }</span>{ buttons }</div> }
+    };
+    let switch = |switch: &&'static Switch| {
+        let values = switch.values.iter().map(|value| {
+            let is_on = setup.settings.get(switch.name) == Some(Value::Choice(value));
+            let flip = Act::Play(PlayAct::Risk(vec![switch.at(value)]));
+            button(value.title.say(lang), is_on, value.is_mistake, flip)
+        });
+        row(switch.title.say(lang), values.collect())
+    };
+    // SQL offers its other recipes once it is broken.
+    let rivals = lesson.and_then(rivals).filter(|_| !run.world().interleaves()).map(|ids| {
+        let protocols = ids.into_iter().filter_map(|id| playground::find(&id)).map(|entry| {
+            let title = narrate::protocol_title(lang, entry.arena, entry.id);
+            button(title, entry.id == setup.entry.id, false, Act::Protocol(playground::id(entry)))
+        });
+        row(Ui::of(lang).protocol, protocols.collect())
+    });
+    let curable = setup.entry.knobs.switches.iter().filter(|switch| has_mistake(switch));
+    let chosen = |switch: &'static Switch| match setup.settings.get(switch.name)? {
+        Value::Choice(value) => Some((switch, value)),
+        _ => None,
+    };
+    let curable: Vec<_> = curable.filter_map(chosen).collect();
+    let cured = curable.iter().filter(|(_, value)| !value.is_mistake).count();
+    // A lesson's switches say all, unless a further mistake is made.
+    let is_listed = curable
+        .iter()
+        .any(|(switch, value)| lesson.is_none() || value.is_mistake && !shown.contains(switch));
+    html! {
+        <section class="switches" aria-label={TITLE.say(lang)}>
+            { rivals }
+            { for shown.iter().map(switch) }
+            if is_listed {
+                <details>
+                    <summary>{ fill(CURES.say(lang), &[cured.to_string(), curable.len().to_string()]) }</summary>
+                    <ul>
+                        for (switch, value) in &curable {
+                            <li>
+                                { narrate::setting(lang, &switch.at(value)) }
+                                if value.is_mistake { <b>{ " · " }{ Ui::of(lang).mistake }</b> }
+                            </li>
+                        }
+                    </ul>
+                    <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Settings)))}>{ ALL.say(lang) }</button>
+                </details>
+            }
+        </section>
+    }
+}
+
+/// Picks the switches that the lesson cures or gets wrong. Without any, the one whose cure hides others, or the first.
+fn that_matter(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
+    let all = setup.entry.knobs.switches;
+    let named = |name: &str| all.iter().find(|switch| switch.name == name);
+    let cured = lesson.into_iter().flat_map(cures).filter_map(|change| match change {
+        Change::Set { name, .. } => named(name),
+        _ => None,
+    });
+    let changed = lesson.into_iter().flat_map(|lesson| lesson.script.setup.settings.changed());
+    let wrong = changed.filter_map(|set| named(set.name)).filter(|switch| has_mistake(switch));
+    let mut shown = Vec::new();
+    for switch in cured.chain(wrong) {
+        if shown.len() < MOST_SHOWN && !shown.contains(&switch) {
+            shown.push(switch);
+        }
+    }
+    if shown.is_empty() && lesson.and_then(rivals).is_none() {
+        let hiding = setup.entry.arena.trials.hides.and_then(named);
+        shown.extend(hiding.or_else(|| all.iter().find(|switch| has_mistake(switch))));
+    }
+    shown
+}
+
+fn has_mistake(switch: &Switch) -> bool {
+    switch.values.iter().any(|value| value.is_mistake)
+}
+
+fn cures(lesson: &Lesson) -> impl Iterator<Item = &Change> {
+    lesson.script.task.cure.iter().flat_map(|cure| &cure.changes).map(Change::itself)
+}
+
+/// Returns a lesson's protocol and the one that cures it, if another does.
+fn rivals(lesson: &Lesson) -> Option<[String; 2]> {
+    let Change::Run(arena, id) = cures(lesson).next()? else { return None };
+    Some([playground::id(lesson.script.setup.entry), format!("{arena}/{id}")])
+}

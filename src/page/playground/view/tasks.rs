@@ -1,0 +1,178 @@
+//! The tasks of free play. The chosen one has a button for the next thing to do.
+
+use yew::prelude::*;
+
+use super::story::use_in_sight;
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::page::learn::view::lesson::on_press;
+use crate::page::playground::{self, Attack, Button, Task};
+use crate::page::run::Run;
+use crate::page::state::{Act, PlayAct};
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::named::coloured;
+use crate::page::view::on_click;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, Ui, narrate};
+
+const TITLE: Text = Text::new("Try this", "试一试");
+const AS_TAUGHT: Text = Text::new("As in the lesson: {}.", "照课上的做法：{}。");
+const SEVERAL: Text = Text::new("{} faults, one after the other", "依次制造 {} 个故障");
+const NO_FAULT: Text =
+    Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
+const OWN_SETUP: Text = Text::new("This task sets: {}.", "此任务会设置：{}。");
+const AFRESH: Text = Text::new("Begins again.", "会从头开始。");
+const MORE: Text = Text::new("More to try", "再试试");
+const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
+const NOW: Text = Text::new("Now: {}", "就是现在：{}");
+const ASK: Text = Text::new("Now: press “{}” below.", "就是现在：点下方的“{}”。");
+const USED_UP: Text =
+    Text::new("No further request is possible: begin again", "无法再发请求：重新开始");
+const WATCH_ON: Text = Text::new("Watch what that leads to", "看看后果");
+const WATCH: Text = Text::new("Watch what happens", "看看会发生什么");
+const SKIP: Text = Text::new("Skip to the result", "直接看结果");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct TasksProps {
+    pub(super) run: Run,
+    pub(super) is_playing: bool,
+    /// The faults that were made. They stand right below the chosen task.
+    pub(super) children: Html,
+}
+
+#[component]
+pub(super) fn Tasks(props: &TasksProps) -> Html {
+    let (run, lang, act) = (&props.run, use_lang(), &use_act());
+    let (now, lesson) = (run.look(), run.guide.lesson.clone());
+    let system = (lesson.clone(), now.setup().clone(), now.rules().to_vec());
+    let tasks = use_memo(system, |_| run.tasks());
+    let course = playground::course(&now);
+    let is_touched = course.1.iter().any(|made| !made.is_routine());
+    let done = use_memo((lesson, course), |_| {
+        tasks.iter().map(|task| task.is_done(&now)).collect::<Vec<_>>()
+    });
+    let chosen = tasks.iter().position(|task| run.guide.follows(task));
+    let next = chosen.and_then(|nth| next(props, lang, act, nth, &tasks[nth], done[nth]));
+    let is_damaged = now.first_damage(now.position()).is_some();
+    // SQL by itself is for scheduling first.
+    let is_guided = run.guide.lesson.is_some() || !now.world().interleaves();
+    let is_fresh = is_guided && chosen.is_none() && !is_touched && !is_damaged;
+    let in_sight = use_in_sight(Some((chosen, next.is_some(), now.setup().entry.id)));
+    let line = |nth: usize| {
+        let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
+        let next = next.clone().filter(|_| is_chosen);
+        // The same fault at another moment may do nothing, so only its damage ticks an attack off.
+        let is_ticked =
+            done[nth] && (task.attack().is_none() || is_chosen && !now.broken().is_empty());
+        let begins = !is_chosen && (is_damaged || is_touched && task.attack().is_some());
+        let notes = begins.then(|| AFRESH.say(lang).to_owned()).into_iter();
+        let notes: Vec<_> = notes.chain(setup_note(lang, run, task)).collect();
+        html! {
+            <li key={task.id()} class={classes!(is_ticked.then_some("done"), (is_first || next.is_some()).then_some("chosen"))}
+                ref={if is_chosen || is_first { in_sight.clone() } else { NodeRef::default() }}>
+                <button type="button" class="line" data-next={(is_first || is_chosen && next.is_none()).then_some("")}
+                    onclick={on_click(act, Act::Play(PlayAct::Approach(nth)))}>
+                    <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(Ui::of(lang).done)}>
+                        { icon(if is_ticked { Icon::Good } else { Icon::Step }) }
+                    </span>
+                    <span class="what">
+                        { coloured(now.world(), &text(lang, task)) }
+                        if !notes.is_empty() { <small>{ " " }{ notes.join(" ") }</small> }
+                    </span>
+                </button>
+                { next.unwrap_or_default() }
+            </li>
+        }
+    };
+    let list = |title: Text, places: Vec<usize>| {
+        html! {
+            if !places.is_empty() {
+                <section class="tries" aria-label={title.say(lang)}>
+                    <h3>{ title.say(lang) }</h3>
+                    <ul>{ for places.into_iter().map(line) }</ul>
+                </section>
+            }
+        }
+    };
+    let (first, others) = (0..tasks.len()).partition(|nth| is_fresh || chosen == Some(*nth));
+    html! { <>{ list(TITLE, first) }{ props.children.clone() }{ list(MORE, others) }</> }
+}
+
+fn text(lang: Lang, task: &Task) -> String {
+    let Attack { opening, faults } = match task {
+        Task::Lesson(attack) => attack,
+        Task::Delay(text, _) => return text.say(lang).into(),
+        Task::Try(to_try) => return to_try.text.say(lang).into(),
+    };
+    let what = match &faults[..] {
+        [] => NO_FAULT.say(lang).into(),
+        [fault] => narrate::suggestion(lang, opening, fault),
+        _ => fill(SEVERAL.say(lang), &[faults.len().to_string()]),
+    };
+    fill(AS_TAUGHT.say(lang), &[what])
+}
+
+/// Says how a task's setup differs from the run's. Once the run has it, from the one that free play began with.
+fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
+    let (own, mut other) = (task.attack()?.opening.setup(), run.look().setup().clone());
+    if *own == other {
+        let taught = run.guide.lesson().map(|lesson| lesson.script.setup.clone());
+        other = taught.unwrap_or_else(|| Setup::of(own.entry));
+    }
+    let mut changes = Vec::new();
+    if own.entry.id != other.entry.id {
+        changes.push(narrate::protocol_title(lang, own.entry.arena, own.entry.id).to_owned());
+        other = Setup::of(own.entry);
+    }
+    let changed = own.settings.iter().filter(|set| other.settings.get(set.name) != Some(set.value));
+    let changed = changed.filter(|set| run.guide.flipped.iter().all(|name| name != set.name));
+    changes.extend(changed.map(|setting| narrate::setting(lang, &setting)));
+    (!changes.is_empty()).then(|| fill(OWN_SETUP.say(lang), &[changes.join(" · ")]))
+}
+
+/// Draws the next thing to do for a task, until its result is there.
+fn next(
+    props: &TasksProps,
+    lang: Lang,
+    act: &Callback<Act>,
+    nth: usize,
+    task: &Task,
+    is_done: bool,
+) -> Option<Html> {
+    let run = props.run.look();
+    let say = |text: Text| text.say(lang).to_owned();
+    let (label, does) = if task.attack().is_some_and(|attack| !attack.fits(&run)) {
+        return None;
+    } else if is_done && props.is_playing {
+        (say(SKIP), Act::ToEnd)
+    } else if is_done {
+        let label = if run.broken().is_empty() { WATCH } else { WATCH_ON };
+        (!shows_result(&run)).then(|| (say(label), Act::TogglePlay))?
+    } else if let Some(fault) = task.fault(&run) {
+        let label = fill(NOW.say(lang), &[narrate::suggestion(lang, &run, &fault)]);
+        (label, Act::Give(fault.instructions, fault.lasts))
+    } else if task.is_due(&run) {
+        let buttons = Button::all(run.setup());
+        if let Some(button) = buttons.first().filter(|button| button.press(&run).is_ok()) {
+            let asked = fill(ASK.say(lang), &[narrate::phrase(lang, &button.label)]);
+            return Some(html! { <p class="gloss">{ asked }</p> });
+        }
+        (say(USED_UP), Act::Play(PlayAct::BeginAgain))
+    } else {
+        (say(GO_THERE), Act::Play(PlayAct::Approach(nth)))
+    };
+    // A double click on "Watch" must not skip.
+    let onclick = if props.is_playing { on_press } else { on_click }(act, does);
+    Some(html! {
+        <button type="button" class="primary" data-next="" {onclick}>{ label }</button>
+    })
+}
+
+/// Tells whether the damage is done, or nothing decisive is left to watch.
+fn shows_result(run: &Timeline) -> bool {
+    let only_tidies_up = (playground::last_decisive_step(run)..run.len()).contains(&run.position());
+    run.first_damage(run.position()).is_some()
+        || only_tidies_up && !run.is_unsettled()
+        || run.is_quiet()
+}

@@ -1,0 +1,138 @@
+//! The page's addresses: the part after `#`, parsed and printed.
+//!
+//! | address | screen |
+//! | --- | --- |
+//! | none | the first lesson's damage |
+//! | `learn`, `playground`, `code/sql`, `code/python`, `code/script`, `teach` | a place's home |
+//! | `learn/double-spend`, `learn/double-spend/PART` | a lesson; under `teach`, with the speaker's notes |
+//! | `playground/agree/raft` | a run; other places have theirs too |
+//! | `lesson-double-spend-3`, `play-agree/raft` | the released forms, which are only read |
+//!
+//! A link that carries a run or a course is no route: it is opened once, and then gives way to one.
+
+use std::fmt;
+
+use super::opening::FIRST_LESSON;
+use super::place::{Editor, Place};
+use super::playground;
+use super::run::Run;
+use crate::catalog::{self, Entry};
+use crate::lessons::{self, Lecture};
+
+#[derive(Clone)]
+pub(crate) enum Route {
+    Home(Place),
+    Lesson {
+        place: Place,
+        id: String,
+        /// The part's name; empty for the cover.
+        part: String,
+    },
+    Run(Place, &'static Entry),
+}
+
+impl Route {
+    /// Returns the route to a lesson's cover.
+    pub(crate) fn lesson(id: &str) -> Route {
+        Route::Lesson { place: Place::Learn, id: id.into(), part: String::new() }
+    }
+
+    /// Returns the route to a run as it stands.
+    pub(crate) fn of_run(place: Place, run: &Run) -> Route {
+        match run.lecture().filter(|lecture| !lecture.lesson().id.is_empty()) {
+            Some(lecture) => {
+                let lesson = lecture.lesson();
+                Route::Lesson {
+                    place,
+                    id: lesson.id.into(),
+                    part: lesson.part_name(lecture.number()),
+                }
+            }
+            None => Route::Run(place, run.look().setup().entry),
+        }
+    }
+
+    /// Reads a fragment, also with other case, spare slashes or encoded ones. Its lesson may not exist.
+    pub(crate) fn parse(fragment: &str) -> Option<Route> {
+        let fragment = fragment.to_ascii_lowercase().replace("%2f", "/");
+        let names: Vec<&str> = fragment.split('/').filter(|name| !name.is_empty()).collect();
+        let (place, rest) = match &names[..] {
+            [] => return Some(Route::lesson(FIRST_LESSON)),
+            ["learn", rest @ ..] => (Place::Learn, rest),
+            ["playground", rest @ ..] => (Place::Playground, rest),
+            ["code"] => (Place::Code(Editor::Sql), &[][..]),
+            ["code", "sql", rest @ ..] => (Place::Code(Editor::Sql), rest),
+            ["code", "python", rest @ ..] => (Place::Code(Editor::Python), rest),
+            ["code", "script", rest @ ..] => (Place::Code(Editor::Script), rest),
+            ["teach", rest @ ..] => (Place::Teach, rest),
+            _ => return Route::parse_released(&names.join("/")),
+        };
+        match *rest {
+            [] => Some(Route::Home(place)),
+            [arena, id] if let Some(entry) = catalog::find(arena, id) => {
+                Some(Route::Run(place, entry))
+            }
+            [id, ref part @ ..] => {
+                Some(Route::Lesson { place, id: id.into(), part: part.join("/") })
+            }
+        }
+    }
+
+    fn parse_released(fragment: &str) -> Option<Route> {
+        if let Some(protocol) = fragment.strip_prefix("play-") {
+            return Some(Route::Run(Place::Playground, playground::find(protocol)?));
+        }
+        let (id, number) = Lecture::linked(fragment)?;
+        let part = lessons::find(id).map(|lesson| lesson.part_name(lesson.released_part(number)));
+        Some(Route::Lesson { place: Place::Learn, id: id.into(), part: part.unwrap_or_default() })
+    }
+
+    pub(crate) fn place(&self) -> Place {
+        let (Route::Home(place) | Route::Lesson { place, .. } | Route::Run(place, _)) = self;
+        *place
+    }
+
+    /// Leaves out a lesson's part: the parts share one entry in the browser's history.
+    pub(crate) fn without_part(mut self) -> Route {
+        if let Route::Lesson { part, .. } = &mut self {
+            part.clear();
+        }
+        self
+    }
+
+    /// Returns the fragment for the address bar, where the first screen has none.
+    pub(crate) fn in_bar(&self) -> String {
+        if *self == Route::lesson(FIRST_LESSON) { String::new() } else { self.to_string() }
+    }
+}
+
+impl fmt::Display for Route {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self.place() {
+            Place::Learn => "learn",
+            Place::Playground => "playground",
+            Place::Code(Editor::Sql) => "code/sql",
+            Place::Code(Editor::Python) => "code/python",
+            Place::Code(Editor::Script) => "code/script",
+            Place::Teach => "teach",
+        })?;
+        match self {
+            Route::Home(_) => Ok(()),
+            Route::Lesson { id, part, .. } if part.is_empty() => write!(f, "/{id}"),
+            Route::Lesson { id, part, .. } => write!(f, "/{id}/{part}"),
+            Route::Run(_, entry) => write!(f, "/{}", playground::id(entry)),
+        }
+    }
+}
+
+impl fmt::Debug for Route {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{self}")
+    }
+}
+
+impl PartialEq for Route {
+    fn eq(&self, other: &Route) -> bool {
+        self.to_string() == other.to_string()
+    }
+}

@@ -1,0 +1,67 @@
+//! The places in a session: the open one, and how the others were left.
+
+use super::format::{SavedDesk, Workspace};
+use crate::kernel::NodeId;
+use crate::page::place::{Desk, Screen};
+use crate::page::state::State;
+use crate::page::teach::class::Stage;
+
+pub(super) fn save(state: &State) -> Vec<SavedDesk> {
+    let saved = |desk: &Desk| SavedDesk {
+        screen: desk.screen,
+        run: desk.run.as_ref().and_then(|run| state.index_of(run)),
+        node: desk.node.map(|node| node.0),
+        fit: desk.fit,
+        stage: desk.stage,
+        slides_turned: desk.slides_turned,
+    };
+    state.desks.iter().map(saved).collect()
+}
+
+/// Visits the places in the order in which they were left. `index` finds a saved run among the open ones.
+pub(super) fn restore(
+    saved: &Workspace,
+    index: impl Fn(usize) -> Option<usize>,
+    state: &mut State,
+) {
+    let open = SavedDesk {
+        screen: state.screen,
+        run: None,
+        node: saved.node,
+        fit: state.fit,
+        stage: match (saved.asks, saved.counted) {
+            (false, _) => Stage::Begun,
+            (true, false) => Stage::Asked,
+            (true, true) => Stage::Counted,
+        },
+        slides_turned: saved.slides_turned,
+    };
+    let showing = |at: usize| SavedDesk {
+        screen: Screen { place: state.runs[at].place, is_home: false },
+        run: Some(at),
+        ..open
+    };
+    let mut desks: Vec<_> = saved
+        .desks
+        .iter()
+        .map(|desk| SavedDesk { run: desk.run.and_then(&index), ..*desk })
+        .collect();
+    match (saved.screen, index(saved.shown)) {
+        (Some(screen), run @ Some(_)) => desks.push(SavedDesk { screen, run, ..open }),
+        (Some(_), None) => desks.push(showing(0)),
+        // A session without places has one stage, that of its lesson.
+        (None, shown) => {
+            desks.extend(state.lesson_at().into_iter().chain([shown.unwrap_or(0)]).map(showing))
+        }
+    }
+    let notice = state.notice.take();
+    for desk in desks {
+        state.enter_place(desk.screen.place);
+        state.at = desk.run.unwrap_or(state.at);
+        state.screen.is_home = desk.screen.is_home || !state.shows_own_run();
+        (state.node, state.fit, state.slides_turned) =
+            (desk.node.map(NodeId), desk.fit, desk.slides_turned);
+        state.note_stage(desk.stage);
+    }
+    state.notice = notice;
+}

@@ -1,0 +1,117 @@
+//! A class that votes by phone, and the messages between its trainer's page and its server.
+
+use serde::{Deserialize, Serialize};
+
+use crate::words::Lang;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Class {
+    /// How many have asked lately.
+    pub phones: u32,
+    /// Where students find the class. None: the server has begun another class since.
+    pub students: Vec<String>,
+    /// No further phone is let in.
+    pub closed: bool,
+}
+
+/// How far a trainer or a learner is at a part of the lesson, which may answer one question and ask another.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Stage {
+    #[default]
+    Begun,
+    /// The part's own question is open.
+    Asked,
+    /// Voting is closed.
+    Counted,
+}
+
+/// What the class sees.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Phase {
+    /// There is no question.
+    #[default]
+    Reading,
+    Open,
+    /// Voting is closed, and the run has not answered yet.
+    Counted,
+    Answered,
+}
+
+impl Phase {
+    /// In messages to the phones.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Phase::Reading => "reading",
+            Phase::Open => "open",
+            Phase::Counted => "counted",
+            Phase::Answered => "answered",
+        }
+    }
+}
+
+/// A text in every language; the phone picks its own.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Both {
+    pub(crate) en: String,
+    pub(crate) zh: String,
+}
+
+impl Both {
+    pub(crate) fn of(say: impl Fn(Lang) -> String) -> Both {
+        Both { en: say(Lang::En), zh: say(Lang::Zh) }
+    }
+
+    pub(crate) fn say(&self, lang: Lang) -> &str {
+        if lang == Lang::Zh { &self.zh } else { &self.en }
+    }
+}
+
+/// The trainer's screen, for the phones. It always says everything, so a repeated message does no harm, and the server need
+/// not know any lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Shown {
+    /// Tells questions apart.
+    pub(crate) question: String,
+    pub(crate) phase: Phase,
+    /// The fragment of an address that opens this part of the lesson.
+    pub(crate) link: String,
+    /// The same for the whole course; empty if there is none.
+    #[serde(default)]
+    pub(crate) course: String,
+    pub(crate) title: Both,
+    pub(crate) text: Both,
+    pub(crate) asks: Both,
+    pub(crate) choices: Vec<Both>,
+    /// The places of the right choices, once the run has answered.
+    pub(crate) truth: Vec<usize>,
+    pub(crate) why: Both,
+    /// Those that the trainer has counted, for each choice.
+    pub(crate) hands: Vec<u32>,
+    /// Whether the trainer lets no further phone in.
+    pub(crate) closed: bool,
+}
+
+/// The server's answer to the trainer's page.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Report {
+    /// The id that tells this server from the one before a restart.
+    #[serde(default)]
+    pub(crate) server: String,
+    pub(crate) counted: Counted,
+    /// The addresses at which students find the class.
+    pub(crate) students: Vec<String>,
+}
+
+/// The phones that are here, and their votes on the current question.
+#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Counted {
+    pub(crate) phones: u32,
+    pub(crate) question: String,
+    /// Votes for each choice, without the hands.
+    pub(crate) counts: Vec<u32>,
+    /// The trainer's last [`Shown::closed`], for a page that was reloaded.
+    pub(crate) closed: bool,
+}

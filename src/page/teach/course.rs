@@ -1,0 +1,176 @@
+//! A trainer's course: its link, the slides between its lessons, and the trainer's own lessons.
+
+use std::sync::Arc;
+
+use crate::engine::link::{self, End, LinkError};
+use crate::lessons::plan::{Plan, Slide};
+use crate::lessons::{self, Lesson, own};
+use crate::page::notice::Notice;
+use crate::page::place::Place;
+use crate::page::state::{Dialog, Guise, State};
+use crate::page::{say, scripts};
+use crate::words::{Lang, Text, narrate};
+
+/// Stands before the text of each own lesson in a course's link.
+const WITH: char = '~';
+
+const NO_LESSON: Text = Text::new(
+    "This script is no lesson yet. Give it a “title” line, and at least one “say” or “ask” line.",
+    "这个脚本还不是一课。请加上 title，并且至少写一行 say 或 ask。",
+);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CourseAct {
+    /// Put a script under Lessons. It takes the place of one with the same title.
+    Keep(String),
+    Remove(&'static str),
+    /// Put a lesson's text into the editor.
+    Edit(&'static str),
+    /// Change the course that is being planned.
+    Plan(Plan),
+    /// Present the course from its beginning, to a new class.
+    Present,
+    ForgetResults,
+}
+
+/// Makes the link to a course. It has the texts of the own lessons, each as `deflate` gives it.
+pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>) -> String {
+    let mut link = plan.link();
+    for lesson in plan.own_lessons() {
+        let packed =
+            link::pack_deflated(&deflate(&lesson.source), &End::of(&lesson.script.timeline()));
+        link.extend(packed.ok().map(|it| format!("{WITH}{it}")));
+    }
+    link
+}
+
+impl State {
+    pub(crate) fn in_course(&mut self, act: CourseAct) {
+        match act {
+            CourseAct::Keep(text) => self.keep(text),
+            CourseAct::Remove(id) => self.replace_lesson(id, None),
+            CourseAct::Edit(id) => {
+                let text = lessons::find(id).map(|it| it.source.to_string());
+                self.swap_text(Dialog::Script, text.unwrap_or_default());
+                self.open_dialog(Dialog::Script);
+            }
+            CourseAct::Plan(plan) => self.plan = plan,
+            CourseAct::Present => {
+                self.plan.lessons.first().copied().into_iter().for_each(|id| self.open_lesson(id));
+                let invites = self.class.is_some() && self.has_class_voted();
+                (self.guise, self.dialog) = (Guise::Presented, invites.then_some(Dialog::Class));
+                self.begin_class();
+            }
+            CourseAct::ForgetResults => {
+                self.results.clear();
+                self.begin_class();
+            }
+        }
+    }
+
+    /// Keeps a lesson. One with a mistake goes into the editor.
+    fn keep(&mut self, text: String) {
+        let lesson = match check(self.lang, &text) {
+            Ok(lesson) => lesson,
+            Err(why) => {
+                self.swap_text(Dialog::Script, text);
+                self.open_dialog(Dialog::Script);
+                self.notice = Some(Notice::NoLesson(why));
+                return;
+            }
+        };
+        let is_older = |id: &&str| {
+            *id != lesson.id
+                && lessons::find(id)
+                    .is_some_and(|it| it.script.title.own == lesson.script.title.own)
+        };
+        if let Some(older) = self.own.iter().copied().find(is_older) {
+            self.replace_lesson(older, Some(lesson.id));
+        }
+        self.shelve(lesson);
+        self.draft.take_if(|draft| *draft == text);
+        self.go_home(Place::Teach);
+        self.notice = None;
+    }
+
+    pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
+        if !self.own.contains(&lesson.id) {
+            self.own.push(lesson.id);
+        }
+    }
+
+    /// Takes a lesson out of the list and the course. The editor still offers its text.
+    fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
+        for ids in [&mut self.own, &mut self.plan.lessons] {
+            let new = new.filter(|new| !ids.contains(new));
+            *ids = ids.iter().filter_map(|id| if *id == old { new } else { Some(*id) }).collect();
+        }
+        self.spare.extend(lessons::find(old).map(|it| (Dialog::Script, it.source.to_string())));
+    }
+
+    /// Opens a course at its first lesson, and keeps the lessons that come with it. `false`: it is no link to one.
+    pub(crate) fn open_course(&mut self, fragment: &str) -> bool {
+        let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
+        let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
+        let mut trouble = None;
+        for packed in texts.split_terminator(WITH).filter(|_| Plan::is_link(ids)) {
+            let lesson = match link::unpack(packed) {
+                Ok(shared) | Err(LinkError::OtherVersion(shared)) => check(self.lang, &shared.text),
+                Err(why) => Err(narrate::link_error(self.lang, &why)),
+            };
+            match lesson {
+                Ok(lesson) => self.shelve(lesson),
+                Err(why) => trouble = Some(Notice::Linked(why)),
+            }
+        }
+        let plan = Plan::linked(ids);
+        if let Some(plan) = &plan {
+            self.plan = plan.clone();
+            self.open_lesson(plan.lessons[0]);
+        }
+        let is_course = plan.is_some() || trouble.is_some();
+        self.notice = trouble.or(self.notice.take());
+        is_course
+    }
+
+    /// Returns the slide that the projector shows in place of the lesson.
+    pub(crate) fn slide(&self) -> Option<Slide> {
+        let is_due = self.guise == Guise::Presented && self.is_at_end();
+        self.slides().get(self.slides_turned.checked_sub(1).filter(|_| is_due)?).copied()
+    }
+
+    /// Lists the slides that follow the open lesson.
+    fn slides(&self) -> Vec<Slide> {
+        let lecture = self.run().lecture().filter(|_| self.guise == Guise::Presented);
+        let mut slides =
+            lecture.map_or(Vec::new(), |it| self.plan.slides_after(it.lesson()).to_vec());
+        slides.retain(|it| *it != Slide::Results || self.has_class_voted());
+        slides
+    }
+
+    /// Goes on from a lesson's end: to a slide, or to the next lesson.
+    pub(crate) fn open_next(&mut self) {
+        if self.slides_turned < self.slides().len() {
+            self.slides_turned += 1;
+            return;
+        }
+        let here = self.run().lecture().map(|lecture| Arc::clone(lecture.lesson()));
+        match here.and_then(|here| self.lesson_after(&here)) {
+            Some(next) => self.open_lesson(next.id),
+            None => self.notice = Some(Notice::LastLesson),
+        }
+    }
+}
+
+/// Makes a lesson of a text, or says what is wrong with it.
+fn check(lang: Lang, text: &str) -> Result<&'static Arc<Lesson>, String> {
+    if let Err(troubles) = scripts::open(lang, text) {
+        let first = troubles
+            .first()
+            .map(|it| say::placed(lang, (it.line as u32, it.column as u32), &it.what));
+        return Err(first.unwrap_or_default());
+    }
+    let is_lesson =
+        |it: &&Arc<Lesson>| !it.script.task.parts.is_empty() && !it.script.title.is_empty();
+    own::adopt(text).ok().filter(is_lesson).ok_or_else(|| NO_LESSON.say(lang).to_owned())
+}

@@ -1,0 +1,221 @@
+//! The class votes, the votes stand there, the run answers: one press each.
+
+use super::class::{Both, Class, Counted, Phase, Report, Shown, Stage};
+use super::results::{Cohort, Tally};
+use crate::engine::link;
+use crate::json;
+use crate::lessons::plan::Slide;
+use crate::lessons::{self, Lecture};
+use crate::page::notice::Notice;
+use crate::page::state::{Dialog, State, course_link};
+use crate::words::Lang;
+
+/// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
+const LONGEST_LINK: usize = 48 << 10;
+
+/// The question of a page, among all questions.
+fn question(lecture: &Lecture, page: usize) -> String {
+    let lesson = lecture.lesson();
+    let name = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
+    match lesson.revision(page) {
+        0 => format!("{name}/{page}"),
+        revision => format!("{name}/{page}.{revision}"),
+    }
+}
+
+fn tally(lecture: &Lecture, page: usize, cohort: &Cohort) -> Option<Tally> {
+    let at = page.checked_sub(1)?;
+    let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
+    Some(Tally {
+        cohort: cohort.clone(),
+        question: question(lecture, page),
+        title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
+        asks: Both { en: en.text, zh: zh.text },
+        choices: en.choices.into_iter().zip(zh.choices).map(|(en, zh)| Both { en, zh }).collect(),
+        truth: lecture.truths(at),
+        votes: lecture.votes_at(at),
+    })
+}
+
+impl State {
+    /// Whether somebody leads a class through the questions.
+    pub fn leads(&self) -> bool {
+        self.class.is_some() || self.counts
+    }
+
+    /// `None`: nobody leads a class, or the run is on its way to where the lesson stops.
+    pub fn phase(&self) -> Option<Phase> {
+        let run = self.run();
+        let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
+        Some(match self.stage {
+            Stage::Begun if lecture.answer(self.lang).is_some() => Phase::Answered,
+            Stage::Begun if lecture.asks_apart() => Phase::Reading,
+            _ if lecture.question(self.lang).is_none() => Phase::Reading,
+            Stage::Counted => Phase::Counted,
+            Stage::Begun | Stage::Asked => Phase::Open,
+        })
+    }
+
+    /// On or back by one press of the slide clicker. `is_told`: that it stops here.
+    pub(crate) fn lead(&mut self, onward: bool, is_told: bool) {
+        if self.dialog.take().is_some() {
+            return; // the invitation
+        }
+        let (asks, answers, votes) = self.run().lecture().map_or((false, false, 0), |it| {
+            let (asks, answers) = (it.question(self.lang), it.answer(self.lang));
+            (asks.is_some(), answers.is_some(), it.votes().iter().sum())
+        });
+        let stage = match (self.phase(), onward) {
+            (Some(Phase::Answered | Phase::Reading), true) if asks => Stage::Asked,
+            // Some clickers send two presses for one.
+            (Some(Phase::Open), true) if votes == 0 && !is_told => {
+                self.notice = Some(Notice::Asking);
+                return;
+            }
+            (Some(Phase::Open), true) => Stage::Counted,
+            (Some(Phase::Counted), false) => Stage::Asked,
+            (Some(Phase::Open), false) if answers || self.asks_apart() => Stage::Begun,
+            (_, true) if self.is_at_end() => return self.open_next(),
+            _ => return self.turn(onward),
+        };
+        self.enter(stage);
+    }
+
+    /// Takes in the server's [`Report`]. Anything else means that it has begun another class.
+    pub(crate) fn hear_class(&mut self, told: &str) {
+        let Report { server, counted, students } = json::read(told).unwrap_or_default();
+        let Counted { phones, question: asked, counts: votes, closed } = counted;
+        let closed = self.class.as_ref().map_or(closed, |class| class.closed);
+        if self.class.is_none() && self.is_at_prologue() {
+            self.dialog = Some(Dialog::Class);
+        }
+        if !server.is_empty() && server != self.cohort.server {
+            self.meet_server(server);
+        }
+        self.class = Some(Class { phones, students, closed });
+        // The last votes may arrive when the run is answering them. A server that has just begun knows none.
+        let page = self
+            .run()
+            .lecture()
+            .and_then(|it| (1..=it.count()).find(|page| question(&it, *page) == asked));
+        let counts = self.phase() == Some(Phase::Open) || votes.iter().any(|count| *count > 0);
+        if let Some(page) = page.filter(|_| counts) {
+            let at = self.at;
+            self.runs[at].teach(|lecture| lecture.count_phones(page, votes));
+            self.note_votes(at, Some(page));
+        }
+    }
+
+    /// Begins a new class with the invitation, unless the server's class has voted before, in another tab.
+    fn meet_server(&mut self, server: String) {
+        if let Some(known) = self.results.iter().rfind(|tally| tally.cohort.server == server) {
+            self.cohort = known.cohort.clone();
+            return;
+        }
+        // A course that has not ended stays where it is: the server may have been restarted in the middle of it.
+        let lesson = self.run().lecture().map(|lecture| lecture.lesson().id);
+        if self.is_at_end() && lesson == self.plan.lessons.last().copied() {
+            self.open_lesson(self.plan.lessons[0]);
+        }
+        self.cohort.server = server;
+        self.begin_class();
+        self.dialog = Some(Dialog::Class);
+    }
+
+    /// Keeps the next votes apart from those before.
+    pub(super) fn begin_class(&mut self) {
+        self.cohort.number = 0;
+        self.cohort.date.clone_from(&self.today);
+    }
+
+    pub(super) fn has_class_voted(&self) -> bool {
+        self.results.iter().any(|tally| tally.cohort == self.cohort)
+    }
+
+    /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
+    pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
+        let Some(mut tally) = self.runs[run]
+            .lecture()
+            .and_then(|lecture| tally(&lecture, page.unwrap_or(lecture.number()), &self.cohort))
+        else {
+            return;
+        };
+        // To come back to a question takes no votes away, and to hear yesterday's again adds none.
+        if tally.votes.iter().all(|count| *count == 0) || self.results.contains(&tally) {
+            return;
+        }
+        if self.cohort.number == 0 || self.cohort.date != self.today {
+            let last = self.results.iter().map(|known| known.cohort.number).max().unwrap_or(0);
+            (self.cohort.number, self.cohort.date) = (last.saturating_add(1), self.today.clone());
+            tally.cohort = self.cohort.clone();
+        }
+        match self.results.iter_mut().find(|known| known.counts_the_same(&tally)) {
+            Some(known) => *known = tally,
+            None => self.results.push(tally),
+        }
+    }
+
+    /// Returns what the phones are to show.
+    pub fn shown(&self) -> Option<Shown> {
+        let phase = self.phase()?;
+        let lecture = self.run().lecture()?;
+        let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
+        let course =
+            Some(course_link(&self.plan, link::stored)).filter(|it| it.len() < LONGEST_LINK);
+        let mut shown = Shown {
+            phase,
+            course: if self.plan.lessons.is_empty() {
+                String::new()
+            } else {
+                course.unwrap_or_else(|| self.plan.link())
+            },
+            link: lecture.link().unwrap_or_default(),
+            title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
+            text: Both::of(|lang| lecture.text(lang).join("\n")),
+            hands: lecture.hands(asked_at).to_vec(),
+            closed: self.class.as_ref().is_some_and(|class| class.closed),
+            ..Shown::default()
+        };
+        if let Some(slide) = self.slide() {
+            // The results are the trainer's.
+            let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
+            let title = Both::of(|lang| slide.title().say(lang).to_owned());
+            let advice = |lang| {
+                self.plan.lessons.iter().filter_map(move |id| Some(lessons::find(id)?.advice(lang)))
+            };
+            let text = Both::of(|lang| {
+                advice(lang).filter(|_| slide != Slide::Break).collect::<Vec<_>>().join("\n")
+            });
+            return Some(Shown {
+                phase: Phase::Reading,
+                link: String::new(),
+                title,
+                text,
+                ..shown
+            });
+        }
+        match phase {
+            Phase::Reading => return Some(shown),
+            Phase::Open | Phase::Counted => {
+                if lecture.asks_apart() {
+                    shown.text = Both::of(|lang| lecture.key(lang, true).to_owned());
+                }
+                let (en, zh) = (lecture.question(Lang::En)?, lecture.question(Lang::Zh)?);
+                [shown.asks.en, shown.asks.zh] =
+                    [&en, &zh].map(|it| format!("{}\n{}", it.text, it.moment));
+                let choices = en.choices.into_iter().zip(zh.choices);
+                shown.choices = choices.map(|(en, zh)| Both { en, zh }).collect();
+            }
+            Phase::Answered => {
+                let (en, zh) = (lecture.answer(Lang::En)?, lecture.answer(Lang::Zh)?);
+                shown.asks = Both { en: en.question, zh: zh.question };
+                shown.why = Both { en: en.why, zh: zh.why };
+                shown.truth = (0..en.votes.len()).filter(|at| en.votes[*at].right).collect();
+                let choices = en.votes.into_iter().zip(zh.votes);
+                shown.choices =
+                    choices.map(|(en, zh)| Both { en: en.choice, zh: zh.choice }).collect();
+            }
+        }
+        Some(Shown { question: question(&lecture, asked_at), ..shown })
+    }
+}

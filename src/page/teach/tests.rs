@@ -1,0 +1,191 @@
+//! A trainer's course, from own lessons to the results.
+
+use super::class::Stage;
+use super::results::hardest_first;
+use crate::engine::Instruction;
+use crate::engine::link;
+use crate::kernel::Action;
+use crate::lessons::plan::Plan;
+use crate::lessons::plan::{BUILT_IN, Slide};
+use crate::page::notice::Notice;
+use crate::page::saved;
+use crate::page::state::*;
+use crate::words::Lang;
+
+const MINE: &str = "title Mine\nrun lock/none\nat 0s submit order 42\nplay 2 steps\nsay One.\n\
+    ask charges How often is Alice charged?\ngiven Nothing fails.\njudged at the end\nbecause Only one worker is asked.\n\
+    play 1 step\nsay Two.\n";
+
+const ON: Act = Act::Clicker { onward: true };
+
+fn with_own_lesson() -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Course(CourseAct::Keep(MINE.into())));
+    let plan = Plan { lessons: [BUILT_IN[0].1, &page.own].concat(), minutes: 15 };
+    page.act(Act::Course(CourseAct::Plan(plan)));
+    page
+}
+
+#[test]
+fn a_course_has_its_break_its_exercise_and_its_results() {
+    let mut page = with_own_lesson();
+    page.act(Act::Course(CourseAct::Present));
+    page.act(Act::CountHands);
+    let mut slides = Vec::new();
+    while page.notice != Some(Notice::LastLesson) {
+        if page.phase() == Some(crate::page::teach::class::Phase::Open) {
+            page.act(Act::Vote { choice: 0, count: 2 });
+            page.act(Act::Vote { choice: 1, count: 1 });
+        }
+        page.act(ON);
+        slides.extend(page.slide().filter(|it| slides.last() != Some(it)));
+    }
+    assert_eq!(slides, [Slide::Break, Slide::Exercise, Slide::Tomorrow, Slide::Results]);
+    let rows: Vec<_> =
+        hardest_first(&page.results, &page.cohort).into_iter().map(|it| it.row(Lang::En)).collect();
+    assert!(rows.iter().map(|it| it[4].parse::<u8>().unwrap()).is_sorted(), "{rows:?}");
+    assert!(
+        rows.contains(
+            &["Mine", "How often is Alice charged?", "once", "3", "33"].map(String::from)
+        )
+    );
+
+    let again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert_eq!((&again.results, &again.own, &again.plan), (&page.results, &page.own, &page.plan));
+    assert_eq!(again.plan.number(again.run().lecture().unwrap().lesson()), Some(6));
+}
+
+#[test]
+fn a_link_to_a_course_brings_its_own_lessons_along() {
+    let trainer = with_own_lesson();
+    let link = course_link(&trainer.plan, link::stored);
+    let mut student = State::new(Lang::En, true);
+    student.act(Act::Follow(link.clone()));
+    assert_eq!(
+        (&student.plan, &student.own, &student.notice),
+        (&trainer.plan, &trainer.own, &None)
+    );
+    student.act(Act::Follow(link[..link.len() - 9].into()));
+    assert!(matches!(student.notice, Some(Notice::Linked(_))), "a link that was cut off says so");
+}
+
+#[test]
+fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
+    let mut page = with_own_lesson();
+    let old = page.own[0];
+    page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "The end."))));
+    assert!(page.own.len() == 1 && page.own[0] != old && page.plan.lessons[5] == page.own[0]);
+    assert_eq!(page.spare, [(Dialog::Script, MINE.to_owned())]);
+    for broken in ["run 2pc", "run lock/none\n", &MINE.replace("at the end", "when bank refuses")] {
+        page.act(Act::Course(CourseAct::Keep(broken.into())));
+        assert_eq!(
+            (page.own.len(), page.dialog, page.draft.as_deref()),
+            (1, Some(Dialog::Script), Some(broken))
+        );
+    }
+}
+
+#[test]
+fn a_question_has_its_own_screen_also_after_a_reload() {
+    let mut page = with_own_lesson();
+    page.act(Act::OpenLesson(page.own[0]));
+    assert!(!page.is_at_prologue(), "without a teaser, the damage would give the answer away");
+    assert!(!page.shows_question());
+    page.act(ON);
+    let mut page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert!(page.shows_question());
+    assert_eq!(page.run().lecture().unwrap().key(Lang::En, true), "Nothing fails.");
+    page.act(Act::Predict(1));
+    let verdict = page.run().lecture().unwrap().verdict(Lang::En).unwrap();
+    assert_eq!((&*verdict.truth, &*verdict.why), ("once", "Only one worker is asked."));
+}
+
+#[test]
+fn a_reload_does_not_open_a_closed_vote_again() {
+    let mut page = with_own_lesson();
+    page.act(Act::OpenLesson(page.own[0]));
+    for act in [Act::CountHands, ON, Act::Vote { choice: 0, count: 2 }, ON] {
+        page.act(act);
+    }
+    let again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert_eq!((page.stage, again.stage), (Stage::Counted, Stage::Counted));
+}
+
+#[test]
+fn an_exercise_comes_before_the_question_of_its_part() {
+    let mut page = State::new(Lang::En, true);
+    let text =
+        MINE.replace("given Nothing fails.\n", "").replace("say One.", "say One.\ntry Crash it.");
+    page.act(Act::Course(CourseAct::Keep(text)));
+    page.act(Act::OpenLesson(page.own[0]));
+    assert!(!page.shows_question());
+}
+
+#[test]
+fn in_each_lesson_of_two_hours_the_learner_makes_the_fault() {
+    for id in BUILT_IN[0].1 {
+        let mut page = State::new(Lang::En, true);
+        page.act(Act::OpenLesson(id));
+        let number = |page: &State| page.run().lecture().unwrap().number();
+        while page.run().lecture().unwrap().exercise(Lang::En).is_none() {
+            assert!(!page.is_at_end(), "{id}");
+            page.act(Act::Lesson { onward: true });
+        }
+        let (part, here) = (number(&page), page.run().look().position());
+        let mut coming = page.run().look().branch().log()[here..].to_vec();
+        coming.retain(|it| page.run().lecture().unwrap().is_exercise(it.step.action));
+        page.act(match coming[0].step.action {
+            Action::Fire { node, .. } => Act::Play(PlayAct::Turn(node)),
+            fault => Act::Give(vec![Instruction::Do(fault)], None),
+        });
+        assert!(
+            (number(&page) == part + 1 || page.shows_question())
+                && page.run().look().position() > here,
+            "{id}"
+        );
+        assert!(page.run().lecture().unwrap().arrived(), "{id}");
+    }
+}
+
+/// Opens the own lesson on a date, and counts hands for the first choice of its question.
+fn count_hands(page: &mut State, date: &str, count: u32) {
+    (page.today, page.counts) = (date.into(), true);
+    page.act(Act::OpenLesson(page.own[0]));
+    page.act(Act::Vote { choice: 0, count });
+}
+
+fn votes_by_class(page: &State) -> Vec<(u32, &str, u32)> {
+    page.results
+        .iter()
+        .map(|tally| (tally.cohort.number, &*tally.cohort.date, tally.votes[0]))
+        .collect()
+}
+
+fn reopened(session: &str) -> State {
+    saved::restore(session, State::new(Lang::En, true)).unwrap()
+}
+
+#[test]
+fn another_day_or_presenting_again_begins_a_class_and_a_reload_does_not() {
+    let mut page = with_own_lesson();
+    count_hands(&mut page, "2026-03-30", 1);
+    page = reopened(&saved::save(&page));
+    count_hands(&mut page, "2026-03-30", 12);
+    count_hands(&mut page, "2026-03-31", 7);
+    page.act(Act::Course(CourseAct::Present));
+    count_hands(&mut page, "2026-03-31", 9);
+    assert_eq!(
+        votes_by_class(&page),
+        [(1, "2026-03-30", 12), (2, "2026-03-31", 7), (3, "2026-03-31", 9)]
+    );
+}
+
+#[test]
+fn a_tab_that_was_left_open_deletes_no_class_of_another_tab() {
+    let before = saved::save(&with_own_lesson());
+    let (mut left_open, mut other) = (reopened(&before), reopened(&before));
+    count_hands(&mut other, "2026-03-30", 12);
+    count_hands(&mut left_open, "2026-03-31", 7);
+    let both = saved::merge(&before, &saved::save(&other), &saved::save(&left_open));
+    assert_eq!(votes_by_class(&reopened(&both)), [(1, "2026-03-31", 7), (1, "2026-03-30", 12)]);
+}

@@ -1,0 +1,137 @@
+//! A class that votes by phone: how phones get there, and the messages between static/class.js and the page.
+
+use std::cell::RefCell;
+
+use gloo::events::EventListener;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CustomEvent, CustomEventInit};
+use yew::prelude::*;
+
+use crate::json;
+use crate::page::state::{Act, Dialog, State};
+use crate::page::teach::class::{Class, Phase};
+use crate::page::view::share::qr;
+use crate::page::view::{browser, on_click};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+pub(crate) const TITLE: Text = Text::new("Vote by phone", "用手机投票");
+const HERE: Text = Text::new("Phones here: {}", "已有 {} 部手机加入");
+const OTHERS: Text = Text::new("This computer's other addresses", "本机的其他地址");
+const CLOSED: Text = Text::new("Let no more phones in", "不再接纳新手机");
+const NONE_COMES: Text = Text::new(
+    "Phones cannot connect? They must be on the same Wi-Fi as this computer, and its firewall must allow Faultline. Scan \
+     with the camera, not with WeChat. Many guest networks keep devices apart: use another network, or count hands (h).",
+    "手机连不上？手机和电脑要连同一个 Wi-Fi；电脑防火墙要放行 Faultline；请用相机扫码，不要用微信扫。\
+     很多访客网络会隔离设备：换一个网络，或者按 h 统计举手人数。",
+);
+const BEGIN: Text = Text::new("Begin", "开始");
+const GONE: Text = Text::new(
+    "The server has started a new class. Open the trainer's link that it printed.",
+    "服务器已重新开课：请打开它新打印的讲师链接。",
+);
+
+thread_local! {
+    /// The host at which students reach this page, while it leads a class.
+    static STUDENTS: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Returns the link to give to others: at the students' address in a class, and without `?present`.
+pub(crate) fn link_for_others(fragment: &str) -> String {
+    let own = browser::address_with("");
+    match STUDENTS.with_borrow(Clone::clone) {
+        Some(host) => format!("http://{host}/#{fragment}"),
+        None => format!("{}#{fragment}", own.split('?').next().unwrap_or_default()),
+    }
+}
+
+/// Tells whether [`link_for_others`] works on this computer only.
+pub(crate) fn links_are_local() -> bool {
+    browser::is_local() && STUDENTS.with_borrow(Option::is_none)
+}
+
+fn address(host: &str) -> String {
+    format!("http://{host}/class")
+}
+
+/// For whoever comes late.
+pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
+    let Some(class) = &state.class else { return Html::default() };
+    let said = match class.students.first() {
+        Some(host) => address(host),
+        None => GONE.say(state.lang).to_owned(),
+    };
+    html! {
+        <p class="class-here">
+            <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Class)))}>{ said }</button>
+        </p>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct InvitationProps {
+    pub lang: Lang,
+    pub class: Class,
+    pub act: Callback<Act>,
+}
+
+#[component]
+pub(crate) fn Invitation(props: &InvitationProps) -> Html {
+    let InvitationProps { lang, class, act } = props;
+    let chosen = use_state(|| 0);
+    let Some(host) = class.students.get(*chosen).or(class.students.first()) else {
+        return html! { <p>{ GONE.say(*lang) }</p> };
+    };
+    let other = |(at, host): (usize, &String)| {
+        let set = chosen.setter();
+        let choose = Callback::from(move |_: MouseEvent| set.set(at));
+        html! { <button type="button" aria-pressed={(*chosen == at).to_string()} onclick={choose}>{ host }</button> }
+    };
+    html! {
+        <div class="invitation">
+            { qr(*lang, &address(host)) }
+            <p class="address">{ address(host) }</p>
+            <p role="status">{ fill(HERE.say(*lang), &[class.phones.to_string()]) }</p>
+            <button type="button" class="primary" onclick={on_click(act, Act::Dialog(None))}>{ BEGIN.say(*lang) }</button>
+            if class.students.len() > 1 {
+                <h3>{ OTHERS.say(*lang) }</h3>
+                <div class="buttons-row">{ for class.students.iter().enumerate().map(other) }</div>
+            }
+            <p class="gloss">{ NONE_COMES.say(*lang) }</p>
+            <label><input type="checkbox" checked={class.closed} onclick={on_click(act, Act::CloseClass(!class.closed))} />{ " " }{ CLOSED.say(*lang) }</label>
+        </div>
+    }
+}
+
+/// Passes on what the class has chosen, and what it is to see.
+#[hook]
+pub(crate) fn use_class(state: &State, act: &Callback<Act>) {
+    STUDENTS.set(state.class.as_ref().and_then(|class| class.students.first().cloned()));
+    use_effect_with(act.clone(), |act| {
+        let act = act.clone();
+        let options = gloo::events::EventListenerOptions::enable_prevent_default();
+        let window = gloo::utils::window();
+        let heard = EventListener::new_with_options(&window, "class", options, move |event| {
+            let told = event.dyn_ref::<CustomEvent>().and_then(|event| event.detail().as_string());
+            event.prevent_default(); // it was heard
+            act.emit(Act::Class(told.unwrap_or_default()));
+        });
+        move || drop(heard)
+    });
+    let types = state.counts && state.phase() == Some(Phase::Open);
+    use_effect_with(types, |types| {
+        let field = gloo::utils::document().query_selector(".choices input").ok().flatten();
+        let field =
+            field.filter(|_| *types).and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok());
+        // Fails only if it has left the page.
+        let _ = field.map(|field| field.focus());
+    });
+    use_effect_with(state.class.as_ref().and_then(|_| state.shown()), |shown| {
+        let Some(shown) = shown else { return };
+        let about = CustomEventInit::new();
+        about.set_detail(&JsValue::from_str(&json::write(shown)));
+        // Fails only for an invalid name.
+        let event = CustomEvent::new_with_event_init_dict("shown", &about);
+        let _ = event.map(|event| gloo::utils::window().dispatch_event(&event));
+    });
+}

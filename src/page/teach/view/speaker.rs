@@ -1,0 +1,56 @@
+//! The window with the notes for the speaker, static/notes.html: it gets what it shows, and its keys count here, too.
+
+use gloo::events::EventListener;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{BroadcastChannel, Event, MessageEvent};
+use yew::prelude::*;
+
+use crate::page::keys::{self, Focus};
+use crate::page::state::{Act, Guise, State};
+use crate::page::teach::speaker::prompt;
+
+const CHANNEL: &str = "faultline-notes";
+
+/// Only as the answer to a key or a click, or the browser blocks it.
+pub(crate) fn open_window() {
+    let features = "popup,width=720,height=900";
+    // If it is blocked, the browser says so.
+    let _ = gloo::utils::window().open_with_url_and_target_and_features(
+        "static/notes.html",
+        CHANNEL,
+        features,
+    );
+}
+
+/// While this page presents, its notes are there for whoever has them open.
+#[hook]
+pub(crate) fn use_speaker(state: &State, act: &Callback<Act>) {
+    let presents = state.guise == Guise::Presented;
+    let asked = use_state(|| 0.0);
+    let channel = use_memo(presents, |presents| {
+        presents.then(|| BroadcastChannel::new(CHANNEL).ok()).flatten()
+    });
+    use_effect_with((presents, act.clone()), {
+        let (channel, asked) = (channel.clone(), asked.setter());
+        move |(_, act)| {
+            let act = act.clone();
+            let hear = move |event: &Event| {
+                let said = event.dyn_ref::<MessageEvent>().and_then(|it| it.data().as_string());
+                match said.and_then(|key| keys::meaning(&key, Focus::default())) {
+                    Some(does) => act.emit(does),
+                    None => asked.set(js_sys::Date::now()), // the window was opened just now
+                }
+            };
+            let heard =
+                (*channel).as_ref().map(|channel| EventListener::new(channel, "message", hear));
+            move || drop(heard)
+        }
+    });
+    use_effect_with((presents.then(|| prompt(state)), *asked), move |(told, _)| {
+        if let (Some(told), Some(channel)) = (told, &*channel) {
+            let told: js_sys::Array = told.iter().map(|text| JsValue::from_str(text)).collect();
+            // Fails only for what cannot be copied.
+            let _ = channel.post_message(&told);
+        }
+    });
+}

@@ -1,0 +1,74 @@
+//! The context of every component: the language, and the way to send a message.
+
+use yew::prelude::*;
+
+use crate::page::message::Message;
+use crate::page::route::Route;
+use crate::page::state::Act;
+use crate::words::Lang;
+
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Shell {
+    pub(crate) lang: Lang,
+    pub(crate) send: Callback<Message>,
+    /// `send`, for the player's acts.
+    pub(crate) act: Callback<Act>,
+}
+
+impl Shell {
+    /// Makes the context for a caller of the library, who takes only acts.
+    pub(crate) fn of_acts(lang: Lang, act: &Callback<Act>) -> Shell {
+        let to = act.clone();
+        let send = Callback::from(move |message| match message {
+            Message::Act(act) => to.emit(act),
+            Message::Go(route) => to.emit(Act::Follow(route.to_string())),
+            Message::Arrive(_, fragment) => to.emit(Act::Follow(fragment)),
+            _ => {}
+        });
+        Shell { lang, send, act: act.clone() }
+    }
+
+    pub(crate) fn around(self, children: Html) -> Html {
+        html! { <ContextProvider<Shell> context={self}>{ children }</ContextProvider<Shell>> }
+    }
+}
+
+#[hook]
+pub(crate) fn use_lang() -> Lang {
+    use_context::<Shell>().unwrap_or_default().lang
+}
+
+#[hook]
+pub(crate) fn use_send() -> Callback<Message> {
+    use_context::<Shell>().unwrap_or_default().send
+}
+
+#[hook]
+pub(crate) fn use_act() -> Callback<Act> {
+    use_context::<Shell>().unwrap_or_default().act
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct LinkProps {
+    pub(crate) to: Route,
+    #[prop_or_default]
+    pub(crate) class: Classes,
+    #[prop_or_default]
+    pub(crate) is_current: bool,
+    pub(crate) children: Html,
+}
+
+/// A link within the page. With a modifier key, the browser opens it elsewhere.
+#[component]
+pub(crate) fn Link(LinkProps { to, class, is_current, children }: &LinkProps) -> Html {
+    let (send, route) = (use_send(), to.clone());
+    let onclick = move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            send.emit(Message::Go(route.clone()));
+        }
+    };
+    html! {
+        <a href={format!("#{to}")} class={class.clone()} aria-current={is_current.then_some("page")} {onclick}>{ children.clone() }</a>
+    }
+}

@@ -1,0 +1,158 @@
+//! The player: a run's story, its two pictures, the ledger and the tools.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::board::{BoardProps, board};
+use super::context::use_act;
+use super::lab::lab_panel;
+use super::laws::laws;
+use super::node::{InspectorProps, inspector};
+use super::rule::use_sources;
+use super::runs::{RunsProps, runs};
+use super::stage::{stage_place, timeline_place, use_sight_of_lane, use_view, views};
+use super::steps::{caption, steps, use_steps};
+use super::tools::Tools;
+use super::transport::transport;
+use crate::page::code::view::listing::listing;
+use crate::page::diagram::use_size;
+use crate::page::learn::view::challenge::challenge;
+use crate::page::learn::view::lesson::lesson;
+use crate::page::playground::view::story::free_play;
+use crate::page::state::{Act, State, Tab};
+use crate::page::teach::view::slide::slide;
+use crate::protocols::program::Language;
+use crate::words::Ui;
+use crate::words::stage::HINT;
+
+#[derive(Properties)]
+pub(super) struct PlayerProps {
+    pub(super) state: Rc<State>,
+    /// The likely size of the timeline's place, until it is measured.
+    pub(super) size: (i32, i32),
+}
+
+impl PartialEq for PlayerProps {
+    fn eq(&self, other: &PlayerProps) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
+    }
+}
+
+#[component]
+pub(super) fn Player(props: &PlayerProps) -> Html {
+    let (state, act) = (&*props.state, use_act());
+    let shelf = use_sources(state.run().look().setup().entry);
+    let place = use_node_ref();
+    let size = use_size(&place, props.size);
+    let above = use_node_ref();
+    let stage_size = use_size(&above, super::FIRST_STAGE.get());
+    let view = use_view(state);
+    use_sight_of_lane(&place, size, state);
+    use_opened(state.tabs.len());
+    let list = use_steps(state);
+    let beside = use_mut_ref(|| None);
+
+    let (run, lang) = (state.run().clone(), state.lang);
+    let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
+    // These are too slow to follow a dragged playhead.
+    let mut beside = beside.borrow_mut();
+    if !state.dragged {
+        *beside = None;
+    }
+    let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
+        story: if state.lab.is_open() {
+            lab_panel(state, &act)
+        } else if let Some(walk) = state.walk_shown() {
+            super::walk::walk_panel(state, walk, &act)
+        } else {
+            story(state, &act)
+        },
+        caption: caption(&facts),
+        panels: {
+            let panel = |tab: &Tab| match tab {
+                Tab::Steps => steps(&facts, &list),
+                Tab::Laws => laws(&facts),
+                Tab::Node => {
+                    let (run, shelf, act) = (run.clone(), shelf.clone(), act.clone());
+                    inspector(&InspectorProps { run, selected: state.node, shelf, lang, act })
+                }
+                Tab::Branches => runs(&RunsProps {
+                    runs: state.runs.clone(),
+                    at: state.at,
+                    lang,
+                    act: act.clone(),
+                }),
+            };
+            state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect()
+        },
+    });
+    let class = classes!(
+        "page",
+        state.guise.name(),
+        format!("view-{}", view.map_or("auto", |it| it.name())),
+        state.lab.is_wide().then_some("wide"),
+        state.lab.is_open().then_some("asks"),
+        state.hides_tools().then_some("no-tools"),
+        state.dragged.then_some("dragged"),
+        state.is_at_prologue().then_some("prologue"),
+    );
+    html! {
+        <main {class}>
+            { state.slide().map(|it| slide(state, it, &act)) }
+            <div class="screen">
+                { story.clone() }
+                <section class="stage" aria-label={Ui::of(lang).stage}>
+                    { challenge(state, &act) }
+                    <div class="controls">
+                        { transport(state, &act) }
+                        { views(lang, stage_size.1, size.1, &act) }
+                    </div>
+                    <p class="stage-hint">{ HINT.say(lang) }</p>
+                    { stage_place(state, &act, &above, stage_size) }
+                    { caption.clone() }
+                    { timeline_place(state, &act, &place, size) }
+                </section>
+                { board(&facts) }
+                <Tools open={state.tabs.clone()} can_hide={run.lecture().is_some()} are_hidden={state.hides_tools()} />
+            </div>
+            if !state.tabs.is_empty() && !state.hides_tools() { <div class="drawer">{ panels.clone() }</div> }
+        </main>
+    }
+}
+
+/// Draws the panel beside the stage: the lesson, a program's lines, or free play.
+pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
+    let lecture = state.run().lecture();
+    html! {
+        <section class="panel lesson" aria-labelledby="lesson-title">
+            if let Some(lecture) = lecture {
+                { lesson(state, &lecture, act) }
+            } else if state.run().look().setup().entry.knobs.language() == Some(Language::Python) {
+                { listing(state, act) }
+            } else {
+                { free_play(state, act) }
+            }
+        </section>
+    }
+}
+
+/// What is beside the diagram, as it was drawn when the playhead last rested.
+struct Beside {
+    story: Html,
+    caption: Html,
+    panels: Html,
+}
+
+/// Brings a panel into sight when it is opened: it may be below the first screen.
+#[hook]
+fn use_opened(count: usize) {
+    let before = use_mut_ref(|| count);
+    use_effect_with(count, move |count| {
+        let opened = *count > before.replace(*count);
+        let last = gloo::utils::document().query_selector(".drawer > :last-child").ok().flatten();
+        if let Some(panel) = last.filter(|_| opened) {
+            panel.scroll_into_view();
+        }
+    });
+}

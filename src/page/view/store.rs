@@ -1,0 +1,59 @@
+//! Holds the state, and performs the side effects of each message.
+//!
+//! They follow the reducer at once. An effect of Yew may run a while later, when the page has been closed.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::context::Shell;
+use super::texts::{are_awaited_by, use_texts};
+use super::{browser, history, memory, panic};
+use crate::page::message::Message;
+use crate::page::state::{Act, State};
+use crate::page::teach::view::speaker::open_window;
+
+struct Store {
+    state: Rc<State>,
+    /// The messages that wait for the lessons' texts.
+    waiting: Vec<Message>,
+}
+
+impl Store {
+    fn dispatch(&mut self, message: Message) {
+        let state = Rc::make_mut(&mut self.state);
+        let before = state.kept_parts();
+        state.today = browser::today();
+        for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {
+            if are_awaited_by(&message, state) {
+                self.waiting.push(message);
+            } else {
+                state.update(message);
+            }
+        }
+        panic::remember(state.run());
+        history::note(state);
+        if state.kept_parts() != before {
+            memory::note(state);
+        }
+    }
+}
+
+/// Returns the current state, and the context through which components change it.
+#[hook]
+pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
+    let store = use_mut_ref(|| Store { state: Rc::new(first.clone()), waiting: Vec::new() });
+    let (state, waiting) = (Rc::clone(&store.borrow().state), store.borrow().waiting.len());
+    let redraw = use_force_update();
+    let send = use_callback((), move |message: Message, ()| {
+        if matches!(message, Message::Act(Act::Speak)) {
+            open_window();
+        }
+        store.borrow_mut().dispatch(message);
+        redraw.force_update();
+    });
+    let act = use_callback(send.clone(), |act: Act, send| send.emit(Message::Act(act)));
+    use_texts(waiting, &act);
+    let shell = Shell { lang: state.lang, send, act };
+    (state, shell)
+}
