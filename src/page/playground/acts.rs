@@ -122,8 +122,10 @@ impl State {
         drop(old);
         self.revise((new, lapses));
         let flipped = &mut self.runs[self.at].guide.flipped;
-        flipped.retain(|name| settings.iter().all(|setting| setting.name != name));
-        flipped.extend(settings.iter().map(|setting| setting.name.into()));
+        flipped.retain(|(name, _)| settings.iter().all(|setting| setting.name != name));
+        flipped.extend(
+            settings.iter().map(|setting| (setting.name.into(), setting.value.to_string())),
+        );
     }
 
     /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.

@@ -27,8 +27,9 @@ pub(crate) struct Guide {
     pub(crate) lesson: Option<String>,
     /// The [id](Task::id) of the chosen task.
     pub(crate) task: Option<String>,
-    /// The names of the switches that the learner has flipped. No task sets them back.
-    pub(crate) flipped: Vec<String>,
+    /// The names and values of the switches that the learner has flipped. No task sets them back.
+    #[serde(rename = "switches")]
+    pub(crate) flipped: Vec<(String, String)>,
 }
 
 impl Guide {

@@ -2,10 +2,9 @@
 
 use super::{Guide, tries};
 use crate::engine::interference::{self, Interference, Source};
-use crate::engine::{By, Instruction, Script, Timeline, Trigger, cures};
+use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::protocols::playground::{Deed, Try};
-use crate::protocols::settings::Setting;
 use crate::words::Text;
 
 /// The most things to try, and the most tasks after a lesson.
@@ -30,8 +29,11 @@ pub(crate) struct Attack {
 /// Lists the tasks for a run.
 pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
     let Some(playground) = super::playground(run.setup().entry) else { return Vec::new() };
-    let is_flipped = |setting: &Setting| guide.flipped.iter().any(|name| name == setting.name);
-    let flipped: Vec<_> = run.setup().settings.iter().filter(is_flipped).collect();
+    // The run's own value is newer, if its protocol has the switch.
+    let latest = |(name, value): &(String, String)| {
+        (name.clone(), run.setup().settings.get(name).map_or(value.clone(), |now| now.to_string()))
+    };
+    let flipped: Vec<_> = guide.flipped.iter().map(latest).collect();
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let delay = playground.delay.and_then(|(text, script)| {
         let attack = Attack::of(&Script::parse(script).ok()?, &flipped);
@@ -122,7 +124,7 @@ impl Task {
 
 impl Attack {
     /// Takes the faults of a script, but for those that come after its damage.
-    fn of(script: &Script, flipped: &[Setting]) -> Attack {
+    fn of(script: &Script, flipped: &[(String, String)]) -> Attack {
         let run = script.play().timeline;
         let damage = run.first_damage(run.len()).map_or(run.len(), |(_, step)| step);
         let is_late = |line| {
@@ -133,7 +135,12 @@ impl Attack {
         faults.retain(|fault| {
             !fault.is_routine() && !matches!(fault.source, Source::Rule(_, line) if is_late(line))
         });
-        let own = Timeline::new(cures::with_settings(&script.setup, flipped), script.rules.clone());
+        let mut setup = script.setup.clone();
+        for (name, value) in flipped {
+            // The script's protocol may not have it.
+            let _ = setup.settings.set(name, value);
+        }
+        let own = Timeline::new(setup, script.rules.clone());
         Attack { opening: super::begun_again(&own), faults }
     }
 
@@ -158,7 +165,10 @@ impl Attack {
         let mut left = self.faults.clone();
         for entry in run.branch().log().iter().filter(|entry| matches!(entry.by, By::Hand { .. })) {
             let made = left.iter().enumerate().find_map(|(nth, fault)| {
-                let is_made = |asked: &Instruction| asked.is_met_by(entry.step.action);
+                let is_made = |asked: &Instruction| {
+                    *asked == Instruction::Do(entry.step.action)
+                        || asked.is_met_by(entry.step.action)
+                };
                 Some((nth, fault.instructions.iter().position(is_made)?))
             });
             if let Some((nth, instruction)) = made {

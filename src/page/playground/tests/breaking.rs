@@ -93,6 +93,27 @@ fn a_flip_shows_the_cure_at_work_and_no_task_sets_it_back() {
 }
 
 #[test]
+fn a_flip_outlasts_a_task_with_another_protocol() {
+    let mut page = Page::from_cover("in-doubt-for-ever");
+    let flip = crate::engine::cures::avoided_mistakes(page.run().setup()).remove(0);
+    page.play(PlayAct::Risk(flip));
+    let flipped = page.run().setup().clone();
+    page.play(PlayAct::Approach(1));
+    assert_eq!(page.run().setup().entry.id, "tcc");
+    page.play(PlayAct::Approach(0));
+    assert_eq!(*page.run().setup(), flipped);
+}
+
+#[test]
+fn the_task_of_an_own_lesson_may_ask_for_a_repair() {
+    let script = "title Woken by hand\nrun lock/redis\nset fencing off\nset ask-again 25s\nat 0s submit order 42\n\
+                  when worker-a acquires pause worker-a\nat 45s resume worker-a\nplay\nsay It woke up.";
+    let mut page = Page::from_cover(lessons::own::adopt(script).unwrap().id);
+    page.do_task(0);
+    assert!(page.0.run().tasks()[0].is_done(&page.run()));
+}
+
+#[test]
 fn after_damage_any_task_begins_again() {
     let mut page = Page::from_cover("the-lock-that-expired");
     page.do_task(0);

@@ -44,12 +44,12 @@ pub(super) struct TasksProps {
 #[component]
 pub(super) fn Tasks(props: &TasksProps) -> Html {
     let (run, lang, act) = (&props.run, use_lang(), &use_act());
-    let (now, lesson) = (run.look(), run.guide.lesson.clone());
-    let system = (lesson.clone(), now.setup().clone(), now.rules().to_vec());
+    let (now, guide) = (run.look(), (run.guide.lesson.clone(), run.guide.flipped.clone()));
+    let system = (guide.clone(), now.setup().clone(), now.rules().to_vec());
     let tasks = use_memo(system, |_| run.tasks());
     let course = playground::course(&now);
     let is_touched = course.1.iter().any(|made| !made.is_routine());
-    let done = use_memo((lesson, course), |_| {
+    let done = use_memo((guide, course), |_| {
         tasks.iter().map(|task| task.is_done(&now)).collect::<Vec<_>>()
     });
     let chosen = tasks.iter().position(|task| run.guide.follows(task));
@@ -126,7 +126,7 @@ fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
         other = Setup::of(own.entry);
     }
     let changed = own.settings.iter().filter(|set| other.settings.get(set.name) != Some(set.value));
-    let changed = changed.filter(|set| run.guide.flipped.iter().all(|name| name != set.name));
+    let changed = changed.filter(|set| run.guide.flipped.iter().all(|(name, _)| name != set.name));
     changes.extend(changed.map(|setting| narrate::setting(lang, &setting)));
     (!changes.is_empty()).then(|| fill(OWN_SETUP.say(lang), &[changes.join(" · ")]))
 }
