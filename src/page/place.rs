@@ -188,3 +188,6 @@ impl State {
         self.notice.take_if(|notice| notice.is_of_a_run());
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -19,6 +19,9 @@ pub(super) struct SavedRun {
     pub guide: Guide,
     /// Without one, a lesson belongs to Learn and any other run to the Playground.
     pub place: Option<Place>,
+    /// The run before each of its last changes, the latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub undo: Vec<SavedTimeline>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -34,14 +37,14 @@ pub(super) struct SavedLesson {
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct SavedTimeline {
+pub(crate) struct SavedTimeline {
     pub current: usize,
     pub position: usize,
     pub branches: Vec<SavedBranch>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct SavedBranch {
+pub(crate) struct SavedBranch {
     pub name: String,
     /// The parent branch, and the step where this one left it.
     pub parent: Option<(usize, usize)>,
@@ -50,7 +53,7 @@ pub(super) struct SavedBranch {
 
 /// The share of a run's moves that could be made again. After a correction of its model, some may not fit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fit {
+pub(crate) enum Fit {
     Partly,
     Whole,
 }
@@ -72,6 +75,7 @@ impl SavedRun {
             timeline: told.unwrap_or_else(|| run.survey(save_timeline)),
             guide: run.guide.clone(),
             place: Some(run.place),
+            undo: save_undo(run),
         }
     }
 
@@ -95,6 +99,7 @@ impl SavedRun {
             (None, None) => Run::new(timeline),
         };
         run.guide.clone_from(&self.guide);
+        run.earlier = self.undo.iter().rev().cloned().map(Into::into).collect();
         run.place = self.place.unwrap_or(run.place);
         Some((run, fit))
     }
@@ -109,6 +114,17 @@ impl SavedLesson {
         lecture.turn_to(self.part);
         Some(lecture)
     }
+}
+
+fn save_undo(run: &Run) -> Vec<SavedTimeline> {
+    /// More would leave too little of the browser's storage for the runs themselves.
+    const MOST_BYTES: usize = 16 * 1024;
+    let mut bytes = 0;
+    let latest = run.earlier.iter().rev().take_while(|earlier| {
+        bytes += earlier.branches.iter().map(|branch| branch.script.len()).sum::<usize>();
+        bytes <= MOST_BYTES
+    });
+    latest.map(|earlier| SavedTimeline::clone(earlier)).collect()
 }
 
 /// Saves the one of a lesson's two runs that its part does not tell of.
@@ -126,7 +142,7 @@ pub(super) fn restore_other_side(saved: &SavedTimeline, run: &Run) -> Option<()>
     Some(())
 }
 
-fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
+pub(crate) fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
     let (current, position) = (timeline.current(), timeline.position());
     let branches = (0..timeline.branches().len()).map(BranchId);
     let branches = branches.map(|id| {
@@ -148,7 +164,7 @@ fn save_branch(timeline: &Timeline) -> SavedBranch {
     }
 }
 
-fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Fit)> {
+pub(crate) fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Fit)> {
     let (trunk, others) = run.branches.split_first()?;
     let script = parse(trunk)?;
     let mut timeline = script.timeline();

@@ -133,7 +133,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         position: from.number()?,
         branches: from.list(branch)?,
     };
-    Some(SavedRun { place: None, lesson, timeline, guide: Default::default() })
+    Some(SavedRun { place: None, undo: Vec::new(), lesson, timeline, guide: Default::default() })
 }
 
 fn branch(from: &mut Reader) -> Option<SavedBranch> {

@@ -24,6 +24,7 @@ fn reloaded(page: &State) -> State {
     assert_eq!(again.notice, None, "{}", saved::save(page));
     assert_eq!((runs(&again), again.route()), (runs(page), page.route()));
     assert_eq!((&again.done, &again.draft, &again.code), (&page.done, &page.draft, &page.code));
+    assert_eq!(again.ways(), page.ways());
     again
 }
 
@@ -92,7 +93,7 @@ fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
     let (run, nth) = (page.run().look(), rng.random_range(0..4));
     let protocol = playground::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
     let knobs = run.setup().entry.knobs;
-    Some(match rng.random_range(0..32) {
+    Some(match rng.random_range(0..35) {
         0 => Act::OpenLesson(one(rng, &LESSONS)?.id),
         1..=4 => Act::Lesson { onward: nth > 0 },
         5 => Act::Predict(nth),
@@ -116,6 +117,7 @@ fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
         28 => Act::ShowRun(nth),
         29 => Act::Challenge(one(rng, &LESSONS).map(|it| it.id)),
         30 => one(rng, &[Act::Draft(Some(protocol.clone())), Act::Code(protocol), Act::NextLang])?,
+        31..=33 => Act::Follow(page.ways()[nth].to_string()),
         _ => Act::Follow(one(
             rng,
             &[String::new(), format!("play-{protocol}"), "lesson-the-herd-9".into()],
@@ -132,6 +134,7 @@ fn four_thousand_random_actions_lose_nothing() {
             if let Some(act) = whim(&mut rng, &page) {
                 page.act(act);
             }
+            assert!(page.screen.is_home || page.shows_own_run());
             assert!(page.done.starts_with(&done));
             while page.runs.len() > 4 {
                 page.act(Act::CloseRun(OpenRun(page.runs[rng.random_range(0..5)].clone())));

@@ -3,13 +3,31 @@
 use yew::prelude::*;
 
 use super::context::Link;
+use crate::lessons::chapters::{self, Position};
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::words::Text;
+use crate::words::text::fill;
+
+const CORE: Text = Text::new("lesson {} of {}", "第 {}/{} 课");
+const FURTHER: Text = Text::new("further {} of {}", "进阶 {}/{}");
 
 pub(crate) fn crumb(state: &State) -> Html {
     let (place, lang) = (state.screen.place, state.lang);
+    let position =
+        state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
+    // A course counts its lessons itself.
+    let follows_map = place == Place::Learn && state.plan.lessons.is_empty();
+    if let Some(Position { chapter, number, count, is_core }) = position.filter(|_| follows_map) {
+        let counted = fill(
+            if is_core { CORE } else { FURTHER }.say(lang),
+            &[number.to_string(), count.to_string()],
+        );
+        return html! {
+            <p class="crumb"><Link to={Route::Home(place)}>{ chapter.title.say(lang) }</Link>{ " · " }{ counted }</p>
+        };
+    }
     let home = match place {
         Place::Learn => Text::new("All lessons", "全部课程"),
         Place::Playground => Text::new("All protocols", "全部协议"),

@@ -90,8 +90,11 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
         <>
             // It may scroll, also where it has no button.
             <div class="story" tabindex={(!is_prologue).then_some("0")}>
-            if is_prologue && !is_taught { { scenarios(lang, lesson, act) } }
-            { crumb(state) }
+            if is_prologue && !is_taught && SCENARIOS.iter().any(|(id, _)| *id == lesson.id) {
+                { scenarios(lang, lesson, act) }
+            } else {
+                { crumb(state) }
+            }
             <h2 id="lesson-title" class="lesson-title">{ title.unwrap_or(TASK.say(lang)).to_owned() }</h2>
             if let Some(number) = state.plan.number(lesson) {
                 <p class="gloss">{ fill(COURSE.say(lang), &[number.to_string(), state.plan.lessons.len().to_string()]) }</p>
@@ -136,11 +139,8 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     }
 }
 
-/// Offers the two scenarios of the first screen beside each other, if the lesson is one of them.
+/// Offers the two scenarios of the first screen beside each other.
 fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
-    if SCENARIOS.iter().all(|it| it.0 != lesson.id) {
-        return Html::default();
-    }
     html! {
         <div class="systems scenarios" role="group" aria-label={SCENARIO.say(lang)}>
             for (id, label) in SCENARIOS {
