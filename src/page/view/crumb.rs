@@ -10,6 +10,7 @@ use crate::page::state::State;
 use crate::words::Text;
 use crate::words::text::fill;
 
+pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
 const CORE: Text = Text::new("lesson {} of {}", "第 {}/{} 课");
 const FURTHER: Text = Text::new("further {} of {}", "进阶 {}/{}");
 
@@ -29,7 +30,7 @@ pub(crate) fn crumb(state: &State) -> Html {
         };
     }
     let home = match place {
-        Place::Learn => Text::new("All lessons", "全部课程"),
+        Place::Learn => ALL_LESSONS,
         Place::Playground => Text::new("All protocols", "全部协议"),
         Place::Code(_) => Text::new("Back to the editor", "回到编辑器"),
         Place::Teach => Text::new("Back to Teach", "回到教学"),

@@ -15,7 +15,8 @@ use crate::page::teach::class::Phase;
 use crate::page::teach::speaker::NOTES;
 use crate::page::teach::view::class::class_here;
 use crate::page::view::board::told;
-use crate::page::view::crumb::crumb;
+use crate::page::view::context::Link;
+use crate::page::view::crumb::{ALL_LESSONS, crumb};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::laws::ask;
 use crate::page::view::named::coloured;
@@ -139,7 +140,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     }
 }
 
-/// Offers the two scenarios of the first screen beside each other.
+/// Offers the two scenarios of the first screen beside each other, and the map.
 fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
     html! {
         <div class="systems scenarios" role="group" aria-label={SCENARIO.say(lang)}>
@@ -147,6 +148,7 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
                 <button type="button" aria-pressed={(id == lesson.id).to_string()}
                     onclick={on_click(act, Act::Follow(Route::lesson(id).to_string()))}>{ label.say(lang) }</button>
             }
+            <Link to={Route::Home(Place::Learn)}>{ ALL_LESSONS.say(lang) }</Link>
         </div>
     }
 }
