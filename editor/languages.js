@@ -40,6 +40,8 @@ const sql = simpleMode({
 const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because");
 /** The statements whose text goes on in indented lines. */
 const PARAGRAPHS = anyOf("say slide try note given because zh en");
+/** The statements that may have a name: `say[lease]`. */
+const NAMED = /^\s*(?:say|ask|choice|right)$/i;
 const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay slow fire crash restart pause resume jump skew cut heal");
 
 /** Reads a token of a script: see docs/scripts.md. */
@@ -50,6 +52,8 @@ function scriptToken(stream, state) {
     state.inText = state.inParagraph;
     state.hasStatement = false;
   }
+  const followsKeyword = NAMED.test(stream.string.slice(0, stream.pos));
+  if (followsKeyword && stream.match(/^[[［【].*?[\]］】]/)) return "meta";
   if (state.inText) {
     stream.skipToEnd();
     return null;

@@ -14,6 +14,24 @@ pub(super) enum Choice {
     None,
 }
 
+impl Choice {
+    /// Names the choice by its meaning, for sessions. No name is a bare number, which would count as a place.
+    pub(super) fn name(&self, nodes: &[String]) -> String {
+        match self {
+            Choice::Nodes(group) if group.is_empty() => "nobody".into(),
+            Choice::Nodes(group) => group
+                .iter()
+                .filter_map(|id| nodes.get(id.index()).cloned())
+                .collect::<Vec<_>>()
+                .join("+"),
+            Choice::Workers(count) => format!("{count}-workers"),
+            Choice::Times(count) => format!("{count}-times"),
+            Choice::Money(amount) => amount.to_string(),
+            Choice::None => "none".into(),
+        }
+    }
+}
+
 /// The choices with the truth among them, and its place. If nobody has foreseen a number, the choices are its
 /// neighbours, and the moment decides its place among them: it must not stand out.
 pub(super) fn with_truth(

@@ -1,19 +1,82 @@
-//! The names of a lesson's parts, for addresses.
+//! Parts, questions and choices by name. Numbers say where something stands today; only names are linked and stored.
 
-use super::Lesson;
+use serde::{Deserialize, Serialize};
+
+use super::{Lecture, Lesson, released};
+use crate::engine::script::PartNames;
+use crate::words::Lang;
+
+/// A learner's place in a lesson, and the answers so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Bookmark {
+    /// Empty for the cover.
+    pub(crate) part: String,
+    /// Questions, each with the learner's choice.
+    pub(crate) answers: Vec<(String, String)>,
+}
 
 impl Lesson {
-    /// Returns the name of a part, from 1. The cover has none.
+    pub(super) fn names(&self) -> Vec<PartNames> {
+        PartNames::of_script(&self.source, &self.script.task.parts)
+    }
+
+    /// Returns the name of a part, from 1. That of the cover, 0, is empty.
     pub(crate) fn part_name(&self, number: usize) -> String {
-        if number == 0 { String::new() } else { number.to_string() }
+        let Some(at) = number.checked_sub(1) else { return String::new() };
+        self.names().into_iter().nth(at).map_or_else(|| number.to_string(), |names| names.part)
     }
 
+    /// Finds the number of a part. A number in place of the name counts as in [`Lesson::released_part`].
     pub(crate) fn part_named(&self, name: &str) -> Option<usize> {
-        name.parse().ok()
+        match name.parse() {
+            Ok(number) => Some(self.released_part(number)),
+            Err(_) if name.is_empty() => Some(0),
+            Err(_) => self.names().iter().position(|names| names.part == name).map(|at| at + 1),
+        }
     }
 
-    /// Finds the part that had this number in released links and sessions.
+    /// Returns today's number of the part that had this one before parts had names.
     pub(crate) fn released_part(&self, number: usize) -> usize {
-        number
+        released::part(self.id, number).and_then(|name| self.part_named(name)).unwrap_or(number)
+    }
+}
+
+impl Lecture {
+    /// Names the question of a page, from 1, among those of all lessons. A class's votes are stored under that name.
+    pub(crate) fn question_id(&self, page: usize) -> Option<String> {
+        let lesson = self.lesson();
+        let id = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
+        Some(format!("{id}/{}", self.names.get(page.checked_sub(1)?)?.question))
+    }
+
+    /// Names the choices of a page's question, in the order in which they are offered.
+    pub(super) fn choice_names(&self, page: usize) -> Vec<String> {
+        let Some(answer) = &self.pages[page].answer else {
+            return self.names[page].choices.clone();
+        };
+        let nodes = self.rehearsed(self.pages[page + 1].side).world().names();
+        answer.choices.iter().map(|choice| choice.name(&nodes)).collect()
+    }
+
+    pub(crate) fn bookmark(&self) -> Bookmark {
+        let answers = self.names.iter().enumerate().filter_map(|(page, names)| {
+            let choice = self.pages[page].predicted?;
+            Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
+        });
+        Bookmark { part: self.lesson().part_name(self.number()), answers: answers.collect() }
+    }
+
+    /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone does not count.
+    pub(crate) fn open_at(&mut self, bookmark: &Bookmark) {
+        for (question, choice) in &bookmark.answers {
+            let Some(page) = self.names.iter().position(|names| names.question == *question) else {
+                continue;
+            };
+            // Released sessions count even the computed choices of somebody's own lesson.
+            let is_chosen =
+                |(number, name): (usize, String)| name == *choice || choice.parse() == Ok(number);
+            self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);
+        }
+        self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
     }
 }

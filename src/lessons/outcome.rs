@@ -1,5 +1,7 @@
 //! How the two runs of a lesson end, and what differs between them.
 
+use super::rehearsal::Rehearsal;
+use super::{Lecture, Lesson};
 use crate::engine::Timeline;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
@@ -34,6 +36,31 @@ impl Outcome {
         let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
         let accounts = books.accounts.iter().map(named).collect();
         Outcome { label, is_bad: !broken.is_empty(), headline, books, accounts, messages }
+    }
+}
+
+impl Lesson {
+    /// Names its cure: `Release: compare and delete`.
+    pub(crate) fn cured_by(&self, lang: Lang) -> String {
+        let cured = self.script.cured().map(|script| script.timeline());
+        cured.map(|run| label(lang, &self.script, &run)).unwrap_or_default()
+    }
+}
+
+impl Lecture {
+    /// How both runs end, side by side: the mistake and the cure. Only at the last page, or it would
+    /// give away what the learner is asked to predict.
+    pub fn outcomes(&self, lang: Lang) -> Option<[Outcome; 2]> {
+        let cure = self.rehearsals.cure.as_ref().filter(|_| self.number() == self.count())?;
+        let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
+        Some([outcome(&self.rehearsals.mistake), outcome(cure)])
+    }
+
+    /// Plays the lesson's other cures, and returns how they end.
+    pub(crate) fn other_outcomes(&self, lang: Lang) -> Vec<Outcome> {
+        let outcome =
+            |script: Script| Some(Outcome::of(lang, &script, &script.cured()?.play().timeline));
+        self.lesson().script.with_other_cures().filter_map(outcome).collect()
     }
 }
 

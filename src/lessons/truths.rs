@@ -127,7 +127,7 @@ fn unfounded(text: &str, shown: &Shown) -> Vec<String> {
 #[test]
 fn every_time_and_amount_is_in_the_run() {
     let mut unfounded_in = Vec::new();
-    for lesson in LESSONS.iter() {
+    for lesson in with_recipes() {
         let mut lecture = Lecture::new(Arc::clone(lesson)).unwrap();
         let parts = &lesson.script.task.parts;
         let mut shown = |part: &Part| {

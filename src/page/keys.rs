@@ -1,5 +1,7 @@
 //! Keyboard shortcuts.
 
+#[expect(deprecated)]
+pub use super::compat::walking;
 use super::state::{Act, Dialog};
 
 /// The kind of element that has the focus.
@@ -53,15 +55,6 @@ pub fn meaning(key: &str, focus: Focus) -> Option<Act> {
         _ => return None,
     };
     Some(act)
-}
-
-/// In a recipe, the keys for a step go to the next important step.
-pub fn walking(act: Act) -> Act {
-    match act {
-        Act::Step => Act::Lesson { onward: true },
-        Act::Back => Act::Lesson { onward: false },
-        other => other,
-    }
 }
 
 #[cfg(test)]

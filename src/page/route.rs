@@ -37,6 +37,13 @@ impl Route {
         Route::Lesson { place: Place::Learn, id: id.into(), part: String::new() }
     }
 
+    /// Writes the fragment that opens a lecture's part for others. An own lesson has none: they lack its text.
+    pub(crate) fn link_to(lecture: &Lecture) -> Option<String> {
+        let lesson = lecture.lesson();
+        let (id, part) = (lesson.id.into(), lesson.part_name(lecture.number()));
+        (!lesson.is_own()).then(|| Route::Lesson { place: Place::Learn, id, part }.to_string())
+    }
+
     /// Returns the route to a run as it stands.
     pub(crate) fn of_run(place: Place, run: &Run) -> Route {
         match run.lecture().filter(|lecture| !lecture.lesson().id.is_empty()) {
@@ -82,7 +89,8 @@ impl Route {
         if let Some(protocol) = fragment.strip_prefix("play-") {
             return Some(Route::Run(Place::Playground, playground::find(protocol)?));
         }
-        let (id, number) = Lecture::linked(fragment)?;
+        let (id, number) = fragment.strip_prefix("lesson-")?.rsplit_once('-')?;
+        let number = number.parse().ok()?;
         let part = lessons::find(id).map(|lesson| lesson.part_name(lesson.released_part(number)));
         Some(Route::Lesson { place: Place::Learn, id: id.into(), part: part.unwrap_or_default() })
     }

@@ -50,6 +50,7 @@ fn every_released_link_opens_without_a_complaint() {
         if !link.starts_with(link::PREFIX) {
             let mut page = fresh();
             page.act(Act::Follow(link.to_owned()));
+            #[expect(deprecated, reason = "it writes the released form")]
             let part = page.run().lecture().and_then(|lecture| lecture.link());
             let setup = page.run().look().setup().clone();
             let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
@@ -141,7 +142,9 @@ fn votes_on_a_replaced_question_stay_apart_from_new_ones() {
     page.act(Act::Lesson { onward: true });
     page.act(Act::Vote { choice: 0, count: 2 });
     let saved = save(&page);
-    assert!(saved.contains(r#""double-spend/3""#) && saved.contains(r#""double-spend/3.1""#));
+    assert!(
+        saved.contains(r#""double-spend/3""#) && saved.contains(r#""double-spend/what-stops-it""#)
+    );
 }
 
 #[test]
@@ -189,8 +192,7 @@ impl Fields<'_> {
             self.is_option(place(&challenge.run))?;
             self.is_option(challenge.par)?;
         }
-        self.is(page.walk.as_ref().map_or("", |it| it.id()))?;
-        page.walk.iter().flat_map(|it| it.runs()).try_for_each(|run| self.is_option(place(run)))?;
+        self.is("")?; // none of them has a recipe open
         let other_sides = |own: bool| {
             let runs =
                 (0..page.runs.len()).filter(move |at| page.runs[*at].script().is_some() == own);

@@ -63,7 +63,7 @@ fn the_bank_that_refuses_is_where_fencing_differs() {
 fn the_reply_that_is_looked_at_is_where_checking_differs() {
     let text = faultline::scripts::find("the-reply-nobody-read").expect("a script").text;
     let mistake = played(text);
-    let cure = played(&text.replace("set result ignored", "set result checked"));
+    let cure = Script::parse(text).expect("a script").cured().expect("a cure").play().timeline;
     let comparison = compared(&mistake, &cure);
     let first = comparison.rows[comparison.first.expect("they differ")];
     assert_eq!(verbs(&mistake, first.left), ["acquires"]);

@@ -16,7 +16,7 @@ const SCRIPTS = join(root, "src/scripts");
 /** The lessons, each with the number of its questions. */
 const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
   const id = /^\d+-(.+)\.script$/.exec(file)?.[1];
-  return id ? [[id, readFileSync(join(SCRIPTS, file), "utf8").match(/^ask /gm)?.length ?? 0]] : [];
+  return id ? [[id, readFileSync(join(SCRIPTS, file), "utf8").match(/^ask\b/gm)?.length ?? 0]] : [];
 });
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });

@@ -11,6 +11,7 @@ mod aftermath;
 mod cure;
 mod error;
 mod expectation;
+mod names;
 mod parse;
 mod perform;
 mod phrase;
@@ -24,6 +25,7 @@ mod words;
 
 pub use cure::{Change, Cure};
 pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
+pub(crate) use names::PartNames;
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
@@ -77,7 +79,7 @@ pub enum Expectation {
 
 /// A run as text: a setup, faults, moves and expectations.
 ///
-/// `Display` prints it without comments and blank lines. Comparisons ignore line numbers.
+/// `Display` prints it without comments, blank lines and the names of parts. Comparisons ignore line numbers.
 #[derive(Clone, Debug)]
 pub struct Script {
     /// One line; may be empty.

@@ -2,7 +2,13 @@
 #![expect(deprecated)]
 
 mod shell;
+#[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
+pub mod walk;
+#[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
+pub mod walk_panel;
+mod walking;
 
 pub use shell::{
     BarProps, DialogsProps, LessonProps, bar, dialogs, lesson_panel, next_wait, use_links,
 };
+pub use walking::{use_keys, walking};

@@ -128,12 +128,8 @@ impl State {
         }
     }
 
-    /// To the next or previous page. While playing, to the end of this one. In a recipe, to the next
-    /// or previous stop.
+    /// To the next or previous page. While playing, to the end of this one.
     pub(crate) fn turn(&mut self, onward: bool) {
-        if self.walk_on(onward) {
-            return;
-        }
         let Some(at) = self.lesson_at() else { return };
         if onward && self.is_under_way() && !self.is_at_prologue() {
             self.come_back();
@@ -213,7 +209,7 @@ impl State {
     /// Goes to a part of a lesson, and opens the lesson if the place has another.
     pub(crate) fn open_part(&mut self, id: &str, number: usize) {
         self.enter_lessons();
-        match self.listed_lesson().filter(|(_, open)| *open == id) {
+        match self.listed_lesson(id).filter(|(_, open)| *open == id) {
             Some((at, _)) => self.show_run(at),
             None if number == 0 => return self.open_lesson(id),
             None => self.open_lesson(id),
@@ -227,6 +223,15 @@ impl State {
         (self.playing, self.fit) = (false, !self.tells_of_messages());
     }
 
+    /// Opens a recipe at its cover, or at the first part of its cure.
+    pub(crate) fn open_recipe(&mut self, id: &str, cured: bool) {
+        let Some(recipe) = lessons::find(id) else { return };
+        match recipe.script.task.parts.iter().position(|part| part.cured) {
+            Some(at) if cured => self.open_part(id, at + 1),
+            _ => self.open_lesson(id),
+        }
+    }
+
     /// Makes way for a lesson: in Teach if that is open, or else in Learn.
     fn enter_lessons(&mut self) {
         if self.screen.place != Place::Teach {
@@ -235,11 +240,12 @@ impl State {
         self.make_way();
     }
 
-    /// Finds the index and id of the open place's lesson.
-    fn listed_lesson(&self) -> Option<(usize, &'static str)> {
+    /// Finds the index and id of the open place's lesson. A released session with a recipe has two, and `wanted` goes first.
+    fn listed_lesson(&self, wanted: &str) -> Option<(usize, &'static str)> {
         let own = self.runs.iter().enumerate().filter(|(_, run)| run.place == self.screen.place);
         own.filter_map(|(at, run)| Some((at, run.lecture()?.lesson().id)))
-            .find(|(_, id)| !id.is_empty())
+            .filter(|(_, id)| !id.is_empty())
+            .min_by_key(|(_, id)| *id != wanted)
     }
 
     pub(crate) fn open_lesson(&mut self, id: &str) {
@@ -248,7 +254,7 @@ impl State {
             return;
         };
         self.enter_lessons();
-        match self.listed_lesson() {
+        match self.listed_lesson(id) {
             Some((at, _)) => {
                 // What the learner did there stays, as runs of the Playground.
                 let own = self.runs[at].teach_aside(Lecture::take_own_runs).unwrap_or_default();

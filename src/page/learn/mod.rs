@@ -2,4 +2,6 @@
 
 mod challenge;
 pub(crate) mod lesson;
+#[cfg(test)]
+mod recipe_tests;
 pub(crate) mod view;

@@ -165,7 +165,6 @@ impl State {
         let run = self.run();
         run.lecture().is_none()
             && run.script_to_cure().is_none()
-            && !self.walks()
             && self.challenge_shown().is_none()
     }
 

@@ -106,6 +106,7 @@ pub(super) struct Workspace {
     pub shown: usize,
     pub node: Option<u8>,
     pub challenge: Option<SavedChallenge>,
+    /// Only released sessions have one.
     pub recipe: Option<SavedRecipe>,
     /// Whether the lesson has gone on from its part's text to the question.
     #[serde(default)]
@@ -183,7 +184,8 @@ impl Session {
             Some(VERSION) | None => {}
             Some(other) => return Err(Unreadable::Version(other)),
         }
-        let records: Vec<Record> = text.lines().filter_map(json::read).collect();
+        let records: Vec<Record> =
+            text.lines().filter_map(json::read).map(Record::with_named_votes).collect();
         if records.is_empty() {
             return Err(Unreadable::Text(1));
         }

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::released::AnyLesson;
 use crate::engine::{BranchId, Move, Script, Timeline, Until};
-use crate::lessons::{self, Lecture, Lesson, RevisedAnswer};
+use crate::lessons::{self, Bookmark, Lecture, Lesson};
 use crate::page::place::Place;
 use crate::page::playground::Guide;
 use crate::page::run::Run;
@@ -25,15 +26,11 @@ pub(super) struct SavedRun {
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[serde(from = "AnyLesson")]
 pub(super) struct SavedLesson {
     /// Empty for the user's own script.
     pub id: String,
-    /// The part that is shown, from 1; 0 is the prologue.
-    pub part: usize,
-    /// The answer to the question that each part had at first.
-    pub predictions: Vec<Option<usize>>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub revised: Vec<RevisedAnswer>,
+    pub bookmark: Bookmark,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -60,14 +57,9 @@ pub(crate) enum Fit {
 
 impl SavedRun {
     pub(super) fn of(run: &Run) -> SavedRun {
-        let lesson = run.lecture().map(|lecture| {
-            let (predictions, revised) = lecture.saved_answers();
-            SavedLesson {
-                id: lecture.lesson().id.to_owned(),
-                part: lecture.number(),
-                predictions,
-                revised,
-            }
+        let lesson = run.lecture().map(|lecture| SavedLesson {
+            id: lecture.lesson().id.to_owned(),
+            bookmark: lecture.bookmark(),
         });
         let told = run.teach_aside(|lecture| save_timeline(lecture.told_mut()));
         SavedRun {
@@ -110,8 +102,7 @@ impl SavedLesson {
         let lesson =
             lessons::find(&self.id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
         let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
-        lecture.restore_answers(&self.predictions, &self.revised);
-        lecture.turn_to(self.part);
+        lecture.open_at(&self.bookmark);
         Some(lecture)
     }
 }

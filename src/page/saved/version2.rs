@@ -89,9 +89,10 @@ impl Migration {
                 continue;
             }
             self.records.push(Record::Script(at, source.to_owned()));
-            let lesson = run.lesson.insert(lesson_with("", from)?);
+            let (part, predictions) = (from.number()?, from.list(optional)?);
+            run.lesson = Some(numbered_lesson("", part, &predictions));
             let has_cure = Script::parse(source).is_ok_and(|script| script.task.cure.is_some());
-            cured.extend((has_cure && !lesson.predictions.is_empty()).then_some(at));
+            cured.extend((has_cure && !predictions.is_empty()).then_some(at));
         }
         self.read_other_sides(from, cured);
         self.plan = from.text()?.to_owned();
@@ -114,18 +115,16 @@ fn optional<T: FromStr>(from: &mut Reader) -> Option<Option<T>> {
     from.option()?.map(str::parse).transpose().ok()
 }
 
-fn lesson_with(id: &str, from: &mut Reader) -> Option<SavedLesson> {
-    Some(SavedLesson {
+fn numbered_lesson(id: &str, part: usize, predictions: &[Option<usize>]) -> SavedLesson {
+    SavedLesson {
         id: id.to_owned(),
-        part: from.number()?,
-        predictions: from.list(optional)?,
-        revised: Vec::new(),
-    })
+        bookmark: lessons::released::bookmark(id, part, predictions, &[]),
+    }
 }
 
 fn run(from: &mut Reader) -> Option<SavedRun> {
     let lesson = match from.option()? {
-        Some(id) => Some(lesson_with(id, from)?),
+        Some(id) => Some(numbered_lesson(id, from.number()?, &from.list(optional)?)),
         None => None,
     };
     let timeline = SavedTimeline {

@@ -7,28 +7,19 @@ use crate::json;
 use crate::lessons::plan::Slide;
 use crate::lessons::{self, Lecture};
 use crate::page::notice::Notice;
+use crate::page::route::Route;
 use crate::page::state::{Dialog, State, course_link};
 use crate::words::Lang;
 
 /// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
 const LONGEST_LINK: usize = 48 << 10;
 
-/// The question of a page, among all questions.
-fn question(lecture: &Lecture, page: usize) -> String {
-    let lesson = lecture.lesson();
-    let name = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
-    match lesson.revision(page) {
-        0 => format!("{name}/{page}"),
-        revision => format!("{name}/{page}.{revision}"),
-    }
-}
-
 fn tally(lecture: &Lecture, page: usize, cohort: &Cohort) -> Option<Tally> {
     let at = page.checked_sub(1)?;
     let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
     Some(Tally {
         cohort: cohort.clone(),
-        question: question(lecture, page),
+        question: lecture.question_id(page)?,
         title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
         asks: Both { en: en.text, zh: zh.text },
         choices: en.choices.into_iter().zip(zh.choices).map(|(en, zh)| Both { en, zh }).collect(),
@@ -94,10 +85,9 @@ impl State {
         }
         self.class = Some(Class { phones, students, closed });
         // The last votes may arrive when the run is answering them. A server that has just begun knows none.
-        let page = self
-            .run()
-            .lecture()
-            .and_then(|it| (1..=it.count()).find(|page| question(&it, *page) == asked));
+        let page = self.run().lecture().and_then(|it| {
+            (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
+        });
         let counts = self.phase() == Some(Phase::Open) || votes.iter().any(|count| *count > 0);
         if let Some(page) = page.filter(|_| counts) {
             let at = self.at;
@@ -169,7 +159,7 @@ impl State {
             } else {
                 course.unwrap_or_else(|| self.plan.link())
             },
-            link: lecture.link().unwrap_or_default(),
+            link: Route::link_to(&lecture).unwrap_or_default(),
             title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
             text: Both::of(|lang| lecture.text(lang).join("\n")),
             hands: lecture.hands(asked_at).to_vec(),
@@ -216,6 +206,6 @@ impl State {
                     choices.map(|(en, zh)| Both { en: en.choice, zh: zh.choice }).collect();
             }
         }
-        Some(Shown { question: question(&lecture, asked_at), ..shown })
+        Some(Shown { question: lecture.question_id(asked_at)?, ..shown })
     }
 }

@@ -9,15 +9,17 @@ use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 use super::focus::NEXT;
+#[expect(deprecated)]
+pub use crate::page::compat::use_keys;
 use crate::page::keys::{self, Focus};
 use crate::page::state::{Act, Dialog};
 
-/// Listens on the whole document. In a recipe, keys without Shift go to its stops.
+/// Listens on the whole document. `unshifted` may change what keys without Shift mean.
 #[hook]
-pub fn use_keys(walks: bool, act: &Callback<Act>) {
+pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Act>) {
     // Updated while drawing, since Yew may run effects some time later.
-    let now = use_mut_ref(|| walks);
-    *now.borrow_mut() = walks;
+    let now = use_mut_ref(|| unshifted);
+    *now.borrow_mut() = unshifted;
     use_effect_with(act.clone(), move |act| {
         let act = act.clone();
         let space = listen_for_space(act.clone());
@@ -36,8 +38,8 @@ pub fn use_keys(walks: bool, act: &Callback<Act>) {
                 let key = focus.and_then(|focus| keys::meaning(&event.key(), focus));
                 if let Some(key) = key.filter(applies) {
                     event.prevent_default();
-                    let walks = *now.borrow();
-                    act.emit(if walks && !event.shift_key() { keys::walking(key) } else { key });
+                    let change = if event.shift_key() { None } else { *now.borrow() };
+                    act.emit(change.unwrap_or(std::convert::identity)(key));
                 } else if focus.is_some_and(Focus::leaves_digits)
                     && let Some(answer) = answer(&event.key())
                 {

@@ -61,13 +61,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         *beside = None;
     }
     let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
-        story: if state.lab.is_open() {
-            lab_panel(state, &act)
-        } else if let Some(walk) = state.walk_shown() {
-            super::walk::walk_panel(state, walk, &act)
-        } else {
-            story(state, &act)
-        },
+        story: if state.lab.is_open() { lab_panel(state, &act) } else { story(state, &act) },
         caption: caption(&facts),
         panels: {
             let panel = |tab: &Tab| match tab {

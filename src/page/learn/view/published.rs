@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 
-use crate::lessons::{AS_PUBLISHED, Lesson, walk::Walk};
+use crate::lessons::{AS_PUBLISHED, Lesson};
 use crate::page::state::Act;
 use crate::page::view::on_click;
 use crate::words::{Lang, Text, text::fill, text::labelled};
@@ -20,7 +20,7 @@ const CURE: Text = Text::new("With its cure", "修复后");
 
 pub fn gallery(lang: Lang, act: &Callback<Act>) -> Html {
     let one = |recipe: &'static Arc<Lesson>| {
-        let cure = labelled(lang, CURE.say(lang), &Walk::cured_by(recipe, lang));
+        let cure = labelled(lang, CURE.say(lang), &recipe.cured_by(lang));
         html! {
             <li>
                 <button type="button" onclick={on_click(act, Act::Recipe(recipe.id, false))}>

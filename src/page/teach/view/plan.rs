@@ -10,6 +10,7 @@ use crate::engine::link;
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::lessons::{LESSONS, Lecture, Lesson, find};
 use crate::page::diagram::Diagram;
+use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, CourseAct, course_link};
 use crate::page::view::browser::{self, run_script};
@@ -165,8 +166,9 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     let part = |title: Text, text: &str| {
         html! { if !text.is_empty() { <h2>{ title.say(lang) }</h2>{ for text.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) } } }
     };
-    let code =
-        lecture.link().filter(|_| !links_are_local()).map(|it| qr(lang, &link_for_others(&it)));
+    let code = Route::link_to(&lecture)
+        .filter(|_| !links_are_local())
+        .map(|it| qr(lang, &link_for_others(&it)));
     Some(html! {
         <article>
             if let Some(code) = code { <figure>{ code }</figure> }

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use super::run::Run;
 use crate::engine::BranchId;
 use crate::lessons::Side;
 use crate::lessons::walk::{self, Stop};
+use crate::page::run::Run;
 
 #[derive(Clone)]
 pub struct Walk {

@@ -6,18 +6,19 @@
 
 use std::sync::Arc;
 
-use super::outcome::label;
-use super::{AS_PUBLISHED, Lesson, Outcome, Side};
 use crate::engine::compare::{Alike, Comparison, Side as Compared};
 use crate::engine::why::{Account, why};
 use crate::engine::{Timeline, Until};
 use crate::kernel::Span;
 use crate::ledger::Law;
+use crate::lessons::outcome::label;
+use crate::lessons::{AS_PUBLISHED, Lesson, Outcome, Side};
 use crate::words::narrate::{headline, step_sentence};
 use crate::words::why::account;
 use crate::words::{Lang, Text};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
 pub struct Stop {
     pub run: Side,
     /// The step after which the run stops.
@@ -42,12 +43,14 @@ enum What {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
 pub struct Told {
     pub said: Vec<String>,
     /// May be empty.
     pub note: String,
 }
 
+#[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
 pub struct Walk {
     recipe: Arc<Lesson>,
     published: Timeline,
@@ -77,8 +80,7 @@ impl Walk {
 
     /// `Release: compare and delete`
     pub fn cured_by(recipe: &Lesson, lang: Lang) -> String {
-        let cured = recipe.script.cured().map(|script| script.timeline());
-        cured.map(|run| label(lang, &recipe.script, &run)).unwrap_or_default()
+        recipe.cured_by(lang)
     }
 
     pub fn timeline(&self, side: Side) -> &Timeline {

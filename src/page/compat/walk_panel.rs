@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::icons::{Icon, icon};
-use super::on_click;
 use crate::lessons::{Side, walk};
 use crate::page::learn::view::lesson::{comparison, navigation};
 use crate::page::say;
 use crate::page::state::{Act, Dialog, State};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::on_click;
 use crate::page::walk::Walk;
 use crate::words::{Lang, Text, Ui, text::labelled};
 

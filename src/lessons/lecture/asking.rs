@@ -1,0 +1,104 @@
+//! A page's question: its words, its moment, and the screen on which it stands.
+
+use super::{Lecture, Page};
+use crate::engine::Until;
+use crate::lessons::Side;
+use crate::lessons::choices::choice_text;
+use crate::words::narrate::{event_sentence, span};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Asked {
+    pub text: String,
+    /// The moment that it is about, if the text does not say it.
+    pub moment: String,
+    pub choices: Vec<String>,
+}
+
+const AT_THE_END: Text = Text::new("At the end of this run", "这次运行结束时");
+
+impl Lecture {
+    /// Tells whether this page's question gets a screen of its own, after the text.
+    pub(crate) fn asks_apart(&self) -> bool {
+        let Some(part) = self.part(self.at).filter(|_| !self.prologue) else { return false };
+        let before = self.at.checked_sub(1).and_then(|before| self.part(before));
+        let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
+        let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
+        part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
+    }
+
+    /// Tells whether this page tells of the broken run, and asks what happens in the cured one.
+    pub(super) fn asks_about_cure(&self) -> bool {
+        let question = self.part(self.at).and_then(|part| part.question.as_ref());
+        question.is_some_and(|question| question.about.is_some() || question.moment.is_some())
+            && self.pages[self.at + 1].side != self.told_side()
+    }
+
+    /// Goes on to the page's question, or back to its text.
+    pub(crate) fn show_question(&mut self, is_shown: bool) {
+        self.is_at_question = is_shown && !self.prologue;
+    }
+
+    /// Returns this page's question, which the next page answers.
+    pub fn question(&self, lang: Lang) -> Option<Asked> {
+        self.asked(self.at, lang).filter(|_| !self.prologue)
+    }
+
+    pub(crate) fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {
+        let question = self.part(page)?.question.as_ref()?;
+        let own = || question.choices.iter().map(|choice| choice.text.say(lang).to_owned());
+        let Some((about, answer)) = question.about.zip(self.pages[page].answer.as_ref()) else {
+            let text = question.text.say(lang).to_owned();
+            return Some(Asked { text, moment: String::new(), choices: own().collect() });
+        };
+        let names = self.rehearsed(self.pages[page + 1].side).world().names();
+        let choices = answer.choices.iter().map(|choice| choice_text(lang, &names, choice));
+        let text = if question.text.is_empty() {
+            let moment = match question.moment.as_ref().map(|it| it.what) {
+                Some(Until::Quiet) => AT_THE_END,
+                Some(_) => Text::new("At the moment below", "在下面这个时刻"),
+                None if page + 2 == self.count() => AT_THE_END,
+                None => Text::new("When the run stops next", "运行下一次停下时"),
+            };
+            answer.asks(lang, &names, moment.say(lang), about)
+        } else {
+            question.text.say(lang).to_owned()
+        };
+        let moment = if self.lesson.is_own() { self.moment(lang, page) } else { String::new() };
+        Some(Asked { text, moment, choices: choices.collect() })
+    }
+
+    /// Names the moment that a page's question is about.
+    fn moment(&self, lang: Lang, page: usize) -> String {
+        let Some(Page { side, .. }) = self.pages.get(page + 1) else { return String::new() };
+        let (run, step) = (self.rehearsals.get(*side).timeline(), &self.pages[page].judged);
+        let time = span(lang, run.index().time(*step));
+        let named = self.part(page).and_then(|it| it.question.as_ref()?.moment.as_ref());
+        if named.map_or(page + 2 == self.count(), |it| it.what == Until::Quiet) {
+            let text =
+                Text::new("Judged at the end of the run, at {}.", "以运行结束时为准（{}）。");
+            return fill(text.say(lang), &[&time]);
+        }
+        let names = run.world().names();
+        let events = run.index().events_between(*step, *step).iter();
+        let happens = events.map(|(_, event)| event_sentence(lang, &names, event)).next_back();
+        match happens {
+            Some(happens) => {
+                fill(Text::new("Judged at {}: {}", "以 {}时为准：{}").say(lang), &[&time, &happens])
+            }
+            None => fill(Text::new("Judged at {}.", "以 {}时为准。").say(lang), &[&time]),
+        }
+    }
+
+    /// Every question that the mistake's run answers, and the step after which it is asked.
+    pub fn answers(&self, lang: Lang) -> Vec<(usize, String, String)> {
+        let asked = self.pages.iter().zip(self.pages.iter().skip(1)).enumerate();
+        let told = asked.filter_map(|(at, (page, next))| {
+            let answer = page.answer.as_ref().filter(|_| next.side == Side::Mistake)?;
+            let Asked { text, mut choices, .. } = self.asked(at, lang)?;
+            Some((page.step, text, choices.swap_remove(answer.truth)))
+        });
+        told.collect()
+    }
+}

@@ -1,0 +1,72 @@
+//! The texts of the page that is open: for the learner, the projector and the speaker.
+
+use super::Lecture;
+use crate::engine::script::Part;
+use crate::lessons::Side;
+use crate::lessons::outcome::label;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+const AGAIN: Text = Text::new(
+    "The same faults again, with one change: “{}”.",
+    "同样的故障再来一遍，只改一处：“{}”。",
+);
+
+impl Lecture {
+    /// In paragraphs.
+    pub fn text(&self, lang: Lang) -> Vec<&str> {
+        if self.prologue {
+            return vec![self.lesson.teaser(lang)];
+        }
+        let task = self.lesson.script.task.text.iter().map(|line| line.say(lang));
+        let text = self.part(self.at).map_or("", |part| part.text.say(lang));
+        task.chain(text.lines()).collect()
+    }
+
+    /// Returns the sentence for the projector, or the premise of the question if that is shown.
+    pub fn key(&self, lang: Lang, asks: bool) -> &str {
+        let part = self.part(self.at).filter(|_| !self.prologue);
+        let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
+        let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
+        match (chosen, &self.text(lang)[..]) {
+            (Some(chosen), _) => chosen.say(lang),
+            (None, [teaser]) if self.prologue => teaser,
+            (None, [_, .., last]) if asks => last,
+            (None, all) => first_sentence(all.first().copied().unwrap_or_default()),
+        }
+    }
+
+    /// Returns the projector's sentence for the next page.
+    pub fn ahead(&self, lang: Lang) -> &str {
+        self.part(self.number()).map_or("", |part| slide(part, lang))
+    }
+
+    /// For whoever speaks.
+    pub fn notes(&self, lang: Lang) -> Vec<&str> {
+        let part = self.part(self.at).filter(|_| !self.prologue);
+        part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
+    }
+
+    /// What is different now, where the cured run begins.
+    pub fn change(&self, lang: Lang) -> Option<String> {
+        let before = self.at.checked_sub(1).map(|before| self.pages[before].side);
+        let begins = self.told_side() == Side::Cure && before == Some(Side::Mistake);
+        let change = || label(lang, &self.lesson.script, self.timeline());
+        begins.then(|| fill(AGAIN.say(lang), &[change()]))
+    }
+}
+
+/// Returns the sentence that stands for a part.
+pub(crate) fn slide(part: &Part, lang: Lang) -> &str {
+    if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
+}
+
+fn first_sentence(text: &str) -> &str {
+    let ends = text.char_indices().zip(text.chars().skip(1).chain([' ']));
+    let end = ends.into_iter().find(|((_, c), next)| match c {
+        '。' | '？' | '！' | '\n' => true,
+        '.' | '?' | '!' => *next == ' ' || *next == '\n',
+        _ => false,
+    });
+    end.map_or(text, |((at, c), _)| text[..at + c.len_utf8()].trim_end())
+}

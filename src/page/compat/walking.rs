@@ -1,0 +1,37 @@
+//! The state and the keys of the player that recipes had before they were lessons.
+
+use yew::prelude::*;
+
+use super::walk::Walk;
+use crate::page::state::{Act, State};
+use crate::page::view::keyboard::use_shortcuts;
+
+impl State {
+    /// Returns [`State::walk`], if one of its runs is shown.
+    #[deprecated(note = "a recipe is a lesson: use `run().lecture()`")]
+    pub fn walk_shown(&self) -> Option<&Walk> {
+        self.walk.as_ref().filter(|walk| walk.is_of(self.run()))
+    }
+
+    #[deprecated(note = "a recipe is a lesson: use `run().lecture()`")]
+    pub fn walks(&self) -> bool {
+        self.walk_shown().is_some()
+    }
+}
+
+/// Turns the keys for a step into those for a lesson's next or previous part.
+#[deprecated(note = "a recipe has the keys of a lesson")]
+pub fn walking(act: Act) -> Act {
+    match act {
+        Act::Step => Act::Lesson { onward: true },
+        Act::Back => Act::Lesson { onward: false },
+        other => other,
+    }
+}
+
+/// Listens on the whole document. With `walks`, keys without Shift go through [`walking`].
+#[deprecated(note = "the page listens by itself")]
+#[hook]
+pub fn use_keys(walks: bool, act: &Callback<Act>) {
+    use_shortcuts(act, walks.then_some(walking));
+}

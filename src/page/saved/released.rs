@@ -1,0 +1,72 @@
+//! Reads what sessions held before parts had names and recipes were lessons.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+
+use super::format::{Record, SavedRecipe, Session};
+use super::run::SavedLesson;
+use crate::lessons::{self, Bookmark, Lecture, Side, released};
+
+/// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
+#[derive(Deserialize)]
+pub(super) struct AnyLesson {
+    id: String,
+    bookmark: Option<Bookmark>,
+    #[serde(default)]
+    part: usize,
+    #[serde(default)]
+    predictions: Vec<Option<usize>>,
+    #[serde(default)]
+    revised: Vec<(usize, usize, usize)>,
+}
+
+impl From<AnyLesson> for SavedLesson {
+    fn from(AnyLesson { id, bookmark, part, predictions, revised }: AnyLesson) -> SavedLesson {
+        let bookmark =
+            bookmark.unwrap_or_else(|| released::bookmark(&id, part, &predictions, &revised));
+        SavedLesson { id, bookmark }
+    }
+}
+
+impl Record {
+    /// Gives stored votes the name of their question, if they have its number.
+    pub(super) fn with_named_votes(mut self) -> Record {
+        if let Record::Results(results) = &mut self {
+            for tally in results {
+                if let Some(named) = released::question_id(&tally.question) {
+                    tally.question = named;
+                }
+            }
+        }
+        self
+    }
+}
+
+impl Session {
+    /// Makes one lesson of an open recipe's two runs. Both keep their branches and their step.
+    pub(super) fn join_recipe(&mut self) -> Option<()> {
+        let workspace = self.workspace()?;
+        let SavedRecipe { id, published, cured } = workspace.recipe.clone()?;
+        let (side, told, other) = if workspace.shown == cured {
+            (Side::Cure, cured, published)
+        } else {
+            (Side::Mistake, published, cured)
+        };
+        let lecture = Lecture::new(Arc::clone(lessons::find(&id)?)).ok()?;
+        let run = self.records.iter_mut().find_map(|record| match record {
+            Record::Run(at, run) if *at == told && told != other => Some(run),
+            _ => None,
+        })?;
+        let part = lecture.lesson().part_name(lecture.page_at(side, run.timeline.position)?);
+        run.lesson = Some(SavedLesson { id, bookmark: Bookmark { part, answers: Vec::new() } });
+        for record in &mut self.records {
+            if let Record::Run(at, run) = record
+                && *at == other
+            {
+                *record = Record::OtherSide(told, run.timeline.clone());
+            }
+        }
+        Some(())
+    }
+}
