@@ -8,7 +8,7 @@ use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
 use faultline::page::state::{Act, State};
 use faultline::words::Lang;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 /// A name and a link on each line: to a run, a part of a lesson or a course.
 const LINKS: &str = include_str!("../data/released/links.txt");
@@ -111,7 +111,57 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
             serde_json::from_str(line).expect("a name and a session");
         let page = restore(&session, fresh()).expect("a session");
         assert_eq!(page.notice, None, "{name}");
-        assert_eq!(records(&save(&page)), records(&session), "{name}");
+        let mut then = Value::from(records(&session));
+        put_names(&mut then);
+        assert_keeps(&records(&save(&page)).into(), &then, &name);
+    }
+}
+
+/// Checks that `now` differs from `then` only by further fields.
+fn assert_keeps(now: &Value, then: &Value, path: &str) {
+    match (now, then) {
+        (Value::Object(_), Value::Object(fields)) => {
+            fields
+                .iter()
+                .for_each(|(name, then)| assert_keeps(&now[name], then, &format!("{path}.{name}")));
+        }
+        (Value::Array(now), Value::Array(then)) if now.len() == then.len() => {
+            now.iter().zip(then).for_each(|(now, then)| assert_keeps(now, then, path));
+        }
+        _ => assert_eq!(now, then, "{path}"),
+    }
+}
+
+/// Replaces the numbers in those sessions by the names that they mean. A question that was replaced has none.
+fn put_names(saved: &mut Value) {
+    let named = json!({
+        "the-lock-that-expired 0": { "part": "", "answers": [] },
+        "shipped-twice 1": { "part": "webhook", "answers": [] },
+        "shipped-twice 4": { "part": "damage", "answers": [] },
+        "slow-is-not-dead 6": { "part": "advice", "answers": [] },
+        "double-spend 3": { "part": "updates", "answers": [] },
+        "one-crash-blocks-everybody 6": { "part": "cure", "answers": [["when-charged", "after-lease"]] },
+        "own-fb5badf6797f 2": { "part": "2", "answers": [["1", "2"]] },
+        "did-the-charge-go-through/1": "did-the-charge-go-through/what-is-known",
+        "did-the-charge-go-through/2": "did-the-charge-go-through/why-twice",
+        "did-the-charge-go-through/3": "did-the-charge-go-through/cured-balance",
+        "shipped-twice/5": "shipped-twice/reply-to-copy",
+        "double-spend/5": "double-spend/cured-balance",
+        "the-lock-that-expired/4": "the-lock-that-expired/believers",
+        "the-lock-that-expired/7": "the-lock-that-expired/cured-balance",
+        "slow-is-not-dead/1": "slow-is-not-dead/balance",
+        "slow-is-not-dead/3": "slow-is-not-dead/cured-balance",
+    });
+    if let Some((id, part)) = saved["id"].as_str().zip(saved["part"].as_u64()) {
+        *saved = json!({ "id": id, "bookmark": named[format!("{id} {part}")] });
+    }
+    match saved {
+        Value::Object(fields) => fields.values_mut().for_each(put_names),
+        Value::Array(items) => items.iter_mut().for_each(put_names),
+        Value::String(question) if named[&*question].is_string() => {
+            *saved = named[&*question].clone()
+        }
+        _ => {}
     }
 }
 
