@@ -15,12 +15,32 @@ pub(crate) struct Playground {
     pub(crate) arena: &'static Arena,
     /// The protocol that stands for the arena, and a word for it.
     pub(crate) first: (&'static str, Text),
+    /// One for each protocol.
+    pub(crate) guarantees: &'static [Guarantee],
     /// The customer's own request comes first.
     pub(crate) requests: &'static [Request],
     /// A protocol offers the first three that are possible in its run.
     pub(crate) tries: &'static [Try],
     /// A task in which a delay alone does damage, and its script.
     pub(crate) delay: Option<(Text, &'static str)>,
+}
+
+/// One line on what a protocol guarantees with its default settings, and under which condition.
+pub(crate) struct Guarantee {
+    pub(crate) protocol: &'static str,
+    /// Whether it guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
+    pub(crate) is_none: bool,
+    pub(crate) text: Text,
+}
+
+impl Guarantee {
+    pub(super) const fn of(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
+        Guarantee { protocol, is_none: false, text: Text::new(en, zh) }
+    }
+
+    pub(super) const fn none(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
+        Guarantee { is_none: true, ..Guarantee::of(protocol, en, zh) }
+    }
 }
 
 /// A kind of command.

@@ -8,7 +8,7 @@ use crate::kernel::NodeId;
 use crate::ledger::Claimed;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Further, Playground, Request, Try, claiming, waiting_customers,
+    Deed, Further, Guarantee, Playground, Request, Try, claiming, waiting_customers,
 };
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
@@ -17,6 +17,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     first: ("raft", Text::new("Raft", "Raft")),
+    guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Deposit at {}", "存入 {}"),
         command: "submit",
@@ -79,3 +80,46 @@ fn replicas(world: &Simulation) -> Vec<NodeId> {
 fn leaders(world: &Simulation) -> Vec<NodeId> {
     claiming(world, |it| matches!(it, Claimed::Leads(_)))
 }
+
+const GUARANTEES: &[Guarantee] = &[
+    Guarantee::none(
+        "propose-accept",
+        "replicas can disagree without any fault.",
+        "即使没有故障，副本也可能不一致。",
+    ),
+    Guarantee::of(
+        "paxos",
+        "At most one value is ever chosen. Choosing it needs a majority.",
+        "最多只会选定一个值；选定需要多数副本可用。",
+    ),
+    Guarantee::of(
+        "multi-paxos",
+        "Replicas agree on every slot of the log. Progress needs a majority.",
+        "各副本对日志的每个槽位达成一致；多数副本可用才能推进。",
+    ),
+    Guarantee::of(
+        "raft",
+        "No confirmed deposit is lost, and reads are current. Progress needs a majority.",
+        "已确认的存款不会丢，读到的总是最新值；多数副本可用才能推进。",
+    ),
+    Guarantee::of(
+        "zab",
+        "Replicas apply deposits in one order, across leaders. Progress needs a majority.",
+        "即使更换领导者，各副本的执行顺序也一致；多数副本可用才能推进。",
+    ),
+    Guarantee::of(
+        "primary-backup",
+        "A failover loses no confirmed deposit. Reads are current if clocks keep pace.",
+        "主备切换不丢已确认的存款；时钟速率正常时，读到的是最新值。",
+    ),
+    Guarantee::of(
+        "chain-replication",
+        "The whole chain has each confirmed deposit. Reads are current if clocks keep pace.",
+        "已确认的存款在链上每个副本都有；时钟速率正常时，读到的是最新值。",
+    ),
+    Guarantee::of(
+        "write-ahead-log",
+        "A confirmed deposit survives a crash, but nothing works until the restart.",
+        "崩溃不会丢失已确认的存款；但重启之前无法服务。",
+    ),
+];

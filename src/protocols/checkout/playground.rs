@@ -4,13 +4,14 @@ use super::SHOPS;
 use super::order::Trade;
 use super::wire::Http;
 use crate::kernel::NodeId;
-use crate::protocols::playground::{Deed, Further, Playground, Request, Try};
+use crate::protocols::playground::{Deed, Further, Guarantee, Playground, Request, Try};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     first: ("webhooks", Text::new("Webhooks", "支付回调")),
+    guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Order for 100.00", "下单 100.00"),
         command: "submit",
@@ -74,3 +75,16 @@ fn senders(world: &Simulation, is_of_kind: fn(&Http) -> bool) -> Vec<NodeId> {
         .map(|(at, _)| at.from)
         .collect()
 }
+
+const GUARANTEES: &[Guarantee] = &[
+    Guarantee::of(
+        "webhooks",
+        "A paid order ships once, but only if a notification gets through.",
+        "已支付的订单只发一次货；但回调一直不到就会掉单。",
+    ),
+    Guarantee::of(
+        "ask-and-reconcile",
+        "A paid order ships once even without a notification, if the shop can ask the provider.",
+        "只要能向支付平台查单，收不到回调也会发货，且只发一次。",
+    ),
+];

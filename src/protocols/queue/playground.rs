@@ -3,13 +3,14 @@
 use super::QUEUE;
 use crate::kernel::NodeId;
 use crate::ledger::Claimed;
-use crate::protocols::playground::{Deed, Further, Playground, Request, Try, claiming};
+use crate::protocols::playground::{Deed, Further, Guarantee, Playground, Request, Try, claiming};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     first: ("celery", Text::new("Queue", "队列")),
+    guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Send the batch again", "再提交一次"),
         command: "submit",
@@ -44,3 +45,41 @@ pub(crate) static PLAYGROUND: Playground = Playground {
 fn working(world: &Simulation) -> Vec<NodeId> {
     claiming(world, |it| matches!(it, Claimed::WorksOn(_)))
 }
+
+const GUARANTEES: &[Guarantee] = &[
+    Guarantee::of(
+        "redis-list",
+        "A job is credited at most once, and can be lost if its worker dies.",
+        "任务最多入账一次；worker 崩溃时可能丢失。",
+    ),
+    Guarantee::of(
+        "redis-reliable",
+        "No job is lost. One may run twice, but its key credits it once.",
+        "任务不会丢；可能重复执行，但幂等键保证只入账一次。",
+    ),
+    Guarantee::of(
+        "jobs-table",
+        "No job is lost or credited twice, as job and money share a transaction.",
+        "任务和入账在同一个事务里，不会丢失，也不会重复入账。",
+    ),
+    Guarantee::of(
+        "claimed-jobs",
+        "No job is lost or credited twice, even if its claim runs out.",
+        "即使认领过期，任务也不会丢失或重复入账。",
+    ),
+    Guarantee::of(
+        "celery",
+        "With a key, no double credit. A crash just after the fetch still loses the job.",
+        "有幂等键就不会重复入账；但刚取出任务就崩溃，任务仍会丢失。",
+    ),
+    Guarantee::of(
+        "sharing",
+        "No job is lost, and a slow worker holds up only the job that it runs.",
+        "任务不会丢；慢的 worker 只耽误自己手上的那一个。",
+    ),
+    Guarantee::of(
+        "bullmq",
+        "With a key, no double credit. A job that stalls twice is given up.",
+        "有幂等键就不会重复入账；任务停滞两次就会被放弃。",
+    ),
+];

@@ -1,12 +1,13 @@
 //! Free play with a wallet. The payments begin together, and the learner schedules their statements.
 
 use crate::protocols::Role;
-use crate::protocols::playground::{Deed, Playground, Try, busy_workers};
+use crate::protocols::playground::{Deed, Guarantee, Playground, Try, busy_workers};
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     first: ("check-then-debit", Text::new("Double spend", "双花")),
+    guarantees: GUARANTEES,
     requests: &[],
     tries: &[
         Try {
@@ -30,3 +31,76 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     ],
     delay: None,
 };
+
+const GUARANTEES: &[Guarantee] = &[
+    Guarantee::none(
+        "check-then-debit",
+        "two payments at once can overdraw the wallet.",
+        "两笔并发付款就可能透支。",
+    ),
+    Guarantee::none(
+        "read-check-write",
+        "one payment can overwrite the other’s debit.",
+        "一笔付款的扣款可能被另一笔覆盖。",
+    ),
+    Guarantee::of(
+        "guarded-update",
+        "No overdraft and no lost update, in any order of statements.",
+        "语句无论怎样交错，都不会透支，也不会丢失更新。",
+    ),
+    Guarantee::of(
+        "for-update",
+        "No overdraft and no lost update; the second payment waits.",
+        "不会透支，也不会丢失更新；第二笔付款需要等待。",
+    ),
+    Guarantee::none(
+        "ledger-sum",
+        "two payments can see the same sum and overdraw.",
+        "两笔付款可能算出同一个余额，导致透支。",
+    ),
+    Guarantee::of(
+        "lock-then-sum",
+        "No overdraft, as long as PostgreSQL runs at read committed.",
+        "PostgreSQL 使用读已提交时，不会透支。",
+    ),
+    Guarantee::none(
+        "one-statement",
+        "two such statements at once can still overdraw.",
+        "两条这样的语句并发执行，仍可能透支。",
+    ),
+    Guarantee::none(
+        "check-then-insert",
+        "a repeated request can be paid twice.",
+        "重复的请求可能付款两次。",
+    ),
+    Guarantee::of(
+        "unique-request",
+        "A request is paid at most once, however often it comes.",
+        "同一个请求无论来几次，最多只付一次款。",
+    ),
+    Guarantee::none(
+        "two-refunds",
+        "together the refunds can exceed the payment.",
+        "两笔退款加起来可能超过付款金额。",
+    ),
+    Guarantee::of(
+        "opposite-transfers",
+        "No money is lost, but a deadlock can abort one transfer.",
+        "钱不会丢，但死锁可能让其中一笔转账失败。",
+    ),
+    Guarantee::none(
+        "unlock-before-commit",
+        "the next holder can read the old balance and overdraw.",
+        "下一个持锁者可能读到旧余额，导致透支。",
+    ),
+    Guarantee::of(
+        "unlock-after-commit",
+        "No overdraft, unless the lease runs out or Redis restarts.",
+        "不会透支，除非租约到期或 Redis 重启。",
+    ),
+    Guarantee::of(
+        "sql",
+        "As safe as your SQL. The example can overdraw the wallet.",
+        "是否安全取决于你的 SQL；自带的示例可能透支。",
+    ),
+];
