@@ -20,4 +20,3 @@ for (const file of files) {
   const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
   dispatchEvent(new CustomEvent("lesson-file", { detail: decoded(bytes) }));
 }
-requestAnimationFrame(() => document.querySelector(".chapter.own")?.scrollIntoView());

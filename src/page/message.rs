@@ -1,7 +1,9 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
+use super::playground::choice::Choice;
 use super::route::Route;
 use super::state::{Act, Guise, State};
+use super::teach::TeachMessage;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -12,12 +14,16 @@ pub(crate) enum Message {
     Arrive(Guise, String),
     /// Show or hide the tools beside a lesson.
     ToggleTools,
+    Playground(Choice),
+    Teach(TeachMessage),
 }
 
 impl State {
     pub(crate) fn update(&mut self, message: Message) {
         match message {
             Message::Act(act) => self.act(act),
+            Message::Playground(choice) => self.choose(choice),
+            Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => self.go(&route),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;

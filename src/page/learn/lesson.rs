@@ -40,8 +40,8 @@ impl State {
 
     /// The lesson after this one, in the trainer's course or in the whole one.
     pub fn lesson_after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
-        if self.plan.lessons.contains(&lesson.id) {
-            return self.plan.after(lesson);
+        if self.course().lessons.contains(&lesson.id) {
+            return self.course().after(lesson);
         }
         lessons::after(lesson)
     }

@@ -1,6 +1,7 @@
 //! The Playground: a protocol at its beginning, its customers' buttons, and things to try.
 
 pub(crate) mod acts;
+pub(crate) mod choice;
 mod requests;
 mod tasks;
 #[cfg(test)]

@@ -27,6 +27,8 @@ pub(super) enum Record {
     Progress {
         done: Vec<String>,
         plan: String,
+        /// The link of the trainer's own course, and its minutes for each lesson. Without it, `plan` is that course too.
+        planned: Option<(String, usize)>,
     },
     Preferences(Preferences),
     /// The text of an editor. Further ones are spare.
@@ -119,6 +121,9 @@ pub(super) struct Workspace {
     /// The class whose votes are counted.
     #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
     pub cohort: Cohort,
+    /// The link of the course that was presented last.
+    pub presented: Option<String>,
+    pub planner_chapter: Option<String>,
     pub screen: Option<Screen>,
     /// The places that were left.
     #[serde(default)]

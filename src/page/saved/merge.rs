@@ -2,6 +2,7 @@
 
 use super::format::{Record, Session};
 use crate::json;
+use crate::lessons::plan::Plan;
 use crate::page::notice::Part;
 use crate::page::teach::results::Tally;
 use crate::sorted;
@@ -32,13 +33,16 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                 let at = own.map_or(mine.records.len(), |at| at + usize::from(!is_unchanged));
                 mine.records.insert(at, record.clone());
             }
-            (Record::Progress { done: theirs, plan: other }, Some(at)) => {
+            (Record::Progress { done: theirs, plan: other, planned: their_course }, Some(at)) => {
                 let had = |plan: &String| {
                     base.records
                         .iter()
                         .any(|it| matches!(it, Record::Progress { plan: old, .. } if old == plan))
                 };
-                if let Record::Progress { done, plan } = &mut mine.records[at] {
+                if let Record::Progress { done, plan, planned } = &mut mine.records[at] {
+                    if their_course.is_some() && *planned == Some(planned_in(&base)) {
+                        planned.clone_from(their_course);
+                    }
                     let new: Vec<_> =
                         theirs.iter().filter(|id| !done.contains(id)).cloned().collect();
                     done.extend(new);
@@ -62,6 +66,18 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
         }
     }
     mine.write()
+}
+
+/// Returns the trainer's course as a tab would save it that has not changed it since `base`.
+fn planned_in(base: &Session) -> (String, usize) {
+    let empty = Plan::default();
+    let saved = base.records.iter().find_map(|record| match record {
+        Record::Progress { plan, planned, .. } => {
+            planned.clone().or(Some((plan.clone(), empty.minutes)))
+        }
+        _ => None,
+    });
+    saved.unwrap_or((empty.link(), empty.minutes))
 }
 
 /// Adds the votes that other tabs have counted since `base`.

@@ -31,7 +31,7 @@ pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
     }
     let Migration { preferences, workspace, runs, done, plan, mut records } = old;
     records.extend([
-        Record::Progress { done, plan },
+        Record::Progress { done, plan, planned: None },
         Record::Preferences(preferences),
         Record::Workspace(workspace),
     ]);

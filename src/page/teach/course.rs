@@ -1,9 +1,11 @@
 //! A trainer's course: its link, the slides between its lessons, and the trainer's own lessons.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use super::Teach;
 use crate::engine::link::{self, End, LinkError};
-use crate::lessons::plan::{Plan, Slide};
+use crate::lessons::plan::{BUILT_IN, Plan, Slide};
 use crate::lessons::{self, Lesson, own};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
@@ -21,16 +23,31 @@ const NO_LESSON: Text = Text::new(
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CourseAct {
-    /// Put a script under Lessons. It takes the place of one with the same title.
+    /// Keep a script among the trainer's own lessons. It takes the place of one with the same title.
     Keep(String),
     Remove(&'static str),
     /// Put a lesson's text into the editor.
     Edit(&'static str),
-    /// Change the course that is being planned.
+    /// Plan a course, and follow it.
     Plan(Plan),
-    /// Present the course from its beginning, to a new class.
+    /// Present the followed course from its beginning, to a new class.
     Present,
     ForgetResults,
+}
+
+/// The minutes that a course may give each lesson.
+pub(super) const LESSON_MINUTES: RangeInclusive<usize> = 5..=90;
+
+/// Sets the minutes for each lesson to the nearest that are allowed.
+pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
+    Plan { minutes: minutes.clamp(*LESSON_MINUTES.start(), *LESSON_MINUTES.end()), ..plan }
+}
+
+/// Lists the built-in courses with their names.
+pub(super) fn built_in() -> impl Iterator<Item = (Text, Plan)> {
+    BUILT_IN
+        .iter()
+        .map(|&(name, lessons, minutes)| (name, Plan { lessons: lessons.to_vec(), minutes }))
 }
 
 /// Makes the link to a course. It has the texts of the own lessons, each as `deflate` gives it.
@@ -54,17 +71,50 @@ impl State {
                 self.swap_text(Dialog::Script, text.unwrap_or_default());
                 self.open_dialog(Dialog::Script);
             }
-            CourseAct::Plan(plan) => self.plan = plan,
-            CourseAct::Present => {
-                self.plan.lessons.first().copied().into_iter().for_each(|id| self.open_lesson(id));
-                let invites = self.class.is_some() && self.has_class_voted();
-                (self.guise, self.dialog) = (Guise::Presented, invites.then_some(Dialog::Class));
-                self.begin_class();
-            }
+            CourseAct::Plan(plan) => (self.teach.planned, self.plan) = (plan.clone(), plan),
+            CourseAct::Present => self.present(self.plan.clone()),
             CourseAct::ForgetResults => {
-                self.results.clear();
+                self.teach.results.clear();
                 self.begin_class();
             }
+        }
+    }
+
+    /// Returns the course that the open place goes through; it may have no lessons.
+    pub(crate) fn course(&self) -> &Plan {
+        if self.screen.place == Place::Teach { &self.teach.presented } else { &self.plan }
+    }
+
+    /// Opens a course at its first lesson: in Teach while presenting, or else in Learn.
+    fn begin_course(&mut self, plan: Plan) {
+        let Some(&first) = plan.lessons.first() else { return };
+        if self.guise == Guise::Presented {
+            self.enter_place(Place::Teach);
+            self.teach.presented = plan;
+        } else {
+            self.enter_place(Place::Learn);
+            self.plan = plan;
+        }
+        self.open_lesson(first);
+    }
+
+    pub(super) fn present(&mut self, plan: Plan) {
+        self.guise = Guise::Presented;
+        self.begin_course(plan);
+        self.dialog = (self.class.is_some() && self.has_class_voted()).then_some(Dialog::Class);
+        self.begin_class();
+    }
+
+    /// Finds the index of the lesson that was last presented or rehearsed.
+    pub(super) fn taught(&self) -> Option<usize> {
+        self.runs.iter().position(|run| run.place == Place::Teach && run.lecture().is_some())
+    }
+
+    pub(super) fn resume_presenting(&mut self) {
+        if let Some(at) = self.taught() {
+            self.make_way();
+            self.show_run(at);
+            self.guise = Guise::Presented;
         }
     }
 
@@ -84,24 +134,25 @@ impl State {
                 && lessons::find(id)
                     .is_some_and(|it| it.script.title.own == lesson.script.title.own)
         };
-        if let Some(older) = self.own.iter().copied().find(is_older) {
+        if let Some(older) = self.teach.own.iter().copied().find(is_older) {
             self.replace_lesson(older, Some(lesson.id));
         }
         self.shelve(lesson);
         self.draft.take_if(|draft| *draft == text);
         self.go_home(Place::Teach);
-        self.notice = None;
+        (self.notice, self.teach.has_new_lesson) = (None, true);
     }
 
     pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
-        if !self.own.contains(&lesson.id) {
-            self.own.push(lesson.id);
+        if !self.teach.own.contains(&lesson.id) {
+            self.teach.own.push(lesson.id);
         }
     }
 
-    /// Takes a lesson out of the list and the course. The editor still offers its text.
+    /// Takes a lesson out of the list and the courses. The editor still offers its text.
     fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
-        for ids in [&mut self.own, &mut self.plan.lessons] {
+        let Teach { own, planned, presented, .. } = &mut self.teach;
+        for ids in [own, &mut planned.lessons, &mut presented.lessons, &mut self.plan.lessons] {
             let new = new.filter(|new| !ids.contains(new));
             *ids = ids.iter().filter_map(|id| if *id == old { new } else { Some(*id) }).collect();
         }
@@ -125,8 +176,7 @@ impl State {
         }
         let plan = Plan::linked(ids);
         if let Some(plan) = &plan {
-            self.plan = plan.clone();
-            self.open_lesson(plan.lessons[0]);
+            self.begin_course(plan.clone());
         }
         let is_course = plan.is_some() || trouble.is_some();
         self.notice = trouble.or(self.notice.take());
@@ -143,7 +193,7 @@ impl State {
     fn slides(&self) -> Vec<Slide> {
         let lecture = self.run().lecture().filter(|_| self.guise == Guise::Presented);
         let mut slides =
-            lecture.map_or(Vec::new(), |it| self.plan.slides_after(it.lesson()).to_vec());
+            lecture.map_or(Vec::new(), |it| self.course().slides_after(it.lesson()).to_vec());
         slides.retain(|it| *it != Slide::Results || self.has_class_voted());
         slides
     }

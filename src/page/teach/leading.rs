@@ -1,14 +1,16 @@
 //! The class votes, the votes stand there, the run answers: one press each.
 
 use super::class::{Both, Class, Counted, Phase, Report, Shown, Stage};
+use super::course::course_link;
 use super::results::{Cohort, Tally};
 use crate::engine::link;
 use crate::json;
 use crate::lessons::plan::Slide;
 use crate::lessons::{self, Lecture};
 use crate::page::notice::Notice;
+use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Dialog, State, course_link};
+use crate::page::state::{Dialog, State};
 use crate::words::Lang;
 
 /// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
@@ -80,7 +82,7 @@ impl State {
         if self.class.is_none() && self.is_at_prologue() {
             self.dialog = Some(Dialog::Class);
         }
-        if !server.is_empty() && server != self.cohort.server {
+        if !server.is_empty() && server != self.teach.cohort.server {
             self.meet_server(server);
         }
         self.class = Some(Class { phones, students, closed });
@@ -98,50 +100,54 @@ impl State {
 
     /// Begins a new class with the invitation, unless the server's class has voted before, in another tab.
     fn meet_server(&mut self, server: String) {
-        if let Some(known) = self.results.iter().rfind(|tally| tally.cohort.server == server) {
-            self.cohort = known.cohort.clone();
+        if let Some(known) = self.teach.results.iter().rfind(|tally| tally.cohort.server == server)
+        {
+            self.teach.cohort = known.cohort.clone();
             return;
         }
         // A course that has not ended stays where it is: the server may have been restarted in the middle of it.
         let lesson = self.run().lecture().map(|lecture| lecture.lesson().id);
-        if self.is_at_end() && lesson == self.plan.lessons.last().copied() {
-            self.open_lesson(self.plan.lessons[0]);
+        if self.is_at_end() && lesson == self.course().lessons.last().copied() {
+            self.open_lesson(self.course().lessons[0]);
+        } else if self.screen.is_home {
+            self.go_home(Place::Teach);
         }
-        self.cohort.server = server;
+        self.teach.cohort.server = server;
         self.begin_class();
         self.dialog = Some(Dialog::Class);
     }
 
     /// Keeps the next votes apart from those before.
     pub(super) fn begin_class(&mut self) {
-        self.cohort.number = 0;
-        self.cohort.date.clone_from(&self.today);
+        self.teach.cohort.number = 0;
+        self.teach.cohort.date.clone_from(&self.teach.today);
     }
 
     pub(super) fn has_class_voted(&self) -> bool {
-        self.results.iter().any(|tally| tally.cohort == self.cohort)
+        self.teach.results.iter().any(|tally| tally.cohort == self.teach.cohort)
     }
 
     /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
     pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
-        let Some(mut tally) = self.runs[run]
-            .lecture()
-            .and_then(|lecture| tally(&lecture, page.unwrap_or(lecture.number()), &self.cohort))
-        else {
+        let Some(mut tally) = self.runs[run].lecture().and_then(|lecture| {
+            tally(&lecture, page.unwrap_or(lecture.number()), &self.teach.cohort)
+        }) else {
             return;
         };
         // To come back to a question takes no votes away, and to hear yesterday's again adds none.
-        if tally.votes.iter().all(|count| *count == 0) || self.results.contains(&tally) {
+        if tally.votes.iter().all(|count| *count == 0) || self.teach.results.contains(&tally) {
             return;
         }
-        if self.cohort.number == 0 || self.cohort.date != self.today {
-            let last = self.results.iter().map(|known| known.cohort.number).max().unwrap_or(0);
-            (self.cohort.number, self.cohort.date) = (last.saturating_add(1), self.today.clone());
-            tally.cohort = self.cohort.clone();
+        if self.teach.cohort.number == 0 || self.teach.cohort.date != self.teach.today {
+            let last =
+                self.teach.results.iter().map(|known| known.cohort.number).max().unwrap_or(0);
+            (self.teach.cohort.number, self.teach.cohort.date) =
+                (last.saturating_add(1), self.teach.today.clone());
+            tally.cohort = self.teach.cohort.clone();
         }
-        match self.results.iter_mut().find(|known| known.counts_the_same(&tally)) {
+        match self.teach.results.iter_mut().find(|known| known.counts_the_same(&tally)) {
             Some(known) => *known = tally,
-            None => self.results.push(tally),
+            None => self.teach.results.push(tally),
         }
     }
 
@@ -151,13 +157,13 @@ impl State {
         let lecture = self.run().lecture()?;
         let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
         let course =
-            Some(course_link(&self.plan, link::stored)).filter(|it| it.len() < LONGEST_LINK);
+            Some(course_link(self.course(), link::stored)).filter(|it| it.len() < LONGEST_LINK);
         let mut shown = Shown {
             phase,
-            course: if self.plan.lessons.is_empty() {
+            course: if self.course().lessons.is_empty() {
                 String::new()
             } else {
-                course.unwrap_or_else(|| self.plan.link())
+                course.unwrap_or_else(|| self.course().link())
             },
             link: Route::link_to(&lecture).unwrap_or_default(),
             title: Both::of(|lang| lecture.lesson().title(lang).to_owned()),
@@ -171,7 +177,10 @@ impl State {
             let slide = if slide == Slide::Results { Slide::Tomorrow } else { slide };
             let title = Both::of(|lang| slide.title().say(lang).to_owned());
             let advice = |lang| {
-                self.plan.lessons.iter().filter_map(move |id| Some(lessons::find(id)?.advice(lang)))
+                self.course()
+                    .lessons
+                    .iter()
+                    .filter_map(move |id| Some(lessons::find(id)?.advice(lang)))
             };
             let text = Both::of(|lang| {
                 advice(lang).filter(|_| slide != Slide::Break).collect::<Vec<_>>().join("\n")

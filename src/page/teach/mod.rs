@@ -8,3 +8,70 @@ pub mod speaker;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
+
+use super::state::{Dialog, State};
+use crate::lessons::plan::Plan;
+use crate::words::Text;
+use results::{Cohort, Tally};
+
+/// The script that a new lesson begins as.
+const FIRST_DRAFT: Text =
+    Text::new(include_str!("draft.en.script"), include_str!("draft.zh.script"));
+
+/// The trainer's state. The course that a learner follows is [`State::plan`].
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Teach {
+    /// The trainer's own course.
+    pub(crate) planned: Plan,
+    /// The course that was presented last.
+    pub(crate) presented: Plan,
+    /// The id of the chapter whose lessons the planner lists.
+    pub(crate) chapter: Option<String>,
+    /// The ids of the lessons that the user keeps.
+    pub(crate) own: Vec<&'static str>,
+    /// Whether a lesson was kept that the home has not scrolled to yet.
+    has_new_lesson: bool,
+    /// The answers of all classes.
+    pub(crate) results: Vec<Tally>,
+    /// The class whose votes are counted now.
+    pub(crate) cohort: Cohort,
+    /// The local date. The view sets it before each message.
+    pub(crate) today: String,
+}
+
+impl Teach {
+    /// Returns a value that stays the same while there is nothing new to save.
+    pub(crate) fn kept(&self) -> Teach {
+        Teach { today: String::new(), ..self.clone() }
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum TeachMessage {
+    /// Change the trainer's own course.
+    Plan(Plan),
+    ListChapter(&'static str),
+    /// Present a course from its beginning, to a new class.
+    Present(Plan),
+    /// Present Teach's lesson from where it was left, to the same class.
+    Resume,
+    /// Begin a lesson in the script editor.
+    Write,
+    NewLessonShown,
+}
+
+impl State {
+    pub(crate) fn in_teach(&mut self, message: TeachMessage) {
+        match message {
+            TeachMessage::Plan(plan) => self.teach.planned = plan,
+            TeachMessage::ListChapter(id) => self.teach.chapter = Some(id.into()),
+            TeachMessage::Present(plan) => self.present(plan),
+            TeachMessage::Resume => self.resume_presenting(),
+            TeachMessage::Write => {
+                self.swap_text(Dialog::Script, FIRST_DRAFT.say(self.lang).into());
+                self.open_dialog(Dialog::Script);
+            }
+            TeachMessage::NewLessonShown => self.teach.has_new_lesson = false,
+        }
+    }
+}

@@ -1,6 +1,8 @@
 //! A trainer's course, from own lessons to the results.
 
+use super::TeachMessage;
 use super::class::Stage;
+use super::course::{built_in, course_link};
 use super::results::hardest_first;
 use crate::engine::Instruction;
 use crate::engine::link;
@@ -8,6 +10,7 @@ use crate::kernel::Action;
 use crate::lessons::plan::Plan;
 use crate::lessons::plan::{BUILT_IN, Slide};
 use crate::page::notice::Notice;
+use crate::page::place::Place;
 use crate::page::saved;
 use crate::page::state::*;
 use crate::words::Lang;
@@ -21,7 +24,7 @@ const ON: Act = Act::Clicker { onward: true };
 fn with_own_lesson() -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Course(CourseAct::Keep(MINE.into())));
-    let plan = Plan { lessons: [BUILT_IN[0].1, &page.own].concat(), minutes: 15 };
+    let plan = Plan { lessons: [BUILT_IN[0].1, &page.teach.own].concat(), minutes: 15 };
     page.act(Act::Course(CourseAct::Plan(plan)));
     page
 }
@@ -41,8 +44,10 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
         slides.extend(page.slide().filter(|it| slides.last() != Some(it)));
     }
     assert_eq!(slides, [Slide::Break, Slide::Exercise, Slide::Tomorrow, Slide::Results]);
-    let rows: Vec<_> =
-        hardest_first(&page.results, &page.cohort).into_iter().map(|it| it.row(Lang::En)).collect();
+    let rows: Vec<_> = hardest_first(&page.teach.results, &page.teach.cohort)
+        .into_iter()
+        .map(|it| it.row(Lang::En))
+        .collect();
     assert!(rows.iter().map(|it| it[4].parse::<u8>().unwrap()).is_sorted(), "{rows:?}");
     assert!(
         rows.contains(
@@ -51,7 +56,10 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
     );
 
     let again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
-    assert_eq!((&again.results, &again.own, &again.plan), (&page.results, &page.own, &page.plan));
+    assert_eq!(
+        (&again.teach.results, &again.teach.own, &again.plan),
+        (&page.teach.results, &page.teach.own, &page.plan)
+    );
     assert_eq!(again.plan.number(again.run().lecture().unwrap().lesson()), Some(6));
 }
 
@@ -62,8 +70,8 @@ fn a_link_to_a_course_brings_its_own_lessons_along() {
     let mut student = State::new(Lang::En, true);
     student.act(Act::Follow(link.clone()));
     assert_eq!(
-        (&student.plan, &student.own, &student.notice),
-        (&trainer.plan, &trainer.own, &None)
+        (&student.plan, &student.teach.own, &student.notice),
+        (&trainer.plan, &trainer.teach.own, &None)
     );
     student.act(Act::Follow(link[..link.len() - 9].into()));
     assert!(matches!(student.notice, Some(Notice::Linked(_))), "a link that was cut off says so");
@@ -72,14 +80,18 @@ fn a_link_to_a_course_brings_its_own_lessons_along() {
 #[test]
 fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
     let mut page = with_own_lesson();
-    let old = page.own[0];
+    let old = page.teach.own[0];
     page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "The end."))));
-    assert!(page.own.len() == 1 && page.own[0] != old && page.plan.lessons[5] == page.own[0]);
+    assert!(
+        page.teach.own.len() == 1
+            && page.teach.own[0] != old
+            && page.plan.lessons[5] == page.teach.own[0]
+    );
     assert_eq!(page.spare, [(Dialog::Script, MINE.to_owned())]);
     for broken in ["run 2pc", "run lock/none\n", &MINE.replace("at the end", "when bank refuses")] {
         page.act(Act::Course(CourseAct::Keep(broken.into())));
         assert_eq!(
-            (page.own.len(), page.dialog, page.draft.as_deref()),
+            (page.teach.own.len(), page.dialog, page.draft.as_deref()),
             (1, Some(Dialog::Script), Some(broken))
         );
     }
@@ -88,7 +100,7 @@ fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
 #[test]
 fn a_question_has_its_own_screen_also_after_a_reload() {
     let mut page = with_own_lesson();
-    page.act(Act::OpenLesson(page.own[0]));
+    page.act(Act::OpenLesson(page.teach.own[0]));
     assert!(!page.is_at_prologue(), "without a teaser, the damage would give the answer away");
     assert!(!page.shows_question());
     page.act(ON);
@@ -103,7 +115,7 @@ fn a_question_has_its_own_screen_also_after_a_reload() {
 #[test]
 fn a_reload_does_not_open_a_closed_vote_again() {
     let mut page = with_own_lesson();
-    page.act(Act::OpenLesson(page.own[0]));
+    page.act(Act::OpenLesson(page.teach.own[0]));
     for act in [Act::CountHands, ON, Act::Vote { choice: 0, count: 2 }, ON] {
         page.act(act);
     }
@@ -117,7 +129,7 @@ fn an_exercise_comes_before_the_question_of_its_part() {
     let text =
         MINE.replace("given Nothing fails.\n", "").replace("say One.", "say One.\ntry Crash it.");
     page.act(Act::Course(CourseAct::Keep(text)));
-    page.act(Act::OpenLesson(page.own[0]));
+    page.act(Act::OpenLesson(page.teach.own[0]));
     assert!(!page.shows_question());
 }
 
@@ -149,13 +161,14 @@ fn in_each_lesson_of_two_hours_the_learner_makes_the_fault() {
 
 /// Opens the own lesson on a date, and counts hands for the first choice of its question.
 fn count_hands(page: &mut State, date: &str, count: u32) {
-    (page.today, page.counts) = (date.into(), true);
-    page.act(Act::OpenLesson(page.own[0]));
+    (page.teach.today, page.counts) = (date.into(), true);
+    page.act(Act::OpenLesson(page.teach.own[0]));
     page.act(Act::Vote { choice: 0, count });
 }
 
 fn votes_by_class(page: &State) -> Vec<(u32, &str, u32)> {
-    page.results
+    page.teach
+        .results
         .iter()
         .map(|tally| (tally.cohort.number, &*tally.cohort.date, tally.votes[0]))
         .collect()
@@ -188,4 +201,72 @@ fn a_tab_that_was_left_open_deletes_no_class_of_another_tab() {
     count_hands(&mut left_open, "2026-03-31", 7);
     let both = saved::merge(&before, &saved::save(&other), &saved::save(&left_open));
     assert_eq!(votes_by_class(&reopened(&both)), [(1, "2026-03-31", 7), (1, "2026-03-30", 12)]);
+}
+
+fn two_hours() -> Plan {
+    built_in().next().unwrap().1
+}
+
+fn next_lesson(page: &State) -> Option<&'static str> {
+    page.lesson_after(page.run().lecture().unwrap().lesson()).map(|next| next.id)
+}
+
+#[test]
+fn planning_and_presenting_leave_each_other_and_learn_alone() {
+    let mut page = State::new(Lang::En, true);
+    page.act(ON);
+    let in_learn = (page.route(), next_lesson(&page));
+    let mine = Plan { lessons: vec!["the-lock-that-expired", "the-herd"], minutes: 40 };
+    page.go_home(Place::Teach);
+    page.in_teach(TeachMessage::Plan(mine.clone()));
+    page.in_teach(TeachMessage::Present(two_hours()));
+
+    let mut page = reopened(&saved::save(&page));
+    assert_eq!((&page.teach.planned, next_lesson(&page)), (&mine, Some(two_hours().lessons[1])));
+    page.enter_place(Place::Learn);
+    assert_eq!((page.route(), next_lesson(&page)), in_learn);
+}
+
+#[test]
+fn a_presentation_goes_on_at_the_slide_where_it_was_left() {
+    let mut page = with_own_lesson();
+    page.in_teach(TeachMessage::Present(Plan::default().toggle(page.teach.own[0])));
+    while page.slide().is_none() {
+        page.act(ON);
+    }
+    page.go_home(Place::Learn);
+    let mut page = reopened(&saved::save(&page));
+    page.go_home(Place::Teach);
+    page.in_teach(TeachMessage::Resume);
+    assert_eq!((page.screen.is_home, page.slide()), (false, Some(Slide::Exercise)));
+}
+
+#[test]
+fn the_link_of_a_course_opens_in_learn_and_spares_the_planned_one() {
+    let mut page = with_own_lesson();
+    let mine = page.teach.planned.clone();
+    page.act(Act::Follow("course-double-spend.the-herd".into()));
+    assert_eq!((page.screen.place, next_lesson(&page)), (Place::Learn, Some("the-herd")));
+    assert_eq!(page.teach.planned, mine);
+}
+
+#[test]
+fn a_tab_that_was_left_open_deletes_no_course_of_another_tab() {
+    let before = saved::save(&State::new(Lang::En, true));
+    let mut other = reopened(&before);
+    other.in_teach(TeachMessage::Plan(two_hours()));
+    for base in ["", &before] {
+        let both = saved::merge(base, &saved::save(&other), &before);
+        assert_eq!(reopened(&both).teach.planned, two_hours());
+    }
+}
+
+#[test]
+fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
+    for lang in [Lang::En, Lang::Zh] {
+        let mut page = State::new(lang, true);
+        page.in_teach(TeachMessage::Write);
+        page.act(Act::Course(CourseAct::Keep(page.draft.clone().unwrap())));
+        assert_eq!((page.notice, page.screen.place, page.teach.own.len()), (None, Place::Teach, 1));
+    }
 }

@@ -55,17 +55,20 @@ pub(crate) struct LinkProps {
     pub(crate) class: Classes,
     #[prop_or_default]
     pub(crate) is_current: bool,
+    /// The message of a plain press, if that says more than the address can.
+    #[prop_or_default]
+    pub(crate) sends: Option<Message>,
     pub(crate) children: Html,
 }
 
 /// A link within the page. With a modifier key, the browser opens it elsewhere.
 #[component]
-pub(crate) fn Link(LinkProps { to, class, is_current, children }: &LinkProps) -> Html {
-    let (send, route) = (use_send(), to.clone());
+pub(crate) fn Link(LinkProps { to, class, is_current, sends, children }: &LinkProps) -> Html {
+    let (send, message) = (use_send(), sends.clone().unwrap_or(Message::Go(to.clone())));
     let onclick = move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
             event.prevent_default();
-            send.emit(Message::Go(route.clone()));
+            send.emit(message.clone());
         }
     };
     html! {

@@ -46,8 +46,10 @@ pub(super) fn note(state: &State) {
     }
     gloo::utils::document().set_title(&new.title);
     if let Some(old) = old.filter(|_| !memory::brings(&browser::fragment())) {
+        // A presentation has one entry, so that Back leaves it.
+        let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
         // An embedded page shares its history with the page around it.
-        let may_add = old.is_in_bar() && state.guise != Guise::Embedded;
+        let may_add = old.is_in_bar() && !goes_on && state.guise != Guise::Embedded;
         new.write(may_add && old.route.without_part() != new.route.clone().without_part());
     }
 }

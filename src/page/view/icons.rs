@@ -77,6 +77,10 @@ pub(super) fn endless() -> Html {
     drawn("icon", "M13.3 9.5A5.5 5.5 0 1 1 13 5.7M13.5 2v4h-4")
 }
 
+pub(crate) fn chevron(onward: bool) -> Html {
+    drawn("icon", if onward { "M6 3l5 5-5 5" } else { "M10 3 5 8l5 5" })
+}
+
 /// Draws an "i" in a circle.
 pub(super) fn information() -> Html {
     drawn("icon", "M2 8a6 6 0 0 0 12 0A6 6 0 0 0 2 8M8 7.5V11M8 5v.2")

@@ -21,6 +21,7 @@ use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::playground::view::story::free_play;
 use crate::page::state::{Act, State, Tab};
+use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::slide;
 use crate::protocols::program::Language;
 use crate::words::Ui;
@@ -101,6 +102,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     <div class="controls">
                         { transport(state, &act) }
                         { views(lang, stage_size.1, size.1, &act) }
+                        { remote(state, &act) }
                     </div>
                     <p class="stage-hint">{ HINT.say(lang) }</p>
                     { stage_place(state, &act, &above, stage_size) }

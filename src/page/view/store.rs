@@ -23,7 +23,7 @@ impl Store {
     fn dispatch(&mut self, message: Message) {
         let state = Rc::make_mut(&mut self.state);
         let before = state.kept_parts();
-        state.today = browser::today();
+        state.teach.today = browser::today();
         for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {
             if are_awaited_by(&message, state) {
                 self.waiting.push(message);

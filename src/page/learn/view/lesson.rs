@@ -97,8 +97,8 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
                 { crumb(state) }
             }
             <h2 id="lesson-title" class="lesson-title">{ title.unwrap_or(TASK.say(lang)).to_owned() }</h2>
-            if let Some(number) = state.plan.number(lesson) {
-                <p class="gloss">{ fill(COURSE.say(lang), &[number.to_string(), state.plan.lessons.len().to_string()]) }</p>
+            if let Some(number) = state.course().number(lesson) {
+                <p class="gloss">{ fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }</p>
             }
             if presents { <p class="lesson-key">{ coloured(world, lecture.key(lang, asked.is_some())) }</p> }
             <div aria-live="polite">

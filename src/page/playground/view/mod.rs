@@ -1,9 +1,10 @@
 //! The components of the Playground.
 
+mod choice;
 pub(crate) mod faults;
 mod saviour;
 pub(crate) mod story;
 mod switches;
 mod tasks;
 
-pub(crate) use crate::page::learn::view::home;
+pub(crate) use choice::home;

@@ -10,10 +10,11 @@ use yew::prelude::*;
 use crate::json;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::teach::class::{Class, Phase};
+use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::share::qr;
 use crate::page::view::{browser, on_click};
+use crate::words::Text;
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 pub(crate) const TITLE: Text = Text::new("Vote by phone", "用手机投票");
 const HERE: Text = Text::new("Phones here: {}", "已有 {} 部手机加入");
@@ -70,17 +71,15 @@ pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct InvitationProps {
-    pub lang: Lang,
     pub class: Class,
-    pub act: Callback<Act>,
 }
 
 #[component]
 pub(crate) fn Invitation(props: &InvitationProps) -> Html {
-    let InvitationProps { lang, class, act } = props;
+    let (lang, act, class) = (use_lang(), &use_act(), &props.class);
     let chosen = use_state(|| 0);
     let Some(host) = class.students.get(*chosen).or(class.students.first()) else {
-        return html! { <p>{ GONE.say(*lang) }</p> };
+        return html! { <p>{ GONE.say(lang) }</p> };
     };
     let other = |(at, host): (usize, &String)| {
         let set = chosen.setter();
@@ -89,16 +88,16 @@ pub(crate) fn Invitation(props: &InvitationProps) -> Html {
     };
     html! {
         <div class="invitation">
-            { qr(*lang, &address(host)) }
+            { qr(lang, &address(host)) }
             <p class="address">{ address(host) }</p>
-            <p role="status">{ fill(HERE.say(*lang), &[class.phones.to_string()]) }</p>
-            <button type="button" class="primary" onclick={on_click(act, Act::Dialog(None))}>{ BEGIN.say(*lang) }</button>
+            <p role="status">{ fill(HERE.say(lang), &[class.phones.to_string()]) }</p>
+            <button type="button" class="primary" onclick={on_click(act, Act::Dialog(None))}>{ BEGIN.say(lang) }</button>
             if class.students.len() > 1 {
-                <h3>{ OTHERS.say(*lang) }</h3>
+                <h3>{ OTHERS.say(lang) }</h3>
                 <div class="buttons-row">{ for class.students.iter().enumerate().map(other) }</div>
             }
-            <p class="gloss">{ NONE_COMES.say(*lang) }</p>
-            <label><input type="checkbox" checked={class.closed} onclick={on_click(act, Act::CloseClass(!class.closed))} />{ " " }{ CLOSED.say(*lang) }</label>
+            <p class="gloss">{ NONE_COMES.say(lang) }</p>
+            <label><input type="checkbox" checked={class.closed} onclick={on_click(act, Act::CloseClass(!class.closed))} />{ " " }{ CLOSED.say(lang) }</label>
         </div>
     }
 }

@@ -1,22 +1,74 @@
 //! The components of Teach.
 
 pub(crate) mod class;
+mod courses;
+mod materials;
 pub(crate) mod own_lessons;
-mod plan;
+mod planner;
+pub(crate) mod presenting;
 mod results;
 pub(crate) mod slide;
 pub(crate) mod speaker;
 
 use yew::prelude::*;
 
+use super::TeachMessage;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
 use crate::page::state::{Act, State};
+use crate::page::view::jump::jump;
+use crate::words::Text;
+use own_lessons::OwnLessons;
+use planner::Planner;
+
+const TITLE: Text = Text::new("Teach it to your team", "讲给你的团队听");
+const LEAD: Text = Text::new(
+    "Present a ready course, or plan your own. Open any lesson to rehearse it first.",
+    "直接演示现成的课程，或者自己安排一套。点开任意一课，可以先试讲。",
+);
+const SECTIONS: Text = Text::new("On this page", "本页内容");
+
+/// The ids of the sections that others scroll to.
+const PLANNER: &str = "planner";
+const OWN_LESSONS: &str = "own-lessons";
 
 pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
+    let (lang, teach) = (state.lang, &state.teach);
+    let sections = [
+        ("presenting", Text::new("In the room", "课堂上"), presenting::tips(state, act)),
+        (
+            PLANNER,
+            Text::new("Plan a course", "安排课程"),
+            html! { <Planner plan={teach.planned.clone()} chapter={teach.chapter.clone()} own={teach.own.clone()} /> },
+        ),
+        (
+            OWN_LESSONS,
+            own_lessons::TITLE,
+            html! { <OwnLessons ids={teach.own.clone()} has_new={teach.has_new_lesson} /> },
+        ),
+        ("results", Text::new("Results", "答题结果"), results::of_all_classes(state, act)),
+    ];
     html! {
-        <>
-            <plan::Planner lang={state.lang} plan={state.plan.clone()} own={state.own.clone()} {act} />
-            { own_lessons::own_lessons(state, act) }
-            { results::results(state.lang, &state.results, &super::results::cohorts(&state.results), act) }
-        </>
+        <div class="hub teach">
+            <h2>{ TITLE.say(lang) }</h2>
+            <p>{ LEAD.say(lang) }</p>
+            <nav class="hub-jumps" aria-label={SECTIONS.say(lang)}>
+                { for sections.iter().map(|(id, title, _)| jump(id, title.say(lang))) }
+            </nav>
+            { courses::courses(state) }
+            for (id, title, content) in sections {
+                <section {id} tabindex="-1"><h2>{ title.say(lang) }</h2>{ content }</section>
+            }
+        </div>
     }
+}
+
+fn sending(send: &Callback<Message>, message: TeachMessage) -> Callback<MouseEvent> {
+    send.reform(move |_| Message::Teach(message.clone()))
+}
+
+/// Returns the route to a lesson with its speaker's notes.
+fn rehearsal(id: &str) -> Route {
+    Route::Lesson { place: Place::Teach, id: id.into(), part: String::new() }
 }

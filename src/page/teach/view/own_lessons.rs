@@ -1,60 +1,84 @@
-//! The chapter of somebody's own lessons: to open, edit, save and remove them, and to add one from a file.
+//! The trainer's own lessons: to write, rehearse, edit, save and remove them, and to add one from a file.
 
 use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
+use super::{OWN_LESSONS, rehearsal, sending};
 use crate::lessons::find;
-use crate::page::learn::view::course::lesson_with;
-use crate::page::state::{Act, CourseAct, Dialog, State};
+use crate::page::message::Message;
+use crate::page::state::{Act, CourseAct};
+use crate::page::teach::TeachMessage;
 use crate::page::view::browser::run_script;
+use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::download::download;
+use crate::page::view::jump::jump_to;
 use crate::page::view::on_click;
-use crate::words::{Text, Ui};
+use crate::words::Text;
 
-const TITLE: Text = Text::new("Your own lessons", "你自己的课程");
+pub(super) const TITLE: Text = Text::new("Your own lessons", "你自己写的课");
 const GLOSS: Text = Text::new(
-    "They are kept in this browser, and can join a course. Write one in the editor, or open its file.",
-    "它们保存在这个浏览器里，也可以排进课程。在编辑器里写一课，或者打开课程文件。",
+    "Turn an incident of your own into a lesson. It stays in this browser, and can join a course.",
+    "把你们自己的故障写成一课。它保存在这个浏览器里，也可以排进课程。",
 );
+const WRITE: Text = Text::new("Write a lesson", "写一课");
 const OPEN: Text = Text::new("Open lesson files", "打开课程文件");
 const EDIT: Text = Text::new("Edit", "编辑");
 const SAVE: Text = Text::new("Save as a file", "保存为文件");
 const REMOVE: Text = Text::new("Remove", "删除");
 
-pub(crate) fn own_lessons(state: &State, act: &Callback<Act>) -> Html {
-    let lang = state.lang;
-    let button = |label: &'static str, does| html! { <button type="button" class="link" onclick={on_click(act, does)}>{ label }</button> };
-    let lesson = |id: &&'static str| {
-        let lesson = find(id)?;
-        let tools = html! {
-            <p class="names">
-                { button(EDIT.say(lang), Act::Course(CourseAct::Edit(id))) }
-                { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }
-                { button(REMOVE.say(lang), Act::Course(CourseAct::Remove(id))) }
-            </p>
+#[derive(Properties, PartialEq)]
+pub(super) struct OwnLessonsProps {
+    pub ids: Vec<&'static str>,
+    /// Whether one was kept just now, and has to come into sight.
+    pub has_new: bool,
+}
+
+#[component]
+pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> Html {
+    let (lang, act, send) = (use_lang(), use_act(), use_send());
+    use_effect_with((*has_new, send.clone()), |(has_new, send)| {
+        let send = send.clone();
+        let show = move || {
+            jump_to(OWN_LESSONS);
+            send.emit(Message::Teach(TeachMessage::NewLessonShown));
         };
-        Some(lesson_with(
-            tools,
-            lang,
-            lesson,
-            state.done.iter().any(|it| it == id),
-            state.own.first() == Some(id),
-            act,
-        ))
+        // The home first scrolls to where it was left.
+        let timer = has_new.then(|| Timeout::new(0, show));
+        move || drop(timer)
+    });
+    let button = |label: Text, does| html! { <button type="button" class="link" onclick={on_click(&act, Act::Course(does))}>{ label.say(lang) }</button> };
+    let card = |id: &&'static str| {
+        let lesson = find(id)?;
+        Some(html! {
+            <li class="hub-card">
+                <h3><Link to={rehearsal(id)}>{ lesson.title(lang) }</Link></h3>
+                <p>{ lesson.teaser(lang) }</p>
+                <footer>
+                    { button(EDIT, CourseAct::Edit(id)) }
+                    { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }
+                    { button(REMOVE, CourseAct::Remove(id)) }
+                </footer>
+            </li>
+        })
     };
     // A script runs once for each address.
     let read = Callback::from(|_: Event| {
         drop(run_script(&format!("static/files.js?{}", js_sys::Date::now())))
     });
     html! {
-        <details class="chapter own" open={!state.own.is_empty()}>
-            <summary><h3>{ TITLE.say(lang) }</h3></summary>
-            <ul class="lesson-list">{ for state.own.iter().filter_map(lesson) }</ul>
-            <p class="gloss">{ GLOSS.say(lang) }{ " " }{ button(Ui::of(lang).script, Act::Dialog(Some(Dialog::Script))) }</p>
-            <label class="field">{ OPEN.say(lang) }<input id="lesson-files" type="file" multiple=true onchange={read} /></label>
-        </details>
+        <ul class="own-lessons">
+            { for ids.iter().filter_map(card) }
+            <li class="hub-card hub-empty">
+                <p>{ GLOSS.say(lang) }</p>
+                <div class="buttons-row">
+                    <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
+                    <label>{ OPEN.say(lang) }<input id="lesson-files" type="file" multiple=true onchange={read} /></label>
+                </div>
+            </li>
+        </ul>
     }
 }
 

@@ -1,0 +1,114 @@
+//! The choice of protocols, and the runs that one can go on with.
+
+use super::playground;
+use crate::catalog::{Entry, Setup};
+use crate::page::place::Place;
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::protocols::playground::Guarantee;
+use crate::words::Text;
+
+/// The protocols that people come for, under the names that they know.
+pub(super) const WELL_KNOWN: [(&str, Text); 11] = [
+    ("agree/raft", Text::new("Raft", "Raft")),
+    ("agree/paxos", Text::new("Paxos", "Paxos")),
+    ("commit/two-phase", Text::new("2PC", "2PC")),
+    ("commit/saga", Text::new("Saga", "Saga")),
+    ("commit/tcc", Text::new("TCC", "TCC")),
+    ("lock/redis", Text::new("Redis lock", "Redis 锁")),
+    ("lock/redlock", Text::new("Redlock", "Redlock")),
+    ("lock/zookeeper-sequential", Text::new("ZooKeeper", "ZooKeeper")),
+    ("lock/etcd", Text::new("etcd", "etcd")),
+    ("queue/celery", Text::new("Celery", "Celery")),
+    ("checkout/webhooks", Text::new("Webhooks", "支付回调")),
+];
+
+pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
+    playground(entry)?.guarantees.iter().find(|line| line.protocol == entry.id)
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum Choice {
+    /// Play a protocol, such as `lock/redis`, with the default settings that its guarantee speaks of.
+    Protocol(String),
+    /// Go on with the run at this index.
+    Run(usize),
+}
+
+impl State {
+    /// Lists the Playground's runs with their indices.
+    pub(super) fn played(&self) -> impl DoubleEndedIterator<Item = (usize, &Run)> {
+        self.runs.iter().enumerate().filter(|(_, run)| run.place == Place::Playground)
+    }
+
+    pub(crate) fn choose(&mut self, choice: Choice) {
+        match choice {
+            Choice::Run(at) if at == self.at => self.screen.is_home = false,
+            Choice::Run(at) => {
+                self.make_way();
+                self.show_run(at);
+            }
+            Choice::Protocol(id) => {
+                let Some(entry) = super::find(&id) else { return };
+                let defaults = Setup::of(entry);
+                let has_them =
+                    |run: &Run| run.script().is_none() && *run.look().setup() == defaults;
+                let open = self.played().rfind(|(_, run)| has_them(run)).map(|(at, _)| at);
+                match open {
+                    Some(at) => self.choose(Choice::Run(at)),
+                    None => self.open_protocol(entry),
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::playground::find;
+    use crate::page::state::{Act, PlayAct};
+    use crate::protocols::PLAYGROUNDS;
+    use crate::words::Lang;
+
+    #[test]
+    fn every_protocol_has_one_line_on_its_guarantee() {
+        for playground in PLAYGROUNDS {
+            let lines: Vec<_> = playground.guarantees.iter().map(|line| line.protocol).collect();
+            let protocols: Vec<_> = playground.arena.names.iter().map(|name| name.id).collect();
+            assert_eq!(lines, protocols);
+        }
+        for entry in crate::catalog::all() {
+            let text = guarantee(entry).expect(entry.id).text;
+            assert!(text.say(Lang::En).len() <= 90, "{} needs more than a line", entry.id);
+            assert!(text.say(Lang::Zh).ends_with('。'), "{} lacks its Chinese", entry.id);
+        }
+    }
+
+    #[test]
+    fn the_well_known_protocols_exist() {
+        for (id, _) in WELL_KNOWN {
+            assert!(find(id).is_some(), "{id}");
+        }
+    }
+
+    #[test]
+    fn a_protocol_opens_with_its_defaults_and_the_run_with_a_mistake_stays() {
+        let mut page = State::new(Lang::En, true);
+        page.act(Act::Play(PlayAct::BeginAgain));
+        let without_fencing = page.run().clone();
+        for _ in 0..2 {
+            page.go_home(Place::Playground);
+            page.choose(Choice::Protocol("lock/redis".into()));
+            assert!(
+                !page.screen.is_home && page.run().look().setup().settings.changed().is_empty()
+            );
+            page.act(Act::Step);
+        }
+        assert_eq!((page.played().count(), page.run().look().position()), (2, 3));
+
+        page.go_home(Place::Playground);
+        page.choose(Choice::Run(page.index_of(&without_fencing).unwrap()));
+        assert!(!page.screen.is_home && page.run().is(&without_fencing));
+    }
+}

@@ -1,0 +1,149 @@
+//! A course's materials: one link, one QR code, a printed plan and a hand-out.
+
+use std::sync::Arc;
+
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::class::{link_for_others, links_are_local};
+use super::courses::clock;
+use crate::engine::link;
+use crate::lessons::plan::Plan;
+use crate::lessons::{Lecture, Lesson, find};
+use crate::page::diagram::Diagram;
+use crate::page::route::Route;
+use crate::page::run::Run;
+use crate::page::teach::course::course_link;
+use crate::page::view::browser::{self, run_script};
+use crate::page::view::context::use_lang;
+use crate::page::view::modal::Modal;
+use crate::page::view::share::{COPY_OF, Copied, LOCAL, qr};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
+
+const TITLE: Text = Text::new("Link and hand-out", "链接与讲义");
+const GLOSS: Text = Text::new(
+    "Whoever opens the link takes the lessons in this course’s order.",
+    "打开链接的人会按这套课程的顺序学习。",
+);
+const LINK: Text = Text::new("Link to the course", "课程链接");
+const PRINT_PLAN: Text = Text::new("Print the plan", "打印安排");
+const PRINT_HANDOUT: Text = Text::new("Print the hand-out", "打印课程讲义");
+const CAUSE: Text = Text::new("What happened", "经过与原因");
+const CURE: Text = Text::new("The same run, cured", "修复之后");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct MaterialsProps {
+    pub name: Text,
+    pub plan: Plan,
+}
+
+/// A button, and the dialog that it opens.
+#[component]
+pub(super) fn Materials(MaterialsProps { name, plan }: &MaterialsProps) -> Html {
+    let (lang, is_open) = (use_lang(), use_state(|| false));
+    let (open, close) = (is_open.setter(), is_open.setter());
+    let label = labelled(lang, TITLE.say(lang), name.say(lang));
+    html! {
+        <>
+            <button type="button" class="link" aria-label={label} onclick={move |_| open.set(true)}>{ TITLE.say(lang) }</button>
+            if *is_open {
+                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><Sheet name={*name} plan={plan.clone()} /></Modal>
+            }
+        </>
+    }
+}
+
+#[component]
+fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
+    let lang = use_lang();
+    let link = use_link(plan);
+    // How often something was printed, and whether the last was the hand-out.
+    let printed = use_state(|| (0, false));
+    use_effect_with(*printed, |(times, _)| {
+        // A script runs once for each address.
+        let _ = (*times > 0)
+            .then(|| run_script(&format!("static/handout.js?print-{}", js_sys::Date::now())));
+    });
+    let print = |is_handout| {
+        let printed = printed.clone();
+        Callback::from(move |_: MouseEvent| printed.set((printed.0 + 1, is_handout)))
+    };
+    let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
+    let title = Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang);
+    html! {
+        <div class="share materials">
+            <p class="gloss">{ GLOSS.say(lang) }</p>
+            <Copied id="course-link" title={LINK.say(lang)} button={fill(COPY_OF.say(lang), &[LINK.say(lang)])} text={link.clone()} {lang} />
+            { local.clone() }
+            { qr(lang, &link) }
+            <div class="buttons-row">
+                <button type="button" onclick={print(false)}>{ PRINT_PLAN.say(lang) }</button>
+                <button type="button" onclick={print(true)}>{ PRINT_HANDOUT.say(lang) }</button>
+            </div>
+            <div class="handout" hidden=true>
+                if printed.1 {
+                    { for plan.lessons.iter().filter_map(|id| page(lang, find(id)?)) }
+                } else {
+                    <figure>{ qr(lang, &link) }{ local }</figure>
+                    <h1>{ fill(title, &[plan.lessons.len().to_string()]) }</h1>
+                    { schedule(lang, plan) }
+                    if plan.own_lessons().next().is_none() { <p>{ link }</p> }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Makes the course's link. The browser compresses the own lessons in it, which takes a moment.
+#[hook]
+fn use_link(plan: &Plan) -> String {
+    let small = use_state(Vec::<(String, Vec<u8>)>::new);
+    use_effect_with(plan.clone(), {
+        let set = small.setter();
+        move |plan| {
+            let texts: Vec<String> = plan.own_lessons().map(|it| it.source.to_string()).collect();
+            spawn_local(async move {
+                let mut all = Vec::new();
+                for text in texts {
+                    all.extend(browser::deflate(&text).await.ok().map(|small| (text, small)));
+                }
+                set.set(all);
+            });
+        }
+    });
+    let deflate = |text: &str| {
+        small.iter().find(|it| it.0 == text).map_or_else(|| link::stored(text), |it| it.1.clone())
+    };
+    link_for_others(&course_link(plan, deflate))
+}
+
+fn schedule(lang: Lang, plan: &Plan) -> Html {
+    let row = |(begins, what, _): (usize, String, _)| html! { <tr><th scope="row">{ clock(begins) }</th><td>{ what }</td></tr> };
+    html! { <table><tbody>{ for plan.schedule(lang).into_iter().map(row) }</tbody></table> }
+}
+
+/// Draws a lesson's page of the hand-out, with the timeline of its damage.
+fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
+    let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
+    lecture.turn_to(0);
+    lecture.arrive();
+    let summary = lesson.summary(lang);
+    let part = |title: Text, text: &str| {
+        html! { if !text.is_empty() { <h2>{ title.say(lang) }</h2>{ for text.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) } } }
+    };
+    let code = Route::link_to(&lecture)
+        .filter(|_| !links_are_local())
+        .map(|it| qr(lang, &link_for_others(&it)));
+    Some(html! {
+        <article>
+            if let Some(code) = code { <figure>{ code }</figure> }
+            <h1>{ lesson.title(lang).to_owned() }</h1>
+            <p>{ lesson.teaser(lang).to_owned() }</p>
+            <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
+            { part(CAUSE, &summary.cause) }
+            { part(CURE, &summary.cure) }
+            <p class="advice">{ summary.advice }</p>
+        </article>
+    })
+}

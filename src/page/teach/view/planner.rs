@@ -1,0 +1,131 @@
+//! Plans the trainer's own course: the lessons of one chapter to tick, beside the course so far.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::courses::{Course, YOURS};
+use super::{OWN_LESSONS, own_lessons, rehearsal, sending};
+use crate::lessons::chapters::CHAPTERS;
+use crate::lessons::find;
+use crate::lessons::plan::Plan;
+use crate::page::message::Message;
+use crate::page::teach::TeachMessage;
+use crate::page::teach::course::{LESSON_MINUTES, built_in, paced};
+use crate::page::view::context::{Link, use_lang, use_send};
+use crate::words::{Lang, Text};
+
+const BY_CHAPTER: Text = Text::new("Chapters", "章节");
+const CORE: Text = Text::new("core", "核心");
+const REHEARSE: Text = Text::new("Rehearse", "试讲");
+const EMPTY: Text = Text::new(
+    "Tick lessons in the order in which you will teach them, or start from a ready course.",
+    "按讲课顺序勾选，或者在现成课程的基础上修改。",
+);
+const MINUTES: Text = Text::new("Minutes for each lesson", "每课分钟数");
+const CLEAR: Text = Text::new("Clear", "清空");
+
+/// A chapter of the map, or the trainer's own lessons.
+struct Group {
+    id: &'static str,
+    title: String,
+    lessons: Vec<Offer>,
+}
+
+struct Offer {
+    id: &'static str,
+    subtitle: &'static str,
+    is_core: bool,
+}
+
+fn groups(lang: Lang, own: &[&'static str]) -> Vec<Group> {
+    let mut groups = Vec::new();
+    for chapter in CHAPTERS.iter() {
+        let lessons = chapter.lessons.iter().map(|lesson| Offer {
+            id: lesson.id,
+            subtitle: lesson.subtitle.say(lang),
+            is_core: lesson.is_core,
+        });
+        let title = format!("{} · {}", chapter.number(), chapter.title.say(lang));
+        groups.push(Group { id: chapter.id, title, lessons: lessons.collect() });
+    }
+    if !own.is_empty() {
+        let lessons = own.iter().map(|id| Offer { id, subtitle: "", is_core: false }).collect();
+        groups.push(Group { id: OWN_LESSONS, title: own_lessons::TITLE.say(lang).into(), lessons });
+    }
+    groups
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PlannerProps {
+    pub plan: Plan,
+    pub chapter: Option<String>,
+    /// The ids of the trainer's own lessons.
+    pub own: Vec<&'static str>,
+}
+
+#[component]
+pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let groups = groups(lang, own);
+    let open =
+        groups.iter().find(|group| Some(group.id) == chapter.as_deref()).unwrap_or(&groups[0]);
+    let set = |plan: Plan| sending(&send, TeachMessage::Plan(plan));
+    let tab = |group: &Group| {
+        let ticked = group.lessons.iter().filter(|offer| plan.lessons.contains(&offer.id)).count();
+        html! {
+            <button type="button" aria-pressed={(group.id == open.id).to_string()} onclick={sending(&send, TeachMessage::ListChapter(group.id))}>
+                { &group.title }<small>{ format!("{ticked}/{}", group.lessons.len()) }</small>
+            </button>
+        }
+    };
+    let tick = |offer: &Offer| {
+        html! {
+            <li key={offer.id}>
+                <label>
+                    <input type="checkbox" checked={plan.lessons.contains(&offer.id)} onclick={set(plan.toggle(offer.id))} />
+                    <span>
+                        <b>{ find(offer.id).map(|lesson| lesson.title(lang)) }</b>
+                        if offer.is_core { { " " }<em>{ CORE.say(lang) }</em> }
+                        <small>{ offer.subtitle }</small>
+                    </span>
+                </label>
+                <Link to={rehearsal(offer.id)}>{ REHEARSE.say(lang) }</Link>
+            </li>
+        }
+    };
+    let pace = {
+        let (plan, send) = (plan.clone(), send.clone());
+        move |event: Event| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            let plan = paced(plan.clone(), field.value().parse().unwrap_or(plan.minutes));
+            // A refused value changes no state, so nothing would draw the field again.
+            field.set_value(&plan.minutes.to_string());
+            send.emit(Message::Teach(TeachMessage::Plan(plan)));
+        }
+    };
+    html! {
+        <div class="planner">
+            <div class="hub-card picker">
+                <div role="group" aria-label={BY_CHAPTER.say(lang)}>{ for groups.iter().map(tab) }</div>
+                <ul>{ for open.lessons.iter().map(tick) }</ul>
+            </div>
+            if plan.lessons.is_empty() {
+                <div class="hub-card hub-empty">
+                    <h3>{ YOURS.say(lang) }</h3>
+                    <p>{ EMPTY.say(lang) }</p>
+                    <div class="buttons-row">
+                        for (name, plan) in built_in() { <button type="button" onclick={set(plan)}>{ name.say(lang) }</button> }
+                    </div>
+                </div>
+            } else {
+                <Course name={YOURS} plan={plan.clone()} is_planned=true>
+                    <label class="field">{ MINUTES.say(lang) }
+                        <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
+                            value={plan.minutes.to_string()} onchange={pace} />
+                    </label>
+                    <button type="button" class="link" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
+                </Course>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,79 @@
+//! Presenting: the home's tips, and the buttons that lead on, back and out.
+
+use yew::prelude::*;
+
+use super::class::{self, class_here};
+use crate::page::learn::view::lesson::on_press;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::{Act, Guise, State};
+use crate::page::teach::speaker::NOTES;
+use crate::page::view::icons::{Icon, chevron, icon};
+use crate::words::{Text, Ui};
+
+const SLIDES: Text = Text::new("Slides that run", "会运行的幻灯片");
+const ON_SLIDES: Text = Text::new(
+    "The class predicts, then the run answers. Turn the pages with a slide clicker, or with the buttons on the slide.",
+    "学员先预测，再由运行结果揭晓答案。用翻页笔或幻灯片上的按钮翻页。",
+);
+const ON_NOTES: Text = Text::new(
+    "“With notes” opens a second window for your own screen. It has your notes, the answer and what comes next.",
+    "“带备注演示”会另开一个窗口，放在你自己的屏幕上，显示备注、答案和接下来的内容。",
+);
+const ON_PHONES: Text = Text::new(
+    "Run this command and open the trainer’s link that it prints. Phones on the same Wi-Fi join by QR code.",
+    "运行下面的命令，再打开它输出的讲师链接。同一个 Wi-Fi 下的手机扫码即可加入。",
+);
+const IN_CLASS: Text = Text::new("Phones join your class here:", "手机从这个地址加入课堂：");
+const TURN: Text = Text::new("next", "下一页");
+const HANDS: Text = Text::new("count hands", "统计举手");
+const OPEN_NOTES: Text = Text::new("opens it while you present", "演示中随时打开");
+const REMOTE: Text = Text::new("Presentation", "演示");
+const EXIT: Text = Text::new("Exit", "退出演示");
+
+pub(super) fn tips(state: &State, act: &Callback<Act>) -> Html {
+    let lang = state.lang;
+    let key =
+        |key: &'static str, does: Text| html! { <span><kbd>{ key }</kbd>{ does.say(lang) }</span> };
+    let phones = match state.class {
+        Some(_) => (class::TITLE, IN_CLASS, class_here(state, act)),
+        None => {
+            (class::TITLE, ON_PHONES, html! { <code>{ "faultline serve page --class" }</code> })
+        }
+    };
+    let tips = [
+        (SLIDES, ON_SLIDES, Html::from_iter([key("PageDown", TURN), key("h", HANDS)])),
+        (NOTES, ON_NOTES, key("v", OPEN_NOTES)),
+        phones,
+    ];
+    html! {
+        <ul class="tips">
+            for (title, text, how) in tips {
+                <li class="hub-card"><h3>{ title.say(lang) }</h3><p>{ text.say(lang) }</p><div>{ how }</div></li>
+            }
+        </ul>
+    }
+}
+
+/// Draws the slide clicker's keys as buttons, and the way out.
+pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
+    if state.guise != Guise::Presented {
+        return Html::default();
+    }
+    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
+    let exit =
+        if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
+    let button = |name: &'static str, sign: Html, label: &'static str, does: Act| {
+        html! { <button type="button" {name} aria-label={label} title={label} onclick={on_press(act, does)}>{ sign }<span>{ label }</span></button> }
+    };
+    html! {
+        <nav class="remote" aria-label={REMOTE.say(lang)}>
+            { button("exit", icon(Icon::Close), EXIT.say(lang), exit) }
+            if state.run().lecture().is_some() {
+                { button("previous", chevron(false), ui.previous, Act::Clicker { onward: false }) }
+                { button("next", chevron(true), ui.next, Act::Clicker { onward: true }) }
+            }
+        </nav>
+    }
+}
