@@ -1,18 +1,21 @@
 //! Finds lessons, recipes, protocols and terms by the words that people bring.
 
 mod known;
+mod query;
+mod ranking;
 mod topics;
 
 use std::sync::Arc;
 
-use litemap::LiteMap;
-
 use crate::catalog::{self, Entry, Name};
 use crate::engine::script::nearest;
-use crate::lessons::{self, AS_PUBLISHED, LESSONS, Lesson};
-use crate::words::{Lang, Text, glossary};
+use crate::lessons::{AS_PUBLISHED, Lesson};
+use crate::sorted;
+use crate::words::{Lang, glossary};
 
 pub use known::Known;
+use query::Query;
+pub(crate) use topics::SYMPTOMS;
 
 #[derive(Default)]
 pub struct Found {
@@ -27,75 +30,49 @@ pub struct Found {
     pub meant: Option<&'static str>,
 }
 
-/// Whatever has all of these words, in any language.
+/// Finds whatever has all of these words, in any language, and the lessons about a symptom. The best come first.
 pub fn find(words: &str, lang: Lang) -> Found {
-    let wanted = plain(words);
-    if wanted.trim().is_empty() {
+    let mut query = Query::new(words);
+    if query.words.is_empty() {
         return Found::default();
     }
-    let has = |said: &[&str]| {
-        let said = plain(&said.join("\n"));
-        wanted.split_whitespace().all(|word| said.contains(word))
-    };
-    let both = |text: Text| [text.en, text.zh];
-    let is_named = |entry: &Entry, name: &Name| has(&[&both(name.title)[..], &[entry.id]].concat());
-    let named: Vec<_> = catalog::entries().filter(|(entry, name)| is_named(entry, name)).collect();
-    let topics = topics::ALL.iter().filter(|(names, _)| {
-        names.iter().any(|name| has(&[name]) || wanted.contains(&plain(name)))
-    });
-    // The best first: by the field's name for it, by its title, by its protocol, by its text.
-    let mut lessons: Vec<_> =
-        topics.flat_map(|(_, ids)| ids.iter().filter_map(|id| lessons::find(id))).collect();
-    lessons.extend(
-        LESSONS
-            .iter()
-            .filter(|it| has(&Lang::ALL.map(|lang| [it.title(lang), it.teaser(lang)]).concat())),
-    );
-    lessons.extend(
-        LESSONS.iter().filter(|it| {
-            named.iter().any(|(entry, _)| std::ptr::eq(*entry, it.script.setup.entry))
-        }),
-    );
-    lessons.extend(LESSONS.iter().filter(|it| {
-        it.script.task.parts.iter().any(|part| has(&Lang::ALL.map(|lang| part.text.say(lang))))
-    }));
-    let mut seen = LiteMap::new_vec();
-    lessons.retain(|it| seen.insert(it.id, ()).is_none());
-    let found = Found {
-        known: known::ALL
-            .iter()
-            .filter_map(|it| Some((it, *it.names.iter().find(|name| has(&[name]))?)))
-            .collect(),
-        lessons,
-        recipes: AS_PUBLISHED
-            .iter()
-            .filter(|it| has(&Lang::ALL.map(|lang| it.title(lang))))
-            .collect(),
-        protocols: catalog::entries()
-            .filter(|(entry, name)| {
-                has(&[
-                    &both(name.title)[..],
-                    &both(entry.gloss),
-                    &both(entry.arena.title),
-                    &[entry.id],
-                ]
-                .concat())
-            })
-            .collect(),
-        terms: glossary(lang).into_iter().filter(|(word, _)| has(&[word])).collect(),
-        meant: None,
-    };
+    let mut found = search(&query, lang);
+    if found.is_empty() {
+        query.is_unfinished = true;
+        found = search(&query, lang);
+    }
     let meant = if found.is_empty() { meant(&words.to_lowercase()) } else { None };
     Found { meant, ..found }
 }
 
-/// Drops the differences between `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend`.
-fn plain(text: &str) -> String {
-    let narrow = |it: char| match it {
-        '！'..='～' => char::from_u32(it as u32 - 0xFEE0).unwrap_or(it),
-        _ => it,
+fn search(query: &Query, lang: Lang) -> Found {
+    // The last word of a product's name is often a common one: "queue" does not ask for Solid Queue.
+    let is_asked_for = |name: &&&str| {
+        let first = name.split(' ').next().filter(|_| query.words.len() == 1);
+        query.mentions(name) || query.is_among(&[first.unwrap_or(name)])
     };
-    text.chars().map(narrow).collect::<String>().to_lowercase().replace(['-', '_', '–'], " ")
+    let product = |known: &'static Known| Some((known, *known.names.iter().find(is_asked_for)?));
+    let is_described = |(entry, name): &(&Entry, &Name)| {
+        let texts = [name.title, entry.gloss, entry.arena.title].map(|text| [text.en, text.zh]);
+        query.is_among(&[texts.as_flattened(), &[entry.id]].concat())
+    };
+    let mut protocols: Vec<_> = catalog::entries().filter(is_described).collect();
+    sorted::sort_by_key(&mut protocols, |(entry, name)| {
+        !query.is_among(&[name.title.en, name.title.zh, entry.id])
+    });
+    let is_on_cover = |recipe: &&Arc<Lesson>| {
+        query.is_among(
+            Lang::ALL.map(|lang| [recipe.title(lang), recipe.teaser(lang)]).as_flattened(),
+        )
+    };
+    Found {
+        known: known::ALL.iter().filter_map(product).collect(),
+        lessons: ranking::lessons(query),
+        recipes: AS_PUBLISHED.iter().filter(is_on_cover).collect(),
+        protocols,
+        terms: glossary(lang).into_iter().filter(|(word, _)| query.is_among(&[word])).collect(),
+        meant: None,
+    }
 }
 
 impl Found {
@@ -197,8 +174,63 @@ mod tests {
             );
         }
         for id in topics::ALL.iter().flat_map(|(_, ids)| *ids) {
-            assert!(lessons::find(id).is_some(), "{id}");
+            assert!(crate::lessons::find(id).is_some(), "{id}");
         }
+    }
+
+    fn lessons(words: &str) -> Vec<&'static str> {
+        find(words, Lang::En).lessons.iter().map(|lesson| lesson.id).collect()
+    }
+
+    #[test]
+    fn a_symptom_leads_to_its_lesson_also_within_a_sentence() {
+        for (first, symptoms) in [
+            (
+                "did-the-charge-go-through",
+                "charged twice|We double-charged a customer!|用户被重复扣款了",
+            ),
+            ("double-spend", "balance below zero|the balance went negative|超卖|余额变成负数"),
+            ("found-the-next-morning", "the webhook never arrived|支付掉单怎么办|没收到回调"),
+            ("in-doubt-for-ever", "payment stuck|支付卡住"),
+            ("setnx-then-the-lights-went-out", "my lock is stuck|锁没释放"),
+            ("slow-is-not-dead", "job ran twice|jobs run twice|消息重复消费"),
+            ("the-task-that-died-with-its-worker", "jobs get lost|任务丢了"),
+            ("two-leaders-in-one-term", "two leaders|出现两个Leader"),
+        ] {
+            for symptom in symptoms.split('|') {
+                assert_eq!(lessons(symptom).first(), Some(&first), "{symptom}");
+            }
+        }
+        for symptom in SYMPTOMS.iter().flat_map(|symptom| [symptom.en, symptom.zh]) {
+            assert!(lessons(symptom).len() > 1, "{symptom}");
+        }
+    }
+
+    #[test]
+    fn a_title_finds_its_lesson_first() {
+        for lesson in crate::lessons::LESSONS.iter() {
+            for title in Lang::ALL.map(|lang| lesson.title(lang)) {
+                assert_eq!(ranking::lessons(&Query::new(title))[0].id, lesson.id, "{title}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_word_is_not_found_inside_another() {
+        assert_eq!(protocol("Raft").as_deref(), Some("agree/raft"));
+        assert_eq!(lessons("Raft")[0], "the-balance-from-yesterday");
+        assert!(!lessons("Raft").contains(&"a-stricter-level-a-new-overdraft"));
+        for common in ["Raft", "lock", "queue", "lease"] {
+            assert!(find(common, Lang::En).known.is_empty(), "{common}");
+        }
+        assert!(!Query::new("lock").is_among(&["the clock is blocked"]));
+        assert!(!Query::new("settlement").mentions("TTL"));
+    }
+
+    #[test]
+    fn a_word_is_found_while_it_is_typed() {
+        assert_eq!(lessons("stamp")[0], "the-stampede");
+        assert_eq!(lessons("idempo")[0], "did-the-charge-go-through");
     }
 
     #[test]

@@ -1,21 +1,24 @@
-//! The field's names for what lessons are about, where their own words are others.
+//! Symptoms, and the field's names for what lessons are about, where the lessons' own words are others.
 
-/// Names in both languages, and the lessons to begin with.
-pub(super) const ALL: &[(&[&str], &[&str])] = &[
+use crate::words::Text;
+
+/// The symptoms that the finder offers.
+pub(crate) const SYMPTOMS: &[Text] = &[
+    Text::new("charged twice", "重复扣款"),
+    Text::new("balance below zero", "余额为负"),
+    Text::new("lost order", "掉单"),
+    Text::new("payment stuck", "支付卡住"),
+    Text::new("job ran twice", "任务重复执行"),
+    Text::new("two leaders", "脑裂"),
+];
+
+/// Names with commas between them, and the lessons to begin with. A query may have a name's words in any order.
+pub(super) const ALL: &[(&str, &[&str])] = &[
     (
-        &[
-            "double spend",
-            "double spending",
-            "overdraft",
-            "overselling",
-            "race condition",
-            "check then act",
-            "双花",
-            "双重支付",
-            "透支",
-            "超卖",
-            "竞态",
-        ],
+        "double spend, double spending, overdraft, overselling, race condition, check then act, \
+         below zero, negative balance, overdrawn, oversold, oversell, negative stock, \
+         spent twice, 双花, 双重支付, 透支, 超卖, 竞态, 余额为负, 余额 负数, 扣成负, 负余额, \
+         库存为负, 超扣, 并发扣款",
         &[
             "double-spend",
             "the-sum-that-was-checked-twice",
@@ -25,31 +28,15 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &[
-            "double charge",
-            "double payment",
-            "duplicate payment",
-            "idempotency",
-            "idempotent",
-            "重复扣款",
-            "重复支付",
-            "幂等",
-        ],
+        "double charge, double payment, duplicate payment, idempotency, idempotent, \
+         charged twice, paid twice, pays twice, debited twice, billed twice, duplicate charge, \
+         retry, 重复扣款, 重复支付, 幂等, 扣了两次, 扣款两次, 扣两次, 付了两次, 重复扣费, 多扣, \
+         重试",
         &["did-the-charge-go-through", "the-lock-that-expired", "slow-is-not-dead"],
     ),
     (
-        &[
-            "lock expiry",
-            "lock expiration",
-            "lock timeout",
-            "lease expiry",
-            "TTL",
-            "GC pause",
-            "fencing token",
-            "锁过期",
-            "锁超时",
-            "锁失效",
-        ],
+        "lock expiry, lock expiration, lock timeout, lease expiry, TTL, GC pause, fencing token, \
+         锁过期, 锁超时, 锁失效",
         &[
             "the-lock-that-expired",
             "whose-lock-did-you-delete",
@@ -58,14 +45,7 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &[
-            "distributed lock",
-            "distributed locking",
-            "mutual exclusion",
-            "mutex",
-            "分布式锁",
-            "互斥",
-        ],
+        "distributed lock, distributed locking, mutual exclusion, mutex, 分布式锁, 互斥",
         &[
             "the-lock-that-expired",
             "whose-lock-did-you-delete",
@@ -75,7 +55,7 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["distributed transaction", "atomic commit", "分布式事务", "原子提交"],
+        "distributed transaction, atomic commit, 分布式事务, 原子提交",
         &[
             "in-doubt-for-ever",
             "the-event-nobody-published",
@@ -86,48 +66,26 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["write skew", "snapshot isolation", "写偏斜", "写偏序", "快照隔离"],
+        "write skew, snapshot isolation, 写偏斜, 写偏序, 快照隔离",
         &["two-accounts-one-limit", "the-sum-that-was-checked-twice"],
     ),
     (
-        &[
-            "isolation level",
-            "lost update",
-            "repeatable read",
-            "read committed",
-            "serializable",
-            "MVCC",
-            "InnoDB",
-            "隔离级别",
-            "丢失更新",
-            "可重复读",
-            "读已提交",
-            "可串行化",
-            "幻读",
-        ],
+        "isolation level, lost update, repeatable read, read committed, serializable, MVCC, \
+         InnoDB, 隔离级别, 丢失更新, 可重复读, 读已提交, 可串行化, 幻读",
         &["double-spend", "the-sum-that-was-checked-twice", "a-stricter-level-a-new-overdraft"],
     ),
     (
-        &["Transactional", "Spring", "事务注解", "事务里加锁"],
+        "Transactional, Spring, 事务注解, 事务里加锁",
         &["the-lock-that-was-released-before-the-commit"],
     ),
     (
-        &["dual write", "transactional outbox", "双写", "本地消息表"],
+        "dual write, transactional outbox, lost event, missing event, event never, \
+         money never arrived, 双写, 本地消息表, 事件丢失, 消息没发, 没到账, 未到账",
         &["the-event-nobody-published", "the-event-that-came-late"],
     ),
     (
-        &[
-            "webhook",
-            "callback",
-            "notification",
-            "Stripe",
-            "Alipay",
-            "WeChat Pay",
-            "回调",
-            "异步通知",
-            "支付宝",
-            "微信支付",
-        ],
+        "webhook, callback, notification, Stripe, Alipay, WeChat Pay, 回调, 异步通知, 支付宝, \
+         微信支付",
         &[
             "shipped-twice",
             "the-status-that-went-back",
@@ -136,47 +94,114 @@ pub(super) const ALL: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["lost order", "reconciliation", "reconcile", "掉单", "对账", "查单", "补单"],
+        "lost order, reconciliation, reconcile, paid unpaid, order unpaid, missing order, \
+         missing webhook, lost webhook, no webhook, webhook never, 掉单, 对账, 查单, 补单, 丢单, \
+         漏单, 回调丢失, 没收到回调, 未收到回调, 订单 未支付",
         &["found-the-next-morning", "paid-and-cancelled"],
     ),
-    (&["deadlock", "死锁"], &["two-rows-opposite-order", "each-has-what-the-other-wants"]),
     (
-        &["split brain", "network partition", "脑裂", "网络分区"],
+        "deadlock, lock wait timeout, 死锁, 锁等待超时",
+        &["two-rows-opposite-order", "each-has-what-the-other-wants"],
+    ),
+    (
+        "split brain, network partition, two masters, two primaries, 脑裂, 网络分区, 双主, \
+         两个主",
         &[
             "the-backup-took-over-too-soon",
             "two-leaders-in-one-term",
             "three-phases-and-a-partition",
         ],
     ),
-    (&["stale read", "linearizability", "旧读", "线性一致"], &["the-balance-from-yesterday"]),
     (
-        &["cache invalidation", "cache consistency", "stale cache", "缓存一致性", "缓存失效"],
+        "stale read, linearizability, old data, stale data, replication lag, 旧读, 线性一致, \
+         旧数据, 主从延迟",
+        &["the-balance-from-yesterday"],
+    ),
+    (
+        "cache invalidation, cache consistency, stale cache, old balance, stale balance, \
+         wrong balance, cache inconsistent, 缓存一致性, 缓存失效, 旧余额, 余额不对, 缓存 不一致, \
+         脏数据",
         &["the-balance-that-came-back"],
     ),
     (
-        &["thundering herd", "cache stampede", "dogpile", "惊群", "缓存击穿", "缓存雪崩"],
+        "thundering herd, cache stampede, dogpile, database overloaded, load spike, hot key, \
+         惊群, 缓存击穿, 缓存雪崩, 数据库 打挂, 数据库 打满, 热点",
         &["the-stampede", "the-herd"],
     ),
-    (&["consistent hashing", "一致性哈希"], &["one-node-more"]),
+    ("consistent hashing, 一致性哈希", &["one-node-more"]),
     (
-        &["clock skew", "clock drift", "NTP", "时钟漂移", "时钟回拨"],
+        "clock skew, clock drift, NTP, 时钟漂移, 时钟回拨",
         &["an-hour-ahead", "the-clock-that-jumped"],
     ),
     (
-        &[
-            "exactly once",
-            "at least once",
-            "lost message",
-            "message queue",
-            "消息丢失",
-            "重复消费",
-            "消息队列",
-        ],
+        "exactly once, at least once, lost message, message queue, 消息丢失, 消息队列",
         &["the-task-that-died-with-its-worker", "slow-is-not-dead", "one-transaction"],
     ),
-    (&["livelock", "活锁"], &["two-proposers-no-progress"]),
+    ("livelock, 活锁", &["two-proposers-no-progress"]),
     (
-        &["consensus", "leader election", "共识", "选主"],
+        "consensus, leader election, 共识, 选主",
         &["two-leaders-in-one-term", "committed-almost", "the-hole-in-the-ledger"],
+    ),
+    (
+        "stuck, hangs, pending forever, frozen, in doubt, 卡住, 卡单, 一直处理中, 一直支付中, \
+         冻结",
+        &[
+            "in-doubt-for-ever",
+            "the-try-that-came-late",
+            "the-status-that-went-back",
+            "found-the-next-morning",
+            "setnx-then-the-lights-went-out",
+            "two-rows-opposite-order",
+        ],
+    ),
+    (
+        "lock stuck, lock never released, lock not released, stale lock, 锁不释放, 锁没释放, \
+         锁未释放, 锁 卡住",
+        &[
+            "setnx-then-the-lights-went-out",
+            "the-lock-that-was-taken-twice",
+            "the-row-that-stayed",
+            "one-crash-blocks-everybody",
+        ],
+    ),
+    (
+        "job twice, task twice, ran twice, processed twice, consumed twice, credited twice, \
+         duplicate job, duplicate task, duplicate message, 重复执行, 重复消费, 重复入账, \
+         重复到账, 执行了两次, 跑了两次",
+        &["slow-is-not-dead", "one-transaction", "an-hour-ahead"],
+    ),
+    (
+        "lost job, lost task, missing job, job disappeared, job never ran, 任务 丢, 任务没执行, \
+         丢消息",
+        &["the-task-that-died-with-its-worker", "the-event-nobody-published"],
+    ),
+    (
+        "shipped twice, delivered twice, duplicate webhook, duplicate callback, 重复发货, \
+         重复回调, 重复通知",
+        &["shipped-twice"],
+    ),
+    (
+        "out of order, webhook out of order, wrong status, 乱序, 回调乱序, 状态回退, 状态倒退",
+        &["the-status-that-went-back", "the-event-that-came-late", "the-try-that-came-late"],
+    ),
+    ("paid cancelled, paid canceled, 关单, 订单 取消", &["paid-and-cancelled"]),
+    (
+        "two leaders, 两个 leader, 两个领导者",
+        &["two-leaders-in-one-term", "the-backup-took-over-too-soon", "the-balance-from-yesterday"],
+    ),
+    (
+        "money missing, money lost, money disappeared, data loss, lost data, lost write, 丢钱, \
+         钱不见, 钱少了, 资损, 数据丢失, 丢数据",
+        &[
+            "the-backup-took-over-too-soon",
+            "the-event-nobody-published",
+            "the-forgotten-promise",
+            "committed-almost",
+            "where-was-i",
+        ],
+    ),
+    (
+        "WAL, fsync, power failure, 断电, 刷盘",
+        &["where-was-i", "the-forgotten-promise", "a-master-came-back-empty"],
     ),
 ];

@@ -1,0 +1,92 @@
+//! Matches words, not letters: "Raft" is not in "overdraft", but "charged" is in "charges".
+
+/// Words that people type around the ones that count.
+const FILLERS: &str =
+    "a an the is are was were be been has have got gets my our i we it of to do does how why what";
+
+/// A text in lower case, with one space before and after each word. Each Chinese character is a word.
+#[derive(PartialEq)]
+pub(super) struct Plain(String);
+
+impl Plain {
+    /// Drops the differences between `Double-Spend`, `double spend` and `ｄｏｕｂｌｅ spend`.
+    pub(super) fn of(texts: &[&str]) -> Plain {
+        let mut plain = String::from(" ");
+        for letter in texts.iter().flat_map(|text| text.chars().chain([' '])).map(narrow) {
+            if letter.is_ascii_alphanumeric() {
+                plain.push(letter.to_ascii_lowercase());
+                continue;
+            }
+            if !plain.ends_with(' ') {
+                plain.push(' ');
+            }
+            if letter.is_alphanumeric() {
+                plain.extend([letter, ' ']);
+            }
+        }
+        Plain(plain)
+    }
+
+    /// Tells whether the text has a word, with any ending that grammar gives it.
+    fn has(&self, word: &str) -> bool {
+        let wanted = stem(word);
+        self.0.match_indices(&format!(" {wanted}")).any(|(at, _)| {
+            let rest = &self.0[at + 1..];
+            let ending = rest[wanted.len()..].find(' ').unwrap_or(0);
+            stem(&rest[..wanted.len() + ending]) == wanted
+        })
+    }
+}
+
+fn narrow(letter: char) -> char {
+    match letter {
+        '！'..='～' => char::from_u32(letter as u32 - 0xFEE0).unwrap_or(letter),
+        _ => letter,
+    }
+}
+
+fn stem(word: &str) -> &str {
+    let without = |ending, least| word.strip_suffix(ending).filter(|stem| stem.len() >= least);
+    let mut endings = ["ying", "ing", "ies", "ied", "ed", "es", "e", "y"].into_iter();
+    endings.find_map(|ending| without(ending, 4)).or(without("s", 3)).unwrap_or(word)
+}
+
+pub(super) struct Query {
+    pub(super) text: Plain,
+    /// English words, and runs of Chinese characters.
+    pub(super) words: Vec<String>,
+    /// Whether the beginning of a word is enough, as while somebody types it.
+    pub(super) is_unfinished: bool,
+}
+
+impl Query {
+    pub(super) fn new(typed: &str) -> Query {
+        let mut words = Vec::new();
+        for piece in typed.split(|letter: char| !letter.is_alphanumeric()) {
+            let plain = Plain::of(&[piece]);
+            let parts: Vec<_> = plain.0.split_whitespace().collect();
+            let runs = parts.chunk_by(|one, next| !one.is_ascii() && !next.is_ascii());
+            words.extend(runs.map(|run| run.join(" ")));
+        }
+        let counts = |word: &String| FILLERS.split(' ').all(|filler| filler != word);
+        if words.iter().any(counts) {
+            words.retain(counts);
+        }
+        Query { text: Plain::of(&[typed]), words, is_unfinished: false }
+    }
+
+    /// Tells whether a text has every word of the query.
+    pub(super) fn is_in(&self, text: &Plain) -> bool {
+        let begins = |word| self.is_unfinished && text.0.contains(&format!(" {word}"));
+        self.words.iter().all(|word| text.has(word) || begins(word))
+    }
+
+    pub(super) fn is_among(&self, texts: &[&str]) -> bool {
+        self.is_in(&Plain::of(texts))
+    }
+
+    /// Tells whether the query has every word of a name, perhaps within a sentence.
+    pub(super) fn mentions(&self, name: &str) -> bool {
+        Query::new(name).is_in(&self.text)
+    }
+}

@@ -1,0 +1,82 @@
+//! Ranks the lessons for a query.
+
+use std::cmp::Reverse;
+use std::sync::{Arc, LazyLock};
+
+use super::query::{Plain, Query};
+use super::topics;
+use crate::lessons::{self, Lesson, chapters};
+use crate::words::Lang;
+use crate::{catalog, sorted};
+
+/// A lesson's texts in both languages, ready to be searched.
+struct Indexed {
+    id: &'static str,
+    is_core: bool,
+    titles: [Plain; 2],
+    /// Title and subtitle.
+    heading: Plain,
+    /// The heading with the names of protocol and chapter.
+    subject: Plain,
+    teaser: Plain,
+    parts: Vec<Plain>,
+}
+
+/// All lessons, the core first.
+static INDEX: LazyLock<Vec<Indexed>> = LazyLock::new(|| {
+    let mut index: Vec<_> = chapters::all().filter_map(Indexed::of).collect();
+    sorted::sort_by_key(&mut index, |lesson| !lesson.is_core);
+    index
+});
+
+impl Indexed {
+    fn of(listed: &chapters::Listed) -> Option<Indexed> {
+        let (lesson, chapter) = (lessons::find(listed.id)?, chapters::position(listed.id)?.chapter);
+        let (_, protocol) = catalog::entries()
+            .find(|(entry, _)| std::ptr::eq(*entry, lesson.script.setup.entry))?;
+        let heading =
+            Lang::ALL.map(|lang| [lesson.title(lang), listed.subtitle.say(lang)]).concat();
+        let names = [protocol.title, chapter.title].map(|name| [name.en, name.zh]).concat();
+        let parts = lesson.script.task.parts.iter();
+        Some(Indexed {
+            id: listed.id,
+            is_core: listed.is_core,
+            titles: Lang::ALL.map(|lang| Plain::of(&[lesson.title(lang)])),
+            heading: Plain::of(&heading),
+            subject: Plain::of(&[heading, names, vec![protocol.id]].concat()),
+            teaser: Plain::of(&Lang::ALL.map(|lang| lesson.teaser(lang))),
+            parts: parts
+                .map(|part| Plain::of(&Lang::ALL.map(|lang| part.text.say(lang))))
+                .collect(),
+        })
+    }
+}
+
+/// Lists the lessons that match, the best first.
+pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
+    let ranks = [
+        by_text(&|lesson| lesson.titles.contains(&query.text)),
+        by_topic(&|name| query.mentions(name)),
+        by_text(&|lesson| query.is_in(&lesson.heading)),
+        by_text(&|lesson| query.is_in(&lesson.subject)),
+        by_topic(&|name| query.is_among(&[name])),
+        by_text(&|lesson| query.is_in(&lesson.teaser)),
+        by_text(&|lesson| lesson.parts.iter().any(|part| query.is_in(part))),
+    ]
+    .concat();
+    let first_mentions = ranks.iter().enumerate().filter(|(at, id)| !ranks[..*at].contains(id));
+    first_mentions.filter_map(|(_, id)| lessons::find(id)).collect()
+}
+
+fn by_text(matches: &dyn Fn(&Indexed) -> bool) -> Vec<&'static str> {
+    INDEX.iter().filter(|lesson| matches(lesson)).map(|lesson| lesson.id).collect()
+}
+
+/// Lists the lessons of the topics that match. A longer name says more: "lock stuck" comes before "stuck".
+fn by_topic(matches: &dyn Fn(&str) -> bool) -> Vec<&'static str> {
+    let longest = |names: &str| names.split(", ").filter(|name| matches(name)).map(str::len).max();
+    let mut topics: Vec<_> =
+        topics::ALL.iter().filter_map(|(names, ids)| Some((longest(names)?, *ids))).collect();
+    sorted::sort_by_key(&mut topics, |(length, _)| Reverse(*length));
+    topics.into_iter().flat_map(|(_, ids)| ids).copied().collect()
+}
