@@ -2,7 +2,6 @@
 
 mod clients;
 mod compare;
-mod encoding;
 mod experiment;
 mod explore;
 mod first_screen;

@@ -5,7 +5,7 @@ mod contents;
 pub(crate) use contents::CHAPTERS;
 
 use crate::protocols::Arena;
-use crate::text::Text;
+use crate::words::Text;
 
 #[derive(Debug, PartialEq)]
 pub(crate) struct Chapter {
@@ -16,10 +16,17 @@ pub(crate) struct Chapter {
     pub line: Text,
     /// The arenas whose protocols belong here. A lesson may run in the arena of another chapter.
     pub arenas: &'static [&'static Arena],
-    /// The lesson whose run is the chapter's picture.
-    pub cover: &'static str,
+    pub cover: Cover,
     /// The core lessons, then the further ones.
     pub lessons: &'static [Listed],
+}
+
+/// A chapter's picture: a close-up of the damage in one of its lessons.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Cover {
+    pub lesson: &'static str,
+    /// The machines on the left and on the right.
+    pub machines: [&'static [&'static str]; 2],
 }
 
 /// A lesson as its chapter lists it.
@@ -62,6 +69,28 @@ pub(crate) fn position(id: &str) -> Option<Position> {
     })
 }
 
+/// Lists the lessons of all chapters, in order.
+pub(crate) fn all() -> impl Iterator<Item = &'static Listed> + Clone {
+    CHAPTERS.iter().flat_map(|chapter| chapter.lessons)
+}
+
+/// Chooses the lesson to take after `id`, among those that are not `done`.
+///
+/// A further lesson leads through the rest of its chapter. Otherwise the core comes first, from here on and then from
+/// the beginning. Somebody who has done everything goes through the lessons again in order.
+pub(crate) fn after(id: &str, done: &[String]) -> Option<&'static str> {
+    let Position { chapter, number, is_core, .. } = position(id)?;
+    let is_new = |lesson: &&Listed| !done.iter().any(|done| done == lesson.id);
+    let mut later = all().skip_while(|lesson| lesson.id != id).skip(1);
+    let mut new = later.clone().chain(all().take_while(|lesson| lesson.id != id)).filter(is_new);
+    let next = (chapter.level(is_core).skip(number).find(is_new))
+        .or_else(|| new.clone().find(|lesson| lesson.is_core))
+        .or_else(|| all().find(|lesson| is_core && lesson.id != id && is_new(lesson)))
+        .or_else(|| new.next())
+        .or_else(|| later.find(|lesson| lesson.is_core == is_core));
+    next.map(|lesson| lesson.id)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -76,7 +105,7 @@ mod tests {
 
     #[test]
     fn every_lesson_is_in_exactly_one_chapter() {
-        let listed = CHAPTERS.iter().flat_map(|chapter| chapter.lessons).map(|lesson| lesson.id);
+        let listed = all().map(|lesson| lesson.id);
         assert_eq!(sorted(listed), sorted(LESSONS.iter().map(|lesson| lesson.id)));
     }
 
@@ -91,7 +120,7 @@ mod tests {
         for chapter in CHAPTERS {
             assert!(chapter.lessons[0].is_core, "{}", chapter.id);
             assert!(chapter.lessons.is_sorted_by_key(|lesson| !lesson.is_core), "{}", chapter.id);
-            assert_eq!(position(chapter.cover).unwrap().chapter.id, chapter.id);
+            assert_eq!(position(chapter.cover.lesson).unwrap().chapter.id, chapter.id);
         }
     }
 

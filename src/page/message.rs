@@ -1,5 +1,6 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
+use super::learn::LearnMessage;
 use super::playground::choice::Choice;
 use super::route::Route;
 use super::state::{Act, Guise, State};
@@ -10,6 +11,7 @@ pub(crate) enum Message {
     /// An act of the player.
     Act(Act),
     Go(Route),
+    Learn(LearnMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
     Arrive(Guise, String),
     /// Show or hide the tools beside a lesson.
@@ -20,16 +22,20 @@ pub(crate) enum Message {
 
 impl State {
     pub(crate) fn update(&mut self, message: Message) {
+        // A link or an older session may have opened a lesson without any message.
+        self.note_stop();
         match message {
             Message::Act(act) => self.act(act),
             Message::Playground(choice) => self.choose(choice),
             Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => self.go(&route),
+            Message::Learn(message) => self.update_learn(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
                 self.act(Act::Follow(fragment));
             }
             Message::ToggleTools => self.shows_tools = !self.shows_tools,
         }
+        self.note_stop();
     }
 }

@@ -5,7 +5,7 @@ mod lengths;
 mod menu;
 mod motion;
 mod plan;
-mod shapes;
+pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
 mod touch;

@@ -276,6 +276,29 @@ impl Layout {
         Layout::best(cast, &all, room)
     }
 
+    /// Lays some machines out in two columns that stand close, in a window that just holds them.
+    pub(super) fn close_up(cast: &Cast, columns: &[Vec<NodeId>; 2]) -> Layout {
+        /// The room around a card, for its tags and its label.
+        const MARGIN: f64 = 20.0;
+        const WIRES: f64 = 56.0;
+        let sized = |node: &NodeId| Place::sized(cast, &[*node], *node, MEDIUM, false);
+        let height =
+            |nodes: &Vec<NodeId>| nodes.iter().map(|node| sized(node).card.h + MARGIN).sum::<f64>();
+        let size =
+            (2.0 * (WIDTHS[MEDIUM] + MARGIN) + WIRES, most(columns.iter().map(height)) + MARGIN);
+        let mut layout = Layout { size, ..Layout::default() };
+        for (tier, nodes) in columns.iter().enumerate() {
+            let x = MARGIN + tier as f64 * (WIDTHS[MEDIUM] + WIRES);
+            let mut y = (size.1 - height(nodes) + MARGIN) / 2.0;
+            for place in nodes.iter().map(sized) {
+                layout.places.push(place.moved((x, y), tier));
+                y += place.card.h + MARGIN;
+            }
+        }
+        layout.wires = layout.connect(cast);
+        layout
+    }
+
     fn best(cast: &Cast, all: &[Arrangement], room: Point) -> Layout {
         let best = all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(1.0)) as i32);
         let Some(best) = best else { return Layout::default() };

@@ -7,6 +7,7 @@
 //! inline styles.
 
 mod card;
+mod close_up;
 mod content;
 mod damage;
 mod icon;
@@ -28,6 +29,7 @@ mod wire;
 mod tests;
 
 pub(crate) use card::{CardDrawing, deadlock, turns};
+pub(crate) use close_up::CloseUp;
 pub(crate) use icon::Icon;
 pub(crate) use layout::Layout;
 pub(crate) use mail::{Envelope, Post};

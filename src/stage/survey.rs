@@ -113,7 +113,7 @@ pub(crate) struct Survey {
 }
 
 impl Survey {
-    fn blank(run: &Timeline, lang: Lang) -> Survey {
+    pub(super) fn blank(run: &Timeline, lang: Lang) -> Survey {
         let (world, names) = (run.world(), run.world().names());
         let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
         Survey {
@@ -171,7 +171,7 @@ impl Survey {
         self.look_through(&ahead);
     }
 
-    fn look_through(&mut self, run: &Timeline) {
+    pub(super) fn look_through(&mut self, run: &Timeline) {
         let branch = run.branch();
         for message in branch.index().messages() {
             self.cast.connect(message.from, message.to);

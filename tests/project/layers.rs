@@ -22,6 +22,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ),
     ("fields", &[]),
     ("json", &[]),
+    ("encoding", &[]),
     ("python", &["json"]),
     ("figure", &["text"]),
     ("experiments", &["text", "kernel", "protocols", "engine"]),
@@ -70,6 +71,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     (
         "cli",
         &[
+            "encoding",
             "text",
             "parallel",
             "experiments",
@@ -94,6 +96,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     (
         "page",
         &[
+            "encoding",
             "sorted",
             "python",
             "stage",

@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 use clap::{Args, ValueEnum};
 
 use super::Outcome;
-use super::encoding::as_utf8;
+use crate::encoding::as_utf8;
 use format::FORMAT;
 
 #[derive(Args)]

@@ -1,8 +1,8 @@
 //! The table of contents.
 
-use super::{Chapter, Listed};
+use super::{Chapter, Cover, Listed};
 use crate::protocols::{agree, cache, checkout, commit, lock, queue, wallet};
-use crate::text::Text;
+use crate::words::Text;
 
 const fn core(id: &'static str, en: &'static str, zh: &'static str) -> Listed {
     Listed { id, subtitle: Text::new(en, zh), is_core: true }
@@ -22,7 +22,10 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             "没有回音不等于失败，每条消息都可能来两次。",
         ),
         arenas: &[&checkout::ARENA],
-        cover: "did-the-charge-go-through",
+        cover: Cover {
+            lesson: "did-the-charge-go-through",
+            machines: [&["transfers"], &["bank-north"]],
+        },
         lessons: &[
             core(
                 "did-the-charge-go-through",
@@ -58,7 +61,7 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
         title: Text::new("Two requests, one balance", "两个请求，一个余额"),
         line: Text::new("One database is enough to lose money.", "只用一个数据库，照样会丢钱。"),
         arenas: &[&wallet::ARENA],
-        cover: "double-spend",
+        cover: Cover { lesson: "double-spend", machines: [&["app-a", "app-b"], &["database"]] },
         lessons: &[
             core("double-spend", "Check, then debit, without a lock", "不加锁，先查余额再扣款"),
             core(
@@ -92,7 +95,10 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             "锁要会过期，只释放自己的锁，还不能只靠锁。",
         ),
         arenas: &[&lock::ARENA],
-        cover: "the-lock-that-expired",
+        cover: Cover {
+            lesson: "the-lock-that-expired",
+            machines: [&["worker-a", "worker-b"], &["bank"]],
+        },
         lessons: &[
             core("setnx-then-the-lights-went-out", "A lock without an expiry", "没有过期时间的锁"),
             core(
@@ -103,7 +109,7 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             core(
                 "the-lock-that-expired",
                 "A pause outlasts the lease; fencing tokens",
-                "暂停超过租约；防护令牌",
+                "暂停超过租约；栅栏令牌",
             ),
             core(
                 "the-lock-that-was-released-before-the-commit",
@@ -157,7 +163,10 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             "要么至多一次，要么至少一次再加幂等键。",
         ),
         arenas: &[&queue::ARENA],
-        cover: "slow-is-not-dead",
+        cover: Cover {
+            lesson: "the-task-that-died-with-its-worker",
+            machines: [&["redis"], &["worker-a", "worker-b"]],
+        },
         lessons: &[
             core("the-task-that-died-with-its-worker", "BRPOP loses a job", "BRPOP 会丢任务"),
             core(
@@ -178,7 +187,10 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
         title: Text::new("Caches", "缓存"),
         line: Text::new("A copy can be out of date.", "缓存里的值可能已经过时。"),
         arenas: &[&cache::ARENA],
-        cover: "the-balance-that-came-back",
+        cover: Cover {
+            lesson: "the-balance-that-came-back",
+            machines: [&["database"], &["memcached"]],
+        },
         lessons: &[
             core(
                 "the-balance-that-came-back",
@@ -206,7 +218,7 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             "两个数据库，一笔转账：要么等待，要么撤销。",
         ),
         arenas: &[&commit::ARENA],
-        cover: "in-doubt-for-ever",
+        cover: Cover { lesson: "in-doubt-for-ever", machines: [&["transfers"], &["bank-north"]] },
         lessons: &[
             core(
                 "in-doubt-for-ever",
@@ -244,7 +256,10 @@ pub(crate) static CHAPTERS: &[Chapter] = &[
             "从一块磁盘，到主备两台，再到多数派。",
         ),
         arenas: &[&agree::ARENA],
-        cover: "two-leaders-in-one-term",
+        cover: Cover {
+            lesson: "two-leaders-in-one-term",
+            machines: [&["replica-a"], &["replica-b"]],
+        },
         lessons: &[
             core(
                 "the-backup-took-over-too-soon",

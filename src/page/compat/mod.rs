@@ -1,6 +1,8 @@
 //! Released items that the page no longer uses. Each is exported at its released path.
 #![expect(deprecated)]
 
+pub mod finder;
+pub mod published;
 mod shell;
 #[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
 pub mod walk;

@@ -2,9 +2,11 @@
 
 use yew::prelude::*;
 
+use super::finder::Finder;
 use crate::engine::Timeline;
 use crate::kernel::Span;
 use crate::lessons::plan::Plan;
+use crate::page::learn::view::map::map;
 use crate::page::place::Place;
 use crate::page::run::Run;
 use crate::page::state::{Act, Dialog, State, Theme};
@@ -62,7 +64,11 @@ pub fn dialogs(props: &DialogsProps) -> Html {
     Shell::of_acts(lang, act).around(match Place::of_dialog(dialog) {
         Some(place) => html! {
             <Modal title={place.title().say(lang)} {lang} on_close={act.reform(move |()| Act::DialogClosed(dialog))}>
-                { home::content(&state, act) }
+                if place == Place::Learn {
+                    <Finder {lang} {act}>{ map(&state) }</Finder>
+                } else {
+                    { home::content(&state, act) }
+                }
             </Modal>
         },
         None => open_dialog(&state, act),

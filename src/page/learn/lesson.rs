@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::engine::Instruction;
 use crate::kernel::Action;
-use crate::lessons::{self, Lecture, Lesson};
+use crate::lessons::{self, Lecture};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::run::Run;
@@ -36,14 +36,6 @@ impl State {
             .chain(latest_first)
             .chain([Place::Learn])
             .find_map(lesson_in)
-    }
-
-    /// The lesson after this one, in the trainer's course or in the whole one.
-    pub fn lesson_after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
-        if self.course().lessons.contains(&lesson.id) {
-            return self.course().after(lesson);
-        }
-        lessons::after(lesson)
     }
 
     /// Where the whole run is in sight, only news are drawn.
@@ -241,7 +233,7 @@ impl State {
     }
 
     /// Finds the index and id of the open place's lesson. A released session with a recipe has two, and `wanted` goes first.
-    fn listed_lesson(&self, wanted: &str) -> Option<(usize, &'static str)> {
+    pub(super) fn listed_lesson(&self, wanted: &str) -> Option<(usize, &'static str)> {
         let own = self.runs.iter().enumerate().filter(|(_, run)| run.place == self.screen.place);
         own.filter_map(|(at, run)| Some((at, run.lecture()?.lesson().id)))
             .filter(|(_, id)| !id.is_empty())

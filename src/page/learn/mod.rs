@@ -1,7 +1,51 @@
 //! Learn: the map, and the lessons.
 
 mod challenge;
+pub(crate) mod file;
 pub(crate) mod lesson;
+pub(crate) mod progress;
 #[cfg(test)]
-mod recipe_tests;
+mod tests;
 pub(crate) mod view;
+
+use serde::{Deserialize, Serialize};
+
+use super::state::State;
+
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Learn {
+    pub(crate) map: Map,
+    pub(crate) stops: progress::Stops,
+    /// The result of opening a progress file, until the map is left.
+    opened: Option<Result<file::Added, file::FileError>>,
+}
+
+/// The map as the learner has left it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Map {
+    query: String,
+    /// The ids of the chapters and appendices that show all that they have.
+    unfolded: Vec<String>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum LearnMessage {
+    Find(String),
+    Unfold(&'static str, bool),
+    /// Add the progress in a file. `None`: the browser could not read it.
+    OpenProgress(Option<Vec<u8>>),
+}
+
+impl State {
+    pub(super) fn update_learn(&mut self, message: LearnMessage) {
+        let map = &mut self.learn.map;
+        match message {
+            LearnMessage::Find(query) => (map.query, self.learn.opened) = (query, None),
+            LearnMessage::Unfold(id, is_open) => {
+                map.unfolded.retain(|unfolded| unfolded != id);
+                map.unfolded.extend(is_open.then(|| id.to_owned()));
+            }
+            LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
+        }
+    }
+}

@@ -9,6 +9,8 @@ use super::run::{SavedRun, SavedTimeline};
 use super::version2;
 use crate::engine::script::View;
 use crate::json;
+use crate::page::learn::Map;
+use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
 use crate::page::place::Screen;
@@ -29,6 +31,8 @@ pub(super) enum Record {
         plan: String,
         /// The link of the trainer's own course, and its minutes for each lesson. Without it, `plan` is that course too.
         planned: Option<(String, usize)>,
+        #[serde(default, skip_serializing_if = "Stops::is_empty")]
+        stops: Stops,
     },
     Preferences(Preferences),
     /// The text of an editor. Further ones are spare.
@@ -125,6 +129,8 @@ pub(super) struct Workspace {
     pub presented: Option<String>,
     pub planner_chapter: Option<String>,
     pub screen: Option<Screen>,
+    #[serde(default)]
+    pub map: Map,
     /// The places that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,

@@ -33,13 +33,26 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                 let at = own.map_or(mine.records.len(), |at| at + usize::from(!is_unchanged));
                 mine.records.insert(at, record.clone());
             }
-            (Record::Progress { done: theirs, plan: other, planned: their_course }, Some(at)) => {
+            (
+                Record::Progress {
+                    done: theirs,
+                    plan: other,
+                    planned: their_course,
+                    stops: their_stops,
+                },
+                Some(at),
+            ) => {
                 let had = |plan: &String| {
                     base.records
                         .iter()
                         .any(|it| matches!(it, Record::Progress { plan: old, .. } if old == plan))
                 };
-                if let Record::Progress { done, plan, planned } = &mut mine.records[at] {
+                if let Record::Progress { done, plan, planned, stops } = &mut mine.records[at] {
+                    let old_stops = base.records.iter().find_map(|record| match record {
+                        Record::Progress { stops, .. } => Some(stops.clone()),
+                        _ => None,
+                    });
+                    stops.merge(&old_stops.unwrap_or_default(), their_stops);
                     if their_course.is_some() && *planned == Some(planned_in(&base)) {
                         planned.clone_from(their_course);
                     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::scene::digits::{decimal, tenths};
 use crate::stage::{Figure, Shape};
 
-pub(super) fn shapes(shapes: &[Shape]) -> Html {
+pub(crate) fn shapes(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape).collect()
 }
 

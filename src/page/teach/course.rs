@@ -7,6 +7,7 @@ use super::Teach;
 use crate::engine::link::{self, End, LinkError};
 use crate::lessons::plan::{BUILT_IN, Plan, Slide};
 use crate::lessons::{self, Lesson, own};
+use crate::page::learn::file::is_progress;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::state::{Dialog, Guise, State};
@@ -64,6 +65,7 @@ pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>)
 impl State {
     pub(crate) fn in_course(&mut self, act: CourseAct) {
         match act {
+            CourseAct::Keep(text) if is_progress(&text) => self.open_progress(Some(text.into())),
             CourseAct::Keep(text) => self.keep(text),
             CourseAct::Remove(id) => self.replace_lesson(id, None),
             CourseAct::Edit(id) => {

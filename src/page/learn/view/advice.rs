@@ -2,7 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::words::{Lang, Text};
+use super::list::fold;
+use crate::page::state::State;
+use crate::words::Text;
 
 const TITLE: Text = Text::new("Your case: use this, not that", "你的场景：该用什么，不该用什么");
 const HEAD: [Text; 3] =
@@ -53,17 +55,16 @@ const ROWS: [[Text; 3]; 6] = [
     ],
 ];
 
-pub(crate) fn advice(lang: Lang) -> Html {
+pub(crate) fn advice(state: &State) -> Html {
+    let lang = state.lang;
     let row = |[case, good, bad]: &[Text; 3]| {
         html! { <tr><th scope="row">{ case.say(lang) }</th><td>{ good.say(lang) }</td><td>{ bad.say(lang) }</td></tr> }
     };
-    html! {
-        <details class="chapter advice">
-            <summary><h3>{ TITLE.say(lang) }</h3></summary>
-            <table>
-                <thead><tr>{ for HEAD.iter().map(|head| html! { <th scope="col">{ head.say(lang) }</th> }) }</tr></thead>
-                <tbody>{ for ROWS.iter().map(row) }</tbody>
-            </table>
-        </details>
-    }
+    let table = html! {
+        <table class="map-advice">
+            <thead><tr>{ for HEAD.iter().map(|head| html! { <th scope="col">{ head.say(lang) }</th> }) }</tr></thead>
+            <tbody>{ for ROWS.iter().map(row) }</tbody>
+        </table>
+    };
+    fold(state, "advice", html! { <b>{ TITLE.say(lang) }</b> }, table)
 }

@@ -1,106 +1,126 @@
-//! Finds lessons, protocols and terms by the names that people bring.
+//! The finder: a field, symptoms to press, and what they find.
+
+use std::sync::Arc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::course;
-use crate::catalog;
-use crate::page::find::{Found, Known, find};
-use crate::page::state::Act;
-use crate::page::view::on_click;
+use super::list::row;
+use crate::catalog::{self, Entry, Name};
+use crate::lessons::{Lesson, chapters};
+use crate::page::find::{Found, Known, SYMPTOMS, find};
+use crate::page::learn::LearnMessage;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::view::context::{Link, use_lang, use_send};
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Text, Ui};
 
-const LABEL: Text = Text::new("Find a lesson, a protocol or a term", "查找课程、协议或术语");
-const EXAMPLES: Text = Text::new("Redlock, 2PC, Kafka, lease …", "Redlock、2PC、Kafka、租约……");
-const NONE: Text = Text::new("Nothing here has this name.", "这里没有叫这个名字的内容。");
+const LABEL: Text =
+    Text::new("What went wrong, or what do you use?", "出了什么问题？或者你在用什么技术？");
+const COMMON: Text = Text::new("Common symptoms", "常见症状");
+const COUNT: Text = Text::new("{} found.", "找到 {} 项。");
+const NONE: Text = Text::new(
+    "Nothing found. Try fewer words, a symptom above, or a name such as Redlock, 2PC or Kafka.",
+    "没有找到。试试少写几个词、点上面的症状，或输入 Redlock、2PC、Kafka 这样的名字。",
+);
 const MEANT: Text = Text::new("Do you mean {}?", "你要找的是“{}”吗？");
+const BACK: Text = Text::new("Show all chapters", "显示全部章节");
+const PROTOCOLS: Text = Text::new("In the Playground", "演练场里的协议");
+
+/// Draws the field, and below it what the query finds. Without a query, draws `otherwise` there.
+pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Html) -> Html {
+    let found = (!query.trim().is_empty()).then(|| find(query, state.lang));
+    let count =
+        found.as_ref().map(|Found { known, lessons, recipes, protocols, terms, .. }| {
+            known.len() + lessons.len() + recipes.len() + protocols.len() + terms.len()
+        });
+    html! {
+        <>
+            <Field query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
+            <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &found)) }</div>
+        </>
+    }
+}
 
 #[derive(Properties, PartialEq)]
-pub struct FinderProps {
-    pub lang: Lang,
-    pub act: Callback<Act>,
-    /// Shown while nobody looks for anything.
-    #[prop_or_default]
-    pub children: Html,
+struct FieldProps {
+    query: String,
+    /// The number of results, if there is a query.
+    count: Option<usize>,
+    meant: Option<&'static str>,
 }
 
 #[component]
-pub fn Finder(props: &FinderProps) -> Html {
-    let lang = props.lang;
-    let words = use_state(String::new);
-    let write = {
-        let words = words.clone();
-        Callback::from(move |event: InputEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            words.set(input.value());
-        })
+fn Field(FieldProps { query, count, meant }: &FieldProps) -> Html {
+    let lang = use_lang();
+    let ask = use_send().reform(|query| Message::Learn(LearnMessage::Find(query)));
+    let oninput =
+        ask.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let asks = |query: &'static str| ask.reform(move |_: MouseEvent| query.to_owned());
+    let chip = |symptom: &Text| {
+        let is_chosen = [symptom.en, symptom.zh].contains(&query.as_str());
+        let onclick = asks(if is_chosen { "" } else { symptom.say(lang) });
+        html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ symptom.say(lang) }</button> }
     };
-    let found = find(&words, lang);
-    let correct = found.meant.map(|name| {
-        let words = words.clone();
-        let correct = Callback::from(move |_: MouseEvent| words.set(name.to_owned()));
-        html! { <button type="button" class="link" onclick={correct}>{ fill(MEANT.say(lang), &[name]) }</button> }
-    });
     html! {
-        <>
-            <label class="field finder">
-                <span>{ LABEL.say(lang) }</span>
-                <input type="search" placeholder={EXAMPLES.say(lang)} autocomplete="off" value={(*words).clone()} oninput={write} />
+        <div class="finder" role="search">
+            <label>
+                <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 7a5 5 0 0 0 10 0A5 5 0 0 0 2 7M10.7 10.7 14 14" /></svg>
+                <input type="search" aria-label={LABEL.say(lang)} placeholder={LABEL.say(lang)} autocomplete="off"
+                    maxlength="200" value={query.clone()} {oninput} />
             </label>
-            <div role="status">
-                if found.is_empty() && !words.trim().is_empty() { <p class="gloss">{ NONE.say(lang) }{ " " }{ correct }</p> }
-            </div>
-            if words.trim().is_empty() { { props.children.clone() } } else { { results(lang, &found, &props.act) } }
-        </>
+            <div class="finder-chips" role="group" aria-label={COMMON.say(lang)}>{ for SYMPTOMS.iter().map(chip) }</div>
+            <p role="status">
+                if let Some(count) = *count {
+                    <span>{ fill(if count == 0 { NONE } else { COUNT }.say(lang), &[count.to_string()]) }</span>
+                    if let Some(name) = *meant {
+                        <button type="button" class="link" onclick={asks(name)}>{ fill(MEANT.say(lang), &[name]) }</button>
+                    }
+                    <button type="button" class="link" onclick={asks("")}>{ BACK.say(lang) }</button>
+                }
+            </p>
+        </div>
     }
 }
 
-fn results(lang: Lang, found: &Found, act: &Callback<Act>) -> Html {
-    let nearest = |(known, called): &(&'static Known, &'static str)| {
-        let (arena, id) = known.nearest.split_once('/')?;
-        catalog::entries().find(|(entry, _)| entry.arena.id == arena && entry.id == id).map(
-            |(entry, name)| protocol(lang, entry, name, fill(known.word.say(lang), &[called]), act),
-        )
+fn results(state: &State, found: &Found) -> Html {
+    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lesson = |lesson: &&'static Arc<Lesson>| {
+        let more = chapters::position(lesson.id).map(|chapters::Position { chapter, .. }| {
+            let chapter = format!("{} · {}", chapter.number(), chapter.title.say(lang));
+            html! { <p>{ lesson.teaser(lang) }{ " " }<span class="map-tag">{ chapter }</span></p> }
+        });
+        row(state, lesson, more.unwrap_or_default())
     };
-    // A common word is in many lessons, which must not push the protocols out of sight.
-    let (best, further) = found.lessons.split_at(found.lessons.len().min(3));
+    let protocol = |(entry, name): (&'static Entry, &Name), says: &str| {
+        html! {
+            <li>
+                <Link to={Route::Run(Place::Playground, entry)} class="map-row">
+                    <b>{ name.title.say(lang) }</b><small>{ says }</small>
+                </Link>
+            </li>
+        }
+    };
+    let nearest = |(known, called): &(&Known, &str)| {
+        let ids = known.nearest.split_once('/')?;
+        let named = catalog::entries().find(|(entry, _)| (entry.arena.id, entry.id) == ids)?;
+        Some(protocol(named, &fill(known.word.say(lang), &[called])))
+    };
+    let protocols = found.protocols.iter().map(|named| protocol(*named, named.0.gloss.say(lang)));
+    let term = |(word, meaning): &(&str, &str)| html! { <li class="map-term"><b>{ *word }</b><small>{ *meaning }</small></li> };
+    let group = |title: &str, items: Vec<Html>| {
+        html! { if !items.is_empty() { <section><h3>{ title }</h3><ul class="map-list">{ for items }</ul></section> } }
+    };
     html! {
-        <>
-            <ul class="lesson-list">
-                { for found.known.iter().filter_map(nearest) }
-                { for best.iter().map(|it| course::lesson(lang, it, false, false, act)) }
-                { for found.protocols.iter().map(|(entry, name)| protocol(lang, entry, name, entry.gloss.say(lang).to_owned(), act)) }
-                { for further.iter().map(|it| course::lesson(lang, it, false, false, act)) }
-                { for found.recipes.iter().map(|recipe| html! {
-                    <li>
-                        <button type="button" onclick={on_click(act, Act::Recipe(recipe.id, false))}>
-                            <b>{ recipe.title(lang) }</b><small>{ recipe.teaser(lang) }</small>
-                        </button>
-                    </li>
-                }) }
-            </ul>
-            <dl class="prose">
-                { for found.terms.iter().map(|(word, meaning)| html! { <div><dt>{ *word }</dt><dd>{ *meaning }</dd></div> }) }
-            </dl>
-        </>
-    }
-}
-
-fn protocol(
-    lang: Lang,
-    entry: &catalog::Entry,
-    name: &catalog::Name,
-    says: String,
-    act: &Callback<Act>,
-) -> Html {
-    let does = Act::OpenProtocol(format!("{}/{}", entry.arena.id, entry.id));
-    html! {
-        <li>
-            <button type="button" onclick={on_click(act, does)}>
-                <b>{ name.title.say(lang) }</b>
-                <small>{ says }</small>
-            </button>
-        </li>
+        <div class="map-found">
+            { group(ui.lessons, found.lessons.iter().chain(&found.recipes).map(lesson).collect()) }
+            <div>
+                { group(PROTOCOLS.say(lang), found.known.iter().filter_map(nearest).chain(protocols).collect()) }
+                { group(ui.glossary, found.terms.iter().map(term).collect()) }
+            </div>
+        </div>
     }
 }

@@ -1,18 +1,35 @@
 //! The components of Learn.
 
 mod advice;
+pub(crate) mod appendix;
 pub mod challenge;
-pub(crate) mod course;
-pub mod finder;
+mod cover;
+pub(crate) mod finder;
 pub mod lesson;
-pub mod published;
+mod list;
+pub(crate) mod map;
+pub(crate) mod progress;
 mod question;
 
 use yew::prelude::*;
 
 use crate::page::state::{Act, State};
+use crate::words::Text;
 
-pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
-    let next = crate::lessons::next(&state.done, None);
-    html! { <finder::Finder lang={state.lang} {act}>{ course::course(state.lang, &state.done, next, false, act) }</finder::Finder> }
+const TITLE: Text = Text::new("Seven ways to lose money", "丢钱的七种方式");
+const GLOSS: Text = Text::new(
+    "Watch a payment system break, predict what comes next, and see the cure.",
+    "看支付系统怎样出错，预测接下来会发生什么，再看怎样修复。",
+);
+
+pub(crate) fn home(state: &State, _act: &Callback<Act>) -> Html {
+    html! {
+        <div class="map">
+            <div class="map-top">
+                <div><h2>{ TITLE.say(state.lang) }</h2><p>{ GLOSS.say(state.lang) }</p></div>
+                { progress::onward(state) }
+            </div>
+            { finder::finder(state, &state.learn.map.query, || map::map(state)) }
+        </div>
+    }
 }

@@ -1,7 +1,7 @@
 //! Files as Windows saves them: PowerShell writes UTF-16, Notepad puts a byte order mark before UTF-8.
 
 /// The same text in UTF-8. What is neither is left as it is, for the reader to refuse.
-pub(super) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
+pub(crate) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
     let unit: fn([u8; 2]) -> u16 = match *bytes {
         [0xef, 0xbb, 0xbf, ..] => return bytes[3..].to_vec(),
         // Without a mark, the zero in an ASCII letter tells.
@@ -15,7 +15,8 @@ pub(super) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
 }
 
 /// Decodes a file that is not UTF-8 by what its first two lines declare, as in `# -*- coding: gbk -*-` (PEP 263).
-pub(super) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
     let head = String::from_utf8_lossy(&bytes);
     let comments = head.lines().take(2).filter(|line| line.trim_start().starts_with('#'));
     let mut declared = comments.filter_map(|line| {

@@ -1,0 +1,33 @@
+//! The finder as a component that keeps its own query.
+
+use yew::prelude::*;
+
+use crate::page::learn::LearnMessage;
+use crate::page::learn::view::finder::finder;
+use crate::page::message::Message;
+use crate::page::state::{Act, State};
+use crate::page::view::context::Shell;
+use crate::words::Lang;
+
+#[deprecated(note = "the finder is on the map, which `App` draws")]
+#[derive(Properties, PartialEq)]
+pub struct FinderProps {
+    pub lang: Lang,
+    pub act: Callback<Act>,
+    /// Shown while nobody looks for anything.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub fn Finder(props: &FinderProps) -> Html {
+    let (query, state) =
+        (use_state(String::new), use_memo(props.lang, |lang| State::new(*lang, true)));
+    let content = finder(&state, &query, || props.children.clone());
+    let Shell { lang, send, act } = Shell::of_acts(props.lang, &props.act);
+    let send = Callback::from(move |message| match message {
+        Message::Learn(LearnMessage::Find(typed)) => query.set(typed),
+        other => send.emit(other),
+    });
+    Shell { lang, send, act }.around(content)
+}

@@ -1,0 +1,157 @@
+//! Progress as a file, to take to another browser.
+
+use serde::{Deserialize, Serialize};
+
+use super::progress::Stops;
+use crate::encoding::as_utf8;
+use crate::page::place::Place;
+use crate::page::state::State;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+use crate::{json, lessons};
+
+pub(super) const NAME: &str = "faultline-progress.json";
+/// Ten times what all lessons take.
+pub(super) const MOST_BYTES: usize = 64 * 1024;
+const FORMAT: &str = "faultline-progress";
+const VERSION: u32 = 1;
+
+#[derive(Serialize, Deserialize)]
+struct Progress {
+    format: String,
+    version: u32,
+    done: Vec<String>,
+    stops: Stops,
+}
+
+/// The one field that is read in a file of any version.
+#[derive(Deserialize)]
+struct Version {
+    version: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum FileError {
+    Unreadable,
+    TooLarge,
+    NoProgress,
+    Damaged,
+    Newer,
+}
+
+/// The numbers of lessons that a file has changed.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Added {
+    pub(super) done: usize,
+    pub(super) begun: usize,
+    /// Lessons that this page does not have. Their progress is kept all the same.
+    pub(super) unknown: usize,
+}
+
+/// Tells whether a text is meant as a progress file, even a damaged one.
+pub(crate) fn is_progress(text: &str) -> bool {
+    text.trim_start().starts_with('{') && text.contains(FORMAT)
+}
+
+fn read(bytes: Vec<u8>) -> Result<Progress, FileError> {
+    if bytes.len() > MOST_BYTES {
+        return Err(FileError::TooLarge);
+    }
+    let bytes = as_utf8(bytes);
+    let text = String::from_utf8_lossy(&bytes);
+    match json::read(&text) {
+        _ if !is_progress(&text) => Err(FileError::NoProgress),
+        Some(Version { version }) if version > VERSION => Err(FileError::Newer),
+        _ => json::read(&text).ok_or(FileError::Damaged),
+    }
+}
+
+impl State {
+    pub(super) fn progress_file(&self) -> String {
+        let (done, stops) = (self.done.clone(), self.learn.stops.clone());
+        json::write(&Progress { format: FORMAT.into(), version: VERSION, done, stops }) + "\n"
+    }
+
+    /// Adds a file's progress to this browser's, and shows the result on the map.
+    pub(in crate::page) fn open_progress(&mut self, bytes: Option<Vec<u8>>) {
+        let progress = bytes.ok_or(FileError::Unreadable).and_then(read);
+        self.learn.opened = Some(progress.map(|progress| self.add_progress(progress)));
+        self.learn.map.query.clear();
+        self.go_home(Place::Learn);
+    }
+
+    fn add_progress(&mut self, progress: Progress) -> Added {
+        let before = self.learn.stops.clone();
+        self.learn.stops.add(progress.stops);
+        let mut added = Added::default();
+        let mut count = |id: &str, is_done| match lessons::find(id) {
+            None => added.unknown += 1,
+            Some(_) if is_done => added.done += 1,
+            Some(_) => added.begun += 1,
+        };
+        for id in progress.done {
+            if !self.has_done(&id) {
+                count(&id, true);
+                self.done.push(id);
+            }
+        }
+        for stop in &self.learn.stops.0 {
+            if !before.0.contains(stop) && !self.has_done(&stop.id) {
+                count(&stop.id, false);
+            }
+        }
+        added
+    }
+}
+
+impl Added {
+    pub(super) fn say(self, lang: Lang) -> String {
+        const NOTHING: Text = Text::new(
+            "This browser already has all the progress in that file.",
+            "文件里的进度，这个浏览器里都已经有了。",
+        );
+        const ADDED: Text = Text::new(
+            "Added to your progress: {} done, {} begun.",
+            "已合并到你的进度：新增 {} 课已学完，{} 课学到一半。",
+        );
+        const UNKNOWN: Text = Text::new(
+            " Also kept: {} that this page does not have.",
+            "另有 {} 课本页面没有，进度也已保留。",
+        );
+        if self == Added::default() {
+            return NOTHING.say(lang).into();
+        }
+        let unknown = if self.unknown > 0 { UNKNOWN.say(lang) } else { "" };
+        let numbers = [self.done, self.begun, self.unknown].map(|number| number.to_string());
+        fill(&[ADDED.say(lang), unknown].concat(), &numbers)
+    }
+}
+
+impl FileError {
+    pub(super) fn say(self, lang: Lang) -> String {
+        const UNCHANGED: Text = Text::new(" Your progress is unchanged.", "你的进度没有改动。");
+        let text = match self {
+            FileError::Unreadable => Text::new(
+                "The browser could not read that file. Copy it to this device, and open it again.",
+                "浏览器无法读取这个文件。请把它复制到本机，再打开一次。",
+            ),
+            FileError::TooLarge => Text::new(
+                "That file is too large: a progress file has at most {1} KB. Choose the {0} that you saved.",
+                "文件太大：进度文件不超过 {1} KB。请选择之前保存的 {0}。",
+            ),
+            FileError::NoProgress => Text::new(
+                "That is not a progress file. Choose the {0} that you saved. Lesson files open under Teach.",
+                "这不是进度文件。请选择之前保存的 {0}；课程文件请在“教学”里打开。",
+            ),
+            FileError::Damaged => Text::new(
+                "That progress file is damaged or cut off. Save it again in the browser that it came from.",
+                "进度文件已损坏或不完整。请在原来的浏览器里重新保存一份。",
+            ),
+            FileError::Newer => Text::new(
+                "A newer Faultline saved that file. Update this one, reload, and open the file again.",
+                "这个文件来自更新版本的 Faultline。请升级并刷新页面，再打开一次。",
+            ),
+        };
+        fill(text.say(lang), &[NAME, &(MOST_BYTES / 1024).to_string()]) + UNCHANGED.say(lang)
+    }
+}

@@ -1,0 +1,149 @@
+//! A learner's way through the lessons: where they stopped in each, and which comes next.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::lessons::{self, AS_PUBLISHED, Lesson, chapters};
+use crate::page::opening::FIRST_LESSON;
+use crate::page::place::{Place, Screen};
+use crate::page::route::Route;
+use crate::page::state::State;
+
+/// The part at which a learner left a lesson. It is stored as its route.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub(super) struct Stop {
+    pub(super) id: String,
+    /// Empty after the lesson's end: it then opens at its cover again.
+    pub(super) part: String,
+}
+
+impl Stop {
+    pub(super) fn route(&self) -> Route {
+        Route::Lesson { place: Place::Learn, id: self.id.clone(), part: self.part.clone() }
+    }
+
+    /// Returns the number of the part, if this release has it.
+    pub(super) fn number(&self) -> Option<usize> {
+        lessons::find(&self.id)?.part_named(&self.part)
+    }
+}
+
+impl From<Stop> for String {
+    fn from(stop: Stop) -> String {
+        stop.route().to_string()
+    }
+}
+
+impl TryFrom<String> for Stop {
+    type Error = &'static str;
+
+    fn try_from(route: String) -> Result<Stop, Self::Error> {
+        match Route::parse(&route) {
+            Some(Route::Lesson { id, part, .. }) => Ok(Stop { id, part }),
+            _ => Err("no lesson's address"),
+        }
+    }
+}
+
+/// One stop for each lesson that was begun, the latest last.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Stops(pub(super) Vec<Stop>);
+
+impl Stops {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn note(&mut self, stop: Stop) {
+        self.0.retain(|older| older.id != stop.id);
+        self.0.push(stop);
+    }
+
+    /// Finds the stop in a lesson that was left before its end.
+    pub(super) fn within(&self, id: &str) -> Option<&Stop> {
+        self.0.iter().find(|stop| stop.id == id && !stop.part.is_empty())
+    }
+
+    /// Adds the stops of another browser. In a lesson that both have begun, the further one counts.
+    pub(super) fn add(&mut self, theirs: Stops) {
+        let reach = |stop: &Stop| (stop.part.is_empty(), stop.number());
+        for stop in theirs.0 {
+            let further = self.0.iter().find(|own| own.id == stop.id && reach(own) > reach(&stop));
+            self.note(further.cloned().unwrap_or(stop));
+        }
+    }
+
+    /// Adds the stops that other tabs have made since `base`. This tab's new ones stay the latest.
+    pub(crate) fn merge(&mut self, base: &Stops, theirs: &Stops) {
+        for stop in [&theirs.0[..], &self.0].concat() {
+            if !base.0.contains(&stop) {
+                self.note(stop);
+            }
+        }
+    }
+}
+
+impl State {
+    pub(super) fn has_done(&self, id: &str) -> bool {
+        self.done.iter().any(|done| done == id)
+    }
+
+    pub(super) fn has_open(&self, id: &str) -> bool {
+        self.listed_lesson(id).is_some_and(|(_, open)| open == id)
+    }
+
+    /// Notes the part that Learn shows. A look at a lesson's cover does not begin it.
+    pub(in crate::page) fn note_stop(&mut self) {
+        let Screen { place, is_home } = self.screen;
+        if !is_home || place != Place::Learn {
+            self.learn.opened = None;
+        }
+        let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
+        let ends = self.run().lecture().is_some_and(|lecture| lecture.number() == lecture.count());
+        if !part.is_empty() {
+            let part = if ends && self.has_done(&id) { String::new() } else { part };
+            self.learn.stops.note(Stop { id, part });
+        }
+    }
+
+    /// Chooses the lesson after this one: in the trainer's course, or else on the map.
+    pub fn lesson_after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
+        if self.course().lessons.contains(&lesson.id) {
+            return self.course().after(lesson);
+        }
+        if lesson.is_own() {
+            return None;
+        }
+        if chapters::position(lesson.id).is_none() {
+            return AS_PUBLISHED.iter().skip_while(|recipe| recipe.id != lesson.id).nth(1);
+        }
+        // The first screen's lesson is in the middle of the map. Whoever began there goes on at the beginning.
+        let mut earlier = chapters::all().take_while(|listed| listed.id != lesson.id);
+        if lesson.id == FIRST_LESSON && !earlier.any(|listed| self.has_done(listed.id)) {
+            return lessons::find(chapters::all().next()?.id);
+        }
+        lessons::find(chapters::after(lesson.id, &self.done)?)
+    }
+
+    /// Chooses the lesson that Continue leads to. There is none when all are done.
+    pub(super) fn lesson_to_continue(&self) -> Option<&'static Arc<Lesson>> {
+        let stops = &self.learn.stops;
+        let visited = self.done.iter().chain(stops.0.iter().map(|stop| &stop.id));
+        let last = visited.rev().find_map(|id| lessons::find(id));
+        if last.is_some_and(|last| stops.within(last.id).is_some()) {
+            return last;
+        }
+        let next = last.and_then(|last| self.lesson_after(last)).map(|next| next.id);
+        let core = chapters::all().filter(|listed| listed.is_core);
+        let map = core.chain(chapters::all()).map(|listed| listed.id);
+        let mut candidates = self.plan.lessons.iter().copied().chain(next).chain(map);
+        lessons::find(candidates.find(|id| !self.has_done(id))?)
+    }
+
+    /// Returns the route to where a lesson was left, or else to its cover.
+    pub(super) fn way_into(&self, id: &str) -> Route {
+        self.learn.stops.within(id).map_or_else(|| Route::lesson(id), Stop::route)
+    }
+}

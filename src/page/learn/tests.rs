@@ -1,0 +1,186 @@
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+use super::LearnMessage;
+use super::file::{Added, FileError, MOST_BYTES};
+use super::progress::Stop;
+use crate::lessons::{self, AS_PUBLISHED, chapters};
+use crate::page::message::Message;
+use crate::page::opening::FIRST_LESSON;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::saved;
+use crate::page::state::{Act, CourseAct, State};
+use crate::words::Lang;
+
+fn newcomer() -> State {
+    State::new(Lang::En, true)
+}
+
+/// Ticks a lesson, and returns the one that "Next lesson" offers.
+fn finish(state: &mut State, id: &str) -> Option<&'static str> {
+    state.done.push(id.into());
+    state.lesson_after(lessons::find(id).unwrap()).map(|next| next.id)
+}
+
+fn part(id: &str, number: usize) -> Route {
+    Stop { id: id.into(), part: lessons::find(id).unwrap().part_name(number) }.route()
+}
+
+fn stop_at(state: &mut State, id: &str, number: usize) {
+    state.update(Message::Go(part(id, number)));
+    state.update(Message::Go(Route::Home(Place::Learn)));
+}
+
+fn continues(state: &State) -> Option<Route> {
+    Some(state.way_into(state.lesson_to_continue()?.id))
+}
+
+fn open(state: &mut State, file: impl Into<Vec<u8>>) -> Result<Added, FileError> {
+    state.update(Message::Learn(LearnMessage::OpenProgress(Some(file.into()))));
+    state.learn.opened.unwrap()
+}
+
+#[test]
+fn next_lesson_leads_a_newcomer_through_the_core_and_then_the_rest_each_once() {
+    let mut state = newcomer();
+    let way = std::iter::successors(Some(FIRST_LESSON), |id| finish(&mut state, id));
+    let level = |is_core| chapters::all().filter(move |listed| listed.is_core == is_core);
+    let map = level(true).chain(level(false)).map(|listed| listed.id);
+    assert_eq!(
+        way.skip(1).take(200).collect::<Vec<_>>(),
+        map.filter(|id| *id != FIRST_LESSON).collect::<Vec<_>>()
+    );
+    assert_eq!(continues(&state), None);
+}
+
+#[test]
+fn whoever_reaches_the_first_lesson_in_its_chapter_stays_there() {
+    let mut state = newcomer();
+    assert_eq!(finish(&mut state, "whose-lock-did-you-delete"), Some(FIRST_LESSON));
+    assert_eq!(
+        finish(&mut state, FIRST_LESSON),
+        Some("the-lock-that-was-released-before-the-commit")
+    );
+}
+
+#[test]
+fn further_lessons_lead_back_to_the_core_and_recipes_to_recipes() {
+    let mut state = newcomer();
+    assert_eq!(finish(&mut state, "one-transaction"), Some("an-hour-ahead"));
+    assert_eq!(finish(&mut state, "an-hour-ahead"), Some("the-balance-that-came-back"));
+    assert_eq!(state.lesson_after(&AS_PUBLISHED[0]).unwrap().id, AS_PUBLISHED[1].id);
+    assert!(state.lesson_after(AS_PUBLISHED.last().unwrap()).is_none());
+}
+
+#[test]
+fn a_trainers_course_comes_before_the_map() {
+    let mut state = newcomer();
+    state.act(Act::Follow("course-the-lock-that-expired.the-herd".into()));
+    assert_eq!(finish(&mut state, FIRST_LESSON), Some("the-herd"));
+    assert_eq!(continues(&state), Some(Route::lesson("the-herd")));
+    assert_eq!(finish(&mut state, "the-herd"), None);
+}
+
+#[test]
+fn continue_leads_to_the_part_that_was_left_and_after_the_end_to_the_next_lesson() {
+    let mut state = newcomer();
+    assert_eq!(continues(&state), Some(Route::lesson("did-the-charge-go-through")));
+    stop_at(&mut state, "shipped-twice", 2);
+    stop_at(&mut state, "the-stampede", 0);
+    assert_eq!(continues(&state), Some(part("shipped-twice", 2)), "a cover begins nothing");
+    state.update(Message::Go(part("double-spend", 1)));
+    (0..20).for_each(|_| state.update(Message::Act(Act::Lesson { onward: true })));
+    assert_eq!(continues(&state), Some(Route::lesson("the-sum-that-was-checked-twice")));
+    assert_eq!(state.way_into("shipped-twice"), part("shipped-twice", 2));
+}
+
+#[test]
+fn a_reload_keeps_the_map_and_the_stops_of_every_tab() {
+    let (mut one, mut other, base) = (newcomer(), newcomer(), saved::save(&newcomer()));
+    stop_at(&mut other, "double-spend", 3);
+    stop_at(&mut one, "shipped-twice", 2);
+    one.update(Message::Learn(LearnMessage::Unfold("locks", true)));
+    one.update(Message::Learn(LearnMessage::Find("掉单".into())));
+    let shared = saved::merge(&base, &saved::save(&other), &saved::save(&one));
+    let reloaded = saved::restore(&shared, newcomer()).unwrap();
+    assert_eq!(reloaded.learn.map, one.learn.map);
+    assert_eq!(continues(&reloaded), Some(part("shipped-twice", 2)));
+    assert_eq!(reloaded.way_into("double-spend"), part("double-spend", 3));
+}
+
+#[test]
+fn a_file_adds_to_what_is_there_and_never_sets_a_lesson_back() {
+    let (mut office, mut home) = (newcomer(), newcomer());
+    office.done = vec!["the-herd".into(), "of-a-later-release".into()];
+    stop_at(&mut office, "double-spend", 1);
+    stop_at(&mut office, "shipped-twice", 2);
+    home.done = vec!["the-stampede".into()];
+    stop_at(&mut home, "double-spend", 3);
+    assert_eq!(
+        open(&mut home, office.progress_file()),
+        Ok(Added { done: 1, begun: 1, unknown: 1 })
+    );
+    assert_eq!(home.done, ["the-stampede", "the-herd", "of-a-later-release"]);
+    assert_eq!(continues(&home), Some(part("shipped-twice", 2)));
+    assert_eq!(home.way_into("double-spend"), part("double-spend", 3));
+}
+
+const FILE: &str =
+    r#"{"format":"faultline-progress","version":1,"done":["the-herd"],"stops":["learn/the-herd"]}"#;
+
+#[test]
+fn a_wrong_file_is_named_and_changes_nothing() {
+    let mut state = newcomer();
+    for (file, error) in [
+        ("", FileError::NoProgress),
+        ("run lock/redis", FileError::NoProgress),
+        (r#"{"version":7}"#, FileError::NoProgress),
+        (&FILE[..60], FileError::Damaged),
+        (&FILE.replace("learn/the-herd", "playground"), FileError::Damaged),
+        (r#"{"format":"faultline-progress","version":2}"#, FileError::Newer),
+        (&(FILE.to_owned() + &" ".repeat(MOST_BYTES)), FileError::TooLarge),
+    ] {
+        assert_eq!(open(&mut state, file), Err(error));
+        assert!(state.done.is_empty() && state.learn.stops.is_empty());
+    }
+}
+
+#[test]
+fn a_progress_file_among_lesson_files_is_not_taken_for_a_lesson() {
+    let mut state = newcomer();
+    state.update(Message::Act(Act::Course(CourseAct::Keep(FILE.into()))));
+    assert!(state.has_done("the-herd") && state.draft.is_none() && state.notice.is_none());
+}
+
+#[test]
+fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
+    let fresh = newcomer();
+    for seed in 0..60 {
+        let (mut rng, mut from, mut to) = (Pcg32::new(seed, 0), fresh.clone(), fresh.clone());
+        for id in chapters::all().map(|listed| listed.id).chain(["unknown", "未知"]) {
+            from.done.extend(rng.random_bool(0.3).then(|| id.to_owned()));
+            if rng.random_bool(0.2) {
+                let part = ["", "cure", "gone"][rng.random_range(0..3)];
+                from.learn.stops.note(Stop { id: id.into(), part: part.into() });
+            }
+        }
+        let mark = if rng.random() { "\u{feff}" } else { "" };
+        let text = mark.to_owned() + &from.progress_file().replace(',', ",\r\n");
+        let mut file: Vec<u8> = match seed % 3 {
+            0 => text.into_bytes(),
+            1 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            _ => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        };
+        open(&mut to, file.clone()).unwrap();
+        assert_eq!(open(&mut to, file.clone()), Ok(Added::default()), "seed {seed}");
+        assert_eq!(to.progress_file(), from.progress_file(), "seed {seed}");
+
+        let at = rng.random_range(0..file.len());
+        file[at] = rng.random();
+        if open(&mut to, file).is_err() {
+            assert_eq!(to.progress_file(), from.progress_file(), "seed {seed}");
+        }
+        assert!(to.done.starts_with(&from.done), "seed {seed}");
+    }
+}

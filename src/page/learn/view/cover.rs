@@ -1,0 +1,85 @@
+//! A chapter's picture. Its place is there at once; its run is played later, in a task of its own, and only once.
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+use crate::lessons::chapters::Cover;
+use crate::lessons::{self, Lecture, Side};
+use crate::page::stage::shapes::shapes;
+use crate::page::view::context::use_lang;
+use crate::scene::digits::tenths;
+use crate::stage::CloseUp;
+use crate::words::Lang;
+
+/// The time between two pictures, in which the browser paints and takes input.
+const TURN_MS: u32 = 30;
+
+thread_local! {
+    static DRAWN: RefCell<Vec<((&'static Cover, Lang), Html)>> = const { RefCell::new(Vec::new()) };
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PictureProps {
+    pub(super) cover: &'static Cover,
+    /// The picture's place in the order of drawing, from 1.
+    pub(super) turn: u32,
+}
+
+#[component]
+pub(super) fn Picture(&PictureProps { cover, turn }: &PictureProps) -> Html {
+    let (lang, redraw) = (use_lang(), use_force_update());
+    let wanted = (cover, lang);
+    let drawn =
+        DRAWN.with_borrow(|all| Some(all.iter().find(|(key, _)| *key == wanted)?.1.clone()));
+    let is_missing = drawn.is_none();
+    use_effect_with(wanted, move |_| {
+        let draw = move || {
+            let drawn = close_up(cover, lang).as_ref().map(drawing).unwrap_or_default();
+            DRAWN.with_borrow_mut(|all| all.push((wanted, drawn)));
+            redraw.force_update();
+        };
+        let timer = is_missing.then(|| Timeout::new(turn * TURN_MS, draw));
+        move || drop(timer)
+    });
+    let label = lessons::find(cover.lesson).map(|lesson| lesson.teaser(lang));
+    html! { <div class="map-picture" role="img" aria-label={label} title={label}>{ drawn }</div> }
+}
+
+fn close_up(cover: &Cover, lang: Lang) -> Option<CloseUp> {
+    let mut lecture = Lecture::new(Arc::clone(lessons::find(cover.lesson)?)).ok()?;
+    lecture.turn_to(0);
+    lecture.arrive();
+    Some(CloseUp::of(lecture.timeline_of(Side::Mistake), cover.machines, lang))
+}
+
+fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {
+    html! {
+        <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
+            { shapes(wires) }
+            for card in cards {
+                <g class={card.class.clone()}>
+                    for (class, layer) in &card.layers { <g class={*class}>{ shapes(layer) }</g> }
+                </g>
+            }
+        </svg>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::chapters::{CHAPTERS, Chapter};
+
+    #[test]
+    fn every_picture_has_its_machines_shows_damage_and_is_low_enough_to_be_read() {
+        for Chapter { id, cover, .. } in CHAPTERS {
+            let CloseUp { size, cards, .. } = close_up(cover, Lang::En).unwrap();
+            assert_eq!(cards.len(), cover.machines.concat().len(), "{id}");
+            assert!(cards.iter().any(|card| card.class.contains("s-damaged")), "{id}");
+            assert!(size.1 < 0.62 * size.0, "{id}: {size:?}");
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! The lists of the map: a row for each lesson, and folds that remember whether they are open.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::lessons::{self, Lesson, chapters};
+use crate::page::learn::LearnMessage;
+use crate::page::message::Message;
+use crate::page::state::{Act, State};
+use crate::page::view::context::{Link, use_act, use_lang, use_send};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::on_click;
+use crate::words::text::labelled;
+use crate::words::{Lang, Text, Ui};
+
+const BEGUN: Text = Text::new("Begun", "学到一半");
+
+pub(super) fn rows(state: &State, ids: &[&'static str]) -> Html {
+    let lessons = ids.iter().filter_map(|id| lessons::find(id));
+    html! { <ul class="map-list">{ for lessons.map(|lesson| row(state, lesson, Html::default())) }</ul> }
+}
+
+/// Returns a lesson's subtitle, or the teaser of one that is in no chapter.
+pub(super) fn subtitle(lesson: &Lesson, lang: Lang) -> &str {
+    let listed = chapters::all().find(|listed| listed.id == lesson.id);
+    listed.map_or(lesson.teaser(lang), |listed| listed.subtitle.say(lang))
+}
+
+/// Draws a lesson with its tick, its minutes and its challenge, and `more` below it.
+pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
+    let (lang, ui, id) = (state.lang, Ui::of(state.lang), lesson.id);
+    html! {
+        <li>
+            <Link to={state.way_into(id)} class="map-row" is_current={state.has_open(id)}>
+                <b>{ lesson.title(lang) }</b>
+                <small>{ subtitle(lesson, lang) }</small>
+                <span class="map-minutes">{ (ui.minutes)(lesson.minutes()) }</span>
+                if state.has_done(id) {
+                    <span class="map-tick done" role="img" aria-label={ui.done}>{ icon(Icon::Good) }</span>
+                } else if state.learn.stops.within(id).is_some() {
+                    <span class="map-tick begun" role="img" aria-label={BEGUN.say(lang)} />
+                } else {
+                    <span class="map-tick" />
+                }
+            </Link>
+            if lesson.script.task.challenge.is_some() && !lesson.is_own() { <Challenge {id} title={lesson.title(lang)} /> }
+            { more }
+        </li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ChallengeProps {
+    id: &'static str,
+    title: &'static str,
+}
+
+#[component]
+fn Challenge(&ChallengeProps { id, title }: &ChallengeProps) -> Html {
+    let (lang, act) = (use_lang(), use_act());
+    let label = Ui::of(lang).challenge_take;
+    html! {
+        <button type="button" class="map-challenge" title={label} aria-label={labelled(lang, label, title)}
+            onclick={on_click(&act, Act::Challenge(Some(id)))}>{ icon(Icon::Bolt) }</button>
+    }
+}
+
+pub(super) fn fold(state: &State, id: &'static str, summary: Html, content: Html) -> Html {
+    let is_open = state.learn.map.unfolded.iter().any(|unfolded| unfolded == id);
+    html! { <Fold {id} {is_open}><summary>{ summary }</summary>{ content }</Fold> }
+}
+
+#[derive(Properties, PartialEq)]
+struct FoldProps {
+    id: &'static str,
+    is_open: bool,
+    children: Html,
+}
+
+#[component]
+fn Fold(props: &FoldProps) -> Html {
+    let (send, id, was_open) = (use_send(), props.id, props.is_open);
+    let ontoggle = move |event: Event| {
+        let is_open = event.target_unchecked_into::<Element>().has_attribute("open");
+        if is_open != was_open {
+            send.emit(Message::Learn(LearnMessage::Unfold(id, is_open)));
+        }
+    };
+    html! { <details class="map-fold" open={was_open} {ontoggle}>{ props.children.clone() }</details> }
+}

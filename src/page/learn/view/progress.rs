@@ -1,0 +1,167 @@
+//! Continue, the learner's progress, and its file.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use js_sys::{Array, Reflect, Uint8Array};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, File, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::list::subtitle;
+use crate::lessons::chapters::{self, CHAPTERS, Chapter, Listed};
+use crate::page::learn::LearnMessage;
+use crate::page::learn::file::{self, Added, FileError};
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::download::download;
+use crate::page::view::icons::{Icon, icon};
+use crate::words::text::fill;
+use crate::words::{Text, Ui};
+
+const START: Text = Text::new("Start", "开始");
+const CONTINUE: Text = Text::new("Continue", "继续");
+const STOPPED: Text = Text::new("You stopped at part {}", "上次学到第 {} 部分");
+const ALL_DONE: Text = Text::new("You have done every lesson", "所有课都学完了");
+const PLAY: Text = Text::new("Now break a protocol yourself", "接下来，亲手给协议制造故障");
+const TITLE: Text = Text::new("Your progress", "你的进度");
+const CORE: Text = Text::new("of {} core lessons", "/ {} 节核心课");
+const FURTHER: Text = Text::new("of {} further ones", "/ {} 节进阶课");
+const CHALLENGE: Text = Text::new(
+    "A challenge: you are the network, and break the system.",
+    "挑战：由你扮演网络，让系统出错。",
+);
+const KEPT: Text = Text::new(
+    "Progress stays in this browser. A file takes it to another.",
+    "进度保存在这个浏览器里。存成文件，就能带到别的浏览器。",
+);
+const SAVE: Text = Text::new("Save progress", "保存进度");
+const OPEN: Text = Text::new("Open progress", "导入进度");
+
+/// Draws the link that goes on from where the learner stopped.
+pub(super) fn onward(state: &State) -> Html {
+    let (lang, stops) = (state.lang, &state.learn.stops);
+    let link = |to: Route, verb: Text, title: &str, detail: &str| {
+        html! {
+            <Link {to} class="map-continue">
+                <span>{ verb.say(lang) }{ icon(Icon::Step) }</span><b>{ title }</b><small>{ detail }</small>
+            </Link>
+        }
+    };
+    let Some(lesson) = state.lesson_to_continue() else {
+        return link(Route::Home(Place::Playground), CONTINUE, ALL_DONE.say(lang), PLAY.say(lang));
+    };
+    let detail = match stops.within(lesson.id).and_then(|stop| stop.number()) {
+        Some(number) => fill(STOPPED.say(lang), &[number.to_string()]),
+        None => {
+            format!("{} · {}", (Ui::of(lang).minutes)(lesson.minutes()), subtitle(lesson, lang))
+        }
+    };
+    let verb = if state.done.is_empty() && stops.is_empty() { START } else { CONTINUE };
+    link(state.way_into(lesson.id), verb, lesson.title(lang), &detail)
+}
+
+pub(super) fn card(state: &State) -> Html {
+    let lang = state.lang;
+    let count = |is_core, text: Text| {
+        let level = chapters::all().filter(move |lesson| lesson.is_core == is_core);
+        let done = level.clone().filter(|lesson| state.has_done(lesson.id)).count();
+        html! { <p><b>{ done }</b>{ " " }{ fill(text.say(lang), &[level.count().to_string()]) }</p> }
+    };
+    let dot = |lesson: &Listed| {
+        html! { <i class={classes!(lesson.is_core.then_some("core"), state.has_done(lesson.id).then_some("done"))} /> }
+    };
+    let dots = |chapter: &Chapter| html! { <p><span>{ chapter.number() }</span>{ for chapter.lessons.iter().map(dot) }</p> };
+    html! {
+        <section class="map-progress">
+            <h3>{ TITLE.say(lang) }</h3>
+            <div class="map-counts">{ count(true, CORE) }{ count(false, FURTHER) }</div>
+            <div class="map-dots" aria-hidden="true">{ for CHAPTERS.iter().map(dots) }</div>
+            <p class="map-legend">{ icon(Icon::Bolt) }{ CHALLENGE.say(lang) }</p>
+            <Files text={state.progress_file()} opened={state.learn.opened} />
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FilesProps {
+    text: String,
+    opened: Option<Result<Added, FileError>>,
+}
+
+#[component]
+fn Files(FilesProps { text, opened }: &FilesProps) -> Html {
+    let (lang, send, place) = (use_lang(), use_send(), use_node_ref());
+    // A file may be dropped far from here. The frame lets the home restore its own scrolling first.
+    use_effect_with((*opened, place.clone()), |(opened, place)| {
+        let frame = opened.and(place.cast::<Element>()).map(|place| {
+            gloo::render::request_animation_frame(move |_| place.scroll_into_view_with_bool(false))
+        });
+        move || drop(frame)
+    });
+    let onchange = move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = first_file(&field) {
+            open(file, send.clone());
+        }
+        // So that the same file can be chosen again.
+        field.set_value("");
+    };
+    let result = opened.map(|opened| match opened {
+        Ok(added) => html! { <p>{ icon(Icon::Good) }{ added.say(lang) }</p> },
+        Err(error) => html! { <p class="wrong">{ icon(Icon::Bad) }{ error.say(lang) }</p> },
+    });
+    html! {
+        <div class="map-files" ref={place}>
+            <p>{ KEPT.say(lang) }</p>
+            { download(SAVE.say(lang), file::NAME.into(), text) }
+            <label>{ OPEN.say(lang) }<input type="file" {onchange} /></label>
+            <div role="status">{ result }</div>
+        </div>
+    }
+}
+
+/// Opens a file that is dropped on the page as progress: any file on the map, and a JSON file elsewhere.
+#[hook]
+pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
+    let is_on_map = state.screen.is_home && state.screen.place == Place::Learn;
+    use_effect_with((is_on_map, send.clone()), move |(_, send)| {
+        let (window, send) = (gloo::utils::window(), send.clone());
+        // In the capture phase, so that no editor takes the file for code.
+        let options =
+            EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
+        let over = EventListener::new_with_options(&window, "dragover", options, |event| {
+            let types = property(&property(event, "dataTransfer"), "types");
+            if types.dyn_ref::<Array>().is_some_and(|types| types.includes(&"Files".into(), 0)) {
+                event.prevent_default();
+            }
+        });
+        let dropped = EventListener::new_with_options(&window, "drop", options, move |event| {
+            let file = first_file(&property(event, "dataTransfer"));
+            if let Some(file) = file.filter(|file| is_on_map || file.name().ends_with(".json")) {
+                event.prevent_default();
+                event.stop_propagation();
+                open(file, send.clone());
+            }
+        });
+        move || drop((over, dropped))
+    });
+}
+
+fn property(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
+}
+
+/// Returns the first file of a file field or of a drop.
+fn first_file(source: &JsValue) -> Option<File> {
+    property(&property(source, "files"), "0").dyn_into().ok()
+}
+
+fn open(file: File, send: Callback<Message>) {
+    // One byte beyond the limit shows that a file is too large.
+    let start = file.slice_with_i32_and_i32(0, file::MOST_BYTES as i32 + 1);
+    let bytes = async { Some(Uint8Array::new(&start.ok()?.array_buffer().await.ok()?).to_vec()) };
+    spawn_local(async move { send.emit(Message::Learn(LearnMessage::OpenProgress(bytes.await))) });
+}
