@@ -13,8 +13,6 @@ use crate::text::Text;
 
 pub(crate) struct Playground {
     pub(crate) arena: &'static Arena,
-    /// The protocol that stands for the arena, and a word for it.
-    pub(crate) first: (&'static str, Text),
     /// One for each protocol.
     pub(crate) guarantees: &'static [Guarantee],
     /// The customer's own request comes first.

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { goTo, headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -93,6 +93,31 @@ test("a slide clicker walks through the lesson and stops at an open question, wh
   await question.waitFor();
   await page.keyboard.press("PageDown"); // it has been answered
   await beatIs(page, 5);
+  await close();
+});
+
+test("on a phone a course is presented by touch; a reload keeps presenting, and Back returns to Teach", async () => {
+  const { page, close } = await site.open({ ...still, width: 390, height: 844, touch: true, first: true });
+  const tap = (name) => page.getByRole("button", { name, exact: true }).tap();
+  const home = await goTo(page, "teach");
+  await tap("Present: Two hours");
+  await tap("Next");
+  await page.waitForURL(/\?present#teach\/did-the-charge-go-through\/./);
+  await assertAccessible(page, "presenting on a phone");
+  for (let presses = 0; !page.url().includes("shipped-twice/"); presses++) {
+    assert(presses < 60, "the second lesson does not come");
+    await page.keyboard.press("PageDown");
+  }
+  const left = page.url();
+  await page.reload();
+  await started(page);
+  await page.locator(".present .lesson-key").waitFor();
+  await page.goBack();
+  await home.getByText("Lesson 2 of 5").waitFor();
+  await tap("Continue: Shipped twice");
+  await page.waitForURL(left);
+  await tap("Exit");
+  await page.waitForURL(`${site.url}#teach`);
   await close();
 });
 

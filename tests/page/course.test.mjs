@@ -46,21 +46,23 @@ test("a course with a lesson of one's own, from its file to the results", async 
   const trainer = await open(served.trainer, 1920, 1080);
   await started(trainer);
   await trainer.getByRole("button", { name: "Begin" }).click();
-  await trainer.keyboard.press("f");
-  await trainer.getByRole("button", { name: "Lessons", exact: true }).click();
-  await trainer.getByRole("heading", { name: "Your own lessons" }).click();
+  await trainer.getByRole("button", { name: "Exit" }).click();
+  await trainer.getByText("No class has voted yet").waitFor();
   const notepad = Buffer.from(`\ufeff${MINE}`, "utf16le");
   await trainer.getByLabel("Open lesson files").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer: notepad });
   assert.equal(await saved(trainer, "Save as a file"), MINE);
 
-  await trainer.getByRole("heading", { name: "Plan a course" }).click();
-  for (const name of ["Shipped twice", "=Our checkout"]) await trainer.getByRole("checkbox", { name }).check();
+  await trainer.getByRole("checkbox", { name: "Shipped twice" }).check();
+  await trainer.getByRole("group", { name: "Chapters" }).getByRole("button", { name: "Your own lessons" }).click();
+  await trainer.getByRole("checkbox", { name: "=Our checkout" }).check();
   await assertAccessible(trainer, "own lessons and the plan");
+  await trainer.getByRole("button", { name: "Link and hand-out: Your course" }).click();
   await trainer.evaluate(() => void (window.print = () => {}));
   await trainer.getByRole("button", { name: "Print the hand-out" }).click();
   await trainer.locator("#handout article img").nth(1).waitFor({ state: "attached" });
   assert.match(await trainer.locator("#handout article").first().textContent(), /^Shipped twice.*What happened.*The cure.*In your system/s);
-  await trainer.getByRole("button", { name: "Present the course" }).click();
+  await trainer.keyboard.press("Escape");
+  await trainer.getByRole("button", { name: "Present: Your course" }).click();
 
   const phones = [await open(served.students, 390, 844), await open(served.students, 390, 844)];
   const slides = [];
@@ -124,9 +126,8 @@ test("each class begins with the invitation and has results of its own, beside t
     server = await begin(server.port);
     await beginClass();
     await vote(1, 1);
-    await trainer.keyboard.press("f");
-    await trainer.getByRole("button", { name: "Lessons", exact: true }).click();
-    await trainer.getByRole("heading", { name: "Results of the class" }).click();
+    await trainer.getByRole("button", { name: "Exit" }).click();
+    await trainer.locator(".home .results").waitFor();
     const tables = await trainer.locator(".results table").evaluateAll((all) => all.map((table) => [table.caption.textContent, table.tBodies[0].rows.length]));
     assert.deepEqual(tables, [["Class 2, 2026-03-30", 1], ["Class 1, 2026-03-30", 1], ["Earlier votes, without a date", 13]]);
     await assertAccessible(trainer, "the results of all classes");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { headline, headlineIs, leave, place, runScript, sheet, stepIs, told } from "./visitor.mjs";
+import { goTo, headline, headlineIs, leave, place, runScript, stepIs, told, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,8 +14,8 @@ const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button
 const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
 const faults = (page) => page.locator(".faults li .what");
 
-/** A first visit. `press` counts, and fails at the seventh; stepping is free. */
-async function visit(how = {}) {
+/** A first visit, to a `system` of the Playground or the first lesson's. `press` counts, and fails at the seventh; stepping is free. */
+async function visit(how = {}, system) {
   const opened = await site.open({ reducedMotion: "reduce", first: true, ...how });
   const { page } = opened;
   const use = (target) => (how.touch ? target.tap() : target.click());
@@ -32,15 +32,19 @@ async function visit(how = {}) {
     }
     await target.first().waitFor();
   };
-  await press(button(page, "Break it yourself"));
-  await onStage(page, /^Envelope from gateway to worker-a/).waitFor();
+  if (system) {
+    await press(page.getByRole("link", { name: "Playground", exact: true }));
+    await press(page.getByRole("link", { name: system, exact: true }));
+  } else {
+    await press(button(page, "Break it yourself"));
+    await onStage(page, /^Envelope from gateway to worker-a/).waitFor();
+  }
   return { ...opened, press, stepUntil, toEnd: () => use(button(page, "To the end")) };
 }
 
 for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
   test(`on ${device}, two-phase commit is blocked by crashing its coordinator`, async () => {
-    const { page, press, stepUntil, toEnd, close } = await visit(how);
-    await press(button(page, "2PC"));
+    const { page, press, stepUntil, toEnd, close } = await visit(how, "2PC");
     await stepUntil(onStage(page, /^bank-south.*Commit or abort/));
     await press(onStage(page, /^transfers, coordinator/));
     await press(inMenu(page, "Crash"));
@@ -66,8 +70,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
   });
 
   test(`on ${device}, one balance is spent twice`, async () => {
-    const { page, press, toEnd, close } = await visit(how);
-    await press(button(page, "Cache"));
+    const { page, press, toEnd, close } = await visit(how, /^Deciding on a cached balance/);
     await press(button(page, "Pay 80.00"));
     await toEnd();
     await press(button(page, /^Run it with/));
@@ -77,8 +80,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
   });
 
   test(`on ${device}, Raft's leader is cut off, and both sides get a deposit`, async () => {
-    const { page, press, stepUntil, close } = await visit(how);
-    await press(button(page, "Raft"));
+    const { page, press, stepUntil, close } = await visit(how, "Raft");
     await stepUntil(onStage(page, /^replica-a, leader/));
     await press(onStage(page, /^replica-a/));
     await press(inMenu(page, "Cut off"));
@@ -94,8 +96,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
 }
 
 test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
-  const { page, close } = await visit();
-  await button(page, "Raft").click();
+  const { page, close } = await visit({}, "Raft");
   const [upper, lower] = await Promise.all(["b", "c"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
   const y = (upper.y + upper.height + lower.y) / 2;
   await page.mouse.move(upper.x + 10, y);
@@ -154,22 +155,24 @@ test("address and title follow, and Back goes back", async () => {
     await page.waitForFunction((it) => document.title === it, title);
     assert.equal(new URL(page.url()).hash, fragment);
   };
-  await isAt("#play-lock/redis", "Redis lock · Faultline");
+  await isAt("#playground/lock/redis", "Redis lock · Faultline");
   await button(page, "Pay again").click();
-  const list = await sheet(page, "Lessons");
+  const list = await goTo(page, "learn");
   await list.getByRole("searchbox").fill("double spend");
-  await list.getByRole("button", { name: /^Two payments, one balance/ }).click();
+  await list.getByRole("link", { name: /^Two payments, one balance/ }).click();
   await button(page, "How could that happen?").click();
   await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
   await page.goBack();
-  await isAt("#play-lock/redis", "Redis lock · Faultline");
+  await isAt("#learn", "Learn · Faultline");
+  await page.goBack();
+  await isAt("#playground/lock/redis", "Redis lock · Faultline");
   await page.reload();
   await started(page);
   assert.deepEqual(await faults(page).allInnerTexts(), ["gateway asks again"]);
   await page.goForward();
+  await page.goForward();
   await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
-  await page.goBack();
-  await page.goBack();
+  for (let back = 0; back < 3; back++) await page.goBack();
   await isAt("", "Faultline");
   await headlineIs(page, "Order 42 charged twice");
   await close();
@@ -183,10 +186,7 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
     await started(other);
     return other;
   };
-  const editor = async (it) => {
-    await (await sheet(it, "Script")).getByRole("button", { name: "Test your own Python" }).click();
-    return editorIn(it.locator(".own-code"));
-  };
+  const editor = async (tab) => editorIn(await goTo(tab, "code/python"));
   const second = await tab();
   await (await runScript(page, "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n")).waitFor({ state: "detached" });
   await (await editor(page)).fill("def pay(order): pass");
@@ -197,7 +197,7 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
   await leave(second);
 
   const third = await tab();
-  await button(third, /^Runs and branches/).click();
+  await tool(third, /^Runs and branches/);
   await third.locator(".run-list").getByText("No lock").click();
   await third.getByRole("heading", { name: "Mine" }).waitFor();
   assert.equal(await (await editor(third)).text(), "def pay(order): pass");
@@ -210,7 +210,7 @@ for (const file of ["faultline-python_bg.wasm", "faultline-python.js"]) {
     const isIt = (url) => url.pathname.endsWith(file);
     const fail = () => context.route(isIt, (route) => route.abort());
     await fail();
-    await button(page, "Test your own Python").click();
+    await goTo(page, "code/python");
     await page.getByText("The Python interpreter could not be loaded").waitFor();
     await context.unroute(isIt);
     await button(page, "Try again").click();

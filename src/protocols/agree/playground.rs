@@ -16,7 +16,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("raft", Text::new("Raft", "Raft")),
     guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Deposit at {}", "存入 {}"),

@@ -9,7 +9,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("cached-decision", Text::new("Cache", "缓存")),
     guarantees: GUARANTEES,
     requests: &[
         Request {

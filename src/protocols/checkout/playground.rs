@@ -10,7 +10,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("webhooks", Text::new("Webhooks", "支付回调")),
     guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Order for 100.00", "下单 100.00"),

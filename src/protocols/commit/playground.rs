@@ -10,7 +10,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("two-phase", Text::new("2PC", "2PC")),
     guarantees: GUARANTEES,
     requests: &[
         Request {

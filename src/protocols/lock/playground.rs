@@ -9,7 +9,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("redis", Text::new("Lock", "锁")),
     guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Pay again", "再付一次"),

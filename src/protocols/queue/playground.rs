@@ -9,7 +9,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("celery", Text::new("Queue", "队列")),
     guarantees: GUARANTEES,
     requests: &[Request {
         label: Text::new("Send the batch again", "再提交一次"),

@@ -6,7 +6,6 @@ use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
-    first: ("check-then-debit", Text::new("Double spend", "双花")),
     guarantees: GUARANTEES,
     requests: &[],
     tries: &[
