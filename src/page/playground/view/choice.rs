@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::catalog::{self, Entry};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
+use crate::page::learn::view::cover::Picture;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::playground::choice::{Choice, WELL_KNOWN, guarantee};
@@ -88,10 +89,10 @@ fn protocols(lang: Lang, chapter: &'static Chapter) -> Html {
         html! { <li>{ link(entry, label) }</li> }
     };
     html! {
-        <section class="hub-card protocols" id={chapter.id} tabindex="-1">
+        <section class="map-chapter protocols" id={chapter.id} tabindex="-1">
             <header>
                 <h3><span>{ chapter.number() }</span>{ chapter.title.say(lang) }</h3>
-                <p>{ chapter.line.say(lang) }</p>
+                <Picture cover={&chapter.cover} turn={chapter.number() as u32} />
             </header>
             <ul>{ for catalog::all().filter(|entry| chapter.arenas.contains(&entry.arena)).map(protocol) }</ul>
         </section>
