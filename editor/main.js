@@ -1,17 +1,21 @@
-// Shows CodeMirror in place of the text area in each <code-area>: see src/page/view/code.rs. The page's program goes
+// Shows CodeMirror in place of the text area in each <code-area>: see src/page/code/view/area.rs. The page's program goes
 // on using the text area, which is hidden but keeps the text, sends `input` events and stands for the editor.
-import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { defaultKeymap, history, historyField, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentUnit } from "@codemirror/language";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
-import { Compartment } from "@codemirror/state";
+import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { languages } from "./languages.js";
 import { theme } from "./theme.js";
 
 const plainValue = Object.getOwnPropertyDescriptor(HTMLTextAreaElement.prototype, "value");
 
-// Escape closes the dialog, and Tab has no binding, so it moves the focus.
-const keys = [...defaultKeymap.filter(({ key }) => key !== "Escape"), ...historyKeymap];
+// Tab has no binding, so it moves the focus.
+const keys = [...defaultKeymap, ...historyKeymap];
+
+// Each language's editor as it was closed. With the same text, it opens with its cursor, scrolling and undo history.
+const closed = new Map();
+const fields = { history: historyField };
 
 // When Chromium types over a selection, it makes an inline style, which the Content-Security-Policy reports.
 const typeOverSelection = EditorView.domEventHandlers({
@@ -53,9 +57,10 @@ const settings = (area) => [
 /** Opens an editor for `area` in `root`, and returns the function that closes it. */
 function enhance(area, root) {
   const configured = new Compartment();
-  const view = new EditorView({
-    root,
-    parent: root,
+  const { language } = area.dataset;
+  const left = closed.get(language)?.state.doc === area.value ? closed.get(language) : undefined;
+  let scrollTo = left?.scrollTo;
+  const config = {
     doc: area.value,
     selection: { anchor: area.selectionStart, head: area.selectionEnd },
     extensions: [
@@ -71,7 +76,11 @@ function enhance(area, root) {
       configured.of(settings(area)),
       EditorView.updateListener.of((update) => update.docChanged && write()),
     ],
-  });
+  };
+  const state = left ? EditorState.fromJSON(left.state, config, fields) : EditorState.create(config);
+  const view = new EditorView({ root, parent: root, state, scrollTo });
+  // An element that has left the page no longer knows how it was scrolled.
+  view.scrollDOM.addEventListener("scroll", () => (scrollTo = view.scrollSnapshot()));
 
   function write() {
     queueMicrotask(markTroubles);
@@ -130,6 +139,7 @@ function enhance(area, root) {
   return () => {
     observer.disconnect();
     for (const name of Object.keys(forwarded)) delete area[name];
+    closed.set(language, { state: view.state.toJSON(fields), scrollTo });
     view.destroy();
   };
 }

@@ -1,6 +1,8 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
+use super::code::CodeMessage;
 use super::learn::LearnMessage;
+use super::place::Place;
 use super::playground::choice::Choice;
 use super::route::Route;
 use super::state::{Act, Guise, State};
@@ -12,6 +14,7 @@ pub(crate) enum Message {
     Act(Act),
     Go(Route),
     Learn(LearnMessage),
+    Code(CodeMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
     Arrive(Guise, String),
     /// Show or hide the tools beside a lesson.
@@ -25,6 +28,13 @@ impl State {
         // A link or an older session may have opened a lesson without any message.
         self.note_stop();
         match message {
+            Message::Act(Act::Dialog(Some(dialog)))
+                if !self.screen.is_home
+                    && let Some(Place::Code(editor)) = Place::of_dialog(dialog) =>
+            {
+                self.edit_run(editor)
+            }
+            Message::Code(message) => self.in_code(message),
             Message::Act(act) => self.act(act),
             Message::Playground(choice) => self.choose(choice),
             Message::Teach(message) => self.in_teach(message),

@@ -87,10 +87,14 @@ impl State {
 
     /// Returns the title of the home, lesson or run that is shown.
     pub(crate) fn title(&self) -> String {
-        let (run, lang) = (self.run(), self.lang);
         if self.screen.is_home {
-            return self.screen.place.title().say(lang).into();
+            return self.screen.place.title().say(self.lang).into();
         }
+        self.title_of_run()
+    }
+
+    pub(crate) fn title_of_run(&self) -> String {
+        let (run, lang) = (self.run(), self.lang);
         let entry = run.look().setup().entry;
         let lesson = run.lecture().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
         let title =
@@ -145,6 +149,7 @@ impl State {
         self.enter_place(place);
         self.stop_playing();
         (self.screen.is_home, self.dialog) = (true, None);
+        self.show_answer();
         if self.guise == Guise::Presented {
             self.guise = Guise::Whole;
         }

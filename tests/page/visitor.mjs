@@ -105,11 +105,14 @@ export async function sheet(page, name) {
   return opened;
 }
 
-/** Writes a script and runs it. */
+/** Writes a script and runs it. Unless it has mistakes, goes on to its run in the player. Returns the editor's home. */
 export async function runScript(page, text) {
   const home = await goTo(page, "code/script");
   await editorIn(home).fill(text);
   await home.getByRole("button", { name: "Run this script" }).click();
+  const toPlayer = home.locator(".code-outdated:empty ~ .script-run .to-player");
+  await toPlayer.or(home.locator(".troubles li")).first().waitFor();
+  if (await toPlayer.count()) await toPlayer.click();
   return home;
 }
 

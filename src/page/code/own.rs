@@ -1,6 +1,5 @@
 //! Somebody's own worker or SQL: whether it can run, and which of its lines did.
 
-use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 pub use crate::engine::program::line_of;
@@ -53,14 +52,6 @@ pub(crate) fn open_sql(lang: Lang, sql: &str) -> Result<Run, Trouble> {
     match wallet::refusal(run.world().world()) {
         Some(why) => Err(Trouble { line: why.line as usize, column: 1, what: why.say(lang) }),
         None => Ok(Run::new(run)),
-    }
-}
-
-/// Returns the SQL of a run, or an example if it has none.
-pub(crate) fn sql_of(setup: &Setup) -> &str {
-    match *setup.entry.arena == wallet::ARENA {
-        true => wallet::text_of(setup.entry.id, &setup.settings),
-        false => wallet::example(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Released items that the page no longer uses. Each is exported at its released path.
 #![expect(deprecated)]
 
+mod editors;
 pub mod finder;
 pub mod published;
 mod shell;
@@ -10,6 +11,7 @@ pub mod walk;
 pub mod walk_panel;
 mod walking;
 
+pub use editors::{editor, script};
 pub use shell::{
     BarProps, DialogsProps, LessonProps, bar, dialogs, lesson_panel, next_wait, use_links,
 };

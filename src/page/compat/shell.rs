@@ -7,7 +7,7 @@ use crate::engine::Timeline;
 use crate::kernel::Span;
 use crate::lessons::plan::Plan;
 use crate::page::learn::view::map::map;
-use crate::page::place::Place;
+use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
 use crate::page::state::{Act, Dialog, State, Theme};
 use crate::page::teach::class::Class;
@@ -60,6 +60,9 @@ pub fn dialogs(props: &DialogsProps) -> Html {
         class: props.class.clone(),
         ..State::new(lang, true)
     };
+    state.draft = state.draft.take().or_else(|| state.text_of_run(Editor::Script));
+    state.code = state.code.take().or_else(|| state.text_of_run(Editor::Python));
+    state.editors.sql = state.text_of_run(Editor::Sql);
     state.act(Act::Dialog(Some(dialog)));
     Shell::of_acts(lang, act).around(match Place::of_dialog(dialog) {
         Some(place) => html! {

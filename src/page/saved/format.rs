@@ -9,6 +9,7 @@ use super::run::{SavedRun, SavedTimeline};
 use super::version2;
 use crate::engine::script::View;
 use crate::json;
+use crate::page::code::saved::SavedEditors;
 use crate::page::learn::Map;
 use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
@@ -134,6 +135,8 @@ pub(super) struct Workspace {
     /// The places that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub editors: Option<SavedEditors>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

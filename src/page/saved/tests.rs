@@ -198,7 +198,10 @@ fn what_cannot_be_read_is_told() {
     assert_eq!((lost(&page), page.runs.len()), (&[Part::Run(0)][..], 1));
     assert!(page.draft.unwrap().contains("run lock/gone!\n"));
     let said = crate::page::say::notice(Lang::En, &[], &page.notice.unwrap());
-    assert!(said.contains("read: run 1. The script of run 1 is in the editor."), "{said}");
+    assert!(
+        said.contains("read: run 1. The script of run 1 is under Your code › Script."),
+        "{said}"
+    );
 }
 
 #[test]

@@ -23,6 +23,7 @@ impl Shell {
             Message::Act(act) => to.emit(act),
             Message::Go(route) => to.emit(Act::Follow(route.to_string())),
             Message::Arrive(_, fragment) => to.emit(Act::Follow(fragment)),
+            Message::Code(message) => message.acts().into_iter().for_each(|act| to.emit(act)),
             _ => {}
         });
         Shell { lang, send, act: act.clone() }

@@ -7,7 +7,7 @@ use super::icons::{Icon, icon};
 use super::on_click;
 use super::sheet::SheetBlock;
 use crate::page::place::{Place, Screen};
-use crate::page::state::{Act, LabAct, State};
+use crate::page::state::{Act, Lab, LabAct, State};
 use crate::words::{Text, Ui};
 
 const OUTDATED: Text = Text::new(
@@ -21,11 +21,6 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
     let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();
-    let blocks = state.lab.blocks().enumerate().map(|(at, block)| {
-        // The key keeps the focus on a field or button while the blocks around it change.
-        let key = block.field_name().map_or_else(|| at.to_string(), str::to_owned);
-        html! { <SheetBlock {key} {block} {act} /> }
-    });
     html! {
         <section class="panel lesson lab" aria-labelledby="lab-title" aria-busy={sheet.is_none().to_string()}>
             <link rel="stylesheet" href="static/lab.css" />
@@ -45,7 +40,16 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
                     </div>
                 </div>
             }
-            <div>{ for blocks }</div>
+            { sheet_blocks(&state.lab, act) }
         </section>
     }
+}
+
+pub(crate) fn sheet_blocks(lab: &Lab, act: &Callback<Act>) -> Html {
+    let blocks = lab.blocks().enumerate().map(|(at, block)| {
+        // The key keeps the focus on a field or button while the blocks around it change.
+        let key = block.field_name().map_or_else(|| at.to_string(), str::to_owned);
+        html! { <SheetBlock {key} {block} {act} /> }
+    });
+    html! { <div>{ for blocks }</div> }
 }

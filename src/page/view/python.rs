@@ -109,11 +109,11 @@ pub fn use_python(act: &Callback<Act>) {
 
 /// Loads the code for a language, and tells whether it is there. While that is `None` it is loading, so set that to try again.
 #[hook]
-pub(crate) fn use_loaded(language: Language) -> UseStateHandle<Option<bool>> {
-    let loaded = use_state(|| language.is_loaded().then_some(true));
+pub(crate) fn use_loaded(language: Option<Language>) -> UseStateHandle<Option<bool>> {
+    let loaded = use_state(|| language.is_none_or(Language::is_loaded).then_some(true));
     let set = loaded.setter();
     use_effect_with(loaded.is_none(), move |is_wanted| {
-        if *is_wanted {
+        if *is_wanted && let Some(language) = language {
             load_language(language, Callback::from(move |is_there| set.set(Some(is_there))));
         }
     });

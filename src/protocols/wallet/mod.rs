@@ -45,7 +45,7 @@ use crate::text::Text;
 
 pub(crate) use crate::services::sql::Refusal;
 pub use laws::LAWS;
-pub(crate) use recipes::{OWN, example, text_of};
+pub(crate) use recipes::{OWN, text_of};
 pub use source::connect;
 pub(crate) use words::{ENGINE, ISOLATION, ROW_COUNT};
 

@@ -9,12 +9,14 @@ use crate::ledger::Law;
 use crate::page::code::own;
 use crate::page::learn::view::lesson::task;
 use crate::page::state::{Act, Dialog, State};
+use crate::page::view::context::use_lang;
+use crate::page::view::crumb::crumb;
 use crate::page::view::laws::ask;
 use crate::page::view::on_click;
 use crate::protocols::program::recipes;
 use crate::review::cannot_tell;
 use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::words::{Text, Ui};
 
 const EDIT: Text = Text::new("Edit the program", "修改程序");
 const RAN: Text = Text::new("{} has run line {}.", "{} 刚执行了第 {} 行。");
@@ -38,6 +40,7 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
     let raised = own::exception(&run);
     html! {
         <div class="story">
+            { crumb(state) }
             { task(state, "") }
             <div class="buttons-row">
                 <button type="button" class="primary" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button>
@@ -56,7 +59,7 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
                 <p class="gloss">{ fill(RAN.say(lang), &[node, &line.to_string()]) }</p>
             }
             if state.is_free() { { crate::page::playground::view::faults::faults(state, act) } }
-            <Lines text={text.to_owned()} ran={ran.map(|(line, _)| line)} {lang} />
+            <Lines text={text.to_owned()} ran={ran.map(|(line, _)| line)} />
         </div>
     }
 }
@@ -65,12 +68,11 @@ pub fn listing(state: &State, act: &Callback<Act>) -> Html {
 struct LinesProps {
     text: String,
     ran: Option<u32>,
-    lang: Lang,
 }
 
 #[component]
 fn Lines(props: &LinesProps) -> Html {
-    let marked = use_node_ref();
+    let (lang, marked) = (use_lang(), use_node_ref());
     use_effect_with((props.ran, marked.clone()), |(_, marked)| {
         let line = marked.cast::<HtmlElement>();
         let list = line.as_ref().and_then(|line| line.parent_element());
@@ -87,6 +89,6 @@ fn Lines(props: &LinesProps) -> Html {
         }
     };
     html! {
-        <ol class="listing" tabindex="0" aria-label={PROGRAM.say(props.lang)}>{ for (1..).zip(props.text.lines()).map(line) }</ol>
+        <ol class="listing" tabindex="0" aria-label={PROGRAM.say(lang)}>{ for (1..).zip(props.text.lines()).map(line) }</ol>
     }
 }

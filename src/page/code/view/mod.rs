@@ -1,48 +1,30 @@
 //! The components of Your code.
 
+mod answer;
 pub mod area;
-pub mod editor;
+mod frame;
 pub mod listing;
+mod loading;
 mod outline;
-pub mod script;
 mod snippets;
 pub(crate) mod sql;
+mod words;
 
 use yew::prelude::*;
 
-use crate::page::place::{Editor, Place};
-use crate::page::state::Dialog;
+use crate::page::place::Editor;
 use crate::page::state::{Act, State};
-use crate::page::view::on_click;
-use crate::words::Text;
-
-const ALSO_KEPT: Text = Text::new(
-    "Also kept, from before or from another tab: ",
-    "之前或在其他标签页里写的内容也已保留：",
-);
+use frame::Frame;
 
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
-    let (run, lang) = (state.run().clone(), state.lang);
-    let offer = |(nth, (_, text)): (usize, &(Dialog, String))| {
-        let start: String = text.trim().chars().take(40).collect();
-        html! {
-            <p class="local">
-                { ALSO_KEPT.say(lang) }
-                <button type="button" class="link" onclick={on_click(act, Act::TakeSpare(nth))}>{ start + "…" }</button>
-            </p>
-        }
-    };
-    let spare = state
-        .spare
-        .iter()
-        .enumerate()
-        .filter(|(_, (dialog, _))| Place::of_dialog(*dialog) == Some(Place::Code(editor)));
-    let editor = match editor {
-        Editor::Sql => html! { <sql::SqlEditor {run} sql={state.sql.clone()} {lang} {act} /> },
-        Editor::Python => html! { <editor::Editor {run} code={state.code.clone()} {lang} {act} /> },
-        Editor::Script => {
-            html! { <script::ScriptPanel {run} draft={state.draft.clone()} {lang} {act} /> }
-        }
-    };
-    html! { <><div>{ for spare.map(offer) }</div>{ editor }</> }
+    let spare =
+        state.spare.iter().enumerate().filter(|(_, (dialog, _))| *dialog == editor.dialog());
+    let spare: Vec<(usize, String)> =
+        spare.map(|(nth, (_, text))| (nth, text.trim().chars().take(40).collect())).collect();
+    let is_exercise = editor == Editor::Python && state.editors.exercise.is_some();
+    html! {
+        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise}>
+            { answer::answer(editor, state, act) }
+        </Frame>
+    }
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::lessons::{Lecture, Outlined};
 use crate::page::scripts;
+use crate::page::view::context::use_lang;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text};
 
@@ -22,25 +23,23 @@ const NOTHING: Text = Text::new(
 
 #[derive(Properties, PartialEq)]
 pub(super) struct OutlineProps {
-    pub text: String,
-    pub lang: Lang,
+    pub text: AttrValue,
 }
 
 /// The run is played only while somebody looks.
 #[component]
 pub(super) fn Outline(props: &OutlineProps) -> Html {
-    let is_open = use_state(|| false);
+    let (lang, is_open) = (use_lang(), use_state(|| false));
     let toggle = {
         let is_open = is_open.clone();
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
-    let parts = use_memo((*is_open, props.text.clone(), props.lang), |(is_open, text, lang)| {
+    let parts = use_memo((*is_open, props.text.clone(), lang), |(is_open, text, lang)| {
         let lesson = is_open.then(|| scripts::read(*lang, text).ok()).flatten();
         let lesson = lesson.filter(|lesson| !lesson.script.task.parts.is_empty());
         let lecture = lesson.and_then(|lesson| Lecture::new(Arc::new(lesson)).ok());
         lecture.map_or_else(Vec::new, |mut lecture| lecture.outline(*lang))
     });
-    let lang = props.lang;
     html! {
         <div class="outline">
             <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ TITLE.say(lang) }</button>

@@ -6,10 +6,11 @@ use yew::prelude::*;
 use crate::engine::Until;
 use crate::engine::script::{Vocabulary, words};
 use crate::kernel::Action;
-use crate::page::playground;
 use crate::page::state::Act;
+use crate::page::view::context::{use_act, use_lang};
+use crate::page::{opening, playground};
 use crate::protocols::{Entry, Role};
-use crate::words::{Lang, Text};
+use crate::words::Text;
 
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 
@@ -42,7 +43,7 @@ const TEXTS: [(&str, Text); 9] = [
 const MOST_STEPS: u32 = 60;
 
 /// Finds the protocol that a script names, also while it has mistakes.
-pub(crate) fn protocol(script: &str) -> Option<&'static Entry> {
+fn protocol(script: &str) -> Option<&'static Entry> {
     script.lines().map(words).find_map(|line| match &line[..] {
         [run, id] if run == "run" => playground::find(id),
         _ => None,
@@ -50,7 +51,7 @@ pub(crate) fn protocol(script: &str) -> Option<&'static Entry> {
 }
 
 /// Lists lines that fit a protocol: its request, an event of its run, a question, and a cure.
-pub(crate) fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
+fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     let mut run = playground::opening(entry);
     let _ = run.play(Until::Steps(MOST_STEPS));
     let (known, world) = (Vocabulary::of(run.setup()), run.world());
@@ -96,12 +97,18 @@ pub(crate) fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     lines
 }
 
-pub(crate) fn snippets(
-    lang: Lang,
-    lines: &[(String, Text)],
-    area: &NodeRef,
-    act: &Callback<Act>,
-) -> Html {
+#[derive(Properties, PartialEq)]
+pub(super) struct SnippetsProps {
+    pub(super) text: AttrValue,
+    pub(super) area: NodeRef,
+}
+
+#[component]
+pub(super) fn Snippets(SnippetsProps { text, area }: &SnippetsProps) -> Html {
+    let (lang, act, entry) = (use_lang(), use_act(), protocol(text));
+    let lines = use_memo(entry.map(playground::id), |_| {
+        lines(entry.unwrap_or_else(|| opening::first().setup().entry))
+    });
     let insert = |text: &str| {
         let (area, act, text) = (area.clone(), act.clone(), text.to_owned());
         Callback::from(move |_: MouseEvent| {

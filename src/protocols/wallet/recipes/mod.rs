@@ -46,7 +46,7 @@ fn file(name: &str) -> Option<&'static str> {
 }
 
 /// Returns the SQL that people begin their own from.
-pub(crate) fn example() -> &'static str {
+fn example() -> &'static str {
     file(ENTRIES[0].id).unwrap_or_default()
 }
 

@@ -1,0 +1,136 @@
+//! Runs an editor's text, and keeps the answer.
+
+use super::{Editors, own};
+use crate::engine::script::Unmet;
+use crate::page::notice::Notice;
+use crate::page::place::{Editor, Place};
+use crate::page::run::Run;
+use crate::page::scripts::{self, Trouble};
+use crate::page::state::{Lab, State};
+use crate::protocols::program::Language;
+use crate::words::Lang;
+
+/// An editor's text that has no mistake, with its run.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Opened {
+    pub(crate) editor: Editor,
+    text: String,
+    pub(crate) run: Run,
+    pub(crate) unmet: Vec<Unmet>,
+}
+
+impl Opened {
+    pub(crate) fn new(editor: Editor, lang: Lang, text: &str) -> Result<Opened, Vec<Trouble>> {
+        let (run, unmet) = match editor {
+            Editor::Sql => (own::open_sql(lang, text).map_err(|trouble| [trouble])?, Vec::new()),
+            Editor::Python => (own::open(lang, text).map_err(|trouble| [trouble])?, Vec::new()),
+            Editor::Script => scripts::open(lang, text)?,
+        };
+        Ok(Opened { editor, text: text.into(), run, unmet })
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Answer {
+    /// The text that was asked about.
+    pub(super) text: String,
+    pub(super) run: Run,
+    /// The sheet as it last stood beside the editor. In the player, it may be closed or give way to another.
+    pub(super) sheet: Lab,
+}
+
+impl Editors {
+    /// Follows a run that takes the place of another.
+    pub(crate) fn replace_run(&mut self, old: &Run, new: &Run) {
+        let answered = self.answers.iter_mut().flatten().map(|answer| &mut answer.run);
+        for run in answered.chain(&mut self.exercise).filter(|run| run.is(old)) {
+            run.clone_from(new);
+        }
+    }
+}
+
+fn is_changed_by_hand(run: &Run) -> bool {
+    run.can_undo() || run.look().branches().len() > 1
+}
+
+impl State {
+    /// Returns an editor's answer, unless its run was closed.
+    pub(super) fn answer_in(&self, editor: Editor) -> Option<&Answer> {
+        self.editors.answers[editor as usize]
+            .as_ref()
+            .filter(|answer| self.index_of(&answer.run).is_some())
+    }
+
+    /// Tells whether the current run is the script editor's answer, and nobody has changed it.
+    pub(super) fn shows_answered_script(&self) -> bool {
+        self.answer_in(Editor::Script).is_some_and(|answer| answer.run.is(self.run()))
+            && !is_changed_by_hand(self.run())
+    }
+
+    pub(super) fn watch(&mut self, opened: &Opened) {
+        self.enter_place(Place::Code(opened.editor));
+        let exercise = self.editors.exercise.clone().filter(|_| opened.editor == Editor::Python);
+        self.bring(opened.run.clone(), exercise);
+        if !opened.unmet.is_empty() {
+            self.notice = Some(Notice::Unmet(opened.unmet.clone()));
+        }
+    }
+
+    /// Shows a run in the player. If `exercise` has a program to cure, the run's program meets the same faults.
+    pub(crate) fn bring(&mut self, run: Run, exercise: Option<Run>) {
+        let program = |run: &Run| run.look().setup().settings.program_in(Language::Python).cloned();
+        let exercise =
+            exercise.filter(|old| old.script_to_cure().is_some() && program(old).is_some());
+        let Some((exercise, cure)) = exercise.zip(program(&run)) else {
+            return self.open_anew(run);
+        };
+        let mut setup = exercise.look().setup().clone();
+        setup.settings.bring(cure);
+        self.make_way();
+        self.replay_run(&exercise, setup);
+    }
+
+    pub(super) fn answer_beside(&mut self, opened: Opened) {
+        self.watch(&opened);
+        self.screen.is_home = true;
+        let answer = Answer { text: opened.text, run: self.run().clone(), sheet: Lab::default() };
+        // Runs would pile up otherwise, one for each press.
+        if let Some(old) = self.editors.answers[opened.editor as usize].replace(answer) {
+            let is_exercise = self.editors.exercise.as_ref().is_some_and(|run| run.is(&old.run));
+            let shown = self.run().clone();
+            self.runs.retain(|run| !run.is(&old.run) || is_exercise || is_changed_by_hand(run));
+            self.at = self.index_of(&shown).unwrap_or_default();
+        }
+        self.show_answer();
+    }
+
+    /// Puts the answer beside the editor that is shown, and asks the laboratory if it has no sheet yet.
+    pub(crate) fn show_answer(&mut self) {
+        let Some(editor) = self.editor_shown() else { return };
+        let Some(Answer { run, sheet, .. }) = self.answer_in(editor).cloned() else { return };
+        let Some(at) = self.index_of(&run) else { return };
+        match editor.question() {
+            None if at == self.at => {}
+            None => self.show_run(at),
+            Some(question) if !sheet.is_open() => {
+                // The current run stays, since Forward leads to it.
+                let shown = std::mem::replace(&mut self.at, at);
+                self.lab.put_away();
+                self.ask(question, None);
+                self.at = shown;
+            }
+            Some(_) if self.lab.asks_the_same(&sheet) => {}
+            Some(_) => self.resume_lab(sheet),
+        }
+        self.keep_sheet();
+    }
+
+    /// Notes the sheet that stands beside an editor.
+    pub(crate) fn keep_sheet(&mut self) {
+        if let Some(editor) = self.editor_shown()
+            && let Some(answer) = &mut self.editors.answers[editor as usize]
+        {
+            answer.sheet.clone_from(&self.lab);
+        }
+    }
+}

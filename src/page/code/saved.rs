@@ -1,0 +1,41 @@
+//! Your code in a session. Typed texts have records of their own, and a sheet is asked for again.
+
+use serde::{Deserialize, Serialize};
+
+use super::Answer;
+use crate::page::place::Editor;
+use crate::page::run::Run;
+use crate::page::state::{Lab, State};
+
+/// The lists have an item for each editor. Numbers are the places of runs.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SavedEditors {
+    copies: [Option<String>; 3],
+    answers: [Option<(String, usize)>; 3],
+    exercise: Option<usize>,
+}
+
+impl SavedEditors {
+    /// `None` if there is nothing to save.
+    pub(crate) fn of(state: &State) -> Option<SavedEditors> {
+        let answer = |editor| {
+            let answer = state.answer_in(editor)?;
+            Some((answer.text.clone(), state.index_of(&answer.run)?))
+        };
+        let saved = SavedEditors {
+            copies: state.editors.copies.clone(),
+            answers: Editor::ALL.map(answer),
+            exercise: state.editors.exercise.as_ref().and_then(|run| state.index_of(run)),
+        };
+        (saved != SavedEditors::default()).then_some(saved)
+    }
+
+    /// `run` finds a saved run among the open ones.
+    pub(crate) fn restore(self, run: impl Fn(usize) -> Option<Run>, state: &mut State) {
+        let answer = |(text, at)| Some(Answer { text, run: run(at)?, sheet: Lab::default() });
+        state.editors.copies = self.copies;
+        state.editors.answers = self.answers.map(|saved| saved.and_then(answer));
+        state.editors.exercise = self.exercise.and_then(run);
+        state.show_answer();
+    }
+}

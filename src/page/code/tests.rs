@@ -1,0 +1,161 @@
+use super::examples::examples;
+use super::*;
+use crate::lab::runner::Runner;
+use crate::lab::sheet;
+use crate::page::message::Message;
+use crate::page::route::Route;
+use crate::page::saved::{restore, save};
+use crate::page::state::{LabAct, OpenRun};
+use crate::page::view::app::{App, AppProps};
+use crate::page::{scripts, view::written};
+use crate::words::Lang;
+
+const GRID: &str = "lab-table";
+const OLDER: &str = "about an earlier text";
+const NO_KEY: &str = "import bank\n\ndef pay(order):\n    bank.charge(order)\n";
+
+/// The page, with a laboratory that answers at once.
+struct Page {
+    state: State,
+    lab: Runner,
+    told: u32,
+}
+
+impl Page {
+    fn at(editor: Editor) -> Page {
+        let mut page = Page { state: State::new(Lang::En, true), lab: Runner::default(), told: 0 };
+        page.go_to(editor);
+        page
+    }
+
+    fn send(&mut self, message: Message) {
+        self.state.update(message);
+        let mut answers: Vec<_> =
+            self.state.lab.outgoing(self.told).map(|ask| self.lab.ask(&ask)).collect();
+        self.told = self.state.lab.number();
+        answers.push(self.lab.work(|| 0.0));
+        for answer in answers.into_iter().flatten() {
+            self.state.act(Act::Lab(LabAct::Answered(answer)));
+        }
+    }
+
+    fn act(&mut self, act: Act) {
+        self.send(Message::Act(act));
+    }
+
+    fn go_to(&mut self, editor: Editor) {
+        self.send(Message::Go(Route::Home(Place::Code(editor))));
+    }
+
+    fn press(&mut self, button: fn(Opened) -> CodeMessage) {
+        let editor = self.state.editor_shown().expect("an editor");
+        self.send(Message::Code(button(
+            Opened::new(editor, Lang::En, self.state.text_in(editor)).unwrap(),
+        )));
+    }
+
+    fn reload(&mut self) {
+        let state = restore(&save(&self.state), State::new(Lang::En, true)).unwrap();
+        *self = Page { state, lab: Runner::default(), told: 0 };
+        self.act(Act::Rest);
+    }
+
+    fn shows(&self, words: &str) -> bool {
+        written::<App>(AppProps { state: self.state.clone(), size: (0, 0) }).contains(words)
+    }
+}
+
+#[test]
+fn every_example_runs() {
+    for editor in Editor::ALL {
+        assert!(examples(editor, Lang::En).len() >= 4);
+        for example in examples(editor, Lang::En) {
+            assert_eq!(
+                Opened::new(editor, Lang::En, example.text).map(|opened| opened.unmet),
+                Ok(vec![])
+            );
+        }
+    }
+}
+
+#[test]
+fn a_cell_opens_the_player_and_the_grid_is_there_on_return() {
+    let mut page = Page::at(Editor::Sql);
+    page.press(CodeMessage::Ask);
+    assert!(page.state.screen.is_home && page.shows(GRID));
+    page.act(Act::Lab(LabAct::Visit(sheet::Place { run: 4, step: 3 })));
+    assert_eq!(page.state.screen, Screen { place: Place::Code(Editor::Sql), is_home: false });
+    let (cell, forward) = (page.state.run().clone(), page.state.route());
+    page.act(Act::Lab(LabAct::Leave));
+    page.go_to(Editor::Sql);
+    assert!(page.shows(GRID) && !page.shows(OLDER));
+    page.send(Message::Go(forward));
+    assert!(page.state.run().is(&cell));
+}
+
+#[test]
+fn each_editor_keeps_its_answer_and_knows_the_text_that_it_is_about() {
+    let mut page = Page::at(Editor::Sql);
+    page.press(CodeMessage::Ask);
+    page.act(Act::Sql("-- something else".into()));
+    page.go_to(Editor::Python);
+    page.act(Act::Code(NO_KEY.into()));
+    page.press(CodeMessage::Ask);
+    for _ in ["as it is", "reloaded"] {
+        assert!(page.state.screen.is_home, "what the search finds takes nobody away");
+        assert!(page.shows("Watch this run") && !page.shows(OLDER));
+        page.go_to(Editor::Sql);
+        assert!(page.shows(GRID) && page.shows(OLDER));
+        page.go_to(Editor::Python);
+        page.reload();
+    }
+}
+
+#[test]
+fn asking_again_replaces_the_run() {
+    let mut page = Page::at(Editor::Script);
+    page.press(CodeMessage::Ask);
+    page.press(CodeMessage::Ask);
+    assert!(page.state.runs.len() == 2 && page.shows("Order 42 charged twice"));
+}
+
+#[test]
+fn the_script_of_a_run_sets_aside_only_what_was_typed() {
+    let mut page = Page::at(Editor::Script);
+    page.act(Editor::Script.write("# mine".into()));
+    for protocol in ["agree/raft", "lock/none"] {
+        page.act(Act::Follow(format!("playground/{protocol}")));
+        page.act(Act::Dialog(Some(Dialog::Script)));
+        page.reload();
+        assert!(page.state.text_in(Editor::Script).starts_with(&format!("run {protocol}")));
+        assert!(page.state.shows_answered_script());
+        assert_eq!(page.state.spare, [(Dialog::Script, "# mine".into())]);
+    }
+    page.act(Act::TakeSpare(0));
+    assert_eq!((page.state.text_in(Editor::Script), page.state.spare.len()), ("# mine", 0));
+}
+
+#[test]
+fn a_cure_meets_the_faults_of_its_exercise_until_one_leaves_it() {
+    let faults = "at 0s submit order 42\nwhen bank charges crash worker-a 1s\nplay until quiet";
+    let exercise = format!("run lock/python\nchallenge cure\n{faults}\nprogram\n{NO_KEY}");
+    let mut page = Page::at(Editor::Python);
+    page.press(CodeMessage::Watch);
+    page.act(Act::Follow("playground".into()));
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, &exercise).unwrap().0)));
+    page.act(Act::Dialog(Some(Dialog::Program)));
+    assert_eq!(page.state.text_in(Editor::Python), NO_KEY);
+    page.press(CodeMessage::Watch);
+    assert!(page.shows("Order 42 charged twice"));
+
+    page.go_to(Editor::Python);
+    page.act(Act::Code(NO_KEY.replace("charge(order)", "charge(order, key=order)")));
+    page.reload();
+    page.press(CodeMessage::Watch);
+    assert!(page.shows("Solved: under these faults"));
+
+    page.go_to(Editor::Python);
+    page.send(Message::Code(CodeMessage::LeaveExercise));
+    page.press(CodeMessage::Watch);
+    assert!(page.state.run().script_to_cure().is_none());
+}

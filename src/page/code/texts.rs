@@ -1,0 +1,94 @@
+//! The editors' texts. A typed text that another replaces becomes a spare one, which its editor offers.
+
+use super::Opened;
+use super::examples::{examples, is_built_in};
+use crate::lessons;
+use crate::page::place::{Editor, Place};
+use crate::page::scripts;
+use crate::page::state::{Dialog, State};
+use crate::protocols::program::{Language, recipes};
+use crate::protocols::wallet;
+
+impl State {
+    pub(crate) fn text_in(&self, editor: Editor) -> &str {
+        let typed = match editor {
+            Editor::Sql => &self.editors.sql,
+            Editor::Python => &self.code,
+            Editor::Script => &self.draft,
+        };
+        let text = typed.as_deref().or(self.editors.copies[editor as usize].as_deref());
+        text.unwrap_or_else(|| examples(editor, self.lang)[0].text)
+    }
+
+    /// Swaps a spare text with the one in its editor.
+    pub(crate) fn take_spare(&mut self, nth: usize) {
+        if let Some((editor, text)) = self.spare.get(nth).cloned() {
+            self.swap_text(editor, text);
+        }
+    }
+
+    /// Puts a text into an editor, and keeps the one that somebody has typed there.
+    pub(crate) fn swap_text(&mut self, editor: Dialog, text: String) {
+        self.replace_typed(editor, Some(text.clone()));
+        self.spare.retain(|spare| (spare.0, &spare.1) != (editor, &text));
+    }
+
+    fn replace_typed(&mut self, editor: Dialog, text: Option<String>) {
+        let typed = match editor {
+            Dialog::Sql => &mut self.editors.sql,
+            Dialog::Program => &mut self.code,
+            _ => &mut self.draft,
+        };
+        let Some(old) = std::mem::replace(typed, text) else { return };
+        let mut kept = self.teach.own.iter().filter_map(|id| lessons::find(id));
+        let is_elsewhere = is_built_in(&old)
+            || kept.any(|lesson| lesson.source == old)
+            || self.spare.contains(&(editor, old.clone()));
+        if !is_elsewhere && !old.trim().is_empty() {
+            self.spare.push((editor, old));
+        }
+    }
+
+    /// Goes from the player to an editor, with the script, the program or the SQL of the run that is shown.
+    pub(crate) fn edit_run(&mut self, editor: Editor) {
+        let (run, text) = (self.run().clone(), self.text_of_run(editor));
+        let is_answered = self.shows_answered_script();
+        self.go_home(Place::Code(editor));
+        let Some(text) = text else { return };
+        // The runs that a search finds for a cure belong to its exercise.
+        let is_to_cure = run.script_to_cure().is_some();
+        if editor == Editor::Python && (is_to_cure || run.place != self.screen.place) {
+            self.editors.exercise = is_to_cure.then_some(run);
+        }
+        if text.trim() != self.text_in(editor).trim() {
+            self.replace_typed(editor.dialog(), None);
+            self.editors.copies[editor as usize] = Some(text);
+        }
+        if editor == Editor::Script
+            && !is_answered
+            && let Ok(opened) = Opened::new(editor, self.lang, self.text_in(editor))
+        {
+            self.answer_beside(opened);
+        }
+    }
+
+    /// Returns what an editor can show of the current run.
+    pub(crate) fn text_of_run(&self, editor: Editor) -> Option<String> {
+        let setup = self.run().look().setup().clone();
+        match editor {
+            Editor::Sql => (*setup.entry.arena == wallet::ARENA)
+                .then(|| wallet::text_of(setup.entry.id, &setup.settings).into()),
+            Editor::Python => (setup.entry.knobs.language() == Some(Language::Python)).then(|| {
+                setup
+                    .settings
+                    .program()
+                    .map_or(recipes::ALL[0].text, |program| program.source())
+                    .into()
+            }),
+            Editor::Script if self.shows_answered_script() => {
+                Some(self.answer_in(editor)?.text.clone())
+            }
+            Editor::Script => Some(scripts::shared(self.run()).0),
+        }
+    }
+}

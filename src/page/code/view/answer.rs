@@ -1,0 +1,126 @@
+//! The side next to the editor: a short guide, and then the laboratory's sheet or the script's run.
+
+use yew::prelude::*;
+
+use crate::page::diagram::use_size;
+use crate::page::place::Editor;
+use crate::page::route::Route;
+use crate::page::state::{Act, State};
+use crate::page::view::board::{BoardProps, board};
+use crate::page::view::context::{Link, use_act};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::lab::sheet_blocks;
+use crate::page::view::on_click;
+use crate::page::view::stage::stage_place;
+use crate::page::view::steps::caption;
+use crate::page::view::transport::transport;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, Ui};
+
+const TO_WRITE: Text = Text::new("What to write", "写什么");
+const TO_GET: Text = Text::new("What you get", "会得到什么");
+const DETAILS: Text = Text::new("Good to know", "补充说明");
+const PRIVATE: Text = Text::new("Nothing leaves your browser.", "所有内容都不会离开你的浏览器。");
+const OLDER: Text = Text::new(
+    "This answer is about an earlier text. Press “{}” for a new one.",
+    "这是修改之前的结果。点“{}”可以更新。",
+);
+const BY_HAND: Text = Text::new(
+    "You have changed this run by hand. Press “{}” for the script’s own run.",
+    "这次运行被手动改动过。点“{}”可以回到脚本本身的运行。",
+);
+const WATCH: Text = Text::new("Watch this run", "查看这次运行");
+const PLAYER: Text = Text::new("Open in the player", "在播放器中打开");
+
+pub(super) fn answer(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
+    let (lang, is_script) = (state.lang, editor == Editor::Script);
+    let answer = match state.answer_in(editor) {
+        Some(answer) if is_script || state.lab.is_open() => answer,
+        _ => return guide(editor, lang),
+    };
+    let outdated = if answer.text != state.text_in(editor) {
+        Some(OLDER)
+    } else {
+        (is_script && !state.shows_answered_script()).then_some(BY_HAND)
+    };
+    html! {
+        <>
+            <div class="code-outdated" aria-live="polite">
+                if let Some(why) = outdated {
+                    <p>{ icon(Icon::Open) }{ fill(why.say(lang), &[editor.main_button(lang)]) }</p>
+                }
+            </div>
+            if is_script { <ScriptRun state={state.clone()} /> } else { { sheet(state, act) } }
+            <details class="code-help">
+                <summary>{ TO_WRITE.say(lang) }</summary>
+                { paragraph(editor.words().to_write, lang) }
+                { paragraph(editor.words().details, lang) }
+            </details>
+        </>
+    }
+}
+
+fn guide(editor: Editor, lang: Lang) -> Html {
+    let words = editor.words();
+    html! {
+        <div class="code-guide">
+            <h2>{ words.title.say(lang) }</h2>
+            for (head, text) in [(TO_WRITE, words.to_write), (TO_GET, words.to_get), (DETAILS, words.details)] {
+                <div><h3>{ head.say(lang) }</h3>{ paragraph(text, lang) }</div>
+            }
+            <p class="gloss">{ PRIVATE.say(lang) }</p>
+        </div>
+    }
+}
+
+/// Draws a text in which code stands between backticks.
+fn paragraph(text: Text, lang: Lang) -> Html {
+    html! {
+        <p>
+            for (nth, piece) in text.say(lang).split('`').enumerate() {
+                if nth % 2 == 1 { <code>{ piece }</code> } else { { piece } }
+            }
+        </p>
+    }
+}
+
+fn sheet(state: &State, act: &Callback<Act>) -> Html {
+    let (lab, lang) = (&state.lab, state.lang);
+    let title = lab.sheet().map_or(Ui::of(lang).lab_waits, |sheet| &sheet.title);
+    html! {
+        <div class="lab" aria-busy={lab.sheet().is_none().to_string()}>
+            <link rel="stylesheet" href="static/lab.css" />
+            <div class="answer-head">
+                <h2>{ title }</h2>
+                if lab.has_finding() {
+                    <button type="button" onclick={on_click(act, Act::Lab(lab.back()))}>{ icon(Icon::Play) }{ WATCH.say(lang) }</button>
+                }
+            </div>
+            { sheet_blocks(lab, act) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ScriptRunProps {
+    state: State,
+}
+
+#[component]
+fn ScriptRun(ScriptRunProps { state }: &ScriptRunProps) -> Html {
+    let (act, place) = (use_act(), use_node_ref());
+    let size = use_size(&place, (0, 0));
+    let facts = BoardProps { run: state.run().clone(), lang: state.lang, act: act.clone() };
+    html! {
+        <div class="script-run">
+            <div class="answer-head">
+                <h2>{ state.title_of_run() }</h2>
+                <Link class="to-player" to={Route::of_run(state.screen.place, state.run())}>{ PLAYER.say(state.lang) }</Link>
+            </div>
+            { stage_place(state, &act, &place, size) }
+            { caption(&facts) }
+            { board(&facts) }
+            { transport(state, &act) }
+        </div>
+    }
+}

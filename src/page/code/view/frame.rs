@@ -1,0 +1,240 @@
+//! The frame that the three editors share: tabs, examples, the text with its mistakes, and two buttons.
+
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::area::{CodeArea, select_line};
+use super::loading::loading;
+use super::outline::Outline;
+use super::snippets::Snippets;
+use crate::page::code::examples::examples;
+use crate::page::code::{CodeMessage, Opened, own};
+use crate::page::message::Message;
+use crate::page::place::{Editor, Place};
+use crate::page::route::Route;
+use crate::page::scripts::{self, Trouble};
+use crate::page::state::{Act, CourseAct};
+use crate::page::view::context::{Link, use_act, use_lang, use_send};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::python::use_loaded;
+use crate::page::view::{memory, on_click};
+use crate::words::{Lang, Text, Ui};
+
+const EDITORS: Text = Text::new("Editors", "编辑器");
+const EXAMPLES: Text = Text::new("Examples", "示例");
+const ANSWER: Text = Text::new("Answer", "结果");
+const ALSO_KEPT: Text = Text::new(
+    "Also kept, from before or from another tab: ",
+    "之前或在其他标签页里写的内容也已保留：",
+);
+const EXERCISE: Text = Text::new(
+    "You are curing a program: “Watch it run” repeats the faults of the exercise. ",
+    "你正在做修复练习：“看它运行”会重现练习里的故障。",
+);
+const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct FrameProps {
+    pub(super) editor: Editor,
+    pub(super) text: AttrValue,
+    /// The number and the beginning of each spare text.
+    pub(super) spare: Vec<(usize, String)>,
+    pub(super) is_exercise: bool,
+    /// The answer.
+    pub(super) children: Html,
+}
+
+#[component]
+pub(super) fn Frame(props: &FrameProps) -> Html {
+    let (editor, text, words) = (props.editor, &props.text, props.editor.words());
+    let (lang, act, send) = (use_lang(), use_act(), use_send().reform(Message::Code));
+    let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
+    let loaded = use_loaded(editor.language());
+    let refused = use_state(|| None::<Refusal>);
+    let misspelt = use_memo((text.clone(), lang), |(text, lang)| match editor {
+        Editor::Script => scripts::read(*lang, text).err().unwrap_or_default(),
+        Editor::Sql | Editor::Python => Vec::new(),
+    });
+    let refusal = refused.as_ref().filter(|refusal| *text == refusal.text && misspelt.is_empty());
+    let troubles = refusal.map_or(&*misspelt, |refusal| &refusal.troubles);
+
+    let ask = {
+        let (send, answer) = (send.clone(), answer.clone());
+        Callback::from(move |opened| {
+            send.emit(CodeMessage::Ask(opened));
+            if let Some(answer) = answer.cast::<HtmlElement>() {
+                // On a phone, it is below the editor.
+                answer.scroll_into_view();
+                answer.set_scroll_top(0);
+            }
+        })
+    };
+    let opens = |then| open(editor, lang, area.clone(), refused.setter(), then);
+    let other = match editor {
+        Editor::Script => on_click(&act, Act::Course(CourseAct::Keep(text.to_string()))),
+        Editor::Sql | Editor::Python => opens(send.reform(CodeMessage::Watch)),
+    };
+    let oninput = act.reform(move |event: InputEvent| {
+        editor.write(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let language = match editor {
+        Editor::Sql => "sql",
+        Editor::Python => "python",
+        Editor::Script => "script",
+    };
+    let marked: Vec<_> =
+        troubles.iter().map(|trouble| (trouble.line, trouble.what.clone())).collect();
+    let disabled = *loaded != Some(true);
+    html! {
+        <div class="own-code">
+            <div class="code-side">
+                { tabs(editor, lang) }
+                { example_buttons(props, lang, &send) }
+                { notes(props, lang, &act, &send) }
+                <CodeArea area={area.clone()} {language} label={words.label.say(lang)} value={text.to_string()}
+                    {oninput} troubles={marked} described_by="code-troubles" />
+                if editor == Editor::Script {
+                    <div class="code-aids"><Snippets {text} area={area.clone()} /><Outline {text} /></div>
+                }
+                <div class="code-buttons">
+                    <button type="button" class="primary" ref={main_button} {disabled} onclick={opens(ask)}
+                        aria-keyshortcuts="Control+Enter Meta+Enter">
+                        { icon(Icon::Play) }{ editor.main_button(lang) }
+                    </button>
+                    <button type="button" {disabled} onclick={other}>{ words.other_button.say(lang) }</button>
+                    { editor.language().map(|language| loading(lang, language, &loaded)) }
+                    if !disabled { <span class="shortcut" aria-hidden="true">{ "Ctrl/⌘ + Enter" }</span> }
+                </div>
+            </div>
+            <section class="code-answer" ref={answer} aria-label={ANSWER.say(lang)} tabindex="0">
+                <div id="code-troubles" aria-live="polite">
+                    <ul class="troubles">{ for troubles.iter().map(|trouble| mistake(editor, lang, trouble, &area)) }</ul>
+                </div>
+                { props.children.clone() }
+            </section>
+        </div>
+    }
+}
+
+/// A text that did not run, and why.
+struct Refusal {
+    text: String,
+    troubles: Vec<Trouble>,
+}
+
+/// Handles a press that runs the text. A mistake is selected in it.
+fn open(
+    editor: Editor,
+    lang: Lang,
+    area: NodeRef,
+    refused: UseStateSetter<Option<Refusal>>,
+    then: Callback<Opened>,
+) -> Callback<MouseEvent> {
+    Callback::from(move |_| {
+        // The properties may lag behind the text area by a letter.
+        let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
+        let text = area.value();
+        // Running it may take a moment, in which nothing is saved.
+        memory::keep_changes();
+        match Opened::new(editor, lang, &text) {
+            Ok(opened) => {
+                refused.set(None);
+                then.emit(opened);
+            }
+            Err(troubles) => {
+                if let Some(first) = troubles.iter().find(|trouble| trouble.line > 0) {
+                    select_line(&area, first.line);
+                }
+                refused.set(Some(Refusal { text, troubles }));
+            }
+        }
+    })
+}
+
+/// Returns the reference for the button that Ctrl+Enter and Cmd+Enter press.
+#[hook]
+fn use_shortcut() -> NodeRef {
+    let button = use_node_ref();
+    use_effect_with(button.clone(), |button| {
+        let (button, document) = (button.clone(), gloo::utils::document());
+        // Before CodeMirror, which would insert a line.
+        let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+        let listener =
+            EventListener::new_with_options(&document, "keydown", options, move |event| {
+                if let Some((key, button)) =
+                    event.dyn_ref::<KeyboardEvent>().zip(button.cast::<HtmlElement>())
+                    && key.key() == "Enter"
+                    && (key.ctrl_key() || key.meta_key())
+                {
+                    event.prevent_default();
+                    button.click();
+                }
+            });
+        move || drop(listener)
+    });
+    button
+}
+
+fn tabs(open: Editor, lang: Lang) -> Html {
+    html! {
+        <nav class="code-tabs" aria-label={EDITORS.say(lang)}>
+            for editor in Editor::ALL {
+                <Link to={Route::Home(Place::Code(editor))} is_current={editor == open}>{ editor.words().tab.say(lang) }</Link>
+            }
+        </nav>
+    }
+}
+
+fn example_buttons(props: &FrameProps, lang: Lang, send: &Callback<CodeMessage>) -> Html {
+    let editor = props.editor;
+    html! {
+        <div class="code-examples" role="group" aria-label={EXAMPLES.say(lang)}>
+            <span>{ EXAMPLES.say(lang) }</span>
+            for example in examples(editor, lang) {
+                <button type="button" aria-pressed={(props.text == example.text).to_string()}
+                    onclick={send.reform(move |_| CodeMessage::Example(editor, example.text))}>{ example.title }</button>
+            }
+        </div>
+    }
+}
+
+/// Names the exercise, and offers the spare texts, the latest first.
+fn notes(
+    props: &FrameProps,
+    lang: Lang,
+    act: &Callback<Act>,
+    send: &Callback<CodeMessage>,
+) -> Html {
+    let note = |text: Text, link: &str, onclick: Callback<MouseEvent>| {
+        html! { <p>{ text.say(lang) }<button type="button" class="link" {onclick}>{ link }</button></p> }
+    };
+    let offer = |(nth, start): &(usize, String)| {
+        note(ALSO_KEPT, &format!("{start}…"), on_click(act, Act::TakeSpare(*nth)))
+    };
+    html! {
+        <div class="code-notes">
+            if props.is_exercise { { note(EXERCISE, LEAVE.say(lang), send.reform(|_| CodeMessage::LeaveExercise)) } }
+            { for props.spare.iter().rev().map(offer) }
+        </div>
+    }
+}
+
+fn mistake(editor: Editor, lang: Lang, trouble: &Trouble, area: &NodeRef) -> Html {
+    let (area, line) = (area.clone(), trouble.line);
+    let onclick = move |_| area.cast().into_iter().for_each(|area| select_line(&area, line));
+    let place = match editor {
+        Editor::Script => (Ui::of(lang).line_column)(line, trouble.column),
+        Editor::Sql | Editor::Python => own::in_line(lang, line),
+    };
+    html! {
+        <li>
+            { icon(Icon::Bad) }
+            <p>
+                if line > 0 { <button type="button" class="link" {onclick}>{ place }</button>{ " " } }
+                { &trouble.what }
+            </p>
+        </li>
+    }
+}

@@ -1,0 +1,111 @@
+//! The words in which the three editors differ.
+
+use crate::page::place::Editor;
+use crate::words::{Lang, Text, Ui};
+
+pub(super) struct Words {
+    pub(super) tab: Text,
+    /// The text area's name for screen readers.
+    pub(super) label: Text,
+    /// The button beside the main one.
+    pub(super) other_button: Text,
+    pub(super) title: Text,
+    pub(super) to_write: Text,
+    pub(super) to_get: Text,
+    pub(super) details: Text,
+}
+
+impl Editor {
+    pub(super) fn words(self) -> &'static Words {
+        match self {
+            Editor::Sql => &SQL,
+            Editor::Python => &PYTHON,
+            Editor::Script => &SCRIPT,
+        }
+    }
+
+    pub(super) fn main_button(self, lang: Lang) -> &'static str {
+        match self {
+            Editor::Sql => Text::new("Try every order", "尝试所有执行顺序").say(lang),
+            Editor::Python => Ui::of(lang).find_break,
+            Editor::Script => Ui::of(lang).script_run,
+        }
+    }
+}
+
+// In the longer texts, code stands between backticks.
+
+static SQL: Words = Words {
+    tab: Text::new("SQL", "SQL"),
+    label: Text::new("Your SQL", "你的 SQL"),
+    other_button: Text::new("Schedule it by hand", "手动调度"),
+    title: Text::new("Test your own SQL", "测试你自己的 SQL"),
+    to_write: Text::new(
+        "Paste your tables, their rows and a transaction. Under `-- transaction: name(arguments)` comes its SQL, \
+         each `-- run:` is one call, and a query under `-- never:` must find no row.",
+        "贴上建表语句、初始数据和事务。`-- transaction: 名字(参数)` 下面写事务的 SQL；每行 `-- run:` 是一次调用；\
+         `-- never:` 下的查询必须查不到任何行。",
+    ),
+    to_get: Text::new(
+        "A verdict for simulated PostgreSQL and MySQL, at three isolation levels each. The calls run together, in \
+         every order of their statements. Each verdict opens a run that you can step through.",
+        "在模拟的 PostgreSQL 和 MySQL 上，三种隔离级别各有一个结论。各次调用并发执行，语句的每种顺序都会尝试。\
+         点开任意结论，可以逐步查看对应的运行。",
+    ),
+    details: Text::new(
+        "`SELECT … INTO :name` keeps a value, and `IF … THEN … END IF` decides, as your application would. \
+         `ROW_COUNT()` is the last count. A line that ends in `-- postgres` or `-- mysql` is for that database alone.",
+        "`SELECT … INTO :name` 保存查到的值，`IF … THEN … END IF` 相当于应用代码里的判断，`ROW_COUNT()` 是上一条语句\
+         影响的行数。以 `-- postgres` 或 `-- mysql` 结尾的行只用于那种数据库。",
+    ),
+};
+
+static PYTHON: Words = Words {
+    tab: Text::new("Python", "Python"),
+    label: Text::new("Your worker in Python", "你的 Python worker"),
+    other_button: Text::new("Watch it run", "看它运行"),
+    title: Text::new("Test your own Python", "测试你自己的 Python 代码"),
+    to_write: Text::new(
+        "Paste your code and define `pay(order)`. Each worker calls it with the order’s number. To return means \
+         “paid”; after `return False` or an exception, the gateway asks again.",
+        "贴上你的代码，并定义 `pay(order)`。每个 worker 都会用订单号调用它。正常返回表示“已付款”；\
+         返回 `False` 或抛出异常时，网关会再次派单。",
+    ),
+    to_get: Text::new(
+        "A search puts your code through crashes, pauses and lost messages. You get a run in which the payment goes \
+         wrong, or a list of what was tried and what was not.",
+        "搜索会让你的代码经历崩溃、停顿和丢消息。结果要么是一次付款出错的运行，要么是一份清单：试过什么，没试过什么。",
+    ),
+    details: Text::new(
+        "You can import redis (with Lock, pipeline and eval), requests, time, datetime, uuid, random, hashlib, json, \
+         logging and a few more, and bank: `bank.is_paid(order)` and `bank.charge(order, key=None, token=None)`. For \
+         threads, asyncio or other libraries, use `faultline explore lock.py --python`.",
+        "可以导入 redis（含 Lock、pipeline 和 eval）、requests、time、datetime、uuid、random、hashlib、json、logging \
+         等模块，以及 bank：`bank.is_paid(order)` 和 `bank.charge(order, key=None, token=None)`。需要线程、asyncio \
+         或其他库时，请用 `faultline explore lock.py --python`。",
+    ),
+};
+
+static SCRIPT: Words = Words {
+    tab: Text::new("Script", "脚本"),
+    label: Text::new("Your script", "你的脚本"),
+    other_button: Text::new("Keep under Teach", "保存到“教学”"),
+    title: Text::new("Write a run as a script", "用脚本写一次运行"),
+    to_write: Text::new(
+        "A script is a whole run, one statement a line. `run` names the protocol, and `set` changes a setting. `at` \
+         and `when` bring requests and faults, and `play until quiet` runs to the end.",
+        "一段脚本就是一次完整的运行，每行一条语句。`run` 指定协议，`set` 修改设置，`at` 和 `when` 安排请求和故障，\
+         `play until quiet` 一直运行到结束。",
+    ),
+    to_get: Text::new(
+        "The run, step by step: its machines, their messages, and what happens to the money. The same script always \
+         gives the same run.",
+        "可以逐步查看的运行：每台机器、它们之间的消息，以及钱的去向。同一段脚本，每次运行的结果都一样。",
+    ),
+    details: Text::new(
+        "Faults include `crash`, `pause`, `cut`, `drop`, `delay` and `duplicate`. With `say` and `ask`, a script \
+         becomes a lesson. “Script” among the tools of any run brings that run here.",
+        "故障有 `crash`、`pause`、`cut`、`drop`、`delay`、`duplicate` 等。加上 `say` 和 `ask`，脚本就成了一课。\
+         在任意运行的工具栏里点“脚本”，可以把它带到这里。",
+    ),
+};
