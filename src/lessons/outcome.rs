@@ -1,7 +1,7 @@
 //! How the two runs of a lesson end, and what differs between them.
 
+use super::Lecture;
 use super::rehearsal::Rehearsal;
-use super::{Lecture, Lesson};
 use crate::engine::Timeline;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
@@ -36,14 +36,6 @@ impl Outcome {
         let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
         let accounts = books.accounts.iter().map(named).collect();
         Outcome { label, is_bad: !broken.is_empty(), headline, books, accounts, messages }
-    }
-}
-
-impl Lesson {
-    /// Names its cure: `Release: compare and delete`.
-    pub(crate) fn cured_by(&self, lang: Lang) -> String {
-        let cured = self.script.cured().map(|script| script.timeline());
-        cured.map(|run| label(lang, &self.script, &run)).unwrap_or_default()
     }
 }
 

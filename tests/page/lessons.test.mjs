@@ -134,22 +134,21 @@ async function onward(page, hands, number) {
   await standsStill(page);
 }
 
-/** In the list of lessons or of recipes: the first of that name. */
-const listed = (page, title) =>
-  page.locator(".lesson-list li > button:first-child").filter({ hasText: title }).first();
+/** Finds a lesson on the map: the first of that name. */
+const listed = (page, title) => page.locator(".map-row").filter({ hasText: title }).first();
 
-/** Opens the list, with every chapter. */
+/** Opens the map, with every fold. */
 async function openList(page, hands) {
-  await hands.press(page.getByRole("button", { name: "Lessons", exact: true }));
-  await page.getByRole("dialog").waitFor();
-  await page.locator(".chapter").evaluateAll((all) => all.forEach((chapter) => (chapter.open = true)));
+  await hands.press(page.locator('.places a[href="#learn"]'));
+  await page.locator(".map-chapters").waitFor();
+  await page.locator(".map-fold").evaluateAll((all) => all.forEach((fold) => (fold.open = true)));
 }
 
 async function open(page, hands, { title }) {
   if ((await page.locator("#lesson-title").innerText()) !== title) {
     await openList(page, hands);
     await hands.press(listed(page, title));
-    await page.getByRole("dialog").waitFor({ state: "detached" });
+    await page.locator("main.home").waitFor({ state: "detached" });
   }
   await page.getByRole("heading", { name: title, level: 2 }).waitFor();
   const begin = page.getByRole("button", { name: "How could that happen?" });
@@ -237,7 +236,7 @@ test("every other lesson, one after the other", async (t) => {
   const hands = quick(page);
   await openList(page, hands);
   await assertAccessible(page, "every lesson, and the recipes as published");
-  await page.keyboard.press("Escape");
+  await page.goBack();
   for (const story of further) {
     await t.test(story.title, async () => {
       await open(page, hands, story);

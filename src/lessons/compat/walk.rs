@@ -80,7 +80,8 @@ impl Walk {
 
     /// `Release: compare and delete`
     pub fn cured_by(recipe: &Lesson, lang: Lang) -> String {
-        recipe.cured_by(lang)
+        let cured = recipe.script.cured().map(|script| script.timeline());
+        cured.map(|run| label(lang, &recipe.script, &run)).unwrap_or_default()
     }
 
     pub fn timeline(&self, side: Side) -> &Timeline {
@@ -299,7 +300,7 @@ mod tests {
         assert_eq!(walks().count(), 8);
         for walk in walks() {
             for lang in Lang::ALL {
-                let label = label(lang, &walk.recipe.script, &walk.cured);
+                let label = Walk::cured_by(&walk.recipe, lang);
                 let told = [walk.recipe.title(lang), walk.recipe.teaser(lang), &label];
                 assert!(told.iter().all(|text| !text.is_empty()), "{told:?}");
             }

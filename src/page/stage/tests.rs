@@ -3,7 +3,7 @@
 use super::*;
 use crate::engine::Instruction;
 use crate::kernel::{Action, NodeId};
-use crate::lessons::{LESSONS, Lecture};
+use crate::lessons::{Lecture, with_recipes};
 use crate::page::state::{PlayAct, State};
 use crate::scene::labels::Rect;
 
@@ -21,7 +21,7 @@ fn cards(motion: &Motion) -> Vec<Rect> {
 
 #[test]
 fn machines_keep_their_places_through_every_lesson_and_its_cure() {
-    for lesson in LESSONS.iter() {
+    for lesson in with_recipes() {
         let mut run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, DESKTOP));
         let (names, first) = (motion.survey.names.clone(), cards(&motion));
@@ -37,7 +37,7 @@ fn machines_keep_their_places_through_every_lesson_and_its_cure() {
 
 #[test]
 fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
-    for lesson in LESSONS.iter() {
+    for lesson in with_recipes() {
         let run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, PHONE[0]));
         let [cover, question] = PHONE.map(|size| {

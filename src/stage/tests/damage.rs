@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::*;
-use crate::lessons::{self, LESSONS, Lecture, Side};
+use crate::lessons::{self, Lecture, Side, with_recipes};
 
 impl Show {
     fn cover(id: &str) -> Show {
@@ -46,7 +46,7 @@ impl Show {
 
 #[test]
 fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
-    for lesson in LESSONS.iter() {
+    for lesson in with_recipes() {
         let mut show = Show::cover(lesson.id);
         assert_eq!(show.damage().is_empty(), show.run.index().breaks().is_empty(), "{}", lesson.id);
     }
@@ -54,7 +54,7 @@ fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
 
 #[test]
 fn the_stage_is_red_exactly_when_the_ledger_is() {
-    for lesson in LESSONS.iter() {
+    for lesson in with_recipes() {
         let lecture = Lecture::new(Arc::clone(lesson)).unwrap();
         for side in [Side::Mistake, Side::Cure] {
             let mut show = Show::of_run(lecture.rehearsed(side).clone());
