@@ -1,5 +1,5 @@
 //! The scripts that come with Faultline: for the page, the command line and the tests. Each file in `scripts/`
-//! shows a mistake, or what one costs, and its cure. Those that begin with a number are lessons, in that order.
+//! shows a mistake, or what one costs, and its cure. Those that begin with a number are lessons.
 
 use std::sync::OnceLock;
 

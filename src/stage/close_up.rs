@@ -8,7 +8,6 @@ use super::{CardDrawing, Figure, Icon, Layout, Moment, Point, Post, Shape, Surve
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::Item;
-use crate::protocols::simulation::Health;
 use crate::words::Lang;
 
 pub(crate) struct CloseUp {
@@ -40,10 +39,6 @@ impl CloseUp {
 /// Leaves out a card's code, and the room that it keeps for other steps.
 fn shrink(node: NodeId, moment: &mut Moment, survey: &mut Survey) {
     let state = &mut moment.nodes[node.index()];
-    // A crashed machine needs its room to show that the disk is empty.
-    if state.health == Health::Down {
-        return;
-    }
     for pieces in [&mut state.memory, &mut state.disk] {
         pieces.retain(|piece| !matches!(piece, Piece::Item(Item::Code(_) | Item::Space)));
     }

@@ -1,7 +1,7 @@
 // Every view of the page, held against axe-core. The first visit is, in every combination, elsewhere.
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start as startSite } from "./harness.mjs";
-import { showLanes } from "./visitor.mjs";
+import { goTo, showLanes, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await startSite()));
@@ -15,10 +15,11 @@ const steps = async (page, count) => {
   await page.waitForFunction((count) => document.querySelector(".scrubber input").value === String(count), count);
 };
 const opened = (page) => page.getByRole("dialog").waitFor();
-const tool = (nth) => async (page) => {
-  await page.locator(".tools button[aria-haspopup]").nth(nth).click();
+const dialog = (name) => async (page) => {
+  await page.locator(".bar, .tabs").getByRole("button", { name }).click();
   await opened(page);
 };
+const SCRIPT = /^(Script|脚本)$/;
 const further = (nth) => async (page) => {
   await press(page, "?");
   await opened(page);
@@ -34,23 +35,27 @@ const asked = (button, then) => async (page) => {
   await then(page);
 };
 
-// Each leaves the page in a view; by place and key, which are the same in every language.
+// Each leaves the page in a view; in either language.
 const views = {
   "in the middle of the run": (page) => steps(page, 9),
-  "the lessons": tool(0),
-  "the settings": tool(1),
+  "the map": async (page) => {
+    const map = await goTo(page, "learn");
+    for (const fold of await map.locator("summary").all()) await fold.click();
+    await map.locator(".close-up").nth(6).waitFor();
+  },
+  "the settings": dialog(/Settings|设置/),
   "the script": async (page) => {
-    await tool(2)(page);
+    await tool(page, SCRIPT);
     await editorIn(page).content.waitFor();
   },
   "a script with an error": async (page) => {
-    await tool(2)(page);
+    await tool(page, SCRIPT);
     await editorIn(page).fill("run lock/redis\nat 0s crash worker-z\n");
-    await page.locator("dialog .primary").click();
-    await page.locator("dialog .troubles li").waitFor();
+    await page.locator(".home .primary").click();
+    await page.locator(".home .troubles li").waitFor();
   },
-  "the share sheet": tool(3),
-  "the keys": tool(4),
+  "the share sheet": dialog(/Share|分享/),
+  "the keys": dialog(/Help|帮助/),
   "what is not modelled": further(0),
   "the glossary": further(1),
   "a broken law": async (page) => {
@@ -78,15 +83,15 @@ const views = {
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
-  "the bounds of a search": asked(".tabs button:nth-child(6)", (page) => page.locator(".lab .check").first().waitFor()),
+  "the bounds of a search": asked(".tabs button:text-matches('prove|证明')", (page) => page.locator(".lab .check").first().waitFor()),
   "what a search found": asked(".laws .buttons-row button:nth-child(1)", async (page) => {
     await page.locator(".lab p.bad").waitFor({ timeout: 60_000 });
   }),
   "the history of a run": asked(".laws .buttons-row button:nth-child(2)", (page) => page.locator(".lab-bars").first().waitFor()),
   "two runs side by side": asked(".runs > button", (page) => page.locator(".lab-rows").first().waitFor()),
   "a challenge": async (page) => {
-    await tool(0)(page);
-    await page.locator("dialog .lesson-list .link").first().click();
+    await goTo(page, "learn");
+    await page.locator(".map-challenge").first().click();
     await page.locator(".challenge").waitFor();
   },
   "a notice": async (page) => {
@@ -105,6 +110,11 @@ const views = {
   "the end of the lesson": async (page) => {
     await press(page, "n", 12);
     await page.locator(".comparison").waitFor();
+  },
+  "the lessons for a symptom": async (page) => {
+    await goTo(page, "learn");
+    await page.locator(".finder-chips button").first().click();
+    await page.locator(".map-found").waitFor();
   },
 };
 

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { faultline, root, start } from "./harness.mjs";
-import { sheet, showLanes } from "./visitor.mjs";
+import { goTo, sheet, showLanes } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -54,8 +54,11 @@ test("a browser without light-dark() shows the light colours, also on a dark sys
   for (const how of [{}, { theme: "dark", prepare: withoutLightDark }]) {
     const { page, close } = await site.open({ ...STILL, ...how });
     await page.locator(".stage-drawing").waitFor();
-    await sheet(page, "Lessons");
-    shown.push(await looks(page, "body, body *", ["color", "background-color", "border-top-color", "fill", "stroke"]));
+    const colours = () => looks(page, "body, body *", ["color", "background-color", "border-top-color", "fill", "stroke"]);
+    const lesson = await colours();
+    await goTo(page, "learn");
+    await page.locator(".close-up").nth(6).waitFor();
+    shown.push([lesson, await colours()]);
     await close();
   }
   assert.deepEqual(shown[1], shown[0]);

@@ -1,44 +1,125 @@
-// Everything can be found, by the names that people bring.
+// The map: everything can be found, by the names and symptoms that people bring, and progress can be taken along.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, start } from "./harness.mjs";
+import { goTo, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.stop());
 
-async function openList(page, name = "Lessons") {
-  await page.getByRole("button", { name, exact: true }).click();
-  return page.getByRole("dialog");
-}
+const MAP = { reducedMotion: "reduce", first: true, path: "#learn" };
+const PHONE = { width: 390, height: 844, touch: true };
+const lesson = (page, title) => page.locator(".map-row", { hasText: title });
 
-test("the first list has every arena, with its lessons and protocols", async () => {
+test("the map has every lesson with the core in sight, and the Playground every protocol", async () => {
   const { page, close } = await site.open({ first: true });
-  const dialog = await openList(page);
-  const numbers = await dialog.locator(".chapter summary small").allInnerTexts();
-  const sum = (what) => numbers.reduce((sum, text) => sum + Number(new RegExp(`(\\d+) ${what}`).exec(text)?.[1] ?? 0), 0);
-  assert.equal(sum("lessons"), 49);
-  assert.equal(sum("protocols"), 66);
+  const map = await goTo(page, "learn");
+  assert.equal(await map.locator(".map-chapter .map-row").count(), 49);
+  assert.equal(await map.locator(".map-row:visible").count(), 20);
+  assert.equal(await map.locator(".map-recipes .map-row").count(), 8);
+  const playground = await goTo(page, "playground");
+  const protocols = await playground.locator('a[href^="#playground/"]').evaluateAll((links) => links.map((link) => link.hash));
+  assert.equal(new Set(protocols).size, 66);
+  await close();
+});
+
+test("the pictures take no room of their own, and follow the language", async () => {
+  const { page, close } = await site.open({ ...MAP, ...PHONE });
+  await page.locator(".close-up").getByText("debited twice").waitFor();
+  await page.locator(".lang").click();
+  await page.locator(".close-up").nth(6).getByText("缺少存款 1").waitFor();
+  const size = () => page.locator("main").evaluate((main) => [main.scrollWidth, main.scrollHeight]);
+  const [, height] = await size();
+  await page.locator(".close-up").evaluateAll((pictures) => pictures.forEach((picture) => picture.remove()));
+  assert.deepEqual(await size(), [PHONE.width, height]);
   await close();
 });
 
 test("a product leads to the nearest protocol, with an honest word", async () => {
-  const { page, close } = await site.open({ reducedMotion: "reduce" });
-  const dialog = await openList(page);
-  await dialog.getByRole("searchbox").fill("kafka");
-  await dialog.getByText(/Kafka is not here itself/).waitFor();
+  const { page, close } = await site.open(MAP);
+  await page.getByRole("searchbox").fill("kafka");
+  await page.getByText(/Kafka is not here itself/).waitFor();
   await assertAccessible(page, "what was found");
-  await dialog.getByRole("button", { name: /Acknowledgements, as in Celery/ }).click();
-  await dialog.waitFor({ state: "detached" });
+  await page.getByRole("link", { name: /Acknowledgements, as in Celery/ }).click();
   await page.getByRole("heading", { name: "Acknowledgements, as in Celery" }).waitFor();
   await close();
 });
 
 test("a slip of the pen is corrected, in Chinese too", async () => {
-  const { page, close } = await site.open({ language: "zh" });
-  const dialog = await openList(page, "课程");
-  await dialog.getByRole("searchbox").fill("redison");
-  await dialog.getByRole("button", { name: "你要找的是“Redisson”吗？" }).click();
-  await dialog.getByText(/Java 开发者熟悉的 RLock/).waitFor();
+  const { page, close } = await site.open({ ...MAP, language: "zh" });
+  await page.getByRole("searchbox").pressSequentially("redison");
+  await page.getByRole("button", { name: "你要找的是“Redisson”吗？" }).click();
+  await page.getByText(/Java 开发者熟悉的 RLock/).waitFor();
+  await close();
+});
+
+test("a query and an opened chapter outlast a lesson, Back and a reload", async () => {
+  const { page, close } = await site.open(MAP);
+  await page.getByText("8 more").click();
+  await page.getByRole("button", { name: "job ran twice" }).click();
+  await page.locator(".map-found a").first().click();
+  await page.getByRole("heading", { name: "Slow is not dead" }).waitFor();
+  await page.goBack();
+  await page.locator(".map-found [aria-current]").getByText("Slow is not dead").waitFor();
+  await page.reload();
+  assert.equal(await page.getByRole("searchbox").inputValue(), "job ran twice");
+  await page.getByRole("button", { name: "Show all chapters" }).click();
+  await lesson(page, "The herd").waitFor();
+  await close();
+});
+
+test("a followed course stands above the chapters until it is left", async () => {
+  const { page, close } = await site.open({ ...MAP, path: "#course-the-herd.double-spend" });
+  await goTo(page, "learn");
+  assert.deepEqual(await page.locator(".map-course b").allInnerTexts(), ["The herd", "Double spend"]);
+  await page.locator(".map-continue").getByText("The herd").waitFor();
+  await page.getByRole("button", { name: "Leave this course" }).click();
+  await page.locator(".map-continue").getByText("Did the charge go through?").waitFor();
+  await close();
+});
+
+test("a file takes the progress from a desk to a phone, which continues at the same part", async () => {
+  const desk = await site.open({ ...MAP, path: "#learn/the-owner-died/cure" });
+  await turnTo(desk.page, 5);
+  await goTo(desk.page, "learn");
+  await lesson(desk.page, "Shipped twice").click();
+  await desk.page.locator(".prologue").waitFor();
+  for (const part of [1, 2]) await turnTo(desk.page, part);
+  const stopped = desk.page.url();
+  await goTo(desk.page, "learn");
+  const [download] = await Promise.all([desk.page.waitForEvent("download"), desk.page.getByText("Save progress").click()]);
+  assert.equal(download.suggestedFilename(), "faultline-progress.json");
+  const saved = readFileSync(await download.path());
+  await desk.close();
+
+  const { page, close } = await site.open({ ...MAP, ...PHONE });
+  for (const [buffer, answer] of [
+    [Buffer.alloc(200_000), "too large"],
+    [Buffer.from("run lock/redis"), "not a progress file"],
+    [saved, "Added to your progress: 1 done, 1 begun."],
+  ]) {
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText("Open progress").tap()]);
+    await chooser.setFiles({ name: "progress.json", mimeType: "application/json", buffer });
+    await page.getByRole("status").getByText(answer).waitFor();
+  }
+  await assertAccessible(page, "the map with progress");
+  await page.reload();
+  await page.getByRole("link", { name: /^Continue/ }).tap();
+  await page.waitForURL(stopped);
+  await close();
+});
+
+test("a progress file that is dropped on the script editor is no script", async () => {
+  const { page, close } = await site.open({ ...MAP, path: "#code/script" });
+  const dataTransfer = await page.evaluateHandle(() => {
+    const [dropped, progress] = [new DataTransfer(), { format: "faultline-progress", version: 1, done: ["double-spend"], stops: [] }];
+    dropped.items.add(new File([JSON.stringify(progress)], "faultline-progress (1).json"));
+    return dropped;
+  });
+  await page.locator(".cm-content").dispatchEvent("drop", { dataTransfer });
+  await lesson(page, "Double spend").getByRole("img", { name: "Done" }).waitFor();
+  await page.waitForFunction(() => document.querySelector(".map-files").getBoundingClientRect().bottom <= innerHeight);
   await close();
 });

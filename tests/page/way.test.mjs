@@ -141,7 +141,7 @@ test("a link opens, and once, whenever the page is reloaded; and so does the nex
   const runs = page.locator(".run-list > li");
   await page.getByRole("button", { name: "Runs and branches" }).click();
   assert.equal(await runs.count(), 2);
-  assert.equal(new URL(page.url()).hash, "#play-lock/redis");
+  assert.equal(new URL(page.url()).hash, "#playground/lock/redis");
   await page.evaluate((link) => (location.hash = link), second);
   await stepIs(page, 7);
   assert.equal(await runs.count(), 3);

@@ -3,9 +3,29 @@
 
 pub mod walk;
 
-use super::{Lecture, find, released};
+use std::sync::Arc;
+
+use super::{LESSONS, Lecture, Lesson, find, released, tells};
+use crate::scripts::BUILT_IN;
 
 const LINK: &str = "lesson-";
+
+/// Finds the lesson whose file comes next.
+#[deprecated(note = "`State::lesson_after` follows the map")]
+pub fn after(lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
+    let later = BUILT_IN.iter().skip_while(|script| script.id != lesson.id).skip(1);
+    find(later.into_iter().find(|script| tells(script.source()))?.id)
+        .filter(|next| next.is_recipe() == lesson.is_recipe())
+}
+
+/// Where a learner stands: at the lesson that is shown, or after the last one that was done.
+#[deprecated(note = "`State::lesson_after` follows the map")]
+pub fn next(done: &[String], here: Option<&Lesson>) -> &'static Arc<Lesson> {
+    let is_open = |lesson: &&Arc<Lesson>| !done.iter().any(|id| id == lesson.id);
+    let here = here.map(|lesson| lesson.id).or(done.last().map(String::as_str));
+    let later = LESSONS.iter().skip_while(|lesson| here.is_some_and(|here| here != lesson.id));
+    later.chain(LESSONS.iter()).find(is_open).unwrap_or(&LESSONS[0])
+}
 
 impl Lecture {
     /// Writes this page as the fragment of an address, with its released number. A part that is newer than those

@@ -115,7 +115,7 @@ impl Added {
             "已合并到你的进度：新增 {} 课已学完，{} 课学到一半。",
         );
         const UNKNOWN: Text = Text::new(
-            " Also kept: {} that this page does not have.",
+            " Lessons that this page does not have are kept too ({}).",
             "另有 {} 课本页面没有，进度也已保留。",
         );
         if self == Added::default() {

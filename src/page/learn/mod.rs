@@ -32,6 +32,8 @@ pub(crate) struct Map {
 pub(crate) enum LearnMessage {
     Find(String),
     Unfold(&'static str, bool),
+    /// Stop following a trainer's course. Its ticks stay.
+    LeaveCourse,
     /// Add the progress in a file. `None`: the browser could not read it.
     OpenProgress(Option<Vec<u8>>),
 }
@@ -45,6 +47,7 @@ impl State {
                 map.unfolded.retain(|unfolded| unfolded != id);
                 map.unfolded.extend(is_open.then(|| id.to_owned()));
             }
+            LearnMessage::LeaveCourse => self.plan.lessons.clear(),
             LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
         }
     }

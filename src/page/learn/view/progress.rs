@@ -27,8 +27,8 @@ const STOPPED: Text = Text::new("You stopped at part {}", "上次学到第 {} �
 const ALL_DONE: Text = Text::new("You have done every lesson", "所有课都学完了");
 const PLAY: Text = Text::new("Now break a protocol yourself", "接下来，亲手给协议制造故障");
 const TITLE: Text = Text::new("Your progress", "你的进度");
-const CORE: Text = Text::new("of {} core lessons", "/ {} 节核心课");
-const FURTHER: Text = Text::new("of {} further ones", "/ {} 节进阶课");
+const CORE: Text = Text::new("of {} core lessons", "核心课，共 {} 课");
+const FURTHER: Text = Text::new("of {} further ones", "进阶课，共 {} 课");
 const CHALLENGE: Text = Text::new(
     "A challenge: you are the network, and break the system.",
     "挑战：由你扮演网络，让系统出错。",
