@@ -144,7 +144,7 @@ test("a link to a part of a lesson opens it there, with its title and text", asy
   await beatIs(page, 4);
   await page.getByRole("heading", { name: "The lock that expired" }).waitFor();
   await page.locator(".lesson-text").getByText(/^The 30 s are over/).waitFor();
-  assert.equal(new URL(page.url()).hash, "#lesson-the-lock-that-expired-4");
+  assert.equal(new URL(page.url()).hash, "#learn/the-lock-that-expired/expiry");
   await close();
 });
 
@@ -286,7 +286,7 @@ test("a hand-out is printed with diagram, steps, laws, ledger and link, and noth
   const { page, close } = await site.open({ ...still, first: true, prepare });
   const shown = await printed(page);
   for (const part of [/charges order 42 a second time/, /An order is charged once/, /alice/, /#run-/]) assert.match(shown, part);
-  assert(!shown.includes("Lessons"), "no menu");
+  assert(!shown.includes("Playground"), "no menu");
   assert(await page.locator("#handout img").isVisible());
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await page.locator("#handout").waitFor({ state: "detached" });

@@ -62,7 +62,7 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await trainer.locator("#handout article img").nth(1).waitFor({ state: "attached" });
   assert.match(await trainer.locator("#handout article").first().textContent(), /^Shipped twice.*What happened.*The cure.*In your system/s);
   await trainer.keyboard.press("Escape");
-  await trainer.getByRole("button", { name: "Present: Your course" }).click();
+  await trainer.locator(".planner").getByRole("button", { name: "Present: Your course" }).click();
 
   const phones = [await open(served.students, 390, 844), await open(served.students, 390, 844)];
   const slides = [];

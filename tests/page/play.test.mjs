@@ -161,7 +161,7 @@ test("address and title follow, and Back goes back", async () => {
   await list.getByRole("searchbox").fill("double spend");
   await list.getByRole("link", { name: /^Two payments, one balance/ }).click();
   await button(page, "How could that happen?").click();
-  await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
+  await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");
   await page.goBack();
   await isAt("#learn", "Learn · Faultline");
   await page.goBack();
@@ -171,7 +171,7 @@ test("address and title follow, and Back goes back", async () => {
   assert.deepEqual(await faults(page).allInnerTexts(), ["gateway asks again"]);
   await page.goForward();
   await page.goForward();
-  await isAt("#lesson-two-payments-one-balance-1", "Two payments, one balance · Faultline");
+  await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");
   for (let back = 0; back < 3; back++) await page.goBack();
   await isAt("", "Faultline");
   await headlineIs(page, "Order 42 charged twice");

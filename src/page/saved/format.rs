@@ -128,6 +128,8 @@ pub(super) struct Workspace {
     pub cohort: Cohort,
     /// The link of the course that was presented last.
     pub presented: Option<String>,
+    /// The address of the part that was presented last.
+    pub left_at: Option<String>,
     pub planner_chapter: Option<String>,
     pub screen: Option<Screen>,
     #[serde(default)]

@@ -4,12 +4,14 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use super::Teach;
+use super::class::Stage;
 use crate::engine::link::{self, End, LinkError};
 use crate::lessons::plan::{BUILT_IN, Plan, Slide};
 use crate::lessons::{self, Lesson, own};
 use crate::page::learn::file::is_progress;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
+use crate::page::route::Route;
 use crate::page::state::{Dialog, Guise, State};
 use crate::page::{say, scripts};
 use crate::words::{Lang, Text, narrate};
@@ -105,19 +107,39 @@ impl State {
         self.begin_course(plan);
         self.dialog = (self.class.is_some() && self.has_class_voted()).then_some(Dialog::Class);
         self.begin_class();
+        self.note_presented();
     }
 
-    /// Finds the index of the lesson that was last presented or rehearsed.
-    pub(super) fn taught(&self) -> Option<usize> {
-        self.runs.iter().position(|run| run.place == Place::Teach && run.lecture().is_some())
+    /// Remembers the part that Teach is presenting, if any.
+    pub(crate) fn note_presented(&mut self) {
+        if self.guise == Guise::Presented
+            && let route @ Route::Lesson { place: Place::Teach, .. } = self.route()
+        {
+            self.teach.left_at = Some(route);
+        }
     }
 
     pub(super) fn resume_presenting(&mut self) {
-        if let Some(at) = self.taught() {
-            self.make_way();
-            self.show_run(at);
+        if let Some(route) = self.teach.left_at.clone() {
+            self.go(&route);
             self.guise = Guise::Presented;
         }
+    }
+
+    /// Finds the course's previous lesson, while a presentation is at the beginning of one.
+    pub(crate) fn lesson_before(&self) -> Option<&'static str> {
+        let lecture = self.run().lecture()?;
+        let begins = lecture.number() <= 1 && self.stage == Stage::Begun;
+        if self.guise != Guise::Presented || self.dialog.is_some() || !begins {
+            return None;
+        }
+        Some(self.course().lessons[self.course().number(lecture.lesson())?.checked_sub(2)?])
+    }
+
+    pub(crate) fn open_at_its_end(&mut self, id: &str) {
+        self.open_lesson(id);
+        let last = self.run().lecture().map_or(0, |lecture| lecture.count());
+        self.open_part(id, last);
     }
 
     /// Keeps a lesson. One with a mistake goes into the editor.

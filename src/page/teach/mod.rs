@@ -9,6 +9,7 @@ pub mod speaker;
 mod tests;
 pub(crate) mod view;
 
+use super::route::Route;
 use super::state::{Dialog, State};
 use crate::lessons::plan::Plan;
 use crate::words::Text;
@@ -25,6 +26,8 @@ pub(crate) struct Teach {
     pub(crate) planned: Plan,
     /// The course that was presented last.
     pub(crate) presented: Plan,
+    /// The part that was presented last. Rehearsing another lesson does not move it.
+    pub(crate) left_at: Option<Route>,
     /// The id of the chapter whose lessons the planner lists.
     pub(crate) chapter: Option<String>,
     /// The ids of the lessons that the user keeps.
@@ -53,7 +56,7 @@ pub(crate) enum TeachMessage {
     ListChapter(&'static str),
     /// Present a course from its beginning, to a new class.
     Present(Plan),
-    /// Present Teach's lesson from where it was left, to the same class.
+    /// Go on with the presentation that was left, in the same class.
     Resume,
     /// Begin a lesson in the script editor.
     Write,

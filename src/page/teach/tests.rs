@@ -270,3 +270,29 @@ fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
         assert_eq!((page.notice, page.screen.place, page.teach.own.len()), (None, Place::Teach, 1));
     }
 }
+
+#[test]
+fn rehearsing_in_a_break_does_not_move_the_presentation() {
+    let mut page = State::new(Lang::En, true);
+    page.in_teach(TeachMessage::Present(two_hours()));
+    page.act(ON);
+    let left = page.route();
+    page.go_home(Place::Teach);
+    page.act(Act::Follow("teach/double-spend".into()));
+    page.in_teach(TeachMessage::Resume);
+    assert_eq!((page.route(), page.guise), (left, Guise::Presented));
+}
+
+#[test]
+fn one_press_too_many_at_the_end_of_a_lesson_can_be_taken_back() {
+    let mut page = State::new(Lang::En, true);
+    page.in_teach(TeachMessage::Present(two_hours()));
+    while !page.is_at_end() {
+        page.act(ON);
+    }
+    let end = page.route();
+    page.act(ON);
+    assert!(page.is_at_prologue());
+    page.act(Act::Clicker { onward: false });
+    assert_eq!(page.route(), end);
+}

@@ -83,8 +83,8 @@ const GUARANTEES: &[Guarantee] = &[
     ),
     Guarantee::of(
         "three-phase",
-        "A dead coordinator blocks nobody, but a partition can split the transfer.",
-        "协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
+        "A dead coordinator alone blocks nobody, but a partition can split the transfer.",
+        "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
     ),
     Guarantee::of(
         "paxos-commit",
@@ -93,22 +93,22 @@ const GUARANTEES: &[Guarantee] = &[
     ),
     Guarantee::of(
         "tcc",
-        "All is confirmed or cancelled once the nodes are back. Readers can see half.",
+        "Confirmed or cancelled everywhere once all nodes are up, but without isolation.",
         "节点恢复后，最终全部确认或全部取消；中间状态对外可见。",
     ),
     Guarantee::of(
         "seata-at",
-        "All or nothing once the nodes are back, if every writer takes the global lock.",
+        "All or nothing once all nodes are up, if every writer takes the global lock.",
         "只要写入都走全局锁，节点恢复后最终全部提交或全部回滚。",
     ),
     Guarantee::of(
         "saga",
-        "All is done or compensated once the nodes are back. Readers can see half.",
+        "Completed or compensated once all nodes are up, but without isolation.",
         "节点恢复后，最终全部完成或全部补偿；中间状态对外可见。",
     ),
     Guarantee::of(
         "saga-choreographed",
-        "All is done or compensated once the banks are back, without a coordinator.",
+        "Completed or compensated once all banks are up, without a coordinator.",
         "无需协调者；银行恢复后，最终全部完成或全部补偿。",
     ),
     Guarantee::of(
@@ -123,7 +123,7 @@ const GUARANTEES: &[Guarantee] = &[
     ),
     Guarantee::of(
         "percolator",
-        "All rows commit or none, and no reader sees half, even if the client dies.",
+        "All rows commit or none, and no reader sees half a transfer, even after a crash.",
         "即使客户端崩溃，各行也是要么都提交、要么都不提交，读不到中间状态。",
     ),
 ];

@@ -68,8 +68,8 @@ const GUARANTEES: &[Guarantee] = &[
     ),
     Guarantee::of(
         "celery",
-        "With a key, no double credit. A crash just after the fetch still loses the job.",
-        "有幂等键就不会重复入账；但刚取出任务就崩溃，任务仍会丢失。",
+        "With a key, no double credit. A crash just after the fetch can still lose the job.",
+        "有幂等键就不会重复入账；但刚取出任务就崩溃，任务仍可能丢失。",
     ),
     Guarantee::of(
         "sharing",

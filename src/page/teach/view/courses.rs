@@ -4,8 +4,10 @@ use yew::prelude::*;
 
 use super::materials::Materials;
 use super::{PLANNER, rehearsal, sending};
+use crate::lessons::find;
 use crate::lessons::plan::Plan;
 use crate::page::message::Message;
+use crate::page::route::Route;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
 use crate::page::teach::course::built_in;
@@ -54,26 +56,28 @@ pub(super) fn courses(state: &State) -> Html {
 /// Offers the presentation that was left, or else the trainer's own course.
 fn next(state: &State) -> Html {
     let (lang, teach) = (state.lang, &state.teach);
-    let left = state.taught().and_then(|at| state.runs[at].lecture());
+    let left = match &teach.left_at {
+        Some(Route::Lesson { id, .. }) => find(id),
+        _ => None,
+    };
     html! {
         <section class={classes!("hub-card", "hub-next", left.is_some().then_some("left-off"))}>
-            if let Some(lesson) = left.as_ref().map(|lecture| lecture.lesson()) {
+            if let Some(lesson) = left {
                 <p>{ LEFT.say(lang) }</p>
-                <h3>{ lesson.title(lang).to_owned() }</h3>
+                <h3>{ lesson.title(lang) }</h3>
                 if let Some(number) = teach.presented.number(lesson) {
                     <p>{ fill(NTH.say(lang), &[number.to_string(), teach.presented.lessons.len().to_string()]) }</p>
                 }
-                <Start label={RESUME} subject={lesson.title(lang).to_owned()} message={TeachMessage::Resume} />
-            } else {
-                if teach.planned.lessons.is_empty() {
-                    <p>{ OTHER_NEEDS.say(lang) }</p>
-                    <h3>{ PICK.say(lang) }</h3>
-                    <p>{ YOU_GET.say(lang) }</p>
-                } else {
-                    <h3>{ YOURS.say(lang) }</h3>
-                    <p>{ length(lang, &teach.planned) }</p>
-                }
+                <Start label={RESUME} subject={lesson.title(lang)} message={TeachMessage::Resume} />
+            } else if teach.planned.lessons.is_empty() {
+                <p>{ OTHER_NEEDS.say(lang) }</p>
+                <h3>{ PICK.say(lang) }</h3>
+                <p>{ YOU_GET.say(lang) }</p>
                 <div class="buttons-row">{ jump(PLANNER, CHOOSE.say(lang)) }</div>
+            } else {
+                <h3>{ YOURS.say(lang) }</h3>
+                <p>{ length(lang, &teach.planned) }</p>
+                <Start label={PRESENT} subject={YOURS.say(lang)} message={TeachMessage::Present(teach.planned.clone())} />
             }
         </section>
     }

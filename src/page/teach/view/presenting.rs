@@ -64,8 +64,10 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
     let exit =
         if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
+    let is_first = state.is_at_prologue() && state.lesson_before().is_none();
     let button = |name: &'static str, sign: Html, label: &'static str, does: Act| {
-        html! { <button type="button" {name} aria-label={label} title={label} onclick={on_press(act, does)}>{ sign }<span>{ label }</span></button> }
+        let disabled = is_first && does == Act::Clicker { onward: false };
+        html! { <button type="button" {name} {disabled} aria-label={label} title={label} onclick={on_press(act, does)}>{ sign }<span>{ label }</span></button> }
     };
     html! {
         <nav class="remote" aria-label={REMOTE.say(lang)}>
