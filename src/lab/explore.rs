@@ -33,8 +33,8 @@ const OTHER: Text = Text::new("Other bounds", "调整范围");
 const HOLDS: Text = Text::new("It holds", "成立");
 const BREAKS: Text = Text::new("It breaks", "发现反例");
 const OPENED: Text = Text::new(
-    "The run is open at the step that breaks the law.",
-    "这次运行已经打开，停在违反不变量的那一步。",
+    "The run opens at the step that breaks the law.",
+    "这次运行打开后，停在违反不变量的那一步。",
 );
 const SEARCHING: Text = Text::new("Searching …", "正在搜索……");
 const PAUSED: Text = Text::new("Search paused", "搜索已暂停");

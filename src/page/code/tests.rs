@@ -103,12 +103,37 @@ fn each_editor_keeps_its_answer_and_knows_the_text_that_it_is_about() {
     page.press(CodeMessage::Ask);
     for _ in ["as it is", "reloaded"] {
         assert!(page.state.screen.is_home, "what the search finds takes nobody away");
-        assert!(page.shows("Watch this run") && !page.shows(OLDER));
+        assert!(page.shows("Open the run") && !page.shows(OLDER));
         page.go_to(Editor::Sql);
         assert!(page.shows(GRID) && page.shows(OLDER));
         page.go_to(Editor::Python);
         page.reload();
     }
+}
+
+#[test]
+fn a_verdict_is_searched_for_again_only_in_another_language() {
+    let mut page = Page::at(Editor::Sql);
+    page.press(CodeMessage::Ask);
+    let verdict = page.state.lab.sheet().cloned().unwrap();
+    page.press(CodeMessage::Watch);
+    page.go_to(Editor::Sql);
+    page.go_to(Editor::Script);
+    page.go_to(Editor::Sql);
+    assert!(std::rc::Rc::ptr_eq(&verdict, page.state.lab.sheet().unwrap()));
+    page.act(Act::NextLang);
+    assert!(page.shows("读已提交"));
+}
+
+#[test]
+fn why_explains_the_run_that_was_found_in_the_player() {
+    let mut page = Page::at(Editor::Python);
+    page.act(Act::Code(NO_KEY.into()));
+    page.press(CodeMessage::Ask);
+    page.act(Act::Lab(LabAct::Ask(Command::Why("an_order_is_charged_once".into()), Some(1))));
+    assert!(!page.state.screen.is_home && page.state.lab.causes(page.state.run()).is_some());
+    page.go_to(Editor::Python);
+    assert!(page.shows("It breaks"));
 }
 
 #[test]

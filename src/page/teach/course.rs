@@ -162,7 +162,6 @@ impl State {
             self.replace_lesson(older, Some(lesson.id));
         }
         self.shelve(lesson);
-        self.draft.take_if(|draft| *draft == text);
         self.go_home(Place::Teach);
         (self.notice, self.teach.has_new_lesson) = (None, true);
     }

@@ -29,7 +29,8 @@ const BY_HAND: Text = Text::new(
     "You have changed this run by hand. Press “{}” for the script’s own run.",
     "这次运行被手动改动过。点“{}”可以回到脚本本身的运行。",
 );
-const WATCH: Text = Text::new("Watch this run", "查看这次运行");
+const WATCH: Text = Text::new("Open the run", "打开这次运行");
+const LESSON: Text = Text::new("Play the lesson", "试讲这一课");
 const PLAYER: Text = Text::new("Open in the player", "在播放器中打开");
 
 pub(super) fn answer(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
@@ -109,13 +110,14 @@ struct ScriptRunProps {
 #[component]
 fn ScriptRun(ScriptRunProps { state }: &ScriptRunProps) -> Html {
     let (act, place) = (use_act(), use_node_ref());
+    let onward = if state.run().lecture().is_some() { LESSON } else { PLAYER };
     let size = use_size(&place, (0, 0));
     let facts = BoardProps { run: state.run().clone(), lang: state.lang, act: act.clone() };
     html! {
         <div class="script-run">
             <div class="answer-head">
                 <h2>{ state.title_of_run() }</h2>
-                <Link class="to-player" to={Route::of_run(state.screen.place, state.run())}>{ PLAYER.say(state.lang) }</Link>
+                <Link class="to-player" to={Route::of_run(state.screen.place, state.run())}>{ onward.say(state.lang) }</Link>
             </div>
             { stage_place(state, &act, &place, size) }
             { caption(&facts) }
