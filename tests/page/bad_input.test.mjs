@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, openPanels, settle, start, started } from "./harness.mjs";
-import { assertSteps, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
+import { assertSteps, goTo, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -36,6 +36,11 @@ async function follow(page, fragment) {
   await walk(page, 5);
   await page.evaluate((fragment) => (location.hash = fragment), fragment);
   return told(page);
+}
+
+async function backToLesson(page) {
+  await page.getByRole("link", { name: "Learn", exact: true }).click();
+  await page.locator(".lesson-nav").waitFor();
 }
 
 async function assertNothingIsLost(page, steps = 5) {
@@ -110,21 +115,21 @@ for (const [what, line, place, says] of [
     const { page, close } = await site.open(still);
     await walk(page, 5);
     const text = `run lock/redis\nset fencing off\nat 0s submit order 42\n${line}\n`;
-    const dialog = await runScript(page, text);
-    const trouble = dialog.locator(".troubles");
+    const home = await runScript(page, text);
+    const trouble = home.locator(".troubles");
     await trouble.getByText(says).waitFor();
     await trouble.getByRole("button", { name: place }).click();
-    const chosen = await editorIn(dialog).selected();
+    const chosen = await editorIn(home).selected();
     assert.equal(chosen, line, "the place is shown in the text");
-    await page.keyboard.press("Escape");
-    await dialog.waitFor({ state: "detached" });
+    await backToLesson(page);
     await assertNothingIsLost(page);
     // What was written is still there, and so is the run's own script.
     const again = await sheet(page, "Script");
+    assert.match(await editorIn(again).text(), /^run lock\/redis[^]*play 6 steps/);
+    const offer = again.locator(".code-notes button");
+    await offer.click();
+    await offer.waitFor({ state: "detached" });
     assert.equal(await editorIn(again).text(), text);
-    await again.getByRole("button", { name: /^Back to this run/ }).click();
-    await again.getByRole("button", { name: /^Back to this run/, disabled: true }).waitFor();
-    assert.match(await editorIn(again).text(), /^run lock\/redis/);
     await close();
   });
 }
@@ -132,15 +137,15 @@ for (const [what, line, place, says] of [
 test("a script of ten megabytes: told, and nothing is lost, not even by a reload", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 5);
-  const dialog = await sheet(page, "Script");
-  await dialog.locator("textarea").evaluate((area) => {
+  const home = await sheet(page, "Script");
+  await home.locator("textarea").evaluate((area) => {
     area.value = "# ten megabytes of the same\n".repeat(375_000);
     area.dispatchEvent(new InputEvent("input", { bubbles: true }));
   });
   // The browser takes its time to lay such a text out.
-  await dialog.getByRole("button", { name: "Run this script" }).click({ timeout: 60_000 });
-  await dialog.locator(".troubles").getByText(/the limit is 262144/).waitFor();
-  await page.keyboard.press("Escape");
+  await home.getByRole("button", { name: "Run this script" }).click({ timeout: 60_000 });
+  await home.locator(".troubles").getByText(/the limit is 262144/).waitFor();
+  await backToLesson(page);
   await assertNothingIsLost(page);
   // The text is too large to be kept; the run is not.
   await leave(page);
@@ -202,8 +207,8 @@ for (const [what, deny] of [
     assert.match(await told(page), /a reload .* Copy the script to keep a run/);
     await page.getByRole("button", { name: "Dismiss" }).click();
     await assertNothingIsLost(page, 0);
-    const dialog = await sheet(page, "Script");
-    assert.match(await editorIn(dialog).text(), /play 1 step/);
+    const home = await sheet(page, "Script");
+    assert.match(await editorIn(home).text(), /play 1 step/);
     await close();
   });
 }
@@ -211,13 +216,15 @@ for (const [what, deny] of [
 test("text from a link, a script or a name is never markup", async () => {
   const markup = '<img src=x onerror="window.ran=1">';
   const { page, close } = await site.open({ ...still, path: `#${WITH_MARKUP}`, first: true });
-  const linked = page.getByRole("dialog");
+  const linked = page.locator("main.home");
   assert((await editorIn(linked).text()).startsWith(`title ${markup}`));
   assert((await told(page)).includes("<img/src"), "quoted as text");
   await linked.getByRole("button", { name: "Run this script" }).click();
   await linked.locator(".troubles").getByText("<img/src").first().waitFor();
   await editorIn(linked).fill(`title ${markup}\nrun lock/none\nat 0s submit order 42\n`);
   await linked.getByRole("button", { name: "Run this script" }).click();
+  await linked.getByRole("heading", { name: markup }).waitFor();
+  await linked.getByRole("link", { name: "Open in the player" }).click();
   await linked.waitFor({ state: "detached" });
 
   await openPanels(page);
@@ -297,7 +304,7 @@ test("a panic: the page says so, offers the script of the run, and a way back", 
   await page.getByRole("region", { name: "Transport" }).waitFor();
   await stepIs(page, 5);
   await runScript(page, script);
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await page.locator("main.home").waitFor({ state: "detached" });
   assert((await place(page)).step >= 5);
   await context.close();
 });
@@ -325,7 +332,7 @@ test("a run with which the page does not start comes back as text, and the other
   await started(page);
   assert.match(await told(page), /The page did not start with your last run/);
   await assertNothingIsLost(page);
-  assert.match(await editorIn(await sheet(page, "Script")).text(), /^run lock\/redis/m);
+  assert.match(await editorIn(await goTo(page, "code/script")).text(), /^run lock\/redis[^]*play 6 steps/m);
   await close();
 });
 

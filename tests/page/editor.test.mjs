@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { assertAccessible, dist, editorIn, start, themes } from "./harness.mjs";
-import { focusIs, sheet } from "./visitor.mjs";
+import { focusIs, goTo, headlineIs, sheet } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -21,8 +21,8 @@ const loads = (page) =>
 
 async function openScript(how = {}) {
   const visit = await site.open({ ...FIRST, ...how });
-  const dialog = await sheet(visit.page, "Script");
-  return { ...visit, dialog, editor: editorIn(dialog) };
+  const home = await sheet(visit.page, "Script");
+  return { ...visit, home, editor: editorIn(home) };
 }
 
 /** Waits until the only error is marked on `text`, and returns the line number beside its sign. */
@@ -43,10 +43,10 @@ function holdEditor() {
 test("the editor is loaded once, when it is first needed, and carries its licence", async () => {
   const { page, close } = await site.open(FIRST);
   assert.equal(await loads(page), 0);
-  const dialog = await sheet(page, "Script");
-  await editorIn(dialog).content.and(page.getByRole("textbox", { name: "Script" })).waitFor();
-  await button(dialog, "Test your own Python").click();
-  await editorIn(dialog).content.and(page.getByRole("textbox", { name: "Your worker in Python" })).waitFor();
+  const home = await sheet(page, "Script");
+  await editorIn(home).content.and(page.getByRole("textbox", { name: "Script" })).waitFor();
+  await goTo(page, "code/python");
+  await editorIn(home).content.and(page.getByRole("textbox", { name: "Your worker in Python" })).waitFor();
   assert.equal(await page.getByRole("textbox").count(), 1);
   assert.equal(await loads(page), 1);
   assert.match(readFileSync(join(dist, "static/editor.js"), "utf8"), /Copyright .* Marijn Haverbeke[^]*Permission is hereby granted/);
@@ -55,7 +55,7 @@ test("the editor is loaded once, when it is first needed, and carries its licenc
 
 for (const theme of themes) {
   test(`a script has line numbers, colours and its error at its line: ${theme}`, async () => {
-    const { page, dialog, editor, close } = await openScript({ theme });
+    const { page, home, editor, close } = await openScript({ theme });
     await editor.fill(`${SCRIPT}at 5s crash worker-z`);
     assert.equal(await markedLine(page, "worker-z"), "4");
     assert.deepEqual(await numbers(page).allTextContents(), ["1", "2", "3", "4"]);
@@ -65,7 +65,7 @@ for (const theme of themes) {
     assert.match(await editor.content.evaluate((it) => it.ariaDescribedByElements[0].textContent), /no node 'worker-z'/);
     await assertAccessible(page, "the editor with an error");
     await page.locator(".cm-lint-marker-error").hover();
-    await dialog.locator(".cm-tooltip").getByText("no node 'worker-z'").waitFor();
+    await home.locator(".cm-tooltip").getByText("no node 'worker-z'").waitFor();
 
     await page.keyboard.press("Backspace");
     await page.keyboard.type("a");
@@ -76,9 +76,8 @@ for (const theme of themes) {
 }
 
 test("Python has colours and indents, and an error far down comes into sight", async () => {
-  const { page, dialog, editor, close } = await openScript();
-  await button(dialog, "Test your own Python").click();
-  await page.locator(".own-code").waitFor();
+  const { page, editor, close } = await openScript();
+  await goTo(page, "code/python");
   await editor.fill(`import bank${"\n".repeat(80)}`);
   await page.keyboard.type("def pay(order):\nbank.chrage(order)");
   assert.match(await editor.text(), /:\n {4}bank\.chrage\(order\)$/);
@@ -105,18 +104,18 @@ test("SQL has colours", async () => {
 
 for (const [width, height, fits] of [[1440, 900, true], [1024, 768, true], [390, 844, false]]) {
   test(`at ${width} pixels, 80 columns ${fits ? "fit" : "scroll inside the editor"}`, async () => {
-    const { page, dialog, editor, close } = await openScript({ width, height, touch: !fits });
+    const { page, home, editor, close } = await openScript({ width, height, touch: !fits });
     await editor.fill(`${"#".repeat(80)}\n`.repeat(120) + SCRIPT);
     const scrolls = (element) => element.scrollWidth > element.clientWidth;
     assert.equal(await page.locator(".cm-scroller").evaluate(scrolls), !fits);
-    assert.equal(await dialog.evaluate(scrolls), false);
+    assert.equal(await home.evaluate(scrolls), false);
     assert((await page.locator(".cm-line", { hasText: "####" }).last().boundingBox()).height < 25, "no line wraps");
     await close();
   });
 }
 
-test("keys edit and undo, Tab leaves the editor, and Escape closes the dialog", async () => {
-  const { page, dialog, editor, close } = await openScript();
+test("keys edit and undo, and Tab leaves the editor", async () => {
+  const { page, editor, close } = await openScript();
   await editor.fill(SCRIPT);
   await page.keyboard.press("Shift+ArrowUp");
   await page.keyboard.press("Shift+ArrowUp");
@@ -128,19 +127,16 @@ test("keys edit and undo, Tab leaves the editor, and Escape closes the dialog", 
   assert.equal(await page.locator("code-area:focus-within").count(), 0);
   await page.keyboard.press("Shift+Tab");
   await focusIs(editor.content);
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.press("Escape");
-  await dialog.waitFor({ state: "detached" });
   await close();
 });
 
 test("snippets are inserted below the cursor, one after the other", async () => {
-  const { page, dialog, editor, close } = await openScript();
+  const { page, home, editor, close } = await openScript();
   await editor.fill(`${SCRIPT}play until quiet`);
   await page.keyboard.press("ArrowUp");
-  await dialog.locator(".snippets summary").click();
+  await home.locator(".snippets summary").click();
   for (const line of ["play until worker-a acquires", "ask balance alice"]) {
-    await button(dialog, line).click();
+    await button(home, line).click();
     await editor.content.getByText(line).waitFor();
   }
   assert.equal(await editor.text(), `${SCRIPT}play until worker-a acquires\nask balance alice\nplay until quiet`);
@@ -149,8 +145,8 @@ test("snippets are inserted below the cursor, one after the other", async () => 
 
 test("an editor that arrives late takes over the text, the cursor and the focus", async () => {
   const { prepare, release } = holdEditor();
-  const { page, dialog, editor, close } = await openScript({ prepare });
-  await dialog.getByRole("textbox").fill("run /redis");
+  const { page, home, editor, close } = await openScript({ prepare });
+  await home.getByRole("textbox").fill("run /redis");
   for (let left = "/redis".length; left > 0; left--) await page.keyboard.press("ArrowLeft");
   release();
   await focusIs(editor.content);
@@ -161,11 +157,48 @@ test("an editor that arrives late takes over the text, the cursor and the focus"
 
 test("if the editor cannot be loaded, the text area does the work", async () => {
   const prepare = (context) => context.route("**/editor.js", (route) => route.abort("aborted"));
-  const { page, dialog, close } = await openScript({ prepare });
-  await dialog.locator("textarea").fill("run lock/none\nat 0s submit order 42\n");
+  const { page, home, close } = await openScript({ prepare });
+  await home.locator("textarea").fill("run lock/none\nat 0s submit order 42\n");
   await assertAccessible(page, "the plain text area");
-  await button(dialog, "Run this script").click();
-  await dialog.waitFor({ state: "detached" });
+  await button(home, "Run this script").click();
+  await home.getByRole("link", { name: "Open in the player" }).click();
+  await home.waitFor({ state: "detached" });
   assert.match(await (await sheet(page, "Script")).locator("textarea:visible").inputValue(), /^run lock\/none/m);
   await close();
 });
+
+test("Back from the player finds the editor with its cursor, its scrolling and its undo history", async () => {
+  const { page, home, editor, close } = await openScript();
+  const text = `${"#\n".repeat(200)}${SCRIPT}play until quiet\n`;
+  await editor.fill(text);
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await headlineIs(page, "Order 42 charged once");
+  await page.keyboard.type("#");
+  await home.getByText("This answer is about an earlier text").waitFor();
+  await home.getByRole("link", { name: "Open in the player" }).click();
+  await home.waitFor({ state: "detached" });
+  await page.goBack();
+  await editor.content.getByText("# a comment").waitFor();
+  await page.waitForFunction((scroller) => scroller.scrollTop > 3000, await page.locator(".cm-scroller").elementHandle());
+  assert.equal(await page.locator("textarea").evaluate((area) => area.selectionStart), text.length + 1);
+  await editor.content.press("ControlOrMeta+z");
+  assert.equal(await editor.text(), text);
+  await close();
+});
+
+for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 844, touch: true }]) {
+  test(`at ${size.width} pixels, the main button is in sight, and then the answer too`, async () => {
+    const { page, close } = await site.open({ ...FIRST, ...size, path: "#code/script" });
+    const assertInSight = async (target) => {
+      const { x, y, width, height } = await target.boundingBox();
+      assert(y >= 45 && x + width <= size.width && y + height <= size.height, `${target}`);
+    };
+    const run = button(page, "Run this script");
+    await assertInSight(run);
+    await run.click();
+    await headlineIs(page, "Order 42 charged twice");
+    for (const target of [run, page.locator(".script-run")]) await assertInSight(target);
+    await assertAccessible(page, "a script with its run");
+    await close();
+  });
+}

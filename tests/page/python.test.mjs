@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, faultline, root, start, started } from "./harness.mjs";
+import { goTo, runScript } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -16,8 +17,8 @@ const interpreters = (page) =>
   page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("faultline-python")).length);
 
 async function openEditor(page) {
-  await button(page, "Test your own Python").first().click();
-  await page.waitForFunction(() => !document.querySelector("dialog .primary").disabled);
+  await goTo(page, "code/python");
+  await page.waitForFunction(() => !document.querySelector(".code-buttons .primary").disabled);
 }
 
 test("a pasted lock runs line by line, and the search finds what breaks it", async () => {
@@ -27,7 +28,7 @@ test("a pasted lock runs line by line, and the search finds what breaks it", asy
   await assertAccessible(page, "the editor");
   await code(page).fill("import bank\n\ndef pay(order):\n    bank.chrage(order)\n");
   await button(page, "Watch it run").click();
-  await page.locator("#program-trouble").getByText("chrage").waitFor();
+  await page.locator(".troubles").getByText("chrage").waitFor();
   await code(page).fill("import bank\n\ndef pay(order):\n    if not bank.is_paid(order):\n        bank.charge(order)\n");
   await button(page, "Watch it run").click();
   await ran(page).getByText("bank.charge(order)").waitFor();
@@ -42,7 +43,7 @@ test("a program that passes is told what was tried and what was not, and never t
   const { page, close } = await site.open({ first: true });
   await openEditor(page);
   await code(page).fill(readFileSync(`${root}/tests/data/workers/judged/unused-option.py`, "utf8"));
-  await button(page.getByRole("dialog"), "Find a way to break it").click();
+  await button(page, "Find a way to break it").click();
   await page.locator(".lab").getByText("No double charge found").first().waitFor({ timeout: 60_000 });
   const answer = await page.locator(".lab").innerText();
   assert.match(answer, /Tried: crash.*\s+Partly tried: .*forgotten keys.*\s+Line 8 never ran\.\s+This is no proof\. .*delays that outlast a key/);
@@ -61,7 +62,7 @@ test("its scripts for Redis are Lua, and no script can stop the page", async () 
   ]) {
     await code(page).fill(lock.replace("return redis.call('incr', KEYS[1] .. ':times')", script));
     await button(page, "Watch it run").click();
-    await page.locator(".trouble").getByText(why).waitFor();
+    await page.locator(".troubles").getByText(why).waitFor();
   }
   await code(page).fill(lock);
   await button(page, "Find a way to break it").first().click();
@@ -104,7 +105,7 @@ test("a program past a limit names its line", async () => {
   const runs = /shared-tuples|across-a-call/;
   for (const [name, program] of files("limits")) {
     const { page, close } = await paste(program, "Watch it run");
-    await (runs.test(name) ? ran(page) : page.locator("#program-trouble").getByText(/Line \d+: Cannot tell/)).waitFor();
+    await (runs.test(name) ? ran(page) : page.locator(".troubles").getByText(/Line \d+: Cannot tell/)).waitFor();
     await close();
   }
 });
@@ -134,9 +135,7 @@ test("what CPython has found plays on the page", async () => {
   const found = spawnSync(faultline, ["explore", file, "--python", process.env.FAULTLINE_PYTHON], { encoding: "utf8" });
   assert.equal(found.status, 1, found.stderr);
   const { page, close } = await site.open({ first: true });
-  await button(page, "Script").click();
-  await editorIn(page.locator("dialog[open]")).fill(found.stdout);
-  await page.locator("dialog[open] .primary").click();
+  await runScript(page, found.stdout);
   await page.getByText("These calls were recorded with CPython").waitFor();
   await page.getByText("Order 42 charged twice").first().waitFor();
   await close();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
+import { goTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -59,6 +60,7 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   assert.equal(await hasLoaded(page, "faultline-sql"), false, "built-in SQL needs no parser");
 
   await button(page, "Edit this SQL").click();
+  assert.match(await editorIn(page).text(), /AND balance >= :amount/);
   await editorIn(page).fill(STOCK);
   await button(page, "Try every order").click();
   const [retries, deadlocks] = ["safe, with retries", "safe, with deadlocks"];
@@ -71,21 +73,25 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await page.reload();
   await started(page);
   await drawn(page, "oversold").waitFor();
+  await page.goBack();
+  assert.equal(await editorIn(page).text(), STOCK);
+  assert.equal((await grid(page))[3], "oversold");
+  await page.goForward();
+  await drawn(page, "MySQL · repeatable read").waitFor();
   await close();
 });
 
 test("SQL that is not simulated is refused at its line, and survives a reload", async () => {
   const { page, close } = await site.open(FIRST);
-  await button(page, "Test your own SQL").click();
+  await goTo(page, "code/sql");
   const refused = STOCK.replace("COMMIT;", "LOCK TABLE stock;\nCOMMIT;");
   await editorIn(page).fill(refused);
   await button(page, "Try every order").click();
-  await page.locator("#sql-trouble").getByText(/LOCK/).waitFor();
+  await page.locator(".troubles").getByText(/LOCK/).waitFor();
   assert.equal(await editorIn(page).selected(), "LOCK TABLE stock;");
 
   await page.reload();
   await started(page);
-  await button(page, "Test your own SQL").click();
   assert.equal(await editorIn(page).text(), refused);
   await close();
 });
@@ -107,9 +113,9 @@ test("the first lesson begins without the others' texts, and what needs them wai
   const { page, close } = await site.open({ ...FIRST, prepare });
   await button(page, "How could that happen?").click();
   await page.locator(".prologue").waitFor({ state: "detached" });
-  await button(page, "Lessons").click();
+  await page.getByRole("link", { name: "Learn", exact: true }).click();
   release();
-  await page.getByRole("dialog").getByText("The sum that was checked twice").first().waitFor({ state: "attached" });
+  await page.locator("main.home").getByText("The sum that was checked twice").first().waitFor({ state: "attached" });
   await close();
 });
 
