@@ -58,12 +58,18 @@ impl Lecture {
         answer.choices.iter().map(|choice| choice.name(&nodes)).collect()
     }
 
+    /// Returns the name of the part that is shown, without reading the script again.
+    pub(crate) fn part_name(&self) -> String {
+        let names = self.number().checked_sub(1).and_then(|at| self.names.get(at));
+        names.map_or_else(|| self.lesson().part_name(self.number()), |names| names.part.clone())
+    }
+
     pub(crate) fn bookmark(&self) -> Bookmark {
         let answers = self.names.iter().enumerate().filter_map(|(page, names)| {
             let choice = self.pages[page].predicted?;
             Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
         });
-        Bookmark { part: self.lesson().part_name(self.number()), answers: answers.collect() }
+        Bookmark { part: self.part_name(), answers: answers.collect() }
     }
 
     /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone does not count.

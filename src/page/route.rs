@@ -40,7 +40,7 @@ impl Route {
     /// Writes the fragment that opens a lecture's part for others. An own lesson has none: they lack its text.
     pub(crate) fn link_to(lecture: &Lecture) -> Option<String> {
         let lesson = lecture.lesson();
-        let (id, part) = (lesson.id.into(), lesson.part_name(lecture.number()));
+        let (id, part) = (lesson.id.into(), lecture.part_name());
         (!lesson.is_own()).then(|| Route::Lesson { place: Place::Learn, id, part }.to_string())
     }
 
@@ -49,11 +49,7 @@ impl Route {
         match run.lecture().filter(|lecture| !lecture.lesson().id.is_empty()) {
             Some(lecture) => {
                 let lesson = lecture.lesson();
-                Route::Lesson {
-                    place,
-                    id: lesson.id.into(),
-                    part: lesson.part_name(lecture.number()),
-                }
+                Route::Lesson { place, id: lesson.id.into(), part: lecture.part_name() }
             }
             None => Route::Run(place, run.look().setup().entry),
         }

@@ -47,7 +47,9 @@ for (const engine of ["Firefox", "WebKit"]) {
     const browser = await launch(t, engine);
     await browser.resize(1440, 900);
     await browser.open(site.url);
-    await browser.click(".tools button", "Script");
+    await browser.click(".places a", "Your code");
+    await browser.click(".home a", "Script");
+    await browser.until(() => document.querySelector("[data-language=script]") != null);
     await browser.until(() => document.querySelector("code-area")?.shadowRoot?.querySelector(".cm-content") != null);
     await browser.run(() => {
       const area = document.querySelector("textarea");

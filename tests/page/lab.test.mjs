@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, sizes, start, started, themes } from "./harness.mjs";
-import { focusIs, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
+import { focusIs, goTo, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -321,8 +321,8 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
     await tabTo(page, target);
     await page.keyboard.press("Enter");
   };
-  await press(button(page, "Lessons"));
-  await press(page.getByRole("dialog").getByRole("button", { name: /take the challenge: The lock that expired/ }));
+  await press(page.getByRole("link", { name: "Learn", exact: true }));
+  await press(page.getByRole("button", { name: /take the challenge: The lock that expired/ }));
   const strip = page.getByRole("region", { name: "Challenge" });
   await strip.getByText("Your goal: order charged twice").waitFor();
   await strip.getByText("Faults: 0 · possible with: 1").waitFor({ timeout: 60_000 });
@@ -353,7 +353,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
 
 test("a reload comes back to the challenge", async () => {
   const { page, close } = await site.open(still);
-  await button(page, "Lessons").click();
+  await goTo(page, "learn");
   await page.getByRole("button", { name: /take the challenge: Whose lock did you delete/ }).click();
   const strip = page.getByRole("region", { name: "Challenge" });
   await strip.getByText(/possible with: \d/).waitFor({ timeout: 60_000 });

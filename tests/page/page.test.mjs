@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { settle, start, started } from "./harness.mjs";
-import { cause, focusIs, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
+import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -126,7 +126,7 @@ test("every key does what the ? sheet says", async () => {
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.deepEqual(await place(page), here, "it does not step behind the sheet");
   await page.keyboard.press("s");
-  await page.getByRole("dialog", { name: "Script" }).waitFor();
+  await page.locator("code-area:has([data-language=script])").waitFor();
   await close();
 });
 
@@ -339,13 +339,17 @@ test("in Chinese no English sentence is left", async () => {
     await page.keyboard.press("ArrowRight");
     if (step % 6 === 0) assert.deepEqual(await english(), [], `after step ${step}`);
   }
-  const tools = page.locator(".tools button[aria-haspopup]");
+  const tools = page.locator(":is(.tools, .tabs) button[aria-haspopup]");
   for (let nth = 0; nth < (await tools.count()); nth++) {
     await tools.nth(nth).click();
     await page.getByRole("dialog").waitFor();
     assert.deepEqual(await english(), [], await page.locator("#sheet-title").innerText());
     await page.keyboard.press("Escape");
     await page.getByRole("dialog").waitFor({ state: "detached" });
+  }
+  for (const route of ["learn", "playground", "code/script", "teach"]) {
+    await goTo(page, route);
+    assert.deepEqual(await english(), [], route);
   }
   await close();
 });

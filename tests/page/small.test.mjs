@@ -99,11 +99,12 @@ test("on a phone, each icon of the bar has a word, and the hint and What if? are
   const tools = page.locator(".tools button");
   const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);
   const words = await Promise.all((await tools.all()).map((tool) => tool.evaluate(word)));
-  assert.deepEqual(words, ["Lessons", "Free play", "Settings", "Script", "Share", "简体中文", "Colours", "Help"]);
+  assert.deepEqual(words, ["Share", "简体中文", "Colours", "Help"]);
+  assert.deepEqual(await page.locator(".places a").allInnerTexts(), ["Learn", "Playground", "Your code", "Teach"]);
   await assertInSight(tools.last());
   for (const onward of ["Break it yourself", "What if?"]) {
     await assertInSight(page.locator(".stage p", { hasText: "Tap a machine" }));
-    await assertInSight(button(page, "What if?"));
+    await assertInSight(button(page, onward));
     await button(page, onward).tap();
     await page.locator(".prologue").waitFor({ state: "detached" });
   }

@@ -204,7 +204,10 @@ impl State {
         match self.listed_lesson(id).filter(|(_, open)| *open == id) {
             Some((at, _)) => self.show_run(at),
             None if number == 0 => return self.open_lesson(id),
-            None => self.open_lesson(id),
+            None => {
+                self.open_lesson(id);
+                self.restore_answers(id);
+            }
         }
         let at = self.at;
         self.runs[at].teach(|lecture| {
@@ -221,6 +224,26 @@ impl State {
         match recipe.script.task.parts.iter().position(|part| part.cured) {
             Some(at) if cured => self.open_part(id, at + 1),
             _ => self.open_lesson(id),
+        }
+    }
+
+    /// Keeps the answers in a lesson of Learn that is closed, for Back and Continue.
+    fn keep_answers(&mut self, at: usize) {
+        let Some(lecture) = self.runs[at].lecture().filter(|_| self.screen.place == Place::Learn)
+        else {
+            return;
+        };
+        let (id, bookmark) = (lecture.lesson().id, lecture.bookmark());
+        if !bookmark.answers.is_empty() {
+            self.learn.answers.retain(|(older, _)| older != id);
+            self.learn.answers.push((id.into(), bookmark));
+        }
+    }
+
+    fn restore_answers(&mut self, id: &str) {
+        let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
+        if let Some((_, bookmark)) = kept.filter(|_| self.screen.place == Place::Learn) {
+            self.runs[self.at].teach(|lecture| lecture.open_at(bookmark));
         }
     }
 
@@ -248,6 +271,7 @@ impl State {
         self.enter_lessons();
         match self.listed_lesson(id) {
             Some((at, _)) => {
+                self.keep_answers(at);
                 // What the learner did there stays, as runs of the Playground.
                 let own = self.runs[at].teach_aside(Lecture::take_own_runs).unwrap_or_default();
                 self.replace_run(at, run);

@@ -11,11 +11,14 @@ pub(crate) mod view;
 use serde::{Deserialize, Serialize};
 
 use super::state::State;
+use crate::lessons::Bookmark;
 
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Learn {
     pub(crate) map: Map,
     pub(crate) stops: progress::Stops,
+    /// The answers in lessons that have given way to another, by lesson.
+    pub(crate) answers: Vec<(String, Bookmark)>,
     /// The result of opening a progress file, until the map is left.
     opened: Option<Result<file::Added, file::FileError>>,
 }

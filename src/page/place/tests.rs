@@ -108,6 +108,19 @@ fn the_bar_leads_to_a_place_as_it_was_left_and_then_to_its_home() {
 }
 
 #[test]
+fn back_from_another_lesson_finds_the_answer_that_was_given() {
+    let bookmark = |page: &State| page.run().lecture().unwrap().bookmark();
+    let mut page = at("learn/double-spend");
+    to_question(&mut page);
+    page.act(Act::Predict(1));
+    let (route, answered) = (page.route(), bookmark(&page));
+    follow(&mut page, "learn/the-herd");
+    page = reloaded(&page);
+    page.go(&route);
+    assert_eq!((answered.answers.len(), bookmark(&page)), (1, answered));
+}
+
+#[test]
 fn a_sheet_stays_in_its_place() {
     let mut page = at("playground/lock/redis");
     page.act(Act::Lab(LabAct::Ask(Command::Table, None)));

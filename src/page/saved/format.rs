@@ -9,6 +9,7 @@ use super::run::{SavedRun, SavedTimeline};
 use super::version2;
 use crate::engine::script::View;
 use crate::json;
+use crate::lessons::Bookmark;
 use crate::page::code::saved::SavedEditors;
 use crate::page::learn::Map;
 use crate::page::learn::progress::Stops;
@@ -134,6 +135,8 @@ pub(super) struct Workspace {
     pub screen: Option<Screen>,
     #[serde(default)]
     pub map: Map,
+    #[serde(default)]
+    pub lesson_answers: Vec<(String, Bookmark)>,
     /// The places that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,

@@ -1,0 +1,100 @@
+// The four places: how far each is from the first screen, and what Back, Forward and a reload keep.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { editorIn, start, started } from "./harness.mjs";
+import { goTo, stepIs, tool } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.stop());
+
+const control = (page, name) => page.getByRole("link", { name }).or(page.getByRole("button", { name })).first();
+const reload = async (page) => {
+  await page.reload();
+  await started(page);
+};
+
+const WAYS = [
+  ["a core lesson", [/^Learn$/, /The coordinator who never came back/], "#lesson-title:text('never came back')"],
+  ["Raft in the playground", [/^Playground$/, /^Raft$/], ".playground #lesson-title:text-is('Raft')"],
+  ["the SQL editor", [/^Your code$/], "code-area:has([data-language=sql])"],
+  ["the Python editor", [/^Your code$/, /^Python$/], "code-area:has([data-language=python])"],
+  ["presenting a course", [/^Teach$/, /^Present/], ".present .stage-drawing"],
+];
+
+for (const size of [
+  { width: 1440, height: 900 },
+  { width: 390, height: 844, touch: true },
+]) {
+  const open = () => site.open({ ...size, first: true, reducedMotion: "reduce" });
+
+  for (const [goal, presses, sign] of WAYS) {
+    test(`at ${size.width} px, ${goal} is at most two presses from the first screen`, async () => {
+      const { page, close } = await open();
+      for (const name of presses) await control(page, name).click();
+      await page.locator(sign).waitFor();
+      await close();
+    });
+  }
+
+  test(`at ${size.width} px, Back, Forward and a reload find every place as it was left`, async () => {
+    const { page, close } = await open();
+    const press = (name) => control(page, name).click();
+    const sees = (selector) => () => page.locator(selector).waitFor();
+    const screens = [
+      [() => press("How could that happen?"), sees(".dots i:first-child.now")],
+      [() => press(/^Playground$/), sees("main[aria-label=Playground]")],
+      [
+        async () => {
+          await press(/^Raft$/);
+          await press(/^One step$/);
+        },
+        () => stepIs(page, 2),
+      ],
+      [
+        async () => editorIn(await goTo(page, "code/sql")).fill("SELECT 'mine';"),
+        async () => assert.equal(await editorIn(page).text(), "SELECT 'mine';"),
+      ],
+      [() => press(/^Teach$/), sees("main[aria-label=Teach]")],
+      [() => press(/^Present/), sees(".present .stage-drawing")],
+    ];
+    for (const [go, check] of screens) {
+      await go();
+      await check();
+    }
+    for (const [nth, [, check]] of [...screens.entries()].reverse()) {
+      await check();
+      await reload(page);
+      await check();
+      if (nth > 0) await page.goBack();
+    }
+    assert.equal(await page.locator(".present").count(), 0);
+    for (const [, check] of screens.slice(1)) {
+      await page.goForward();
+      await check();
+    }
+    await close();
+  });
+
+  test(`at ${size.width} px, a lesson has its tools behind one button, and the Playground at hand`, async () => {
+    const { page, close } = await open();
+    await control(page, "How could that happen?").click();
+    await page.locator(".dots").waitFor();
+    assert.deepEqual(await page.locator(".tabs button, .lesson-notes").allInnerTexts(), ["Tools"]);
+    await tool(page, "Laws");
+    await page.locator(".drawer").waitFor();
+    await control(page, /^Tools$/).click();
+    await page.locator(".drawer").waitFor({ state: "detached" });
+    await goTo(page, "playground");
+    await control(page, /^Raft$/).click();
+    await control(page, "What if?").waitFor();
+    await close();
+  });
+}
+
+test("an address that only says to present shows a lesson, though the last visit ended at the map", async () => {
+  const { page, close } = await site.open({ first: true, path: "#learn" });
+  await page.goto(`${site.url}?present`);
+  await page.locator(".present .stage-drawing").waitFor();
+  await close();
+});
