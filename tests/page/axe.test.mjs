@@ -51,7 +51,7 @@ const views = {
   "a script with an error": async (page) => {
     await tool(page, SCRIPT);
     await editorIn(page).fill("run lock/redis\nat 0s crash worker-z\n");
-    await page.locator(".home .primary").click();
+    await page.locator(".home .primary[aria-keyshortcuts]").click();
     await page.locator(".home .troubles li").waitFor();
   },
   "the share sheet": dialog(/Share|分享/),
