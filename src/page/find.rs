@@ -164,6 +164,10 @@ mod tests {
             ("write skew", "two-accounts-one-limit"),
             ("写偏斜", "two-accounts-one-limit"),
             ("double charge", "did-the-charge-go-through"),
+            ("timeout", "did-the-charge-go-through"),
+            ("lock timeout", "the-lock-that-expired"),
+            ("乐观锁", "double-spend"),
+            ("saga rollback", "bob-has-spent-it"),
             ("idempotency", "did-the-charge-go-through"),
             ("pg_snapshot_xmin", "the-event-that-came-late"),
         ] {

@@ -137,6 +137,19 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         "exactly once, at least once, lost message, message queue, 消息丢失, 消息队列",
         &["the-task-that-died-with-its-worker", "slow-is-not-dead", "one-transaction"],
     ),
+    (
+        "timeout, time out, timed out, 超时",
+        &["did-the-charge-go-through", "slow-is-not-dead", "paid-and-cancelled"],
+    ),
+    (
+        "duplicate order, order twice, 订单 重复, 重复下单, 重复提交",
+        &["did-the-charge-go-through", "shipped-twice"],
+    ),
+    (
+        "optimistic lock, pessimistic lock, row lock, for update, 乐观锁, 悲观锁, 行锁",
+        &["double-spend", "two-rows-opposite-order"],
+    ),
+    ("saga, compensation, 补偿", &["bob-has-spent-it", "the-try-that-came-late"]),
     ("livelock, 活锁", &["two-proposers-no-progress"]),
     (
         "consensus, leader election, 共识, 选主",
