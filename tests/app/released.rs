@@ -2,6 +2,7 @@
 
 use faultline::engine::link;
 use faultline::fields::Reader;
+use faultline::lessons::AS_PUBLISHED;
 use faultline::page::notice::{Notice, Part};
 use faultline::page::run::Run;
 use faultline::page::saved::{restore, save};
@@ -228,8 +229,17 @@ impl Fields<'_> {
         self.is(page.theme.name())?;
         self.is(page.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" "))?;
         self.is_option(page.draft.as_ref())?;
-        self.is(page.runs.len())?;
+        // A recipe was two plain runs, and is one lesson now.
+        let recipe = page.run().lecture().map(|lecture| lecture.lesson().id);
+        let recipe = recipe.filter(|id| AS_PUBLISHED.iter().any(|recipe| recipe.id == *id));
+        let is_recipe = |at| recipe.is_some() && at == page.at;
+        self.is(page.runs.len() + usize::from(recipe.is_some()))?;
         for (at, run) in page.runs.iter().enumerate() {
+            if is_recipe(at) {
+                let sides = [&saved("run", at)?["timeline"], saved("other_side", at)?];
+                sides.into_iter().try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
+                continue;
+            }
             let id = run.lecture().map(|it| it.lesson().id).filter(|id| !id.is_empty());
             self.is_option(id)?;
             if id.is_some() {
@@ -242,11 +252,15 @@ impl Fields<'_> {
             self.is_option(place(&challenge.run))?;
             self.is_option(challenge.par)?;
         }
-        self.is("")?; // none of them has a recipe open
+        self.is(recipe.unwrap_or_default())?;
+        if recipe.is_some() {
+            self.is_option(Some(page.at))?;
+            self.is_option(Some(page.at + 1))?;
+        }
         let other_sides = |own: bool| {
             let runs =
                 (0..page.runs.len()).filter(move |at| page.runs[*at].script().is_some() == own);
-            runs.filter_map(|at| saved("other_side", at))
+            runs.filter(|at| !is_recipe(*at)).filter_map(|at| saved("other_side", at))
         };
         other_sides(false).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
         self.is(page.fit)?;

@@ -5,6 +5,8 @@ pub(crate) mod file;
 pub(crate) mod lesson;
 pub(crate) mod progress;
 #[cfg(test)]
+mod recipe_tests;
+#[cfg(test)]
 mod tests;
 pub(crate) mod view;
 
