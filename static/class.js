@@ -14,8 +14,6 @@ if (fromAddress) {
     // Storage is denied: after a reload, the link has to be opened again.
   }
 }
-// The link of a class that began later, in the same tab.
-addEventListener("hashchange", () => location.hash.startsWith(BEGINS) && location.reload());
 
 let untold = []; // the events that the server does not know yet
 // The latest replaces the others, except for answers: the phones' scores are made of those.
