@@ -265,7 +265,10 @@ impl Fields<'_> {
         other_sides(false).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
         self.is(page.fit)?;
         self.is(page.done.join(" "))?;
-        for run in &page.runs {
+        for (at, run) in page.runs.iter().enumerate() {
+            if is_recipe(at) {
+                self.is("")?; // its other run had no own script either
+            }
             self.is(run.script().map(|own| own.source.clone()).unwrap_or_default())?;
             if run.script().is_some() {
                 self.is_lesson(run)?;
