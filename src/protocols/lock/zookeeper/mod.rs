@@ -40,7 +40,6 @@ use crate::kernel::{Dated, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{self, Member};
 use crate::protocols::connection::{self, Ticket};
-use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
@@ -75,9 +74,6 @@ pub static ENTRIES: &[Entry] = &[
         },
     },
 ];
-
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("zookeeper-sequential").only_costly(&["watch parent"])];
 
 pub use words::NOTES;
 
