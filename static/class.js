@@ -1,5 +1,5 @@
 // The trainer's side of a class that votes by phone: tells the server what the phones are to show, and the page what
-// they have chosen. Loaded where the address has a class's secret. The JSON that it carries is defined in src/page/class.rs.
+// they have chosen. Loaded where the address has a class's secret. The JSON that it carries is defined in src/page/teach/class.rs.
 const KEY = "faultline-class";
 const BEGINS = "#class-";
 const EVERY_MS = 400;

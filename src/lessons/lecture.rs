@@ -2,6 +2,11 @@
 //!
 //! The lecture goes its own way through each run. Whatever the learner does in between, on whichever
 //! branch, the next page comes back to that way, and the learner's branches stay.
+//!
+//! A part may take two screens: its text and its question.
+//!
+//! Both runs are known from the start, so the diagram draws what has happened on the axis of the whole run. Where that
+//! is crowded, the current part gets more of it.
 
 mod asking;
 mod exercise;

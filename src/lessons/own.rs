@@ -1,4 +1,7 @@
 //! Somebody's own lessons, with names by which courses and sessions know them.
+//!
+//! A lesson is named by the hash of its text. So it is treated like a built-in one, and a course's link only has to
+//! carry the text along.
 
 use std::sync::{Arc, Mutex, PoisonError};
 

@@ -2,6 +2,8 @@
 //!
 //! The page's own components write it, in each language. Stage and timeline depend on the size of their places, which
 //! nobody knows yet. So they are there for some sizes, and static/skeleton.js stretches the nearest.
+//!
+//! `faultline first-screen` puts it into the file. The program then draws the same, after `view::warm_up`.
 
 use yew::Callback;
 

@@ -1,4 +1,7 @@
 //! The tasks of free play: the lesson's faults, a delay that does damage, and the arena's things to try.
+//!
+//! A task from a script begins as that script without its faults. The script's rules say when the learner can make each
+//! fault by hand.
 
 use super::{Guide, tries};
 use crate::engine::interference::{self, Interference, Source};

@@ -1,4 +1,6 @@
 //! Joins the sessions of several tabs, so that none deletes what another has saved.
+//!
+//! A tab replaces only what its own last session had.
 
 use super::format::{Record, Session};
 use crate::json;

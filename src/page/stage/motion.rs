@@ -1,5 +1,8 @@
 //! The move from one step to the next. It has two beats: time passes and an envelope arrives; then the node changes, and
 //! its envelopes leave. A stage that stands still asks for no frames.
+//!
+//! The playhead is always a whole step. Only the stage moves in between: envelopes by their state, rings by simulated
+//! time.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
 //! A class that votes by phone, and the messages between its trainer's page and its server.
+//!
+//! Page and server share these types. `static/class.js`, which only a trainer loads, carries them as JSON. It asks the
+//! server every 400 ms, since some networks stop everything but short requests.
 
 use serde::{Deserialize, Serialize};
 

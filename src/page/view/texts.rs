@@ -1,4 +1,7 @@
-//! Loads the lessons' texts. A first visit starts without them; what needs them waits until they are there.
+//! Loads the lessons' texts, `lessons.txt`. The page's program has only the first lesson.
+//!
+//! A first visit starts without them, and holds back what needs them. A link or a saved session waits for them, so that
+//! it opens whole.
 
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;

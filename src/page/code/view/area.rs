@@ -2,6 +2,8 @@
 //!
 //! The text area keeps the text and sends the `input` events. Its `value`, `focus`, `selection_start`,
 //! `selection_end` and `set_selection_range` work with and without the editor: see `editor/main.js`.
+//!
+//! So Rust knows nothing of CodeMirror, and the page works without it.
 
 use std::cell::Cell;
 

@@ -1,4 +1,6 @@
 //! The window with the notes for the speaker, static/notes.html: it gets what it shows, and its keys count here, too.
+//!
+//! Both windows belong to the same browser, so neither needs a server.
 
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
