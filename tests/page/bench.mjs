@@ -79,10 +79,10 @@ function busyScript(seconds) {
 async function openBusyRun(page) {
   const sample = 20;
   await runScript(page, busyScript(sample));
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await page.locator("main.home").waitFor({ state: "detached" });
   const perSecond = (await place(page)).of / sample;
   await runScript(page, busyScript(Math.ceil((1.05 * EVENTS) / perSecond)));
-  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await page.locator("main.home").waitFor({ state: "detached" });
   const { of } = await place(page);
   if (of < EVENTS) throw new Error(`only ${of} events`);
   return of;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { languages, start, started } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, showLanes, stepIs, walk, turnTo } from "./visitor.mjs";
+import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, walk, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -105,7 +105,7 @@ test("a double click on a button of the lesson counts once", async () => {
 test("the first screen has the story, the diagram and the money; panels open when asked for, and are remembered", async () => {
   const { page, close } = await site.open({ ...still, first: true });
   assert.equal(await page.locator(".panel").count(), 2, "the lesson and the ledger");
-  await page.getByRole("button", { name: "Laws" }).click();
+  await tool(page, "Laws");
   await page.locator(".laws").getByText("Two workers never have a valid lease at once").waitFor();
   await page.waitForFunction(() => localStorage.getItem("faultline")?.includes("laws"));
   await page.reload();

@@ -78,7 +78,7 @@ test("what is run is what stands in the script’s field at the press", async ()
     area.dispatchEvent(new InputEvent("input", { bubbles: true }));
     [...sheet.querySelectorAll("button")].find((it) => it.textContent === "Run this script").click();
   });
-  await dialog.waitFor({ state: "detached" });
+  await dialog.getByRole("link", { name: "Open in the player" }).click();
   await page.locator(".run.shown").getByText("No lock").waitFor();
   await close();
 });

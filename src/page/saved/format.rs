@@ -45,7 +45,7 @@ pub(super) enum Record {
     Lesson(String),
     Results(Vec<Tally>),
     Script(usize, String),
-    Workspace(Workspace),
+    Workspace(Box<Workspace>),
     Run(usize, SavedRun),
     OtherSide(usize, SavedTimeline),
 }
@@ -239,7 +239,7 @@ impl Session {
 
     pub(super) fn workspace(&self) -> Option<&Workspace> {
         self.records.iter().find_map(|record| match record {
-            Record::Workspace(workspace) => Some(workspace),
+            Record::Workspace(workspace) => Some(&**workspace),
             _ => None,
         })
     }

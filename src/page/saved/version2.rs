@@ -33,7 +33,7 @@ pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
     records.extend([
         Record::Progress { done, plan, planned: None, stops: Default::default() },
         Record::Preferences(preferences),
-        Record::Workspace(workspace),
+        Record::Workspace(Box::new(workspace)),
     ]);
     records.extend(runs.into_iter().enumerate().map(|(at, run)| Record::Run(at, run)));
     Ok(Session { records, lost })
