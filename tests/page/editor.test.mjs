@@ -173,7 +173,8 @@ test("Back from the player finds the editor with its cursor, its scrolling and i
   await editor.fill(text);
   await page.keyboard.press("ControlOrMeta+Enter");
   await headlineIs(page, "Order 42 charged once");
-  await page.keyboard.type("#");
+  // After a move of the cursor, typing is a step of its own in the history.
+  for (const key of ["ArrowLeft", "ArrowRight", "#"]) await page.keyboard.press(key);
   await home.getByText("This answer is about an earlier text").waitFor();
   await home.getByRole("link", { name: "Open in the player" }).click();
   await home.waitFor({ state: "detached" });
