@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::Answer;
 use crate::page::place::Editor;
 use crate::page::run::Run;
-use crate::page::state::{Lab, State};
+use crate::page::state::{Dialog, Lab, State};
 
 /// The lists have an item for each editor. Numbers are the places of runs.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -22,12 +22,24 @@ impl SavedEditors {
             let answer = state.answer_in(editor)?;
             Some((answer.text.clone(), state.index_of(&answer.run)?))
         };
+        let copy = |editor| match state.typed_in(editor) {
+            Some(_) => None,
+            None => state.editors.copies[editor as usize].clone(),
+        };
         let saved = SavedEditors {
-            copies: state.editors.copies.clone(),
+            copies: Editor::ALL.map(copy),
             answers: Editor::ALL.map(answer),
             exercise: state.editors.exercise.as_ref().and_then(|run| state.index_of(run)),
         };
         (saved != SavedEditors::default()).then_some(saved)
+    }
+
+    /// Tells whether an editor showed the text of a run, so that all its typed texts are spare ones.
+    pub(crate) fn shows_copy(&self, dialog: Dialog) -> bool {
+        Editor::ALL
+            .iter()
+            .zip(&self.copies)
+            .any(|(editor, copy)| editor.dialog() == dialog && copy.is_some())
     }
 
     /// `run` finds a saved run among the open ones.

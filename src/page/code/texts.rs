@@ -11,13 +11,16 @@ use crate::protocols::wallet;
 
 impl State {
     pub(crate) fn text_in(&self, editor: Editor) -> &str {
-        let typed = match editor {
-            Editor::Sql => &self.editors.sql,
-            Editor::Python => &self.code,
-            Editor::Script => &self.draft,
-        };
-        let text = typed.as_deref().or(self.editors.copies[editor as usize].as_deref());
+        let text = self.typed_in(editor).or(self.editors.copies[editor as usize].as_deref());
         text.unwrap_or_else(|| examples(editor, self.lang)[0].text)
+    }
+
+    pub(super) fn typed_in(&self, editor: Editor) -> Option<&str> {
+        match editor {
+            Editor::Sql => self.editors.sql.as_deref(),
+            Editor::Python => self.code.as_deref(),
+            Editor::Script => self.draft.as_deref(),
+        }
     }
 
     /// Swaps a spare text with the one in its editor.
