@@ -103,19 +103,23 @@ mod tests {
     use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
 
     #[test]
-    fn a_descriptor_names_one_protocol_and_only_its_mistakes() {
+    fn a_descriptor_names_one_protocol_and_its_mistakes() {
+        let mut others = Vec::new();
         for descriptor in Descriptor::all() {
             let entries: Vec<_> = descriptor.entries().collect();
             assert_eq!(entries.len(), 1, "{}", descriptor.id);
-            let shown = descriptor.workloads.iter().map(|workload| &workload.mistake);
-            for mistake in shown.chain(descriptor.only_costly).filter(|name| !name.is_empty()) {
-                let (switch, value) = mistake.split_once(' ').expect(mistake);
+            let is_mistake = |setting: &str| {
+                let (switch, value) = setting.split_once(' ').expect(setting);
                 let mut settings = Settings::defaults(entries[0].knobs);
-                settings.set(switch, value).expect(mistake);
-                let is_mistake = matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake);
-                assert!(is_mistake, "{mistake}");
-            }
+                settings.set(switch, value).expect(setting);
+                matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake)
+            };
+            let shown = descriptor.workloads.iter().map(|workload| workload.mistake);
+            let named = shown.chain(descriptor.only_costly.iter().copied());
+            others.extend(named.filter(|setting| !setting.is_empty() && !is_mistake(setting)));
         }
+        // Raft's leases are sound while clocks keep their speed. Their workload tests that limit.
+        assert_eq!(others, ["reads lease"]);
     }
 
     #[test]
