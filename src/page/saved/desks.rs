@@ -55,10 +55,12 @@ pub(super) fn restore(
         }
     }
     let notice = state.notice.take();
+    // The first run's place may never have been visited.
+    state.screen.is_home |= saved.screen.is_some();
     for desk in desks {
         state.enter_place(desk.screen.place);
         state.at = desk.run.unwrap_or(state.at);
-        state.screen.is_home = desk.screen.is_home || !state.shows_own_run();
+        state.screen.is_home = desk.screen.is_home || desk.run.is_none() || !state.shows_own_run();
         (state.node, state.fit, state.slides_turned) =
             (desk.node.map(NodeId), desk.fit, desk.slides_turned);
         state.note_stage(desk.stage);

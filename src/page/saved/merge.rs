@@ -16,6 +16,10 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
     if base == shared {
         return mine.to_owned();
     }
+    // A tab that was only reloaded must not decide what the next new tab opens with.
+    if base == mine && Session::read(shared).is_ok_and(|shared| shared.lost.is_empty()) {
+        return shared.to_owned();
+    }
     let (base, shared, mut mine) = (read(base), read(shared), read(mine));
     let known: Vec<_> =
         [&base, &mine].into_iter().flat_map(runs).map(|run| content(&run)).collect();

@@ -309,3 +309,13 @@ fn no_tab_deletes_what_another_has_saved() {
     third.does(Act::CloseRun(OpenRun(third.0.runs[1].clone())), &mut shared);
     assert_eq!(Tab::open(&shared).0.runs.len(), 1, "what a tab closes is closed");
 }
+
+#[test]
+fn a_tab_that_has_changed_nothing_leaves_the_shared_session_as_it_is() {
+    let mut page = State::new(Lang::En, true);
+    let idle = save(&page);
+    page.act(Act::Follow("teach".into()));
+    let busy = save(&page);
+    assert_eq!(merge(&idle, &busy, &idle), busy);
+    assert_eq!(merge(&idle, "", &idle), idle);
+}

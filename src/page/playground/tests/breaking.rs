@@ -107,7 +107,7 @@ fn a_flip_outlasts_a_task_with_another_protocol() {
 #[test]
 fn the_task_of_an_own_lesson_may_ask_for_a_repair() {
     let script = "title Woken by hand\nrun lock/redis\nset fencing off\nset ask-again 25s\nat 0s submit order 42\n\
-                  when worker-a acquires pause worker-a\nat 45s resume worker-a\nplay\nsay It woke up.";
+                  when worker-a acquires pause worker-a\nat 45s resume worker-a\nplay until quiet\nsay It woke up.";
     let mut page = Page::from_cover(lessons::own::adopt(script).unwrap().id);
     page.do_task(0);
     assert!(page.0.run().tasks()[0].is_done(&page.run()));
