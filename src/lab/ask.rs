@@ -135,6 +135,28 @@ impl Answer {
     }
 }
 
+/// An [`Answer`] as the laboratory sends it, with a field that the public type cannot gain. Each reads the other's text.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Report {
+    pub(crate) number: u32,
+    pub(crate) visit: Option<Place>,
+    pub(crate) par: Option<u32>,
+    pub(crate) sheet: Sheet,
+    /// Whether the job has ended or was stopped.
+    #[serde(default)]
+    pub(crate) is_done: bool,
+}
+
+impl Report {
+    pub(crate) fn write(&self) -> String {
+        json::write(self)
+    }
+
+    pub(crate) fn read(text: &str) -> Option<Report> {
+        json::read(text)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

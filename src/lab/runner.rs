@@ -1,7 +1,7 @@
 //! Runs one job at a time, in short slices, so that the page can show its progress, pause it and stop
 //! it.
 
-use super::ask::{Answer, Ask, Command, Goal};
+use super::ask::{Ask, Command, Goal, Report};
 use super::compare::Compare;
 use super::experiment;
 use super::explore::{self, Search};
@@ -119,11 +119,12 @@ impl Runner {
     fn answer(&mut self) -> Option<String> {
         let job = self.job.as_ref()?;
         self.told_ms = self.state.spent_ms;
-        let answer = Answer {
+        let answer = Report {
             number: self.number,
             visit: job.visit().filter(|_| self.state.done),
             par: job.par().filter(|_| self.state.done),
             sheet: job.sheet(self.lang, &self.state),
+            is_done: self.state.done,
         };
         Some(answer.write())
     }
@@ -215,7 +216,7 @@ impl Job for Trouble {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::Shown;
+    use crate::lab::{Answer, Shown};
     use std::cell::Cell;
 
     fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {

@@ -13,7 +13,7 @@ impl State {
         self.enter_place(Place::Learn);
         let same = old.filter(|old| old.lesson == taken.lesson);
         let par = same.as_ref().and_then(|old| old.par);
-        let at = same.and_then(|old| self.runs.iter().position(|run| run.is(&old.run)));
+        let at = same.and_then(|old| self.index_of(&old.run));
         match at {
             Some(at) => {
                 self.replace_run(at, taken.run.clone());
@@ -34,7 +34,7 @@ impl State {
     /// Asks for the fewest faults, unless they are known.
     pub(crate) fn ask_for_par(&mut self) {
         let unknown = self.challenge.as_ref().filter(|taken| taken.par.is_none());
-        let at = |taken: &Challenge| self.runs.iter().position(|run| run.is(&taken.run));
+        let at = |taken: &Challenge| self.index_of(&taken.run);
         if let Some((at, law)) = unknown.and_then(|taken| Some((at(taken)?, taken.law))) {
             let shown = self.slot(at, None).shown;
             self.tell(Command::Par(law.name.into()), vec![shown]);

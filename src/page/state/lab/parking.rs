@@ -1,0 +1,45 @@
+//! Keeps a sheet while its place is left, and brings it back.
+
+use super::{Lab, State};
+use crate::lab::ask::Command;
+use crate::lab::sheet::Block;
+
+impl Lab {
+    /// Takes the sheet away, for a place that is left. Its job goes on until another begins.
+    pub(crate) fn park(&mut self) -> Lab {
+        let parked = self.clone();
+        self.put_away();
+        parked
+    }
+
+    /// Tells whether two sheets answer one question about one run.
+    pub(crate) fn asks_the_same(&self, other: &Lab) -> bool {
+        let [run, other_run] = [self, other].map(|lab| lab.slots.first().map(|slot| &slot.shown));
+        self.command == other.command && run == other_run
+    }
+}
+
+impl State {
+    /// Brings back a parked sheet. A verdict is not searched for again.
+    pub(crate) fn resume_lab(&mut self, parked: Lab) {
+        if !parked.is_open() {
+            return;
+        }
+        let has_lost_job = parked.has_lost_job || parked.number != self.lab.number;
+        let Lab { number, questions, visits, outgoing, .. } = std::mem::take(&mut self.lab);
+        self.lab = Lab { number, questions, visits, outgoing, has_lost_job, ..parked };
+        let stands = has_lost_job && self.lab.verdict_in == Some(self.lang);
+        self.ask(if stands { Command::Leave } else { Command::Refresh }, None);
+    }
+
+    /// Begins the sheet's job again: the laboratory has only one at a time.
+    pub(super) fn restart_job(&mut self) {
+        let fields = self.lab.blocks().filter_map(|block| match block {
+            Block::Field(field) => Some((field.name, field.value)),
+            _ => None,
+        });
+        self.lab.values = fields.collect();
+        let runs = self.lab.slots[..self.lab.asked].iter().map(|slot| slot.shown.clone());
+        self.tell(self.lab.command.clone(), runs.collect());
+    }
+}
