@@ -4,7 +4,7 @@
 
 use super::fault::Fault;
 use super::program::Language;
-use super::{ARENAS, DESCRIPTORS, Entry};
+use super::{Arena, DESCRIPTORS, Entry};
 use crate::ledger::Law;
 
 /// A protocol's language, and how its mistakes show.
@@ -35,13 +35,14 @@ impl Descriptor {
         Descriptor { only_costly, ..self }
     }
 
-    fn all() -> impl Iterator<Item = &'static Descriptor> {
-        DESCRIPTORS.iter().copied().flatten().copied().flatten()
+    fn all() -> impl Iterator<Item = (&'static Arena, &'static Descriptor)> {
+        DESCRIPTORS.iter().flat_map(|(arena, modules)| {
+            modules.iter().copied().flatten().map(|descriptor| (*arena, descriptor))
+        })
     }
 
-    fn entries(&self) -> impl Iterator<Item = &'static Entry> {
-        let entries = ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten();
-        entries.filter(|entry| entry.id == self.id)
+    fn entry_in(&self, arena: &Arena) -> Option<&'static Entry> {
+        arena.protocols.iter().copied().flatten().find(|entry| entry.id == self.id)
     }
 }
 
@@ -49,14 +50,16 @@ impl Entry {
     /// Returns the protocol's descriptor, or an empty one.
     pub(crate) fn descriptor(&self) -> &'static Descriptor {
         const EMPTY: &Descriptor = &Descriptor::of("");
-        Descriptor::all().find(|descriptor| descriptor.id == self.id).unwrap_or(EMPTY)
+        Descriptor::all()
+            .find(|(arena, descriptor)| *arena == self.arena && descriptor.id == self.id)
+            .map_or(EMPTY, |(_, descriptor)| descriptor)
     }
 }
 
 /// Lists the built-in protocols that run somebody's program, each with its language.
 pub(super) fn languages() -> impl Iterator<Item = (Language, &'static Entry)> {
     Descriptor::all()
-        .filter_map(|descriptor| Some((descriptor.language?, descriptor.entries().next()?)))
+        .filter_map(|(arena, descriptor)| Some((descriptor.language?, descriptor.entry_in(arena)?)))
 }
 
 /// The way to show a mistake: with it the law breaks, and without it the law holds.
@@ -101,16 +104,16 @@ impl Workload {
 mod tests {
     use super::*;
     use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
+    use crate::protocols::{ARENAS, cache};
 
     #[test]
     fn a_descriptor_names_one_protocol_and_its_mistakes() {
         let mut others = Vec::new();
-        for descriptor in Descriptor::all() {
-            let entries: Vec<_> = descriptor.entries().collect();
-            assert_eq!(entries.len(), 1, "{}", descriptor.id);
+        for (arena, descriptor) in Descriptor::all() {
+            let entry = descriptor.entry_in(arena).expect(descriptor.id);
             let is_mistake = |setting: &str| {
                 let (switch, value) = setting.split_once(' ').expect(setting);
-                let mut settings = Settings::defaults(entries[0].knobs);
+                let mut settings = Settings::defaults(entry.knobs);
                 settings.set(switch, value).expect(setting);
                 matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake)
             };
@@ -120,6 +123,12 @@ mod tests {
         }
         // Raft's leases are sound while clocks keep their speed. Their workload tests that limit.
         assert_eq!(others, ["reads lease"]);
+    }
+
+    #[test]
+    fn a_protocol_of_the_same_name_in_another_arena_has_no_descriptor() {
+        let (_, python) = languages().next().unwrap();
+        assert_eq!(Entry { arena: &cache::ARENA, ..*python }.descriptor().language, None);
     }
 
     #[test]
