@@ -47,7 +47,7 @@ impl Lecture {
         part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
     }
 
-    /// What is different now, where the cured run begins.
+    /// Describes what the cure changes, at the part where the cured run begins.
     pub fn change(&self, lang: Lang) -> Option<String> {
         let before = self.at.checked_sub(1).map(|before| self.pages[before].side);
         let begins = self.told_side() == Side::Cure && before == Some(Side::Mistake);

@@ -91,7 +91,7 @@ impl State {
         }
     }
 
-    /// It stops when a law breaks.
+    /// Advances playback, and stops it when a law breaks.
     fn play_on(&mut self) {
         if !self.playing {
             return;

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::context::Shell;
 use super::crumb::crumb;
 use super::icons::{Icon, icon};
 use super::on_click;
@@ -17,7 +18,12 @@ const OUTDATED: Text = Text::new(
 const AGAIN: Text = Text::new("Ask again for this run", "对当前运行重新分析");
 const BACK: Text = Text::new("Back to that run", "回到那次运行");
 
+/// Draws the open sheet outside [`App`](super::app::App).
 pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
+    Shell::of_acts(state.lang, act).around(lab_sheet(state, act))
+}
+
+pub(super) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
     let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();
@@ -40,16 +46,16 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
                     </div>
                 </div>
             }
-            { sheet_blocks(&state.lab, act) }
+            { sheet_blocks(&state.lab) }
         </section>
     }
 }
 
-pub(crate) fn sheet_blocks(lab: &Lab, act: &Callback<Act>) -> Html {
+pub(crate) fn sheet_blocks(lab: &Lab) -> Html {
     let blocks = lab.blocks().enumerate().map(|(at, block)| {
         // The key keeps the focus on a field or button while the blocks around it change.
         let key = block.field_name().map_or_else(|| at.to_string(), str::to_owned);
-        html! { <SheetBlock {key} {block} {act} /> }
+        html! { <SheetBlock {key} {block} /> }
     });
     html! { <div>{ for blocks }</div> }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::board::{BoardProps, board};
 use super::context::use_act;
-use super::lab::lab_panel;
+use super::lab::lab_sheet;
 use super::laws::laws;
 use super::node::{InspectorProps, inspector};
 use super::rule::use_sources;
@@ -62,7 +62,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         *beside = None;
     }
     let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
-        story: if state.lab.is_open() { lab_panel(state, &act) } else { story(state, &act) },
+        story: if state.lab.is_open() { lab_sheet(state, &act) } else { story(state, &act) },
         caption: caption(&facts),
         panels: {
             let panel = |tab: &Tab| match tab {
@@ -133,7 +133,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// What is beside the diagram, as it was drawn when the playhead last rested.
+/// The panels beside the diagram, as they were drawn when the playhead last rested.
 struct Beside {
     story: Html,
     caption: Html,

@@ -4,12 +4,13 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::board::BoardProps;
+use super::context::{Shell, use_act, use_lang};
 use super::on_click;
 use crate::kernel;
 use crate::page::state::{Act, Dialog};
 use crate::protocols::ARENAS;
 use crate::protocols::settings::{Choice, Quantity, Range, Settings, Switch, Value};
-use crate::words::{Lang, Ui, narrate};
+use crate::words::{Ui, narrate};
 
 pub fn settings_panel(props: &BoardProps) -> Html {
     let ui = Ui::of(props.lang);
@@ -20,7 +21,7 @@ pub fn settings_panel(props: &BoardProps) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Act::Protocol(select.value())
     });
-    html! {
+    Shell::of_acts(props.lang, &props.act).around(html! {
         <div class="settings">
             <p class="gloss">{ ui.replay_gloss }</p>
             <label class="field">
@@ -45,13 +46,13 @@ pub fn settings_panel(props: &BoardProps) -> Html {
             { for switches.iter().map(|switch| choice(props, &setup.settings, switch)) }
             <h3>{ ui.workload }</h3>
             { for setup.settings.knobs().quantities.iter().map(|quantity| html! {
-                <Number key={quantity.name} quantity={*quantity} lang={props.lang} act={props.act.clone()}
+                <Number key={quantity.name} quantity={*quantity}
                     value={setup.settings.get(quantity.name).map_or_else(String::new, |value| value.to_string())} />
             }) }
             <h3>{ ui.seed }</h3>
-            <Seed seed={setup.seed} lang={props.lang} act={props.act.clone()} />
+            <Seed seed={setup.seed} />
         </div>
-    }
+    })
 }
 
 /// The values side by side, with the common mistake marked.
@@ -95,14 +96,13 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
 struct NumberProps {
     quantity: Quantity,
     value: String,
-    lang: Lang,
-    act: Callback<Act>,
 }
 
 /// An invalid value shows an error and changes nothing.
 #[component]
 fn Number(props: &NumberProps) -> Html {
-    let ui = Ui::of(props.lang);
+    let (lang, act) = (use_lang(), use_act());
+    let ui = Ui::of(lang);
     let wrong = use_state(|| None::<(String, String)>);
     let name = props.quantity.name;
     let (least, most) = match props.quantity.range {
@@ -110,8 +110,7 @@ fn Number(props: &NumberProps) -> Html {
         Range::Count { least, most, .. } => (least.to_string(), most.to_string()),
     };
     let set = {
-        let (quantity, act, wrong, lang) =
-            (props.quantity, props.act.clone(), wrong.clone(), props.lang);
+        let (quantity, wrong) = (props.quantity, wrong.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let text = input.value().trim().to_owned();
@@ -128,8 +127,8 @@ fn Number(props: &NumberProps) -> Html {
     let shown = wrong.as_ref().map_or_else(|| props.value.clone(), |(text, _)| text.clone());
     html! {
         <div class="field">
-            <label for={format!("set-{name}")}>{ props.quantity.title.say(props.lang) }{ " " }<code>{ name }</code></label>
-            <p class="gloss">{ props.quantity.gloss.say(props.lang) }</p>
+            <label for={format!("set-{name}")}>{ props.quantity.title.say(lang) }{ " " }<code>{ name }</code></label>
+            <p class="gloss">{ props.quantity.gloss.say(lang) }</p>
             <input id={format!("set-{name}")} type="text" inputmode="text" autocomplete="off" spellcheck="false"
                 value={shown} onchange={set} aria-describedby={hint.clone()} aria-invalid={wrong.is_some().to_string()} />
             <small id={hint} class={classes!(wrong.is_some().then_some("wrong"))} role={wrong.is_some().then_some("alert")}>
@@ -142,16 +141,15 @@ fn Number(props: &NumberProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct SeedProps {
     seed: kernel::Seed,
-    lang: Lang,
-    act: Callback<Act>,
 }
 
 #[component]
 fn Seed(props: &SeedProps) -> Html {
-    let ui = Ui::of(props.lang);
+    let (lang, act) = (use_lang(), use_act());
+    let ui = Ui::of(lang);
     let wrong = use_state(|| false);
     let set = {
-        let (act, wrong) = (props.act.clone(), wrong.clone());
+        let (act, wrong) = (act.clone(), wrong.clone());
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let seed = input.value().trim().parse();
@@ -168,7 +166,7 @@ fn Seed(props: &SeedProps) -> Html {
             <span class="with-button">
                 <input id="set-seed" type="text" inputmode="text" autocomplete="off" value={seed.to_string()}
                     onchange={set} aria-describedby="hint-seed" aria-invalid={wrong.to_string()} />
-                <button type="button" onclick={on_click(&props.act, Act::NextSeed)}>{ ui.reseed }</button>
+                <button type="button" onclick={on_click(&act, Act::NextSeed)}>{ ui.reseed }</button>
             </span>
             <small id="hint-seed" class={classes!(wrong.then_some("wrong"))}>
                 { if *wrong { ui.seed_bad } else { ui.seed_gloss } }

@@ -5,6 +5,7 @@ mod svg;
 
 use yew::prelude::*;
 
+use super::context::use_act;
 use super::on_click;
 use crate::lab::sheet::{Block, Button, File, Item, Line, Place, Row, Tone};
 use crate::page::state::{Act, LabAct};
@@ -13,11 +14,11 @@ use field::SheetField;
 #[derive(Properties, PartialEq)]
 pub(super) struct BlockProps {
     pub block: Block,
-    pub act: Callback<Act>,
 }
 
 #[component]
-pub(super) fn SheetBlock(BlockProps { block, act }: &BlockProps) -> Html {
+pub(super) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
+    let act = &use_act();
     match block {
         Block::Heading(text) => html! { <h3>{ text }</h3> },
         Block::Text(one) => {
@@ -35,7 +36,7 @@ pub(super) fn SheetBlock(BlockProps { block, act }: &BlockProps) -> Html {
             <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| svg::lane(*moments, one, act)) }</div>
         },
         Block::Picture(widths) => widths.iter().map(|one| svg::canvas(one, act)).collect(),
-        Block::Field(field) => html! { <SheetField field={field.clone()} {act} /> },
+        Block::Field(field) => html! { <SheetField field={field.clone()} /> },
         Block::Buttons(buttons) => html! {
             <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
         },
@@ -52,7 +53,7 @@ pub(super) fn SheetBlock(BlockProps { block, act }: &BlockProps) -> Html {
 /// Writes a block's HTML without a browser.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn written(block: &Block) -> String {
-    super::written::<SheetBlock>(BlockProps { block: block.clone(), act: Callback::noop() })
+    super::written::<SheetBlock>(BlockProps { block: block.clone() })
 }
 
 fn visit(place: Place, act: &Callback<Act>) -> Callback<MouseEvent> {

@@ -97,7 +97,7 @@ fn sheet(state: &State, act: &Callback<Act>) -> Html {
                     <button type="button" onclick={on_click(act, Act::Lab(lab.back()))}>{ icon(Icon::Play) }{ WATCH.say(lang) }</button>
                 }
             </div>
-            { sheet_blocks(lab, act) }
+            { sheet_blocks(lab) }
         </div>
     }
 }

@@ -74,7 +74,7 @@ fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     html! {
         <div class="share materials">
             <p class="gloss">{ GLOSS.say(lang) }</p>
-            <Copied id="course-link" title={LINK.say(lang)} button={fill(COPY_OF.say(lang), &[LINK.say(lang)])} text={link.clone()} {lang} />
+            <Copied id="course-link" title={LINK.say(lang)} button={fill(COPY_OF.say(lang), &[LINK.say(lang)])} text={link.clone()} />
             { local.clone() }
             { qr(lang, &link) }
             <div class="buttons-row">

@@ -5,18 +5,18 @@ use yew::prelude::*;
 
 use crate::lab::sheet::{Field, Kind};
 use crate::page::state::{Act, LabAct};
+use crate::page::view::context::use_act;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FieldProps {
     pub field: Field,
-    pub act: Callback<Act>,
 }
 
 #[component]
 pub(super) fn SheetField(props: &FieldProps) -> Html {
     let Field { name, label, kind, value } = props.field.clone();
     let filled = name.clone();
-    let fill = props.act.reform(move |value| Act::Lab(LabAct::Fill(filled.clone(), value)));
+    let fill = use_act().reform(move |value| Act::Lab(LabAct::Fill(filled.clone(), value)));
     let select = use_node_ref();
     // An option that the user has once picked no longer follows its `selected` attribute.
     use_effect_with((select.clone(), props.field.clone()), |(select, field)| {
