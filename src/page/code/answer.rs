@@ -110,7 +110,8 @@ impl State {
         let Some(Answer { run, sheet, .. }) = self.answer_in(editor).cloned() else { return };
         let Some(at) = self.index_of(&run) else { return };
         match editor.question() {
-            None if at == self.at => {}
+            // A run that was changed in the player stays, since Forward leads to it.
+            None if self.shows_own_run() => {}
             None => self.show_run(at),
             Some(question) if !sheet.is_open() => {
                 // The current run stays, since Forward leads to it.

@@ -184,3 +184,31 @@ fn a_cure_meets_the_faults_of_its_exercise_until_one_leaves_it() {
     page.press(CodeMessage::Watch);
     assert!(page.state.run().script_to_cure().is_none());
 }
+
+#[test]
+fn a_spare_text_is_offered_by_the_line_that_was_typed_into_it() {
+    let mut page = Page::at(Editor::Sql);
+    let example = examples(Editor::Sql, Lang::En)[0].text;
+    for typed in ["-- mine", "-- mine\n-- and more"] {
+        page.act(Act::Sql(format!("{example}\n{typed}")));
+        page.send(Message::Code(CodeMessage::Example(Editor::Sql, example)));
+    }
+    let lines: Vec<_> =
+        page.state.offers(Editor::Sql).into_iter().map(|offer| offer.own_line).collect();
+    assert_eq!(lines, ["-- and more", "-- mine"]);
+}
+
+#[test]
+fn a_scripts_run_keeps_its_changed_settings_through_back_and_forward() {
+    let mut page = Page::at(Editor::Script);
+    page.press(CodeMessage::Ask);
+    let player = Route::of_run(page.state.screen.place, page.state.run());
+    page.send(Message::Go(player.clone()));
+    page.act(Act::Set("work", "5s".into()));
+    let changed = page.state.run().look().setup().clone();
+    page.go_to(Editor::Script);
+    page.reload();
+    assert!(page.shows("You have changed this run"));
+    page.send(Message::Go(player));
+    assert_eq!(*page.state.run().look().setup(), changed);
+}

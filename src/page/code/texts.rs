@@ -9,6 +9,16 @@ use crate::page::state::{Dialog, State};
 use crate::protocols::program::{Language, recipes};
 use crate::protocols::wallet;
 
+/// A spare text as its editor offers it.
+#[derive(Clone, PartialEq)]
+pub(super) struct Offer {
+    /// The text's index in [`State::spare`].
+    pub(super) nth: usize,
+    pub(super) lines: usize,
+    /// The line by which its author will know it.
+    pub(super) own_line: String,
+}
+
 impl State {
     pub(crate) fn text_in(&self, editor: Editor) -> &str {
         let text = self.typed_in(editor).or(self.editors.copies[editor as usize].as_deref());
@@ -21,6 +31,31 @@ impl State {
             Editor::Python => self.code.as_deref(),
             Editor::Script => self.draft.as_deref(),
         }
+    }
+
+    /// Lists an editor's spare texts, the latest first. Most begin like an example, or like each other.
+    pub(super) fn offers(&self, editor: Editor) -> Vec<Offer> {
+        const MOST_LINES: usize = 300;
+        let examples = examples(editor, self.lang);
+        let offer = |nth, text: &str| {
+            let lines =
+                text.lines().take(MOST_LINES).map(str::trim).filter(|line| !line.is_empty());
+            let mut typed = lines
+                .clone()
+                .filter(|line| examples.iter().all(|example| !example.text.contains(line)));
+            let only_here = typed.clone().find(|line| {
+                !self.text_in(editor).contains(line)
+                    && self.spare.iter().all(|(_, other)| other == text || !other.contains(line))
+            });
+            let line =
+                only_here.or_else(|| typed.next()).or(lines.clone().next()).unwrap_or_default();
+            Offer { nth, lines: text.lines().count(), own_line: line.chars().take(200).collect() }
+        };
+        let spare = self.spare.iter().enumerate().rev();
+        spare
+            .filter(|(_, (dialog, _))| *dialog == editor.dialog())
+            .map(|(nth, (_, text))| offer(nth, text))
+            .collect()
     }
 
     /// Swaps a spare text with the one in its editor.

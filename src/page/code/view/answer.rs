@@ -21,13 +21,14 @@ const TO_WRITE: Text = Text::new("What to write", "写什么");
 const TO_GET: Text = Text::new("What you get", "会得到什么");
 const DETAILS: Text = Text::new("Good to know", "补充说明");
 const PRIVATE: Text = Text::new("Nothing leaves your browser.", "所有内容都不会离开你的浏览器。");
+const OUT_OF_DATE: Text = Text::new("Out of date", "结果已过时");
 const OLDER: Text = Text::new(
     "This answer is about an earlier text. Press “{}” for a new one.",
     "这是修改之前的结果。点“{}”可以更新。",
 );
 const BY_HAND: Text = Text::new(
-    "You have changed this run by hand. Press “{}” for the script’s own run.",
-    "这次运行被手动改动过。点“{}”可以回到脚本本身的运行。",
+    "You have changed this run, or opened another. Press “{}” for the script’s own run.",
+    "你改动了这次运行，或打开了另一次运行。点“{}”可以回到脚本本身的运行。",
 );
 const WATCH: Text = Text::new("Open the run", "打开这次运行");
 const LESSON: Text = Text::new("Play the lesson", "试讲这一课");
@@ -39,14 +40,16 @@ pub(super) fn answer(editor: Editor, state: &State, act: &Callback<Act>) -> Html
         Some(answer) if is_script || state.lab.is_open() => answer,
         _ => return guide(editor, lang),
     };
-    let outdated = if answer.text != state.text_in(editor) {
+    let is_older = answer.text != state.text_in(editor);
+    let outdated = if is_older {
         Some(OLDER)
     } else {
         (is_script && !state.shows_answered_script()).then_some(BY_HAND)
     };
     html! {
         <>
-            <div class="code-outdated" aria-live="polite">
+            <div class={classes!("code-outdated", is_older.then_some("older"))} aria-live="polite">
+                if is_older { <b>{ OUT_OF_DATE.say(lang) }</b> }
                 if let Some(why) = outdated {
                     <p>{ icon(Icon::Open) }{ fill(why.say(lang), &[editor.main_button(lang)]) }</p>
                 }

@@ -10,6 +10,7 @@ use super::loading::loading;
 use super::outline::Outline;
 use super::snippets::Snippets;
 use crate::page::code::examples::examples;
+use crate::page::code::texts::Offer;
 use crate::page::code::{CodeMessage, Opened, own};
 use crate::page::message::Message;
 use crate::page::place::{Editor, Place};
@@ -20,15 +21,15 @@ use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::python::use_loaded;
 use crate::page::view::{memory, on_click};
+use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui};
 
 const EDITORS: Text = Text::new("Editors", "编辑器");
 const EXAMPLES: Text = Text::new("Examples", "示例");
 const ANSWER: Text = Text::new("Answer", "结果");
-const ALSO_KEPT: Text = Text::new(
-    "Also kept, from before or from another tab: ",
-    "之前或在其他标签页里写的内容也已保留：",
-);
+const SPARE: Text = Text::new("Your earlier text, {} lines:", "你之前写的内容，共 {} 行：");
+const SPARE_LINE: Text = Text::new("Your earlier text:", "你之前写的内容：");
+const RESTORE: Text = Text::new("Bring it back", "恢复");
 const EXERCISE: Text = Text::new(
     "You are curing a program: “Watch it run” repeats the faults of the exercise. ",
     "你正在做修复练习：“看它运行”会重现练习里的故障。",
@@ -39,8 +40,7 @@ const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 pub(super) struct FrameProps {
     pub(super) editor: Editor,
     pub(super) text: AttrValue,
-    /// The number and the beginning of each spare text.
-    pub(super) spare: Vec<(usize, String)>,
+    pub(super) spare: Vec<Offer>,
     pub(super) is_exercise: bool,
     /// The answer.
     pub(super) children: Html,
@@ -207,16 +207,19 @@ fn notes(
     act: &Callback<Act>,
     send: &Callback<CodeMessage>,
 ) -> Html {
-    let note = |text: Text, link: &str, onclick: Callback<MouseEvent>| {
-        html! { <p>{ text.say(lang) }<button type="button" class="link" {onclick}>{ link }</button></p> }
-    };
-    let offer = |(nth, start): &(usize, String)| {
-        note(ALSO_KEPT, &format!("{start}…"), on_click(act, Act::TakeSpare(*nth)))
-    };
+    let onclick = send.reform(|_| CodeMessage::LeaveExercise);
     html! {
         <div class="code-notes">
-            if props.is_exercise { { note(EXERCISE, LEAVE.say(lang), send.reform(|_| CodeMessage::LeaveExercise)) } }
-            { for props.spare.iter().rev().map(offer) }
+            if props.is_exercise {
+                <p>{ EXERCISE.say(lang) }<button type="button" class="link" {onclick}>{ LEAVE.say(lang) }</button></p>
+            }
+            for Offer { nth, lines, own_line } in &props.spare {
+                <p class="code-spare">
+                    { fill(if *lines == 1 { SPARE_LINE } else { SPARE }.say(lang), &[lines.to_string()]) }
+                    <code title={own_line.clone()}>{ own_line }</code>
+                    <button type="button" class="link" onclick={on_click(act, Act::TakeSpare(*nth))}>{ RESTORE.say(lang) }</button>
+                </p>
+            }
         </div>
     }
 }

@@ -17,10 +17,7 @@ use crate::page::state::{Act, State};
 use frame::Frame;
 
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
-    let spare =
-        state.spare.iter().enumerate().filter(|(_, (dialog, _))| *dialog == editor.dialog());
-    let spare: Vec<(usize, String)> =
-        spare.map(|(nth, (_, text))| (nth, text.trim().chars().take(40).collect())).collect();
+    let spare = state.offers(editor);
     let is_exercise = editor == Editor::Python && state.editors.exercise.is_some();
     html! {
         <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise}>
