@@ -98,3 +98,14 @@ test("an address that only says to present shows a lesson, though the last visit
   await page.locator(".present .stage-drawing").waitFor();
   await close();
 });
+
+test("on a phone, a cover leads to the map, and Teach stays scrolled through a reload", async () => {
+  const { page, close } = await site.open({ width: 390, height: 844, touch: true, first: true, path: "#learn/shipped-twice" });
+  await control(page, "Retries and webhooks").tap();
+  await page.locator(".map-next", { hasText: "Did the charge go through?" }).getByText("Start here").waitFor();
+  const home = await goTo(page, "teach");
+  await home.evaluate((main) => new Promise((onscroll) => Object.assign(main, { onscroll, scrollTop: 900 })));
+  await reload(page);
+  await page.waitForFunction(() => document.querySelector("main").scrollTop === 900);
+  await close();
+});

@@ -8,7 +8,7 @@ use crate::lessons::{self, AS_PUBLISHED, Lesson, chapters};
 use crate::page::opening::FIRST_LESSON;
 use crate::page::place::{Place, Screen};
 use crate::page::route::Route;
-use crate::page::state::State;
+use crate::page::state::{Act, State};
 
 /// The part at which a learner left a lesson. It is stored as its route.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -102,6 +102,10 @@ impl State {
         }
         let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
         let ends = self.run().lecture().is_some_and(|lecture| lecture.number() == lecture.count());
+        if ends {
+            // The query has found its lesson, and would hide the map with the new tick.
+            self.learn.map.query.clear();
+        }
         if !part.is_empty() {
             let part = if ends && self.has_done(&id) { String::new() } else { part };
             self.learn.stops.note(Stop { id, part });
@@ -140,6 +144,24 @@ impl State {
         let map = core.chain(chapters::all()).map(|listed| listed.id);
         let mut candidates = self.plan.lessons.iter().copied().chain(next).chain(map);
         lessons::find(candidates.find(|id| !self.has_done(id))?)
+    }
+
+    /// Tells whether no lesson was begun yet.
+    pub(super) fn is_newcomer(&self) -> bool {
+        self.done.is_empty() && self.learn.stops.is_empty()
+    }
+
+    /// Returns the act that leads from the shown run to the lesson that it comes from, if it comes from one.
+    pub(crate) fn back_to_lesson(&self) -> Option<Act> {
+        let open = self.lesson_at().map(|at| &self.runs[at]);
+        let open_id = open.and_then(|run| Some(run.lecture()?.lesson().id));
+        let challenged = self.challenge_shown().map(|challenge| challenge.lesson);
+        match challenged.or(self.run().guide.lesson.as_deref()) {
+            Some(id) if Some(id) == open_id => Some(Act::LessonHere),
+            Some(id) => Some(Act::Follow(self.way_into(lessons::find(id)?.id).to_string())),
+            // The runs that a lesson's tools find open in the lesson's place.
+            None => (open?.place == self.run().place).then_some(Act::LessonHere),
+        }
     }
 
     /// Returns the route to where a lesson was left, or else to its cover.

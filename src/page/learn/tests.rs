@@ -10,7 +10,7 @@ use crate::page::opening::FIRST_LESSON;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::saved;
-use crate::page::state::{Act, CourseAct, State};
+use crate::page::state::{Act, CourseAct, PlayAct, State};
 use crate::words::Lang;
 
 fn newcomer() -> State {
@@ -182,5 +182,33 @@ fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
             assert_eq!(to.progress_file(), from.progress_file(), "seed {seed}");
         }
         assert!(to.done.starts_with(&from.done), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_query_lasts_until_a_lesson_is_finished() {
+    let mut state = newcomer();
+    state.update(Message::Learn(LearnMessage::Find("overdraft".into())));
+    stop_at(&mut state, "double-spend", 2);
+    assert_eq!(state.learn.map.query, "overdraft");
+    let last = state.run().lecture().unwrap().count();
+    stop_at(&mut state, "double-spend", last);
+    assert_eq!(state.learn.map.query, "");
+}
+
+#[test]
+fn free_play_leads_back_only_to_the_lesson_that_it_came_from() {
+    let mut state = newcomer();
+    state.act(Act::OpenProtocol("agree/raft".into()));
+    assert!(state.back_to_lesson().is_none());
+
+    stop_at(&mut state, "shipped-twice", 2);
+    state.act(Act::Play(PlayAct::BeginAgain));
+    let free_play = state.route();
+    for meanwhile in ["shipped-twice", "double-spend"] {
+        stop_at(&mut state, meanwhile, 2);
+        state.go(&free_play);
+        state.act(state.back_to_lesson().unwrap());
+        assert_eq!(state.route(), part("shipped-twice", 2));
     }
 }

@@ -11,7 +11,7 @@ use crate::protocols::simulation::{CommandView, Health};
 use crate::protocols::wording::Phrase;
 use crate::words::Text;
 
-const USED: Text = Text::new("{} of {} used", "已用 {} 次，共 {} 次");
+const USED: Text = Text::new("{} sent, limit {} per run", "已发起 {} 次，上限 {} 次");
 const USED_UP: Text = Text::new("Limit: {} per run", "已达上限：{} 次");
 const NOT_RUNNING: Text = Text::new("{} is not running", "{} 未在运行");
 const RETRIES: Text =

@@ -1,9 +1,11 @@
-//! The frame around a place's home. It comes back scrolled as it was left.
+//! The frame around a place's home. It comes back scrolled as it was left, also after a reload.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use super::browser;
 use crate::page::place::Place;
+use crate::page::route::Route;
 use crate::page::state::{Act, State};
 use crate::page::{code, learn, playground, teach};
 
@@ -11,26 +13,26 @@ use crate::page::{code, learn, playground, teach};
 #[hook]
 pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     let (main, screen) = (use_node_ref(), state.screen);
-    let scrolled = use_mut_ref(Vec::<(Place, i32)>::new);
+    let key = format!("faultline-scroll-{}", Route::Home(screen.place));
     use_effect_with(screen, {
-        let (main, scrolled) = (main.clone(), scrolled.clone());
-        move |screen| {
+        let (main, key) = (main.clone(), key.clone());
+        move |_| {
             if let Some(main) = main.cast::<HtmlElement>() {
-                let left =
-                    scrolled.borrow().iter().copied().find(|(place, _)| *place == screen.place);
+                let top =
+                    browser::tab_storage().and_then(|tab| tab.get_item(&key).ok()??.parse().ok());
                 // So that keys scroll it. This fails only if it has left the page.
                 let _ = main.focus();
-                main.set_scroll_top(left.map_or(0, |(_, top)| top));
+                main.set_scroll_top(top.unwrap_or(0));
             }
         }
     });
     let onscroll = {
         let main = main.clone();
         move |_| {
-            let mut scrolled = scrolled.borrow_mut();
-            scrolled.retain(|(place, _)| *place != screen.place);
-            scrolled
-                .extend(main.cast::<HtmlElement>().map(|main| (screen.place, main.scroll_top())));
+            if let Some((tab, main)) = browser::tab_storage().zip(main.cast::<HtmlElement>()) {
+                // If the storage is full, the home opens at its top.
+                let _ = tab.set_item(&key, &main.scroll_top().to_string());
+            }
         }
     };
     html! {

@@ -14,6 +14,9 @@ use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui};
 
 const BEGUN: Text = Text::new("Begun", "学到一半");
+const START: Text = Text::new("Start here", "从这里开始");
+const NEXT: Text = Text::new("Up next", "接下来学");
+const OPEN: Text = Text::new("Last opened", "上次打开");
 
 pub(super) fn rows(state: &State, ids: &[&'static str]) -> Html {
     let lessons = ids.iter().filter_map(|id| lessons::find(id));
@@ -29,11 +32,20 @@ pub(super) fn subtitle(lesson: &Lesson, lang: Lang) -> &str {
 /// Draws a lesson with its tick, its minutes and its challenge, and `more` below it.
 pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
     let (lang, ui, id) = (state.lang, Ui::of(state.lang), lesson.id);
+    let is_next = state.lesson_to_continue().is_some_and(|next| next.id == id);
+    let label = match is_next {
+        true if state.is_newcomer() => Some(START),
+        true => Some(NEXT),
+        false => state.has_open(id).then_some(OPEN),
+    };
     html! {
-        <li>
+        <li class={is_next.then_some("map-next")}>
             <Link to={state.way_into(id)} class="map-row" is_current={state.has_open(id)}>
                 <b>{ lesson.title(lang) }</b>
-                <small>{ subtitle(lesson, lang) }</small>
+                <small>
+                    { subtitle(lesson, lang) }
+                    if let Some(label) = label { { " " }<span class="map-tag">{ label.say(lang) }</span> }
+                </small>
                 <span class="map-minutes">{ (ui.minutes)(lesson.minutes()) }</span>
                 if state.has_done(id) {
                     <span class="map-tick done" role="img" aria-label={ui.done}>{ icon(Icon::Good) }</span>

@@ -34,8 +34,8 @@ const CHALLENGE: Text = Text::new(
     "挑战：由你扮演网络，让系统出错。",
 );
 const KEPT: Text = Text::new(
-    "Progress stays in this browser. A file takes it to another.",
-    "进度保存在这个浏览器里。存成文件，就能带到别的浏览器。",
+    "A file takes your ticks and where you stopped to another browser. It leaves out your courses, code and runs.",
+    "进度文件记录学完了哪些课、学到了哪里，可以带到别的浏览器。它不包含你编排的课程、代码和运行记录。",
 );
 const SAVE: Text = Text::new("Save progress", "保存进度");
 const OPEN: Text = Text::new("Open progress", "导入进度");
@@ -59,7 +59,7 @@ pub(super) fn onward(state: &State) -> Html {
             format!("{} · {}", (Ui::of(lang).minutes)(lesson.minutes()), subtitle(lesson, lang))
         }
     };
-    let verb = if state.done.is_empty() && stops.is_empty() { START } else { CONTINUE };
+    let verb = if state.is_newcomer() { START } else { CONTINUE };
     link(state.way_into(lesson.id), verb, lesson.title(lang), &detail)
 }
 

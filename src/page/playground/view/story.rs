@@ -27,7 +27,7 @@ const CUSTOMERS: Text = Text::new("Customers", "顾客");
 /// Draws the story outside the lessons.
 pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
     let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
-    let (has_lesson, is_free) = (state.lesson_at().is_some(), state.is_free());
+    let is_free = state.is_free();
     let is_bare = is_free && run.script().is_none();
     let is_sql = run.look().world().interleaves();
     let made = || html! { <>if is_sql { { sql::actions(state, act) } }{ faults(state, act) }</> };
@@ -49,7 +49,9 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 if run.script_to_cure().is_none() {
                     <div class="buttons-row">
                         <button type="button" onclick={on_click(act, ask(Command::BreakAny))}>{ ui.find_break }</button>
-                        if has_lesson { <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button> }
+                        if let Some(back) = state.back_to_lesson() {
+                            <button type="button" onclick={on_click(act, back)}>{ ui.lesson_again }</button>
+                        }
                     </div>
                 }
             </div>
