@@ -3,6 +3,7 @@
 mod known;
 mod query;
 mod ranking;
+mod synonyms;
 mod topics;
 
 use std::sync::Arc;
@@ -42,6 +43,9 @@ pub fn find(words: &str, lang: Lang) -> Found {
         found = search(&query, lang);
     }
     let meant = if found.is_empty() { meant(&words.to_lowercase()) } else { None };
+    if found.lessons.is_empty() && meant.is_none() {
+        found.lessons = ranking::nearest_lessons(&query);
+    }
     Found { meant, ..found }
 }
 
@@ -207,6 +211,37 @@ mod tests {
         }
         for symptom in SYMPTOMS.iter().flat_map(|symptom| [symptom.en, symptom.zh]) {
             assert!(lessons(symptom).len() > 1, "{symptom}");
+        }
+    }
+
+    #[test]
+    fn a_sentence_finds_its_lesson_in_other_words() {
+        let sentences = [
+            ("kafka consumer processed the same message again", "slow-is-not-dead"),
+            ("同一条消息又被处理了一遍", "slow-is-not-dead"),
+            ("user sees old data after saving", "the-balance-that-came-back"),
+            ("保存之后页面上还是旧的", "the-balance-that-came-back"),
+            ("cache and database do not match", "the-balance-that-came-back"),
+            ("the card was billed more than once", "did-the-charge-go-through"),
+            ("用户的钱被扣了两遍", "did-the-charge-go-through"),
+            ("messages vanish when a pod restarts", "the-task-that-died-with-its-worker"),
+            ("重启之后消息不见了", "the-task-that-died-with-its-worker"),
+            ("two workers had the lock at the same time", "the-lock-that-expired"),
+            ("两个线程同时拿到了锁", "the-lock-that-expired"),
+            ("our inventory went negative", "double-spend"),
+            ("库存变成负的了", "double-spend"),
+            ("the payment callback came several times", "shipped-twice"),
+            ("支付通知来了两次", "shipped-twice"),
+            ("both nodes think they are primary", "two-leaders-in-one-term"),
+            ("our coordinator dies halfway through", "in-doubt-for-ever"),
+            ("协调者突然崩溃了怎么办", "in-doubt-for-ever"),
+        ];
+        let missed = sentences.map(|(sentence, first)| (sentence, first, lessons(sentence)));
+        let missed: Vec<_> =
+            missed.iter().filter(|(_, first, found)| found.first() != Some(first)).collect();
+        assert!(missed.is_empty(), "{missed:?}");
+        for unrelated in ["how do I centre a div in CSS", "今天天气怎么样"] {
+            assert!(find(unrelated, Lang::En).is_empty(), "{unrelated}");
         }
     }
 

@@ -1,5 +1,7 @@
 //! Matches words, not letters: "Raft" is not in "overdraft", but "charged" is in "charges".
 
+use super::synonyms;
+
 /// Words that people type around the ones that count.
 const FILLERS: &str =
     "a an the is are was were be been has have got gets my our i we it of to do does how why what";
@@ -28,7 +30,7 @@ impl Plain {
     }
 
     /// Tells whether the text has a word, with any ending that grammar gives it.
-    fn has(&self, word: &str) -> bool {
+    pub(super) fn has(&self, word: &str) -> bool {
         let wanted = stem(word);
         self.0.match_indices(&format!(" {wanted}")).any(|(at, _)| {
             let rest = &self.0[at + 1..];
@@ -73,6 +75,27 @@ impl Query {
             words.retain(counts);
         }
         Query { text: Plain::of(&[typed]), words, is_unfinished: false }
+    }
+
+    /// Returns the query's text, and the topics' words for what it says in others: "again" adds "twice".
+    pub(super) fn with_synonyms(&self) -> Plain {
+        let mut texts = vec![self.text.0.as_str()];
+        for (word, phrases) in synonyms::ALL {
+            if phrases.split(", ").any(|phrase| self.text.has(Plain::of(&[phrase]).0.trim())) {
+                texts.push(word);
+            }
+        }
+        Plain::of(&texts)
+    }
+
+    /// Lists the longer English words, and each pair of Chinese characters: no spaces mark the words there.
+    pub(super) fn keywords(&self) -> Vec<String> {
+        let mut keywords = Vec::new();
+        for word in self.words.iter().filter(|word| word.len() > 3) {
+            let parts: Vec<_> = word.split(' ').collect();
+            keywords.extend(parts.windows(parts.len().min(2)).map(|pair| pair.join(" ")));
+        }
+        keywords
     }
 
     /// Tells whether a text has every word of the query.

@@ -54,9 +54,10 @@ impl Indexed {
 
 /// Lists the lessons that match, the best first.
 pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
+    let meaning = query.with_synonyms();
     let ranks = [
         by_text(&|lesson| lesson.titles.contains(&query.text)),
-        by_topic(&|name| query.mentions(name)),
+        by_topic(&|name| Query::new(name).is_in(&meaning)),
         by_text(&|lesson| query.is_in(&lesson.heading)),
         by_text(&|lesson| query.is_in(&lesson.subject)),
         by_topic(&|name| query.is_among(&[name])),
@@ -66,6 +67,23 @@ pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     .concat();
     let first_mentions = ranks.iter().enumerate().filter(|(at, id)| !ranks[..*at].contains(id));
     first_mentions.filter_map(|(_, id)| lessons::find(id)).collect()
+}
+
+/// Lists the few lessons whose covers share most keywords with a sentence, and at least two.
+pub(super) fn nearest_lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
+    const OFFERED: usize = 4;
+    let mut hits = Vec::new();
+    for word in query.keywords() {
+        let ids = by_text(&|lesson| lesson.subject.has(&word) || lesson.teaser.has(&word));
+        // A word that is on many covers tells nothing.
+        if ids.len() <= INDEX.len() / 3 {
+            hits.extend(ids);
+        }
+    }
+    let shared = |id: &str| hits.iter().filter(|hit| **hit == id).count();
+    let mut ids = by_text(&|lesson| shared(lesson.id) >= 2);
+    sorted::sort_by_key(&mut ids, |id| Reverse(shared(id)));
+    ids.into_iter().take(OFFERED).filter_map(lessons::find).collect()
 }
 
 fn by_text(matches: &dyn Fn(&Indexed) -> bool) -> Vec<&'static str> {

@@ -12,12 +12,14 @@ pub(crate) const SYMPTOMS: &[Text] = &[
     Text::new("two leaders", "脑裂"),
 ];
 
-/// Names with commas between them, and the lessons to begin with. A query may have a name's words in any order.
+/// Names with commas between them, and the lessons to begin with. A query may have a name's words in any order,
+/// or their [synonyms](super::synonyms).
 pub(super) const ALL: &[(&str, &[&str])] = &[
     (
         "double spend, double spending, overdraft, overselling, race condition, check then act, \
          below zero, negative balance, overdrawn, oversold, oversell, negative stock, \
-         spent twice, 双花, 双重支付, 透支, 超卖, 竞态, 余额为负, 余额 负数, 扣成负, 负余额, \
+         spent twice, concurrent balance, concurrent update, overwrite, \
+         双花, 双重支付, 透支, 超卖, 竞态, 余额为负, 余额 负数, 扣成负, 负余额, \
          库存为负, 超扣, 并发扣款",
         &[
             "double-spend",
@@ -36,7 +38,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ),
     (
         "lock expiry, lock expiration, lock timeout, lease expiry, TTL, GC pause, fencing token, \
-         锁过期, 锁超时, 锁失效",
+         concurrent lock, two hold lock, 锁过期, 锁超时, 锁失效",
         &[
             "the-lock-that-expired",
             "whose-lock-did-you-delete",
@@ -113,8 +115,12 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "stale read, linearizability, old data, stale data, replication lag, 旧读, 线性一致, \
-         旧数据, 主从延迟",
+        "stale data, read own writes, 旧数据",
+        &["the-balance-that-came-back", "the-balance-from-yesterday"],
+    ),
+    (
+        "stale read, linearizability, replication lag, stale replica, stale leader data, 旧读, 线性一致, \
+         主从延迟, 从库 stale",
         &["the-balance-from-yesterday"],
     ),
     (
@@ -178,7 +184,8 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "job twice, task twice, ran twice, processed twice, consumed twice, credited twice, \
+        "job twice, event twice, concurrent same job, \
+         task twice, ran twice, processed twice, consumed twice, credited twice, \
          duplicate job, duplicate task, duplicate message, 重复执行, 重复消费, 重复入账, \
          重复到账, 执行了两次, 跑了两次",
         &["slow-is-not-dead", "one-transaction", "an-hour-ahead"],
@@ -189,7 +196,8 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["the-task-that-died-with-its-worker", "the-event-nobody-published"],
     ),
     (
-        "shipped twice, delivered twice, duplicate webhook, duplicate callback, 重复发货, \
+        "shipped twice, webhook twice, payment webhook twice, 支付 webhook twice, \
+         delivered twice, duplicate webhook, duplicate callback, 重复发货, \
          重复回调, 重复通知",
         &["shipped-twice"],
     ),
@@ -199,7 +207,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ),
     ("paid cancelled, paid canceled, 关单, 订单 取消", &["paid-and-cancelled"]),
     (
-        "two leaders, 两个 leader, 两个领导者",
+        "two leaders, concurrent leader, 两个 leader, 两个领导者",
         &["two-leaders-in-one-term", "the-backup-took-over-too-soon", "the-balance-from-yesterday"],
     ),
     (

@@ -1,0 +1,51 @@
+//! The many ways to say the few words that symptoms are made of.
+
+/// A word of the topics' names, and the phrases that mean it, with commas between them.
+pub(super) const ALL: &[(&str, &str)] = &[
+    (
+        "twice",
+        "again, duplicate, two times, three times, second time, multiple times, several times, \
+         more than once, repeatedly, redelivered, reprocessed, 重复, 两次, 两遍, 多次, 几次, 再次, 又",
+    ),
+    (
+        "lost",
+        "lose, losing, missing, gone, vanished, disappeared, dropped, skipped, never arrived, \
+         never came, never got, never received, not received, not arrive, 丢, 不见, 消失, 漏, \
+         没了, 没收到, 没有收到, 收不到",
+    ),
+    (
+        "stale",
+        "old, outdated, previous, out of date, not updated, 旧, 老的, 过时, 没更新, 没有更新, 没变, 之前的",
+    ),
+    (
+        "stuck",
+        "hang, hung, forever, for ever, blocked, never finishes, never completes, 卡在, 卡死, 阻塞, 一直",
+    ),
+    (
+        "concurrent",
+        "concurrently, same time, at once, simultaneous, simultaneously, parallel, both, 同时, 并发",
+    ),
+    (
+        "inconsistent",
+        "differ, different, disagree, mismatch, not match, out of sync, 不一致, 不一样, 对不上",
+    ),
+    ("negative", "minus, 负数, 负的, 为负, 变负"),
+    ("overloaded", "spike, hammered, flooded, 打挂, 打满, 打爆, 飙升"),
+    ("expiry", "expired, ran out, 过期, 到期"),
+    (
+        "job",
+        "task, message, consumer, cron, email, Kafka, MQ, RabbitMQ, RocketMQ, SQS, 任务, 消息, 消费, 邮件",
+    ),
+    ("charged", "paid, pay, payment, billed, debited, deducted, refund, 扣, 付款, 支付, 退款"),
+    ("data", "value, record, read, write, price, profile, page, 数据, 值, 记录, 读到, 查到, 页面"),
+    ("balance", "wallet, account, stock, inventory, withdraw, withdrawal, 余额, 账户, 库存, 提现"),
+    ("money", "funds, transfer, deposit, 钱, 转账, 资金"),
+    ("webhook", "callback, notification, 回调, 通知"),
+    ("leader", "master, primary, 主节点, 主库, 领导者"),
+    ("database", "DB, MySQL, Postgres, PostgreSQL, 数据库"),
+    ("cache", "memcached, 缓存"),
+    ("lock", "锁"),
+    ("order", "订单, 下单"),
+    ("event", "事件"),
+    ("shipped", "ship, shipment, 发货"),
+];
