@@ -47,6 +47,20 @@ test("a product leads to the nearest protocol, with an honest word", async () =>
   await close();
 });
 
+test("the Playground's finder narrows its protocols by product or symptom, and outlasts a reload", async () => {
+  const { page, close } = await site.open({ ...MAP, path: "#playground" });
+  await page.getByRole("searchbox").pressSequentially("kafka");
+  await page.getByText(/Kafka is not here itself/).waitFor();
+  assert.deepEqual(await page.locator(".protocols b").allInnerTexts(), ["Acknowledgements, as in Celery"]);
+  await assertAccessible(page, "the protocols that were found");
+  await page.getByRole("searchbox").fill("we had two leaders today");
+  await page.reload();
+  await page.locator(".protocols b").getByText("Raft", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Show all chapters" }).click();
+  await page.locator(".protocols b").getByText("Redlock", { exact: true }).waitFor();
+  await close();
+});
+
 test("a slip of the pen is corrected, in Chinese too", async () => {
   const { page, close } = await site.open({ ...MAP, language: "zh" });
   await page.getByRole("searchbox").pressSequentially("redison");

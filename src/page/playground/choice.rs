@@ -1,7 +1,8 @@
 //! The choice of protocols, and the runs that one can go on with.
 
 use super::playground;
-use crate::catalog::{Entry, Setup};
+use crate::catalog::{self, Entry, Setup};
+use crate::page::find::Found;
 use crate::page::place::Place;
 use crate::page::run::Run;
 use crate::page::state::State;
@@ -27,12 +28,24 @@ pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
     playground(entry)?.guarantees.iter().find(|line| line.protocol == entry.id)
 }
 
+/// Lists the protocols that a query names. If it names none, as a symptom does, lists those of its lessons.
+pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
+    let nearest = found.known.iter().filter_map(|(known, _)| super::find(known.nearest));
+    let mut all: Vec<_> = nearest.chain(found.protocols.iter().map(|(entry, _)| *entry)).collect();
+    if all.is_empty() {
+        all.extend(found.lessons.iter().map(|lesson| lesson.script.setup.entry));
+    }
+    catalog::all().filter(|entry| all.iter().any(|other| std::ptr::eq(*entry, *other))).collect()
+}
+
 #[derive(Clone, PartialEq)]
 pub(crate) enum Choice {
     /// Play a protocol, such as `lock/redis`, with the default settings that its guarantee speaks of.
     Protocol(String),
     /// Go on with the run at this index.
     Run(usize),
+    /// Show only the protocols that these words find.
+    Find(String),
 }
 
 impl State {
@@ -43,6 +56,7 @@ impl State {
 
     pub(crate) fn choose(&mut self, choice: Choice) {
         match choice {
+            Choice::Find(query) => self.protocol_query = query,
             Choice::Run(at) if at == self.at => self.screen.is_home = false,
             Choice::Run(at) => {
                 self.make_way();
@@ -78,7 +92,7 @@ mod tests {
             let protocols: Vec<_> = playground.arena.names.iter().map(|name| name.id).collect();
             assert_eq!(lines, protocols);
         }
-        for entry in crate::catalog::all() {
+        for entry in catalog::all() {
             let text = guarantee(entry).expect(entry.id).text;
             assert!(text.say(Lang::En).len() <= 90, "{} needs more than a line", entry.id);
             assert!(text.say(Lang::Zh).ends_with('。'), "{} lacks its Chinese", entry.id);

@@ -135,6 +135,8 @@ pub(super) struct Workspace {
     pub screen: Option<Screen>,
     #[serde(default)]
     pub map: Map,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub protocol_query: String,
     #[serde(default)]
     pub lesson_answers: Vec<(String, Bookmark)>,
     /// The places that were left.

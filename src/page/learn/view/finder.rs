@@ -12,6 +12,7 @@ use crate::page::find::{Found, Known, SYMPTOMS, find};
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::place::Place;
+use crate::page::playground::choice::Choice;
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::page::view::context::{Link, use_lang, use_send};
@@ -20,11 +21,13 @@ use crate::words::{Text, Ui};
 
 const LABEL: Text =
     Text::new("What went wrong, or what do you use?", "出了什么问题？或者你在用什么技术？");
+const PROTOCOL_LABEL: Text =
+    Text::new("Find a protocol, product or symptom", "搜索协议、产品或症状");
 const COMMON: Text = Text::new("Common symptoms", "常见症状");
 const COUNT: Text = Text::new("{} found.", "找到 {} 项。");
 const NONE: Text = Text::new(
-    "Nothing found. Try fewer words, a symptom above, or a name such as Redlock, 2PC or Kafka.",
-    "没有找到。试试少写几个词、点上面的症状，或输入 Redlock、2PC、Kafka 这样的名字。",
+    "Nothing found. Try fewer words, a symptom, or a name such as Redlock, 2PC or Kafka.",
+    "没有找到。试试少写几个词、描述症状，或输入 Redlock、2PC、Kafka 这样的名字。",
 );
 const MEANT: Text = Text::new("Do you mean {}?", "你要找的是“{}”吗？");
 const BACK: Text = Text::new("Show all chapters", "显示全部章节");
@@ -39,24 +42,34 @@ pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Htm
         });
     html! {
         <>
-            <Field query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
+            <Field place={Place::Learn} query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
             <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &found)) }</div>
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct FieldProps {
-    query: String,
+pub(crate) struct FieldProps {
+    /// Learn or the Playground. Each has its own query.
+    pub(crate) place: Place,
+    pub(crate) query: String,
     /// The number of results, if there is a query.
-    count: Option<usize>,
-    meant: Option<&'static str>,
+    pub(crate) count: Option<usize>,
+    pub(crate) meant: Option<&'static str>,
 }
 
 #[component]
-fn Field(FieldProps { query, count, meant }: &FieldProps) -> Html {
+pub(crate) fn Field(FieldProps { place, query, count, meant }: &FieldProps) -> Html {
     let lang = use_lang();
-    let ask = use_send().reform(|query| Message::Learn(LearnMessage::Find(query)));
+    let is_map = *place == Place::Learn;
+    let label = if is_map { LABEL } else { PROTOCOL_LABEL }.say(lang);
+    let ask = use_send().reform(move |query| {
+        if is_map {
+            Message::Learn(LearnMessage::Find(query))
+        } else {
+            Message::Playground(Choice::Find(query))
+        }
+    });
     let oninput =
         ask.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let asks = |query: &'static str| ask.reform(move |_: MouseEvent| query.to_owned());
@@ -69,10 +82,12 @@ fn Field(FieldProps { query, count, meant }: &FieldProps) -> Html {
         <div class="finder" role="search">
             <label>
                 <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 7a5 5 0 0 0 10 0A5 5 0 0 0 2 7M10.7 10.7 14 14" /></svg>
-                <input type="search" aria-label={LABEL.say(lang)} placeholder={LABEL.say(lang)} autocomplete="off"
+                <input type="search" aria-label={label} placeholder={label} autocomplete="off"
                     maxlength="200" value={query.clone()} {oninput} />
             </label>
-            <div class="finder-chips" role="group" aria-label={COMMON.say(lang)}>{ for SYMPTOMS.iter().map(chip) }</div>
+            if is_map {
+                <div class="finder-chips" role="group" aria-label={COMMON.say(lang)}>{ for SYMPTOMS.iter().map(chip) }</div>
+            }
             <p role="status">
                 if let Some(count) = *count {
                     <span>{ fill(if count == 0 { NONE } else { COUNT }.say(lang), &[count.to_string()]) }</span>

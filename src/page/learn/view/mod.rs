@@ -3,7 +3,7 @@
 mod advice;
 pub(crate) mod appendix;
 pub mod challenge;
-pub(crate) mod cover;
+mod cover;
 pub(crate) mod finder;
 pub mod lesson;
 mod list;

@@ -4,10 +4,11 @@ use yew::prelude::*;
 
 use crate::catalog::{self, Entry};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::page::learn::view::cover::Picture;
+use crate::page::find;
+use crate::page::learn::view::finder::Field;
 use crate::page::message::Message;
 use crate::page::place::Place;
-use crate::page::playground::choice::{Choice, WELL_KNOWN, guarantee};
+use crate::page::playground::choice::{Choice, WELL_KNOWN, guarantee, protocols_in};
 use crate::page::playground::{find, id};
 use crate::page::route::Route;
 use crate::page::run::Run;
@@ -33,6 +34,9 @@ const NONE: Text = Text::new("No guarantee: ", "没有保证：");
 pub(crate) fn home(state: &State, _: &Callback<Act>) -> Html {
     let lang = state.lang;
     let known = |(id, name): &(&str, Text)| Some(link(find(id)?, name.say(lang).into()));
+    let query = state.protocol_query.clone();
+    let (found, shows_all) = (find::find(&query, lang), query.trim().is_empty());
+    let shown = if shows_all { catalog::all().collect() } else { protocols_in(&found) };
     html! {
         <div class="hub protocol-choice">
             <h2>{ TITLE.say(lang) }</h2>
@@ -44,10 +48,16 @@ pub(crate) fn home(state: &State, _: &Callback<Act>) -> Html {
                     <ul>{ for state.played().rev().map(|(at, run)| open_run(lang, at, run)) }</ul>
                 </section>
             }
-            <nav class="hub-jumps" aria-label={BY_CHAPTER.say(lang)}>
-                { for CHAPTERS.iter().map(|chapter| jump(chapter.id, chapter.title.say(lang))) }
-            </nav>
-            <div class="protocol-chapters">{ for CHAPTERS.iter().map(|chapter| protocols(lang, chapter)) }</div>
+            <Field place={Place::Playground} {query} count={(!shows_all).then_some(shown.len())} meant={found.meant} />
+            <div>
+                if shows_all {
+                    <nav class="hub-jumps" aria-label={BY_CHAPTER.say(lang)}>
+                        { for CHAPTERS.iter().map(|chapter| jump(chapter.id, chapter.title.say(lang))) }
+                    </nav>
+                }
+                for (known, name) in &found.known { <p class="gloss">{ fill(known.word.say(lang), &[name]) }</p> }
+            </div>
+            <div>{ for CHAPTERS.iter().map(|chapter| protocols(lang, chapter, &shown)) }</div>
         </div>
     }
 }
@@ -73,7 +83,7 @@ fn open_run(lang: Lang, at: usize, run: &Run) -> Html {
     }
 }
 
-fn protocols(lang: Lang, chapter: &'static Chapter) -> Html {
+fn protocols(lang: Lang, chapter: &Chapter, shown: &[&'static Entry]) -> Html {
     let protocol = |entry: &'static Entry| {
         let label = html! {
             <>
@@ -88,13 +98,11 @@ fn protocols(lang: Lang, chapter: &'static Chapter) -> Html {
         };
         html! { <li>{ link(entry, label) }</li> }
     };
+    let own = shown.iter().copied().filter(|entry| chapter.arenas.contains(&entry.arena));
     html! {
-        <section class="map-chapter protocols" id={chapter.id} tabindex="-1">
-            <header>
-                <h3><span>{ chapter.number() }</span>{ chapter.title.say(lang) }</h3>
-                <Picture cover={&chapter.cover} turn={chapter.number() as u32} />
-            </header>
-            <ul>{ for catalog::all().filter(|entry| chapter.arenas.contains(&entry.arena)).map(protocol) }</ul>
+        <section class="protocols" id={chapter.id} tabindex="-1" hidden={own.clone().next().is_none()}>
+            <h3><span>{ chapter.number() }</span>{ chapter.title.say(lang) }</h3>
+            <ul>{ for own.map(protocol) }</ul>
         </section>
     }
 }
