@@ -25,9 +25,9 @@ static LOADED: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
 
 /// Takes `lessons.txt`, in which a form feed and the name of its file stand before each script. Returns whether it has
 /// every text that this program lacks.
-pub(crate) fn load(file: String) -> bool {
+pub(crate) fn load(file: &'static str) -> bool {
     let is_in_number = |letter: char| letter.is_ascii_digit() || letter == '-';
-    let scripts = file.leak().split('\x0c').filter_map(|script| script.split_once(".script\n"));
+    let scripts = file.split('\x0c').filter_map(|script| script.split_once(".script\n"));
     let all: Vec<_> = scripts.map(|it| (it.0.trim_start_matches(is_in_number), it.1)).collect();
     let is_whole = BUILT_IN.iter().all(|wanted| all.iter().any(|it| it.0 == wanted.id));
     if is_whole {

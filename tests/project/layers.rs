@@ -30,6 +30,10 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("scripts", &[]),
     ("lessons", &["kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"]),
     ("words", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "figure"]),
+    (
+        "listings",
+        &["text", "kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"],
+    ),
     ("review", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "words"]),
     (
         "stage",
@@ -89,6 +93,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "scripts",
             "lessons",
             "words",
+            "listings",
             "review",
             "page",
         ],
@@ -112,6 +117,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "scripts",
             "lessons",
             "words",
+            "listings",
             "review",
             "lab",
         ],

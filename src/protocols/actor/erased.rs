@@ -1,7 +1,7 @@
 //! An actor without its types.
 
 use super::opaque::{Memory, Message, Stored, Timer};
-use super::{Actor, Cx, Seen, System};
+use super::{Actor, Cursor, Cx, Seen, Source, System};
 use crate::kernel::{Clock, Context, Input, NodeId, NodeOf, Rule};
 use crate::ledger::Score;
 use crate::protocols::Glance;
@@ -35,6 +35,14 @@ pub trait AnyActor: Send + Sync {
     }
 
     fn machine(&self) -> Option<Machine> {
+        None
+    }
+
+    fn source(&self, _: NodeId) -> Option<Source> {
+        None
+    }
+
+    fn cursor(&self, _: NodeId, _: &NodeOf<System>) -> Option<Cursor> {
         None
     }
 }
@@ -100,6 +108,14 @@ impl<A: Actor> AnyActor for A {
 
     fn machine(&self) -> Option<Machine> {
         Actor::machine(self)
+    }
+
+    fn source(&self, id: NodeId) -> Option<Source> {
+        Actor::source(self, id)
+    }
+
+    fn cursor(&self, id: NodeId, node: &NodeOf<System>) -> Option<Cursor> {
+        with_seen(id, node, |seen| Actor::cursor(self, seen))
     }
 }
 

@@ -15,6 +15,7 @@
 mod context;
 mod erased;
 mod opaque;
+mod source;
 mod system;
 
 use std::any::{TypeId, type_name};
@@ -31,6 +32,7 @@ use crate::protocols::wording::Timed;
 pub use context::Cx;
 pub use erased::AnyActor;
 pub use opaque::Message;
+pub use source::{Cursor, Source};
 pub use system::{Member, System, score};
 
 /// The state of all actors and of the network at one moment.
@@ -117,6 +119,16 @@ pub trait Actor: Send + Sync + Sized + 'static {
 
     /// Names the kind of machine, where the node's role does not tell it.
     fn machine(&self) -> Option<Machine> {
+        None
+    }
+
+    /// Returns the SQL or Python that the node interprets, to be shown as its listing.
+    fn source(&self, _node: NodeId) -> Option<Source> {
+        None
+    }
+
+    /// Returns the node's place in its [`Actor::source`], while it runs that.
+    fn cursor(&self, _node: &Seen<'_, Self>) -> Option<Cursor> {
         None
     }
 }

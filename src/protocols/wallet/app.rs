@@ -7,7 +7,7 @@ use super::wire::{Locking, Query, Reply};
 use super::{Cast, app_name, event, payment_of};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
-use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
 use crate::protocols::card::{Card, Code, Item};
 use crate::protocols::gateway::Submit;
 use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phrase, reply_timeout};
@@ -158,6 +158,19 @@ impl Actor for App {
         let variables = variables.map(|(name, value)| Item::fact(format!(":{name}"), value));
         let memory = std::iter::once(Item::Code(code)).chain(variables);
         Card::of(memory, []).role(self.recipe.title(node.id.index())).status(standing(node.disk))
+    }
+
+    fn source(&self, node: NodeId) -> Option<Source> {
+        let name = self.recipe.title(node.index()).split('(').next()?;
+        Some(Source { title: name.into(), lines: self.recipe.listing(node.index()) })
+    }
+
+    fn cursor(&self, node: &Seen<'_, Self>) -> Option<Cursor> {
+        let Running { call, awaits, .. } = node.memory?.as_ref()?;
+        let values =
+            call.variables(&self.recipe).into_iter().map(|(name, value)| (name, value.to_string()));
+        let is_ready = *awaits == Awaits::Turn;
+        Some(Cursor { line: call.line(&self.recipe)?, is_ready, values: values.collect() })
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

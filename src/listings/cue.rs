@@ -1,0 +1,44 @@
+//! Cues: conditions on the facts of a step or a world, such as `rule finish & sends DEL *`.
+
+/// Patterns joined by ` & `. Each must match a fact, or none if it begins with `not `.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Cue {
+    pub(super) text: &'static str,
+    /// The file, and the number of the line of code that the cue belongs to.
+    pub(super) origin: (&'static str, usize),
+}
+
+impl Cue {
+    pub(super) fn fits(&self, facts: &[String]) -> bool {
+        capture(self.text, facts).is_some()
+    }
+
+    /// Tells whether the cue asks for this fact.
+    pub(super) fn declares(&self, fact: &str) -> bool {
+        self.text.split(" & ").any(|pattern| matches(pattern, fact).is_some())
+    }
+}
+
+/// Returns the text that stands for `{}`, if a cue fits. Without `{}`, that text is empty.
+pub(super) fn capture<'a>(cue: &str, facts: &'a [String]) -> Option<&'a str> {
+    let find = |pattern: &str| facts.iter().find_map(|fact| matches(pattern, fact));
+    cue.split(" & ").try_fold("", |captured, pattern| match pattern.strip_prefix("not ") {
+        Some(pattern) => find(pattern).is_none().then_some(captured),
+        None => find(pattern).map(|found| if found.is_empty() { captured } else { found }),
+    })
+}
+
+/// Matches a whole text. `*` and `{}` each stand for the shortest text that fits; that of `{}` is returned.
+pub(super) fn matches<'a>(pattern: &str, text: &'a str) -> Option<&'a str> {
+    let same = pattern.chars().zip(text.chars());
+    let same = same.take_while(|(wanted, found)| wanted == found && !['*', '{'].contains(wanted));
+    let length = same.map(|(letter, _)| letter.len_utf8()).sum();
+    let (pattern, text) = (&pattern[length..], &text[length..]);
+    let Some(rest) = pattern.strip_prefix('*').or_else(|| pattern.strip_prefix("{}")) else {
+        return (pattern == text).then_some("");
+    };
+    (0..=text.len()).find_map(|end| {
+        let later = matches(rest, text.get(end..)?)?;
+        Some(if pattern.starts_with('*') { later } else { &text[..end] })
+    })
+}

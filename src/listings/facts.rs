@@ -1,0 +1,73 @@
+//! Facts: a step's record and a node's glance as short lines, for cues to match.
+
+use crate::kernel::{Action, TimerChange};
+use crate::protocols::Glance;
+use crate::protocols::simulation::StepRecord;
+use crate::protocols::wording::Phrase;
+use crate::text::Lang;
+use crate::words::narrate::phrase;
+
+fn fact(kind: &str, detail: &str) -> String {
+    [kind, detail].join(" ")
+}
+
+fn row(kind: &str, label: &Phrase, value: &Phrase) -> String {
+    format!("{kind} {} = {}", phrase(Lang::En, label), phrase(Lang::En, value))
+}
+
+pub(super) fn sends(wire: &str) -> String {
+    fact("sends", wire)
+}
+
+/// Lists what a node did in a step. Empty if none of its code ran, as in a pause.
+pub(super) fn of_step(record: &StepRecord, names: &[String]) -> Vec<String> {
+    let mut facts = match (record.step.action, record.rule) {
+        (Action::Restart(_), _) => vec!["boots".into()],
+        (_, Some(rule)) => vec![fact("rule", rule)],
+        _ => return Vec::new(),
+    };
+    if let Some(arrival) = &record.arrived {
+        facts.push(fact("gets", &arrival.text));
+        facts.push(fact("from", &names[arrival.at.from.index()]));
+    }
+    if let Some(command) = &record.command {
+        facts.push(fact("gets", command));
+    }
+    if let Some(timer) = &record.fired {
+        facts.push(fact("fires", &timer.name));
+    }
+    for sent in &record.sent {
+        facts.push(sends(&sent.text));
+        facts.push(fact("to", &names[sent.at.to.index()]));
+    }
+    for (timer, change) in &record.timers {
+        facts.push(fact(
+            if *change == TimerChange::Cancelled { "cancels" } else { "sets" },
+            &timer.name,
+        ));
+    }
+    for event in &record.events {
+        facts.push(fact("event", event.verb.name));
+    }
+    // A crash in the middle of a step clears the memory, which is no work of a line.
+    for change in record.changes.iter().filter(|change| change.on_disk || record.unsent.is_empty())
+    {
+        facts.push(match &change.after {
+            Some(value) => {
+                row(if change.on_disk { "writes" } else { "notes" }, &change.label, value)
+            }
+            None => fact("drops", &phrase(Lang::En, &change.label)),
+        });
+    }
+    if record.forced {
+        facts.push("syncs".into());
+    }
+    facts
+}
+
+/// Lists a node's phase, memory and disk.
+pub(super) fn of_state(glance: &Glance) -> Vec<String> {
+    let phase = glance.badge.iter().map(|badge| fact("is", &phrase(Lang::En, badge)));
+    let rows = glance.memory.iter().chain(&glance.disk);
+    phase.chain(rows.map(|kept| row("has", &kept.label, &kept.value))).collect()
+}

@@ -1,0 +1,97 @@
+//! The runs that a protocol's listings are held against.
+
+use std::fs;
+use std::path::Path;
+
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+use crate::catalog::{Entry, Setup};
+use crate::engine::instruction::Instruction;
+use crate::engine::{Script, Timeline};
+use crate::kernel::{Action, NodeId, Seed, Span};
+use crate::scripts::BUILT_IN;
+
+const RANDOM_RUNS: u64 = 24;
+const RANDOM_STEPS: usize = 150;
+
+/// Lists the cures of a script.
+pub(super) fn cures(script: &Script) -> Vec<Script> {
+    let others = script.with_other_cures().filter_map(|other| other.cured());
+    script.cured().into_iter().chain(others).collect()
+}
+
+/// Lists every built-in script, its cures, and the scripts that reach rare lines. Each has a name.
+pub(super) fn scripts() -> Vec<(String, Script)> {
+    let mut all = Vec::new();
+    for built_in in BUILT_IN {
+        let script = Script::parse(built_in.text).unwrap();
+        let cures = cures(&script);
+        all.push((built_in.id.into(), script));
+        all.extend(cures.into_iter().map(|cure| (format!("{}, cured", built_in.id), cure)));
+    }
+    for path in super::paths(Path::new("tests/data/listings"), "script") {
+        let script = Script::parse(&fs::read_to_string(&path).unwrap());
+        let name = path.display().to_string();
+        all.push((name.clone(), script.unwrap_or_else(|errors| panic!("{name}: {errors}"))));
+    }
+    all
+}
+
+/// Plays each value of each switch without faults, and then random switches under random faults.
+pub(super) fn random(entry: &'static Entry) -> Vec<(String, Timeline)> {
+    let mut runs = vec![play(Setup::of(entry), None)];
+    for switch in entry.knobs.switches {
+        for value in &switch.values[1..] {
+            let mut setup = Setup::of(entry);
+            setup.settings.set(switch.name, value.name).unwrap();
+            runs.push(play(setup, None));
+        }
+    }
+    for seed in 0..RANDOM_RUNS {
+        let mut dice = Pcg32::new(seed, 1);
+        let mut setup =
+            Setup { seed: seed.to_string().parse::<Seed>().unwrap(), ..Setup::of(entry) };
+        for switch in entry.knobs.switches {
+            let value = switch.values[dice.random_range(0..switch.values.len())];
+            setup.settings.set(switch.name, value.name).unwrap();
+        }
+        runs.push(play(setup, Some(dice)));
+    }
+    (1..).map(|nth| format!("random {nth}")).zip(runs).collect()
+}
+
+fn play(setup: Setup, mut dice: Option<Pcg32>) -> Timeline {
+    let mut run = Timeline::new(setup, Vec::new());
+    let mut commands = run.world().commands().into_iter();
+    for round in 0..RANDOM_STEPS {
+        let is_still = round == 0 || run.step().is_err();
+        // The world refuses a command or a fault that does not fit, and the run goes on without it.
+        if (is_still || round % 6 == 0)
+            && let Some(command) = commands.next()
+        {
+            _ = run.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None);
+        } else if is_still {
+            break;
+        }
+        if let Some((fault, lasts)) = dice.as_mut().and_then(|dice| fault(&run, dice)) {
+            _ = run.give(Span::ZERO, &Instruction::Do(fault), lasts);
+        }
+    }
+    run
+}
+
+/// Draws a fault and its duration, for about one step in ten.
+fn fault(run: &Timeline, dice: &mut Pcg32) -> Option<(Action, Option<Span>)> {
+    let node = run.index().node(run.len()).unwrap_or(NodeId(0));
+    let flight = run.world().world().network().flights().next().map(|(at, _)| at);
+    let span = Span::s([1, 7, 40][dice.random_range(0..3)]);
+    match dice.random_range(0..50) {
+        0 => Some((Action::Crash { node, keep: 0 }, Some(span))),
+        1 => Some((Action::Pause(node), Some(span))),
+        2 => Some((Action::Drop(flight?), None)),
+        3 => Some((Action::Delay(flight?, span), None)),
+        4 => Some((Action::Duplicate(flight?), None)),
+        _ => None,
+    }
+}

@@ -1,0 +1,301 @@
+//! Follows a run through its listings: the lines that each step runs, and where that leaves each machine.
+
+use std::rc::Rc;
+
+use super::cue::capture;
+use super::{LineId, Listing, Listings, Mark, facts};
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::engine::branch::Entry;
+use crate::kernel::{Action, NodeId};
+use crate::ledger::{Claim, Claimed};
+use crate::protocols::actor::Cursor;
+use crate::protocols::simulation::{Simulation, StepRecord};
+
+/// The history of all badges in one branch of a run. Each step is read once, so moving the playhead only looks it up.
+pub(crate) struct Tracker {
+    listings: Rc<Listings>,
+    setup: Setup,
+    names: Vec<String>,
+    /// The steps that have been read, and the world after them.
+    log: Vec<Entry>,
+    world: Simulation,
+    /// For each node: its positions, each with the step from which it holds.
+    positions: Vec<Vec<(usize, Position)>>,
+    /// The lines that ran, each with its step, in order.
+    ran: Vec<(usize, LineId)>,
+}
+
+/// A machine's place in its listing. A paused or crashed machine keeps it; a restart clears it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Position {
+    /// The line of its badge, as an index.
+    pub(crate) line: Option<usize>,
+    /// Whether its task has ended there. Its readings then stay as they were.
+    pub(crate) has_ended: bool,
+    /// Whether that line has yet to run, so that a scheduler may choose it.
+    pub(crate) is_ready: bool,
+    pub(crate) readings: Vec<Reading>,
+}
+
+/// A value that a machine has read.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Reading {
+    /// The line that read it, as an index.
+    pub(crate) line: usize,
+    pub(crate) name: String,
+    pub(crate) value: String,
+    /// Whether it is no longer true. A machine's own request does not make it so.
+    pub(crate) is_stale: bool,
+    /// The cue that decides that.
+    stale_if: Option<String>,
+}
+
+impl Tracker {
+    pub(crate) fn new(run: &Timeline) -> Tracker {
+        Tracker::with(Listings::of(run.setup()), run)
+    }
+
+    pub(super) fn with(listings: Listings, run: &Timeline) -> Tracker {
+        let names = run.world().names();
+        Tracker {
+            listings: Rc::new(listings),
+            setup: run.setup().clone(),
+            positions: vec![vec![(0, Position::default())]; names.len()],
+            names,
+            log: Vec::new(),
+            world: run.branch().world(0),
+            ran: Vec::new(),
+        }
+    }
+
+    pub(crate) fn listings(&self) -> &Rc<Listings> {
+        &self.listings
+    }
+
+    /// Reads any run's current branch up to step `until`, but at most `budget` new steps. Returns whether it got there.
+    pub(crate) fn follow(&mut self, run: &Timeline, until: usize, budget: usize) -> bool {
+        if self.setup != *run.setup() {
+            *self = Tracker::new(run);
+        }
+        let log = run.branch().log();
+        let common = self.log.iter().zip(log).take_while(|(read, taken)| read == taken).count();
+        if common < self.log.len() {
+            self.log.truncate(common);
+            self.world = run.branch().world(common);
+            self.ran.retain(|(step, _)| *step <= common);
+            for positions in &mut self.positions {
+                positions.retain(|(step, _)| *step <= common);
+            }
+        }
+        let until = if self.listings.roles.is_empty() { 0 } else { until.min(log.len()) };
+        for entry in log[..until].iter().skip(common).take(budget) {
+            let rng = &mut self.setup.seed.rng(self.log.len() as u64);
+            self.log.push(*entry);
+            if let Ok(record) = self.world.apply(&entry.step, rng) {
+                self.move_badge(&record);
+                self.judge_readings(&record, run.index().claims(self.log.len()));
+            }
+        }
+        self.log.len() >= until
+    }
+
+    /// Returns a machine's position after a step that has been read.
+    pub(crate) fn position(&self, node: NodeId, step: usize) -> &Position {
+        let positions = &self.positions[node.index()];
+        &positions[positions.partition_point(|(since, _)| *since <= step) - 1].1
+    }
+
+    /// Lists the lines that a step ran.
+    pub(crate) fn lines_at(&self, step: usize) -> impl Iterator<Item = LineId> + '_ {
+        let from = self.ran.partition_point(|(at, _)| *at < step);
+        self.ran[from..].iter().take_while(move |(at, _)| *at == step).map(|(_, line)| *line)
+    }
+
+    /// Lists the steps that ran a line, among those that have been read.
+    pub(crate) fn steps_of(&self, line: LineId) -> impl Iterator<Item = usize> + '_ {
+        self.ran.iter().filter(move |(_, ran)| *ran == line).map(|(step, _)| *step)
+    }
+
+    /// Lists the facts of a node's state after the last step that was read.
+    pub(super) fn state_of(&self, id: NodeId) -> Vec<String> {
+        let world = self.world.world();
+        world
+            .node(id)
+            .map_or_else(Vec::new, |node| facts::of_state(&world.protocol().glance(id, node)))
+    }
+
+    fn set_position(&mut self, node: NodeId, position: Position) {
+        let step = self.log.len();
+        if position != *self.position(node, step) {
+            self.positions[node.index()].push((step, position));
+        }
+    }
+
+    fn move_badge(&mut self, record: &StepRecord) {
+        let Some(node) = record.node else { return };
+        let Some(role) = self.listings.role_of(node) else { return };
+        let (listing, step) = (&self.listings.roles[role], self.log.len());
+        let mut position = match record.step.action {
+            Action::Restart(_) => Position::default(),
+            _ => self.position(node, step).clone(),
+        };
+        let has_crashed =
+            matches!(record.step.action, Action::Crash { .. } | Action::CrashSending { .. });
+        let is_program = listing.lines.first().is_some_and(|line| line.number.is_some());
+        let mut facts = facts::of_step(record, &self.names);
+        let ran = if facts.is_empty() || is_program && has_crashed {
+            Vec::new()
+        } else if is_program {
+            position.follow_cursor(listing, self.world.cursor(node), !record.sent.is_empty())
+        } else if let Some(unsent) = record.unsent.first() {
+            let to = format!("to {}", self.names[unsent.to.index()]);
+            position.stop_before(listing, facts, [facts::sends(&unsent.words.wire), to])
+        } else {
+            facts.extend(self.state_of(node));
+            position.follow_cues(listing, &facts, &self.names[node.index()])
+        };
+        if has_crashed {
+            position.readings.clear();
+            position.is_ready = false;
+        }
+        self.ran.extend(ran.into_iter().map(|line| (step, LineId { role, line })));
+        self.set_position(node, position);
+    }
+
+    /// Marks the readings that are no longer true after a step.
+    fn judge_readings(&mut self, record: &StepRecord, claims: &[Claim]) {
+        let sender = record.arrived.as_ref().map(|arrival| arrival.at.from);
+        let mut world = None;
+        for node in (0..).map(NodeId).take(self.names.len()) {
+            let position = self.position(node, self.log.len());
+            if position.has_ended || position.readings.is_empty() {
+                continue;
+            }
+            let mut position = position.clone();
+            for reading in &mut position.readings {
+                let Some(cue) = &reading.stale_if else { continue };
+                let world = world.get_or_insert_with(|| self.facts_of_world(claims));
+                let is_stale = capture(cue, world).is_some();
+                if is_stale && !reading.is_stale && sender == Some(node) {
+                    reading.stale_if = None;
+                } else {
+                    reading.is_stale = is_stale;
+                }
+            }
+            self.set_position(node, position);
+        }
+    }
+
+    /// Lists the state of every node under its name, and the holders that lock servers have on record.
+    fn facts_of_world(&self, claims: &[Claim]) -> Vec<String> {
+        let mut facts = Vec::new();
+        for (node, name) in (0..).map(NodeId).zip(&self.names) {
+            facts.extend(self.state_of(node).iter().map(|fact| format!("{name} {fact}")));
+            for claim in
+                claims.iter().filter(|claim| (claim.lane, claim.kind) == (node, Claimed::OnRecord))
+            {
+                facts.push(format!("{name} records {}", self.names[claim.whose.index()]));
+            }
+        }
+        facts
+    }
+}
+
+impl Position {
+    /// Moves by the cues that fit a step's facts. Returns the lines that ran.
+    fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
+        if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
+            *self = Position::default();
+        }
+        let mut marks = Vec::new();
+        for (index, line) in listing.lines.iter().enumerate() {
+            let fitting = line.cues.iter().filter(|(_, cue)| cue.fits(facts));
+            marks.extend(fitting.map(|(mark, _)| (*mark, index)).max());
+        }
+        if let Some(&(mark, line)) = marks.iter().max().filter(|(mark, _)| *mark != Mark::Aside) {
+            let starts_over =
+                mark == Mark::Waits && marks.iter().any(|(mark, _)| *mark == Mark::Ends);
+            if self.has_ended || starts_over {
+                self.readings.clear();
+            }
+            (self.line, self.has_ended) = (Some(line), mark == Mark::Ends);
+        }
+        let ran: Vec<usize> = marks.into_iter().map(|(_, line)| line).collect();
+        self.readings.retain(|reading| !ran.contains(&reading.line));
+        for (index, line) in listing.lines.iter().enumerate() {
+            for variable in &line.variables {
+                let Some(captured) = capture(variable.read.text, facts) else { continue };
+                let fill = |text: &str| text.replace("{}", captured).replace("{me}", me);
+                let stale_if = variable.stale.map(|cue| fill(cue.text));
+                self.read(index, variable.name.into(), fill(variable.value), stale_if);
+            }
+        }
+        ran
+    }
+
+    /// Moves to the line whose message a crash has prevented. `unsent` has the facts of that message.
+    fn stop_before(
+        &mut self,
+        listing: &Listing,
+        mut facts: Vec<String>,
+        unsent: [String; 2],
+    ) -> Vec<usize> {
+        let ran = self.follow_cues(listing, &facts, "");
+        facts.extend_from_slice(&unsent);
+        let sending = listing.lines.iter().position(|line| {
+            line.cues.iter().any(|(_, cue)| cue.declares(&unsent[0]) && cue.fits(&facts))
+        });
+        (self.line, self.has_ended) = (sending.or(self.line), false);
+        ran
+    }
+
+    /// Moves to where a program says that it is. Returns the lines that ran.
+    fn follow_cursor(
+        &mut self,
+        listing: &Listing,
+        cursor: Option<Cursor>,
+        has_sent: bool,
+    ) -> Vec<usize> {
+        let Some(cursor) = cursor else {
+            (self.has_ended, self.is_ready) = (self.line.is_some(), false);
+            return Vec::new();
+        };
+        if self.has_ended {
+            *self = Position::default();
+        }
+        let before = self.line;
+        self.line = listing.lines.iter().position(|line| line.number == Some(cursor.line));
+        self.is_ready = cursor.is_ready;
+        let is = |reading: &Reading, (name, value): &(String, String)| {
+            reading.name == *name && reading.value == *value
+        };
+        self.readings.retain(|reading| cursor.values.iter().any(|variable| is(reading, variable)));
+        for variable in cursor.values {
+            if !self.readings.iter().any(|reading| is(reading, &variable))
+                && let Some(line) = listing.first_mention(&variable.0, before.unwrap_or(0))
+            {
+                self.read(line, variable.0, variable.1, None);
+            }
+        }
+        self.line
+            .filter(|_| !self.is_ready && (has_sent || before != self.line))
+            .into_iter()
+            .collect()
+    }
+
+    fn read(&mut self, line: usize, name: String, value: String, stale_if: Option<String>) {
+        self.readings.retain(|reading| reading.name != name);
+        self.readings.push(Reading { line, name, value, is_stale: false, stale_if });
+    }
+}
+
+impl Listing {
+    /// Finds the first line that has a variable's name as a word, beginning at `from` and wrapping around.
+    fn first_mention(&self, name: &str, from: usize) -> Option<usize> {
+        let is_between = |letter: char| !letter.is_alphanumeric() && letter != '_';
+        let mentions =
+            |line: &usize| self.lines[*line].code.split(is_between).any(|word| word == name);
+        (from..self.lines.len()).chain(0..from).find(mentions)
+    }
+}
