@@ -98,6 +98,14 @@ impl Lecture {
         self.pages.iter().rposition(|page| page.side == Side::Mistake).unwrap_or(0)
     }
 
+    /// Tells whether the run has come to the lesson's own damage: its first broken law, or else its last part.
+    pub(crate) fn shows_its_damage(&self) -> bool {
+        let last = self.pages[self.climax()].step;
+        let broken = self.rehearsed(Side::Mistake).index().breaks().first();
+        let damage = broken.map_or(last, |(_, step)| last.min(*step as usize));
+        self.side() == Side::Mistake && self.position() >= damage && self.is_on_its_way()
+    }
+
     /// Returns the run that is shown. A question stands over the run that answers it.
     pub fn side(&self) -> Side {
         if self.is_at_question && self.asks_about_cure() { Side::Cure } else { self.told_side() }

@@ -16,7 +16,7 @@ mod parse;
 mod tests;
 mod tracker;
 
-pub(crate) use tracker::{Position, Reading, Tracker};
+pub(crate) use tracker::{Reading, Tracker};
 
 use crate::catalog::Setup;
 use crate::kernel::NodeId;

@@ -69,15 +69,16 @@ impl Tracker {
         }
     }
 
+    pub(crate) fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
     pub(crate) fn listings(&self) -> &Rc<Listings> {
         &self.listings
     }
 
-    /// Reads any run's current branch up to step `until`, but at most `budget` new steps. Returns whether it got there.
+    /// Reads a run of the same setup up to step `until`, but at most `budget` new steps. Returns whether it got there.
     pub(crate) fn follow(&mut self, run: &Timeline, until: usize, budget: usize) -> bool {
-        if self.setup != *run.setup() {
-            *self = Tracker::new(run);
-        }
         let log = run.branch().log();
         let common = self.log.iter().zip(log).take_while(|(read, taken)| read == taken).count();
         if common < self.log.len() {

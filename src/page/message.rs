@@ -17,6 +17,8 @@ pub(crate) enum Message {
     Code(CodeMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
     Arrive(Guise, String),
+    /// Go to a step, also beyond the last one that was taken.
+    GoToStep(usize),
     /// Show or hide the tools beside a lesson.
     ToggleTools,
     Playground(Choice),
@@ -43,6 +45,10 @@ impl State {
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
                 self.act(Act::Follow(fragment));
+            }
+            Message::GoToStep(step) => {
+                self.act(Act::Seek(step));
+                self.change(|timeline| super::run::go_to(timeline, step));
             }
             Message::ToggleTools => self.shows_tools = !self.shows_tools,
         }

@@ -1,4 +1,4 @@
-//! Finds a rule in Rust source and splits it into tokens for highlighting.
+//! Finds a rule in Rust source and splits source into tokens for highlighting.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -12,11 +12,43 @@ pub enum Kind {
     Plain,
 }
 
-const KEYWORDS: [&str; 30] = [
-    "as", "break", "const", "continue", "crate", "else", "enum", "false", "fn", "for", "if",
-    "impl", "in", "let", "loop", "match", "mod", "move", "mut", "pub", "ref", "return", "self",
-    "static", "struct", "super", "true", "use", "where", "while",
-];
+/// A language that is highlighted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Syntax {
+    Rust,
+    Python,
+    Sql,
+}
+
+impl Syntax {
+    fn comment(self) -> &'static str {
+        match self {
+            Syntax::Rust => "//",
+            Syntax::Python => "#",
+            Syntax::Sql => "--",
+        }
+    }
+
+    fn has_keyword(self, word: &str) -> bool {
+        let keywords = match self {
+            Syntax::Rust => {
+                "as break const continue crate else enum false fn for if impl in let loop match mod move \
+                mut pub ref return self static struct super true use where while"
+            }
+            Syntax::Python => {
+                "False None True and as async await break class continue def del elif else except \
+                finally for from if import in is lambda not or pass raise return try while with yield"
+            }
+            Syntax::Sql => {
+                "and begin call commit delete else end for from if insert into not or return rollback \
+                select set then update values where"
+            }
+        };
+        keywords
+            .split(' ')
+            .any(|known| known == word || self == Syntax::Sql && known.eq_ignore_ascii_case(word))
+    }
+}
 
 /// A function with its comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,11 +94,15 @@ fn ends(line: &str, margin: usize) -> bool {
 }
 
 pub fn tokens(source: &str) -> Vec<(Kind, &str)> {
+    tokens_in(source, Syntax::Rust)
+}
+
+pub(crate) fn tokens_in(source: &str, syntax: Syntax) -> Vec<(Kind, &str)> {
     let mut tokens: Vec<(Kind, &str)> = Vec::new();
     let mut rest = source;
     let mut plain = 0;
     while let Some(first) = rest[plain..].chars().next() {
-        let (kind, length) = token(&rest[plain..], first);
+        let (kind, length) = token(&rest[plain..], first, syntax);
         if kind == Kind::Plain {
             plain += length;
             continue;
@@ -84,26 +120,26 @@ pub fn tokens(source: &str) -> Vec<(Kind, &str)> {
     tokens
 }
 
-fn token(text: &str, first: char) -> (Kind, usize) {
+fn token(text: &str, first: char, syntax: Syntax) -> (Kind, usize) {
     let while_is = |is: fn(char) -> bool| text.find(|c| !is(c)).unwrap_or(text.len());
-    if text.starts_with("//") {
+    if text.starts_with(syntax.comment()) {
         (Kind::Comment, while_is(|c| c != '\n'))
-    } else if first == '"' {
-        (Kind::Text, string_length(text))
+    } else if first == '"' || first == '\'' && syntax != Syntax::Rust {
+        (Kind::Text, string_length(text, first))
     } else if first == '\'' {
         char_length(text).map_or((Kind::Plain, 1), |length| (Kind::Text, length))
     } else if first.is_ascii_digit() {
         (Kind::Number, while_is(|c| c.is_ascii_alphanumeric() || c == '_'))
     } else if first.is_ascii_alphabetic() || first == '_' {
         let length = while_is(|c| c.is_ascii_alphanumeric() || c == '_');
-        (word_kind(&text[..length], &text[length..]), length)
+        (word_kind(&text[..length], &text[length..], syntax), length)
     } else {
         (Kind::Plain, first.len_utf8())
     }
 }
 
-fn word_kind(word: &str, after: &str) -> Kind {
-    if KEYWORDS.contains(&word) {
+fn word_kind(word: &str, after: &str, syntax: Syntax) -> Kind {
+    if syntax.has_keyword(word) {
         Kind::Keyword
     } else if word.starts_with(|c: char| c.is_ascii_uppercase()) {
         Kind::Type
@@ -115,11 +151,11 @@ fn word_kind(word: &str, after: &str) -> Kind {
 }
 
 /// Includes the closing quote.
-fn string_length(text: &str) -> usize {
+fn string_length(text: &str, quote: char) -> usize {
     let mut escaped = false;
     for (at, c) in text.char_indices().skip(1) {
         match c {
-            '"' if !escaped => return at + 1,
+            _ if c == quote && !escaped => return at + 1,
             '\\' => escaped = !escaped,
             _ => escaped = false,
         }

@@ -12,7 +12,7 @@ after(() => site?.stop());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const code = (page) => editorIn(page.locator(".own-code"));
-const ran = (page) => page.locator(".listing .ran");
+const ran = (page) => page.locator(".listing .at").first();
 const interpreters = (page) =>
   page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("faultline-python")).length);
 

@@ -24,6 +24,7 @@ impl Shell {
             Message::Go(route) => to.emit(Act::Follow(route.to_string())),
             Message::Arrive(_, fragment) => to.emit(Act::Follow(fragment)),
             Message::Code(message) => message.acts().into_iter().for_each(|act| to.emit(act)),
+            Message::GoToStep(step) => to.emit(Act::Seek(step)),
             _ => {}
         });
         Shell { lang, send, act: act.clone() }

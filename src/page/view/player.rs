@@ -15,10 +15,11 @@ use super::stage::{stage_place, timeline_place, use_sight_of_lane, use_view, vie
 use super::steps::{caption, steps, use_steps};
 use super::tools::Tools;
 use super::transport::transport;
-use crate::page::code::view::listing::listing;
+use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
 use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::lesson::lesson;
+use crate::page::listing::CodePanel;
 use crate::page::playground::view::story::free_play;
 use crate::page::state::{Act, State, Tab};
 use crate::page::teach::view::presenting::remote;
@@ -82,6 +83,12 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect()
         },
     });
+    // A cover shows only the damage. Of the sheets, only "Why?" is about lines.
+    let causes = if state.lab.is_open() {
+        state.lab.causes(&run)
+    } else {
+        (!state.is_at_prologue()).then(Vec::new)
+    };
     let class = classes!(
         "page",
         state.guise.name(),
@@ -97,6 +104,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             { state.slide().map(|it| slide(state, it, &act)) }
             <div class="screen">
                 { story.clone() }
+                if let Some(causes) = causes { <CodePanel run={run.clone()} {causes} /> }
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     <div class="controls">
@@ -117,7 +125,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     }
 }
 
-/// Draws the panel beside the stage: the lesson, a program's lines, or free play.
+/// Draws the panel beside the stage: the lesson, a program's story, or free play.
 pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
     let lecture = state.run().lecture();
     html! {
@@ -125,7 +133,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
             if let Some(lecture) = lecture {
                 { lesson(state, &lecture, act) }
             } else if state.run().look().setup().entry.knobs.language() == Some(Language::Python) {
-                { listing(state, act) }
+                { program_story(state, act) }
             } else {
                 { free_play(state, act) }
             }

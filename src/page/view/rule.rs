@@ -28,7 +28,7 @@ pub enum Reading {
 #[derive(Clone, PartialEq)]
 pub struct Shelf {
     reading: Reading,
-    ask: Callback<MouseEvent>,
+    pub(crate) ask: Callback<MouseEvent>,
 }
 
 /// Loads the current protocol's sources on request, and retries on the next request. After that, the
@@ -104,7 +104,7 @@ fn own_line(run: &Timeline) -> Option<String> {
     Some(run.setup().settings.program()?.line(line).to_owned())
 }
 
-fn token((kind, text): (Kind, &str)) -> Html {
+pub(crate) fn token((kind, text): (Kind, &str)) -> Html {
     let class = match kind {
         Kind::Keyword => "k",
         Kind::Type => "t",

@@ -1,0 +1,110 @@
+//! One line of a listing: badges, code, and notes.
+
+use yew::prelude::*;
+
+use super::rows::{Badge, Row};
+use crate::listings::{LineId, Reading};
+use crate::page::tokens::{Syntax, tokens_in};
+use crate::page::view::context::use_lang;
+use crate::page::view::rule::token;
+use crate::protocols::simulation::Health;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+const PAUSED: Text = Text::new("paused here", "暂停在这一行");
+const CRASHED: Text = Text::new("crashed here", "崩溃在这一行");
+const STALE: Text = Text::new("no longer true", "已不成立");
+const BLAME: Text = Text::new("the line to blame", "问题出在这一行");
+const CHANGED: Text = Text::new("changed", "已修改");
+const CAUSE: Text = Text::new("why: step {}", "原因：第 {} 步");
+
+#[derive(Properties, PartialEq)]
+pub(super) struct LineProps {
+    pub(super) id: LineId,
+    pub(super) text: String,
+    pub(super) number: Option<u32>,
+    pub(super) syntax: Syntax,
+    pub(super) row: Row,
+    /// The place among the lines that a phone shows, from 0. The first also takes the keyboard's focus.
+    pub(super) rank: Option<usize>,
+    /// `None` for a line that no step can run.
+    pub(super) on_select: Option<Callback<LineId>>,
+    /// The buttons below a selected line.
+    pub(super) menu: Option<Html>,
+}
+
+#[component]
+pub(super) fn CodeLine(props: &LineProps) -> Html {
+    let (lang, row, id) = (use_lang(), &props.row, props.id);
+    let class = classes!(
+        row.has_run.then_some("ran"),
+        (!row.badges.is_empty()).then_some("at"),
+        row.is_changed.then_some("changed"),
+        (!row.causes.is_empty()).then_some("cause"),
+        row.is_to_blame.then_some("blamed"),
+        props.rank.map(|_| "current"),
+    );
+    let code = props.text.trim_start();
+    let onclick = props.on_select.as_ref().map(|select| select.reform(move |_: MouseEvent| id));
+    let tabindex = onclick.as_ref().map(|_| if props.rank == Some(0) { "0" } else { "-1" });
+    html! {
+        <li {class} aria-current={row.has_run.then_some("step")}>
+            <@{if onclick.is_some() { "button" } else { "div" }} class="code-line" {tabindex} {onclick}>
+                <span class="gutter" data-number={props.number.map(|number| number.to_string())}>{ for row.badges.iter().map(badge) }</span>
+                <code class="indent">{ &props.text[..props.text.len() - code.len()] }</code>
+                <span class="code-text">
+                    <code>{ for tokens_in(code, props.syntax).into_iter().map(token) }</code>
+                    { for notes(lang, row) }
+                </span>
+            </@>
+            { props.menu.clone() }
+        </li>
+    }
+}
+
+/// Draws a machine's letter or number: `A` for `worker-a`.
+fn badge(badge: &Badge) -> Html {
+    let last = badge.name.rsplit('-').next().unwrap_or_default();
+    let letters = if last.len() > 2 { last.get(..1).unwrap_or_default() } else { last };
+    let class = classes!("line-badge", badge.colour, badge.has_ended.then_some("ended"));
+    html! { <b {class} role="img" aria-label={badge.name.clone()} title={badge.name.clone()}>{ letters.to_ascii_uppercase() }</b> }
+}
+
+fn notes(lang: Lang, row: &Row) -> Vec<Html> {
+    // Machines with the same note share it.
+    let mut notes: Vec<(&'static str, String, Vec<Html>)> = Vec::new();
+    let mut add = |kind, text: &str, machine: Option<&Badge>| match notes
+        .iter_mut()
+        .find(|(_, known, _)| known == text)
+    {
+        Some((_, _, machines)) => machines.extend(machine.map(badge)),
+        None => notes.push((kind, text.into(), machine.map(badge).into_iter().collect())),
+    };
+    if row.is_to_blame {
+        add("blame", BLAME.say(lang), None);
+    }
+    for machine in row.badges.iter().filter(|machine| machine.health != Health::Up) {
+        add(
+            "fault",
+            if machine.health == Health::Down { CRASHED } else { PAUSED }.say(lang),
+            Some(machine),
+        );
+    }
+    for (machine, Reading { name, value, is_stale, .. }) in &row.readings {
+        match is_stale {
+            true => add("stale", &format!("{name} = {value} · {}", STALE.say(lang)), Some(machine)),
+            false => add("value", &format!("{name} = {value}"), Some(machine)),
+        }
+    }
+    if !row.causes.is_empty() {
+        let steps: Vec<String> = row.causes.iter().map(usize::to_string).collect();
+        add("why", &fill(CAUSE.say(lang), &[steps.join(", ")]), None);
+    }
+    if row.is_changed {
+        add("change", CHANGED.say(lang), None);
+    }
+    let note = |(kind, text, machines): (&'static str, String, Vec<Html>)| {
+        html! { <span class="line-note" data-kind={kind}>{ for machines }{ text }</span> }
+    };
+    notes.into_iter().map(note).collect()
+}

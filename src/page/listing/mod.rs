@@ -1,0 +1,12 @@
+//! The code beside the picture: each role's listing, with a badge on the line that each machine is on.
+//!
+//! `rows` decides what each line shows, in plain Rust. `panel` and `line` draw that, and `sight` scrolls to it.
+
+mod line;
+mod panel;
+mod rows;
+mod sight;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use panel::CodePanel;

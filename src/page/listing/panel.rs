@@ -1,0 +1,250 @@
+//! The panel of listings, and what a selected line offers.
+
+use gloo::timers::callback::Timeout;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::line::CodeLine;
+use super::rows::{Follower, Row, Rows};
+use super::sight::{move_focus, scroll_to};
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, NodeId, Span};
+use crate::listings::{LineId, Listing, Listings};
+use crate::page::diagram::use_size;
+use crate::page::message::Message;
+use crate::page::run::Run;
+use crate::page::state::Act;
+use crate::page::tokens::Syntax;
+use crate::page::view::context::{use_act, use_lang, use_send};
+use crate::page::view::modal::Modal;
+use crate::page::view::named::coloured;
+use crate::page::view::on_click;
+use crate::page::view::rule::{rule_that_ran, use_sources};
+use crate::protocols::program::Language;
+use crate::protocols::settings::{Setting, Value};
+use crate::protocols::simulation::Health;
+use crate::scene::duration;
+use crate::words::narrate::phrase;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, stage as words};
+
+const CODE: Text = Text::new("The code", "代码");
+const RUST: Text = Text::new("The Rust of this step", "这一步的 Rust 源码");
+const ALL_LINES: Text = Text::new("More room for the code", "展开代码");
+const OMITS: Text = Text::new("Not shown", "未列出");
+const NEVER: Text = Text::new("This run does not reach this line.", "这次运行执行不到这一行。");
+const AGAIN: Text = Text::new("Next time", "下一次执行");
+
+/// A pause that outlasts the usual leases.
+const A_WHILE: Span = Span::s(40);
+/// A phone shows so many lines until the panel is opened.
+const CURRENT_LINES: usize = 2;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct PanelProps {
+    pub(crate) run: Run,
+    /// The steps of an open "Why?".
+    #[prop_or_default]
+    pub(crate) causes: Vec<usize>,
+}
+
+/// A line that was selected. It stays so until the playhead moves.
+#[derive(Clone)]
+struct Selected {
+    line: LineId,
+    run: Run,
+    step: usize,
+    /// Whether that step runs the line.
+    is_reached: bool,
+}
+
+/// The panel's memory between frames.
+struct Kept {
+    follower: Follower,
+    run: Run,
+    selected: Option<Selected>,
+}
+
+impl Kept {
+    /// Selects a line, and returns the step to go to. A line that has just run keeps the playhead, at the first press.
+    fn select(&mut self, line: LineId) -> usize {
+        let timeline = self.run.look();
+        let here = timeline.position();
+        let stays = self.follower.tracker.lines_at(here).any(|ran| ran == line)
+            && self.selected.as_ref().is_none_or(|selected| selected.line != line);
+        let found = if stays { Some(here) } else { self.follower.next_step_of(line, &timeline) };
+        let step = found.unwrap_or(here);
+        self.selected =
+            Some(Selected { line, run: self.run.clone(), step, is_reached: found.is_some() });
+        step
+    }
+}
+
+#[component]
+pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
+    let (lang, act, send) = (use_lang(), use_act(), use_send());
+    let kept =
+        use_mut_ref(|| Kept { follower: Follower::new(run), run: run.clone(), selected: None });
+    let on_select = use_callback(send, {
+        let kept = kept.clone();
+        move |line, send| {
+            let step = kept.borrow_mut().select(line);
+            send.emit(Message::GoToStep(step));
+        }
+    });
+    let is_open = use_state_eq(|| false);
+    let (mut kept, timeline) = (kept.borrow_mut(), run.look());
+    kept.run = run.clone();
+    kept.selected.take_if(|selected| !selected.run.is(run) || selected.step != timeline.position());
+    let Rows { of_roles, wanted, is_behind } = kept.follower.rows(run, causes);
+    let wanted: Vec<LineId> =
+        kept.selected.iter().map(|selected| selected.line).chain(wanted).collect();
+    let current = current_lines(&wanted, &of_roles);
+    let (panel, roles) = use_sight(wanted, is_behind);
+
+    let listings = kept.follower.tracker.listings();
+    let syntax = if timeline.world().interleaves() { Syntax::Sql } else { Syntax::Python };
+    let line = |id: LineId, row: Row| {
+        let line = &listings.roles[id.role].lines[id.line];
+        let selected = kept.selected.as_ref().filter(|selected| selected.line == id);
+        html! {
+            <CodeLine {id} text={line.text(lang)} number={line.number} {syntax} {row}
+                rank={current.iter().position(|current| *current == id)}
+                on_select={line.can_run().then(|| on_select.clone())}
+                menu={selected.map(|selected| menu(lang, &timeline, selected, &on_select, &act))} />
+        }
+    };
+    let sections = of_roles.into_iter().enumerate().map(|(role, rows)| {
+        let lines =
+            rows.into_iter().enumerate().map(|(nth, row)| line(LineId { role, line: nth }, row));
+        section(lang, &listings.roles[role], lines.collect())
+    });
+    let toggle = {
+        let is_open = is_open.clone();
+        move |_| is_open.set(!*is_open)
+    };
+    html! {
+        <section class={classes!("code-panel", is_open.then_some("open"))} ref={panel} aria-label={CODE.say(lang)}
+            hidden={listings.roles.is_empty()}>
+            <div class="code-frame">
+                <div class="code-tools">
+                    <RustButton run={run.clone()} />
+                    <button type="button" class="code-toggle" aria-expanded={is_open.to_string()}
+                        aria-label={ALL_LINES.say(lang)} title={ALL_LINES.say(lang)} onclick={toggle} />
+                </div>
+                { settings(lang, listings) }
+                <div class="roles" ref={roles} onkeydown={move_focus}>{ for sections }</div>
+            </div>
+        </section>
+    }
+}
+
+/// Chooses the first few marked lines; before any is marked, the very first line.
+fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
+    let mut current = Vec::new();
+    for id in wanted {
+        let row = of_roles.get(id.role).and_then(|rows| rows.get(id.line));
+        if row.is_some_and(|row| *row != Row::default()) && !current.contains(id) {
+            current.push(*id);
+        }
+    }
+    current.resize(current.len().clamp(1, CURRENT_LINES), LineId { role: 0, line: 0 });
+    current
+}
+
+/// Keeps lines in sight, and draws again while the run is being read. Returns the panel and the box of its roles.
+#[hook]
+fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
+    let (panel, roles, redraw) = (use_node_ref(), use_node_ref(), use_force_update());
+    use_size(&panel, (0, 0));
+    let scrolled = roles.clone();
+    use_effect(move || {
+        scrolled.cast::<Element>().inspect(|roles| scroll_to(roles, &wanted));
+        let later = is_behind.then(|| Timeout::new(0, move || redraw.force_update()));
+        move || drop(later)
+    });
+    (panel, roles)
+}
+
+fn section(lang: Lang, listing: &Listing, lines: Html) -> Html {
+    let title = phrase(lang, &listing.title);
+    html! {
+        <div class="role">
+            <h3 title={title.clone()}>{ &title }</h3>
+            <ol class="listing" tabindex="0" aria-label={title}>
+                { lines }
+                for omitted in &listing.omits {
+                    <li class="omits">{ labelled(lang, OMITS.say(lang), omitted.say(lang)) }</li>
+                }
+            </ol>
+        </div>
+    }
+}
+
+/// Draws the servers' settings that matter to the code.
+fn settings(lang: Lang, listings: &Listings) -> Option<Html> {
+    let told = |setting: &Setting| match setting.value {
+        Value::Choice(choice) => labelled(lang, setting.title.say(lang), choice.title.say(lang)),
+        value => labelled(lang, setting.title.say(lang), &value.to_string()),
+    };
+    let all: Vec<String> = listings.settings.iter().map(told).collect();
+    (!all.is_empty()).then(|| html! { <p class="code-settings">{ all.join(" · ") }</p> })
+}
+
+/// Draws the faults for the machine that has just run the selected line.
+fn menu(
+    lang: Lang,
+    run: &Timeline,
+    selected: &Selected,
+    select: &Callback<LineId>,
+    act: &Callback<Act>,
+) -> Html {
+    let Some(node) = run.index().node(selected.step).filter(|_| selected.is_reached) else {
+        return html! { <p class="line-menu" role="status">{ NEVER.say(lang) }</p> };
+    };
+    let (line, world) = (selected.line, run.world());
+    let faults = faults(node).into_iter().filter(|_| world.health(node) == Some(Health::Up));
+    html! {
+        <p class="line-menu">
+            { coloured(world, &world.names()[node.index()]) }
+            for (label, action, lasts) in faults {
+                <button type="button" onclick={on_click(act, Act::Give(vec![Instruction::Do(action)], lasts))}>
+                    { fill(label.say(lang), &[duration(A_WHILE)]) }
+                </button>
+            }
+            <button type="button" class="link" onclick={select.reform(move |_| line)}>{ AGAIN.say(lang) }</button>
+        </p>
+    }
+}
+
+fn faults(node: NodeId) -> [(Text, Action, Option<Span>); 3] {
+    [
+        (words::PAUSE, Action::Pause(node), None),
+        (words::PAUSE_FOR, Action::Pause(node), Some(A_WHILE)),
+        (words::CRASH, Action::Crash { node, keep: 0 }, None),
+    ]
+}
+
+/// The button that shows the simulator's own source of the current step.
+#[component]
+fn RustButton(PanelProps { run, .. }: &PanelProps) -> Html {
+    let (lang, timeline) = (use_lang(), run.look());
+    let (shelf, is_shown) = (use_sources(timeline.setup().entry), use_state_eq(|| false));
+    let (open, close) = (is_shown.setter(), is_shown.setter());
+    let onclick = shelf.ask.reform(move |event| {
+        open.set(true);
+        event
+    });
+    html! {
+        <>
+            if timeline.setup().settings.program_in(Language::Python).is_none() {
+                <button type="button" class="link" aria-label={RUST.say(lang)} title={RUST.say(lang)} {onclick}>{ "Rust" }</button>
+            }
+            if *is_shown {
+                <Modal title={RUST.say(lang)} {lang} on_close={move |()| close.set(false)}>
+                    { rule_that_ran(&timeline, lang, &shelf) }
+                </Modal>
+            }
+        </>
+    }
+}

@@ -1,0 +1,176 @@
+//! The marks on each line of the listings, at the playhead.
+
+use std::rc::Rc;
+
+use crate::engine::Timeline;
+use crate::kernel::NodeId;
+use crate::lessons::Side;
+use crate::listings::{LineId, Listings, Reading, Tracker};
+use crate::page::run::Run;
+use crate::protocols::simulation::Health;
+use crate::scene::palette;
+
+/// One frame reads at most so many new steps of a run.
+const STEPS_A_FRAME: usize = 400;
+/// The search for a line's next step goes so far beyond the playhead.
+const STEPS_AHEAD: usize = 2_000;
+
+/// A machine as a line shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Badge {
+    pub(super) name: String,
+    pub(super) colour: &'static str,
+    pub(super) health: Health,
+    pub(super) has_ended: bool,
+}
+
+/// The marks on one line.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Row {
+    pub(super) badges: Vec<Badge>,
+    pub(super) readings: Vec<(Badge, Reading)>,
+    /// Whether the current step ran it.
+    pub(super) has_run: bool,
+    /// Whether the latest change of settings, or the lesson's cure, has changed it.
+    pub(super) is_changed: bool,
+    pub(super) is_to_blame: bool,
+    /// The steps of an open "Why?" that ran it.
+    pub(super) causes: Vec<usize>,
+}
+
+/// The marks on all lines.
+pub(super) struct Rows {
+    pub(super) of_roles: Vec<Vec<Row>>,
+    /// The lines to keep in sight, the most important first.
+    pub(super) wanted: Vec<LineId>,
+    /// Whether the run has yet to be read up to the playhead. Until then, nothing is marked.
+    pub(super) is_behind: bool,
+}
+
+/// The listings of whichever run the player shows.
+pub(super) struct Follower {
+    pub(super) tracker: Tracker,
+    /// The listings to compare with.
+    before: Option<Rc<Listings>>,
+}
+
+impl Follower {
+    pub(super) fn new(run: &Run) -> Follower {
+        let uncured =
+            run.lecture().map(|lecture| Rc::new(Listings::of(&lecture.lesson().script.setup)));
+        Follower { tracker: Tracker::new(&run.look()), before: uncured }
+    }
+
+    /// Marks the lines. `causes` are the steps of an open "Why?".
+    pub(super) fn rows(&mut self, run: &Run, causes: &[usize]) -> Rows {
+        let timeline = run.look();
+        if self.tracker.setup() != timeline.setup() {
+            let old = std::mem::replace(self, Follower::new(run)).tracker;
+            if old.setup().entry.id == timeline.setup().entry.id {
+                self.before.get_or_insert_with(|| old.listings().clone());
+            }
+        }
+        let step = timeline.position();
+        let until = causes.iter().fold(step, |until, cause| until.max(*cause));
+        let is_behind = !self.tracker.follow(&timeline, until, STEPS_A_FRAME);
+        let mut rows = Rows { of_roles: self.unmarked(), wanted: Vec::new(), is_behind };
+        if is_behind {
+            return rows;
+        }
+        let lecture = run.lecture().filter(|lecture| lecture.side() == Side::Mistake);
+        let culprit = lecture
+            .as_ref()
+            .and_then(|lecture| self.tracker.listings().to_blame(lecture.lesson().id));
+        if let Some(line) =
+            culprit.filter(|_| lecture.is_some_and(|lecture| lecture.shows_its_damage()))
+        {
+            rows.want(line).is_to_blame = true;
+        }
+        self.mark_machines(&timeline, culprit, &mut rows);
+        for cause in causes {
+            self.tracker.lines_at(*cause).for_each(|line| rows.want(line).causes.push(*cause));
+        }
+        rows
+    }
+
+    /// Makes a row for each line, and finds the changed ones. If most are, this is other code, and none is marked.
+    fn unmarked(&self) -> Vec<Vec<Row>> {
+        let is_new = |code: &str| {
+            self.before.as_ref().is_some_and(|before| {
+                !before
+                    .roles
+                    .iter()
+                    .flat_map(|role| &role.lines)
+                    .any(|old| old.code.trim() == code.trim())
+            })
+        };
+        let mut of_roles = Vec::new();
+        for role in &self.tracker.listings().roles {
+            let mut rows = vec![Row::default(); role.lines.len()];
+            let changed: Vec<usize> =
+                (0..rows.len()).filter(|line| is_new(&role.lines[*line].code)).collect();
+            if changed.len() * 2 <= rows.len() {
+                changed.into_iter().for_each(|line| rows[line].is_changed = true);
+            }
+            of_roles.push(rows);
+        }
+        of_roles
+    }
+
+    /// Places badges and values. The machine that acted last is wanted in sight first, then the lesson's `culprit`.
+    fn mark_machines(&self, run: &Timeline, culprit: Option<LineId>, rows: &mut Rows) {
+        let (step, world, listings) = (run.position(), run.world(), self.tracker.listings());
+        let line_of = |node: NodeId| {
+            Some(LineId {
+                role: listings.role_of(node)?,
+                line: self.tracker.position(node, step).line?,
+            })
+        };
+        let mut recent =
+            (1..=step).rev().take(STEPS_A_FRAME).filter_map(|step| run.index().node(step));
+        rows.wanted.extend(recent.find_map(line_of));
+        rows.wanted.extend(culprit);
+        let machines = (0..).map(NodeId).zip(world.names().into_iter().zip(palette(world)));
+        for (node, (name, colour)) in machines {
+            let (Some(role), Some(health)) = (listings.role_of(node), world.health(node)) else {
+                continue;
+            };
+            let position = self.tracker.position(node, step);
+            let badge = Badge { name, colour, health, has_ended: position.has_ended };
+            // Of a task that has ended, only a value that misled it still matters.
+            for reading in
+                position.readings.iter().filter(|reading| reading.is_stale || !position.has_ended)
+            {
+                rows.of_roles[role][reading.line].readings.push((badge.clone(), reading.clone()));
+                rows.wanted.extend(reading.is_stale.then_some(LineId { role, line: reading.line }));
+            }
+            if let Some(line) = line_of(node) {
+                rows.want(line).badges.push(badge);
+            }
+        }
+        self.tracker.lines_at(step).for_each(|line| rows.want(line).has_run = true);
+    }
+
+    /// Finds the next step that runs a line, also beyond the steps taken so far; or else the run's first such step.
+    pub(super) fn next_step_of(&mut self, line: LineId, run: &Timeline) -> Option<usize> {
+        let (here, mut ahead) = (run.position(), run.clone());
+        for step in here + 1..=here + STEPS_AHEAD {
+            if step > ahead.len() && ahead.is_quiet() || ahead.step().is_err() {
+                break;
+            }
+            self.tracker.follow(&ahead, step, usize::MAX);
+            if self.tracker.lines_at(step).any(|ran| ran == line) {
+                return Some(step);
+            }
+        }
+        self.tracker.steps_of(line).next()
+    }
+}
+
+impl Rows {
+    /// Asks for a line to be in sight, and returns its row.
+    fn want(&mut self, id: LineId) -> &mut Row {
+        self.wanted.push(id);
+        &mut self.of_roles[id.role][id.line]
+    }
+}

@@ -1,0 +1,58 @@
+//! Scrolls the listings to the lines that matter, and moves the keyboard's focus among them.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::listings::LineId;
+
+/// Shows as many of the `wanted` lines as fit, the first ones first. The page itself stays where it is.
+pub(super) fn scroll_to(roles: &Element, wanted: &[LineId]) {
+    let find = |selector: String| roles.query_selector(&selector).ok().flatten();
+    let section = |role: usize| format!(".role:nth-child({})", role + 1);
+    for role in 0..roles.child_element_count() as usize {
+        let lines = wanted.iter().filter(|id| id.role == role);
+        let mut lines =
+            lines.filter_map(|id| find(format!("{} li:nth-child({})", section(role), id.line + 1)));
+        if let Some(list) = find(section(role) + " ol") {
+            show(&list, &mut lines);
+        }
+    }
+    show(roles, &mut wanted.iter().filter_map(|id| find(section(id.role))));
+}
+
+/// Centres those children of a scrolling box that fit together, unless they are in sight.
+fn show(room: &Element, children: &mut dyn Iterator<Item = Element>) {
+    let height = room.client_height();
+    let spans = children.map(Element::unchecked_into::<HtmlElement>);
+    let spans = spans.map(|child| (child.offset_top(), child.offset_top() + child.offset_height()));
+    let fitting = spans.reduce(|so_far, next| {
+        let both = (so_far.0.min(next.0), so_far.1.max(next.1));
+        if both.1 - both.0 <= height { both } else { so_far }
+    });
+    if let Some((top, bottom)) = fitting
+        && (top < room.scroll_top() || bottom > room.scroll_top() + height)
+    {
+        room.set_scroll_top(top.min((top + bottom - height) / 2));
+    }
+}
+
+/// Moves the focus to the line above or below, on an arrow key.
+pub(super) fn move_focus(event: KeyboardEvent) {
+    let neighbour = match event.key().as_str() {
+        "ArrowUp" => Element::previous_element_sibling,
+        "ArrowDown" => Element::next_element_sibling,
+        _ => return,
+    };
+    let target: Element = event.target_unchecked_into();
+    let first = target
+        .closest("li")
+        .ok()
+        .flatten()
+        .map_or(target.first_element_child(), |line| neighbour(&line));
+    let mut lines = std::iter::successors(first, neighbour);
+    if let Some(button) = lines.find_map(|line| line.query_selector("button").ok()?) {
+        event.prevent_default();
+        _ = button.unchecked_into::<HtmlElement>().focus();
+    }
+}

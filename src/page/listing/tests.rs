@@ -1,0 +1,83 @@
+use super::rows::{Follower, Row};
+use crate::lessons::{self, Lecture};
+use crate::listings::LineId;
+use crate::page::run::Run;
+use crate::protocols::simulation::Health;
+
+/// A lesson with its code.
+struct Reader {
+    run: Run,
+    follower: Follower,
+}
+
+impl Reader {
+    fn of(lesson: &str) -> Reader {
+        let run = Run::of_lesson(Lecture::new(lessons::find(lesson).unwrap().clone()).unwrap());
+        Reader { follower: Follower::new(&run), run }
+    }
+
+    fn turn_to(&mut self, part: usize) {
+        self.run.teach(|lecture| {
+            lecture.turn_to(part);
+            lecture.arrive();
+        });
+    }
+
+    fn line(&self, code: &str) -> LineId {
+        let lines = &self.follower.tracker.listings().roles[0].lines;
+        LineId {
+            role: 0,
+            line: lines.iter().position(|line| line.code.contains(code)).expect(code),
+        }
+    }
+
+    fn row(&mut self, code: &str) -> Row {
+        let rows = self.follower.rows(&self.run, &[]);
+        rows.of_roles[0][self.line(code).line].clone()
+    }
+}
+
+#[test]
+fn a_paused_worker_keeps_its_line_and_its_lock_becomes_untrue() {
+    let mut reader = Reader::of("the-lock-that-expired");
+    reader.turn_to(4);
+    let badges = reader.row("is_paid").badges;
+    assert_eq!((badges[0].name.as_str(), badges[0].health), ("worker-a", Health::Paused));
+    assert!(reader.row("redis.set").readings[0].1.is_stale);
+
+    reader.run.change(|run| run.seek(run.position() - 1));
+    assert!(!reader.row("redis.set").readings[0].1.is_stale, "the key has not expired yet");
+}
+
+#[test]
+fn the_charge_is_blamed_at_the_damage_and_changed_by_the_cure() {
+    let mut reader = Reader::of("the-lock-that-expired");
+    reader.turn_to(5);
+    assert!(!reader.row("charge").is_to_blame);
+    reader.turn_to(7);
+    assert!(reader.row("charge").is_to_blame && !reader.row("charge").is_changed);
+    reader.turn_to(9);
+    assert!(!reader.row("charge").is_to_blame && reader.row("charge").is_changed);
+    assert!(!reader.row("prepare").is_changed);
+}
+
+#[test]
+fn a_line_leads_to_each_step_that_runs_it_and_then_to_the_first_again() {
+    let mut reader = Reader::of("the-lock-that-expired");
+    reader.turn_to(1);
+    let charge = reader.line("charge");
+    let steps = [(); 3].map(|()| {
+        let step = reader.follower.next_step_of(charge, &reader.run.look()).unwrap();
+        reader.run.change(|run| crate::page::run::go_to(run, step));
+        step
+    });
+    assert_eq!(steps, [17, 26, 17]);
+}
+
+#[test]
+fn why_marks_the_lines_of_its_steps() {
+    let mut reader = Reader::of("the-lock-that-expired");
+    reader.turn_to(7);
+    let rows = reader.follower.rows(&reader.run, &[17, 18, 26]);
+    assert_eq!(rows.of_roles[0][reader.line("charge").line].causes, [17, 26]);
+}
