@@ -169,8 +169,9 @@ impl Tracker {
         let sender = record.arrived.as_ref().map(|arrival| arrival.at.from);
         let mut world = None;
         for node in (0..).map(NodeId).take(self.names.len()) {
-            let position = self.position(node, self.log.len());
-            if position.has_ended || position.readings.is_empty() {
+            let Some((since, position)) = self.positions[node.index()].last() else { continue };
+            // A task's last step can read a value that is out of date already.
+            if position.has_ended && *since < self.log.len() || position.readings.is_empty() {
                 continue;
             }
             let mut position = position.clone();
