@@ -42,7 +42,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         row.is_changed.then_some("changed"),
         (!row.causes.is_empty()).then_some("cause"),
         row.is_to_blame.then_some("blamed"),
-        props.rank.map(|_| "current"),
+        props.rank.map(|rank| if rank == 0 { "current" } else { "current further" }),
     );
     let code = props.text.trim_start();
     let onclick = props.on_select.as_ref().map(|select| select.reform(move |_: MouseEvent| id));

@@ -139,12 +139,13 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     }
 }
 
-/// Chooses the first few marked lines; before any is marked, the very first line.
+/// Chooses the first few lines with a badge or the blame, or else the very first line.
 fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
     let mut current = Vec::new();
     for id in wanted {
         let row = of_roles.get(id.role).and_then(|rows| rows.get(id.line));
-        if row.is_some_and(|row| *row != Row::default()) && !current.contains(id) {
+        if row.is_some_and(|row| row.is_to_blame || !row.badges.is_empty()) && !current.contains(id)
+        {
             current.push(*id);
         }
     }

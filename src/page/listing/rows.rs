@@ -88,7 +88,12 @@ impl Follower {
         }
         self.mark_machines(&timeline, culprit, &mut rows);
         for cause in causes {
-            self.tracker.lines_at(*cause).for_each(|line| rows.want(line).causes.push(*cause));
+            // A server has no listing, so its step marks the lines that sent the request.
+            let is_unlisted = |node| self.tracker.listings().role_of(node).is_none();
+            let request =
+                timeline.index().arrival(*cause).filter(|message| is_unlisted(message.to));
+            let step = request.map_or(*cause, |request| request.sent as usize);
+            self.tracker.lines_at(step).for_each(|line| rows.want(line).causes.push(*cause));
         }
         rows
     }
@@ -117,7 +122,7 @@ impl Follower {
         of_roles
     }
 
-    /// Places badges and values. The machine that acted last is wanted in sight first, then the lesson's `culprit`.
+    /// Places badges and values. The machine that acted last is wanted in sight first, then the `culprit` or its cure.
     fn mark_machines(&self, run: &Timeline, culprit: Option<LineId>, rows: &mut Rows) {
         let (step, world, listings) = (run.position(), run.world(), self.tracker.listings());
         let line_of = |node: NodeId| {
@@ -130,6 +135,10 @@ impl Follower {
             (1..=step).rev().take(STEPS_A_FRAME).filter_map(|step| run.index().node(step));
         rows.wanted.extend(recent.find_map(line_of));
         rows.wanted.extend(culprit);
+        for (role, lines) in rows.of_roles.iter().enumerate() {
+            let changed = (0..lines.len()).filter(|line| lines[*line].is_changed);
+            rows.wanted.extend(changed.map(|line| LineId { role, line }));
+        }
         let machines = (0..).map(NodeId).zip(world.names().into_iter().zip(palette(world)));
         for (node, (name, colour)) in machines {
             let (Some(role), Some(health)) = (listings.role_of(node), world.health(node)) else {

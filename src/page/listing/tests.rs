@@ -78,6 +78,7 @@ fn a_line_leads_to_each_step_that_runs_it_and_then_to_the_first_again() {
 fn why_marks_the_lines_of_its_steps() {
     let mut reader = Reader::of("the-lock-that-expired");
     reader.turn_to(7);
-    let rows = reader.follower.rows(&reader.run, &[17, 18, 26]);
-    assert_eq!(rows.of_roles[0][reader.line("charge").line].causes, [17, 26]);
+    let rows = reader.follower.rows(&reader.run, &[4, 11, 18, 27]);
+    assert_eq!(rows.of_roles[0][reader.line("charge").line].causes, [18, 27]);
+    assert_eq!(rows.of_roles[0][reader.line("is_paid").line].causes, [4]);
 }
