@@ -1,8 +1,8 @@
 //! Tests of listings. They read the files from the working directory, so an edit needs no build.
 
-mod reading;
 mod readings;
 mod runs;
+mod tracking;
 mod truth;
 
 use std::fs;

@@ -1,0 +1,97 @@
+// The code beside the picture.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, settle, start } from "./harness.mjs";
+import { focusIs, stepIs } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site.stop());
+
+const open = (path, how) => site.open({ path, first: true, reducedMotion: "reduce", ...how });
+const line = (page, code) => page.locator(".listing li", { hasText: code });
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+const DAMAGE = "#learn/the-lock-that-expired/damage";
+
+/** Tells whether nothing cuts off or covers an element's first and last row. */
+const isInSight = (element) =>
+  element.evaluate((shown) => {
+    const { left, top, bottom } = shown.getBoundingClientRect();
+    return [top + 3, bottom - 3].every((y) => shown.contains(document.elementFromPoint(left + 3, y)));
+  });
+
+test("each core lesson has its line to blame in sight at the damage, at 13 px or more", async () => {
+  const { page, close } = await open("#learn");
+  const core = page.locator(".map-chapter > div > .map-list a");
+  await core.first().waitFor();
+  const lessons = await core.evaluateAll((links) => links.map((link) => link.hash));
+  assert.equal(lessons.length, 20);
+  const blamed = page.locator(".blamed .code-text > code");
+  for (const lesson of lessons) {
+    await page.evaluate((hash) => (location.hash = hash), lesson);
+    await page.locator(".prologue").waitFor();
+    for (let press = 0; press < 30 && !(await blamed.count()); press++) {
+      await page.keyboard.press("n");
+      await settle(page);
+    }
+    for (const size of [
+      { width: 1366, height: 650 },
+      { width: 1440, height: 900 },
+    ]) {
+      await page.setViewportSize(size);
+      await settle(page);
+      assert.ok(await isInSight(blamed), `${lesson} at ${size.width} px`);
+      assert.ok((await blamed.evaluate((code) => parseFloat(getComputedStyle(code).fontSize))) >= 13);
+    }
+  }
+  await close();
+});
+
+test("a line leads to the step that runs it, and the machine is crashed there", async () => {
+  const { page, close } = await open("#playground/lock/redis");
+  await line(page, "sleep").getByRole("button").click();
+  await line(page, "sleep").getByText("This run does not reach this line.").waitFor();
+  await page.keyboard.press("ArrowDown");
+  await focusIs(line(page, "is_paid").getByRole("button"));
+  await page.keyboard.press("Enter");
+  await stepIs(page, 4);
+  await assertAccessible(page, "a selected line");
+  await button(line(page, "is_paid"), "Crash").click();
+  await line(page, "is_paid").getByText("crashed here").waitFor();
+  await close();
+});
+
+test("a changed setting changes its line", async () => {
+  const { page, close } = await open("#playground/lock/redis");
+  await line(page, "bank.charge(order, token").waitFor();
+  await page.locator(".playground").getByText("off", { exact: true }).first().click();
+  await page.locator(".listing .changed", { hasText: "bank.charge(order, key" }).waitFor();
+  await close();
+});
+
+test("the Rust of a step is one press away, and Why marks its lines", async () => {
+  const { page, close } = await open(DAMAGE);
+  await button(page, "The Rust of this step").click();
+  await page.locator("dialog pre", { hasText: "fn on_charge" }).waitFor();
+  await page.keyboard.press("Escape");
+  await button(page, "Why?").click();
+  await line(page, "bank.charge").getByText("why: step 18, 27").waitFor();
+  await close();
+});
+
+test("a phone shows the current lines, and the rest on a tap", async () => {
+  const { page, close } = await open(DAMAGE, { width: 390, height: 844, touch: true });
+  await line(page, "bank.charge").waitFor();
+  assert.equal(await line(page, "prepare").isVisible(), false);
+  await page.locator(".code-panel").tap();
+  await line(page, "prepare").waitFor();
+  await assertAccessible(page, "the open code on a phone");
+  await close();
+});
+
+test("a projector shows the line to blame", async () => {
+  const { page, close } = await open("?present#teach/the-lock-that-expired/damage", { width: 1920, height: 1080 });
+  await settle(page);
+  assert.ok(await isInSight(page.locator(".blamed .code-text > code")));
+  await close();
+});
