@@ -57,7 +57,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
                     { for notes(lang, row) }
                 </span>
             </@>
-            { props.menu.clone() }
+            { props.menu.clone().unwrap_or_default() }
         </li>
     }
 }

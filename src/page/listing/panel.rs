@@ -132,7 +132,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
                     <button type="button" class="code-toggle" aria-expanded={is_open.to_string()}
                         aria-label={ALL_LINES.say(lang)} title={ALL_LINES.say(lang)} onclick={toggle} />
                 </div>
-                { settings(lang, listings) }
+                { settings(lang, listings).unwrap_or_default() }
                 <div class="roles" ref={roles} onkeydown={move_focus}>{ for sections }</div>
             </div>
         </section>
