@@ -12,9 +12,11 @@ mod cue;
 mod facts;
 pub(crate) mod files;
 mod parse;
+mod printed;
 #[cfg(test)]
 mod tests;
 mod tracker;
+pub(crate) mod twin;
 
 pub(crate) use tracker::{Reading, Tracker};
 
@@ -34,6 +36,8 @@ pub(crate) struct Listings {
     pub(crate) roles: Vec<Listing>,
     /// Lessons by id, each with a piece of the line that causes its damage.
     blames: Vec<(&'static str, &'static str)>,
+    /// The name of the template of a twin in Python.
+    twin: Option<&'static str>,
 }
 
 /// One role's code.
@@ -102,7 +106,7 @@ impl Listings {
     /// Builds the listings from these files, or names the first wrong line in them.
     fn read(files: &[File], setup: &Setup) -> Result<Listings, String> {
         let world = setup.open();
-        let mut listings = parse::listings(files, setup, &world.names())?;
+        let mut listings = parse::listings(files, setup.entry.id, setup, &world.names())?;
         for (node, member) in (0..).map(NodeId).zip(&world.world().protocol().members) {
             let Some(source) = member.actor.source(node) else { continue };
             let line = |(number, code)| Line { code, number: Some(number), ..Line::default() };

@@ -8,14 +8,15 @@ use crate::kernel::NodeId;
 use crate::protocols::settings::Value;
 use crate::text::Text;
 
-/// Reads the file that is named after the setup's protocol, if there is one. `names` are those of its machines.
+/// Reads a file of the setup's arena, if it exists. `names` are those of its machines.
 pub(super) fn listings(
     files: &[File],
+    name: &str,
     setup: &Setup,
     names: &[String],
 ) -> Result<Listings, String> {
     let mut reader = Reader { files, setup, names, listings: Listings::default(), origin: ("", 0) };
-    if let Some(file) = reader.find(setup.entry.id) {
+    if let Some(file) = reader.find(name) {
         reader.file(file, 0)?;
     }
     reader.listings.roles.retain(|role| !role.nodes.is_empty());
@@ -109,6 +110,7 @@ impl Reader<'_> {
                 }
             }
             "blame" => self.listings.blames.push((subject, detail)),
+            "twin" => self.listings.twin = Some(rest),
             "omits" => self.listings.roles.last_mut()?.omits.push(bilingual(rest)?),
             "skips" | "leaves" => {
                 let mark = if word == "skips" { Mark::Aside } else { Mark::Ends };

@@ -12,6 +12,7 @@ use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
 use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
 use crate::protocols::program::{Language, NOT_PAID, Program};
+use crate::protocols::settings::Setting;
 use crate::protocols::wallet::{self, ENGINE};
 
 const UNDISTURBED: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
@@ -36,11 +37,15 @@ pub(crate) fn script_that_fits(setup: &Setup) -> Option<String> {
     {
         fitting = other_bank;
     }
-    let settings = fitting.settings.changed().into_iter();
-    let lines = settings.fold(String::from("\n"), |lines, setting| {
-        format!("{lines}set {} {}\n", setting.name, setting.value)
-    });
-    (fitting != *setup).then(|| script_of(program.text()).replacen('\n', &lines, 1))
+    (fitting != *setup).then(|| script_with(program.text(), &fitting.settings.changed()))
+}
+
+/// Writes the script of a program that comes with settings.
+pub(crate) fn script_with(program: &str, settings: &[Setting]) -> String {
+    let lines = settings
+        .iter()
+        .fold(String::from("\n"), |lines, setting| format!("{lines}set {setting}\n"));
+    script_of(program).replacen('\n', &lines, 1)
 }
 
 /// Gives the workers a clock, if this gap is only the lack of one.

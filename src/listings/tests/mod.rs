@@ -4,6 +4,7 @@ mod readings;
 mod runs;
 mod tracking;
 mod truth;
+mod twins;
 
 use std::fs;
 use std::path::{Path, PathBuf};

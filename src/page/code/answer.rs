@@ -8,6 +8,7 @@ use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
 use crate::page::state::{Lab, State};
 use crate::protocols::program::Language;
+use crate::protocols::settings::Setting;
 use crate::words::Lang;
 
 /// An editor's text that has no mistake, with its run.
@@ -20,10 +21,19 @@ pub(crate) struct Opened {
 }
 
 impl Opened {
-    pub(crate) fn new(editor: Editor, lang: Lang, text: &str) -> Result<Opened, Vec<Trouble>> {
+    pub(crate) fn new(
+        editor: Editor,
+        lang: Lang,
+        text: &str,
+        settings: &[Setting],
+    ) -> Result<Opened, Vec<Trouble>> {
         let (run, unmet) = match editor {
-            Editor::Sql => (own::open_sql(lang, text).map_err(|trouble| [trouble])?, Vec::new()),
-            Editor::Python => (own::open(lang, text).map_err(|trouble| [trouble])?, Vec::new()),
+            Editor::Sql => {
+                (own::open_sql(lang, text, settings).map_err(|trouble| [trouble])?, Vec::new())
+            }
+            Editor::Python => {
+                (own::open_python(lang, text, settings).map_err(|trouble| [trouble])?, Vec::new())
+            }
             Editor::Script => scripts::open(lang, text)?,
         };
         Ok(Opened { editor, text: text.into(), run, unmet })

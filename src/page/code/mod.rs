@@ -9,6 +9,7 @@ pub(crate) mod saved;
 #[cfg(test)]
 mod tests;
 mod texts;
+mod twin;
 pub(crate) mod view;
 
 use super::place::{Editor, Place, Screen};
@@ -16,6 +17,7 @@ use super::run::Run;
 use super::state::{Act, Dialog, State};
 use crate::lab::Command;
 use crate::protocols::program::Language;
+use crate::protocols::settings::Setting;
 use answer::Answer;
 pub(crate) use answer::Opened;
 
@@ -26,6 +28,8 @@ pub(crate) struct Editors {
     pub(crate) sql: Option<String>,
     /// For each editor, the text of a run, which it shows until somebody types.
     copies: [Option<String>; 3],
+    /// For each editor, the settings that came with a twin.
+    settings: [Vec<Setting>; 3],
     answers: [Option<Answer>; 3],
     /// The run whose Python program is to be cured.
     exercise: Option<Run>,
@@ -42,6 +46,9 @@ pub(crate) enum CodeMessage {
     /// Show the run in the player.
     Watch(Opened),
     LeaveExercise,
+    /// Open the twin of the current run in its editor, and keep what was typed there.
+    EditTwin,
+    DefaultSettings(Editor),
 }
 
 impl Editor {
@@ -87,7 +94,12 @@ impl Editor {
 impl State {
     pub(crate) fn in_code(&mut self, message: CodeMessage) {
         match message {
-            CodeMessage::Example(editor, text) => self.swap_text(editor.dialog(), text.into()),
+            CodeMessage::Example(editor, text) => {
+                self.swap_text(editor.dialog(), text.into());
+                self.run_with(editor, Vec::new());
+            }
+            CodeMessage::EditTwin => self.edit_twin(),
+            CodeMessage::DefaultSettings(editor) => self.run_with(editor, Vec::new()),
             CodeMessage::Ask(opened) => self.answer_beside(opened),
             CodeMessage::Watch(opened) => self.watch(&opened),
             CodeMessage::LeaveExercise => self.editors.exercise = None,

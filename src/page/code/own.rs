@@ -4,11 +4,12 @@ use crate::engine::Timeline;
 use crate::engine::grid::all_at_once;
 pub use crate::engine::program::line_of;
 use crate::engine::program::{
-    self, Failure, Raised, failure_in, script_of, script_of_sql, script_that_fits,
+    self, Failure, Raised, failure_in, script_of_sql, script_that_fits, script_with,
 };
 use crate::ledger::Law;
 use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
+use crate::protocols::settings::Setting;
 use crate::protocols::wallet;
 use crate::review::cannot_tell;
 use crate::words::text::fill;
@@ -21,8 +22,12 @@ const FAILS: Text = Text::new(
 
 /// The run of a program without faults, if it pays the order. One that never pays would pass every search.
 pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
+    open_python(lang, program, &[])
+}
+
+pub(super) fn open_python(lang: Lang, program: &str, settings: &[Setting]) -> Result<Run, Trouble> {
     let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
-    let (run, _) = open(&script_of(program))?;
+    let (run, _) = open(&script_with(program, settings))?;
     let other = script_that_fits(run.look().setup());
     let run = other.map_or(Ok(run), |script| open(&script).map(|it| it.0))?;
     let failure = failure_in(&run.look());
@@ -47,8 +52,12 @@ pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
 }
 
 /// Opens a run of SQL in which every call has begun, if one of the engines reads it.
-pub(crate) fn open_sql(lang: Lang, sql: &str) -> Result<Run, Trouble> {
-    let run = all_at_once(script_of_sql(sql).setup);
+pub(crate) fn open_sql(lang: Lang, sql: &str, settings: &[Setting]) -> Result<Run, Trouble> {
+    let mut setup = script_of_sql(sql).setup;
+    for setting in settings {
+        _ = setup.settings.set(setting.name, &setting.value.to_string());
+    }
+    let run = all_at_once(setup);
     match wallet::refusal(run.world().world()) {
         Some(why) => Err(Trouble { line: why.line as usize, column: 1, what: why.say(lang) }),
         None => Ok(Run::new(run)),

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Answer;
+use super::twin::read_settings;
 use crate::page::place::Editor;
 use crate::page::run::Run;
 use crate::page::state::{Dialog, Lab, State};
@@ -13,6 +14,8 @@ pub(crate) struct SavedEditors {
     copies: [Option<String>; 3],
     answers: [Option<(String, usize)>; 3],
     exercise: Option<usize>,
+    #[serde(default)]
+    settings: [Vec<String>; 3],
 }
 
 impl SavedEditors {
@@ -28,6 +31,11 @@ impl SavedEditors {
         };
         let saved = SavedEditors {
             copies: Editor::ALL.map(copy),
+            settings: state
+                .editors
+                .settings
+                .each_ref()
+                .map(|settings| settings.iter().map(ToString::to_string).collect()),
             answers: Editor::ALL.map(answer),
             exercise: state.editors.exercise.as_ref().and_then(|run| state.index_of(run)),
         };
@@ -45,6 +53,8 @@ impl SavedEditors {
     /// `run` finds a saved run among the open ones.
     pub(crate) fn restore(self, run: impl Fn(usize) -> Option<Run>, state: &mut State) {
         let answer = |(text, at)| Some(Answer { text, run: run(at)?, sheet: Lab::default() });
+        state.editors.settings =
+            Editor::ALL.map(|editor| read_settings(editor, &self.settings[editor as usize]));
         state.editors.copies = self.copies;
         state.editors.answers = self.answers.map(|saved| saved.and_then(answer));
         state.editors.exercise = self.exercise.and_then(run);

@@ -50,7 +50,13 @@ impl Page {
     fn press(&mut self, button: fn(Opened) -> CodeMessage) {
         let editor = self.state.editor_shown().expect("an editor");
         self.send(Message::Code(button(
-            Opened::new(editor, Lang::En, self.state.text_in(editor)).unwrap(),
+            Opened::new(
+                editor,
+                Lang::En,
+                self.state.text_in(editor),
+                &self.state.editors.settings[editor as usize],
+            )
+            .unwrap(),
         )));
     }
 
@@ -71,11 +77,31 @@ fn every_example_runs() {
         assert!(examples(editor, Lang::En).len() >= 4);
         for example in examples(editor, Lang::En) {
             assert_eq!(
-                Opened::new(editor, Lang::En, example.text).map(|opened| opened.unmet),
+                Opened::new(editor, Lang::En, example.text, &[]).map(|opened| opened.unmet),
                 Ok(vec![])
             );
         }
     }
+}
+
+#[test]
+fn a_twin_keeps_its_settings_and_the_typed_text_through_a_reload() {
+    let mut page = Page::at(Editor::Python);
+    page.act(Act::Code(NO_KEY.into()));
+    page.send(Message::Go(Route::lesson("whose-lock-did-you-delete")));
+    page.send(Message::Code(CodeMessage::EditTwin));
+    page.reload();
+    assert!(page.shows("redis.delete(k)") && page.shows("Workers: 3"));
+    assert_eq!(page.state.spare, [(Dialog::Program, NO_KEY.into())]);
+
+    let has_third_worker = |page: &mut Page| {
+        page.press(CodeMessage::Watch);
+        page.state.run().look().world().names().contains(&"worker-c".into())
+    };
+    assert!(has_third_worker(&mut page));
+    page.go_to(Editor::Python);
+    page.send(Message::Code(CodeMessage::DefaultSettings(Editor::Python)));
+    assert!(!has_third_worker(&mut page));
 }
 
 #[test]

@@ -93,20 +93,28 @@ impl State {
         let is_answered = self.shows_answered_script();
         self.go_home(Place::Code(editor));
         let Some(text) = text else { return };
+        if run.place != self.screen.place {
+            self.run_with(editor, Vec::new());
+        }
         // The runs that a search finds for a cure belong to its exercise.
         let is_to_cure = run.script_to_cure().is_some();
         if editor == Editor::Python && (is_to_cure || run.place != self.screen.place) {
             self.editors.exercise = is_to_cure.then_some(run);
         }
+        self.copy_into(editor, text);
+        if editor == Editor::Script
+            && !is_answered
+            && let Ok(opened) = Opened::new(editor, self.lang, self.text_in(editor), &[])
+        {
+            self.answer_beside(opened);
+        }
+    }
+
+    /// Shows a text that nobody has typed, and keeps the one that somebody has.
+    pub(super) fn copy_into(&mut self, editor: Editor, text: String) {
         if text.trim() != self.text_in(editor).trim() {
             self.replace_typed(editor.dialog(), None);
             self.editors.copies[editor as usize] = Some(text);
-        }
-        if editor == Editor::Script
-            && !is_answered
-            && let Ok(opened) = Opened::new(editor, self.lang, self.text_in(editor))
-        {
-            self.answer_beside(opened);
         }
     }
 

@@ -79,7 +79,9 @@ impl CodeMessage {
                 return vec![Act::SqlExample(text.into())];
             }
             CodeMessage::Example(editor, text) => return vec![editor.write(text.into())],
-            CodeMessage::LeaveExercise => return Vec::new(),
+            CodeMessage::LeaveExercise
+            | CodeMessage::EditTwin
+            | CodeMessage::DefaultSettings(_) => return Vec::new(),
         };
         let open = if editor == place::Editor::Python { Act::Bring } else { Act::Open };
         let mut acts = vec![open(OpenRun(run)), Act::Dialog(None)];

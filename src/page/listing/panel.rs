@@ -10,6 +10,7 @@ use super::sight::{move_focus, scroll_to};
 use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
 use crate::listings::{LineId, Listing, Listings};
+use crate::page::code::CodeMessage;
 use crate::page::diagram::use_size;
 use crate::page::message::Message;
 use crate::page::run::Run;
@@ -31,7 +32,7 @@ use crate::words::{Lang, Text, stage as words};
 const CODE: Text = Text::new("The code", "代码");
 const RUST: Text = Text::new("The Rust of this step", "这一步的 Rust 源码");
 const ALL_LINES: Text = Text::new("More room for the code", "展开代码");
-const OMITS: Text = Text::new("Not shown", "未列出");
+const EDIT: Text = Text::new("Edit and test it", "修改并测试");
 const NEVER: Text = Text::new("This run does not reach this line.", "这次运行执行不到这一行。");
 const AGAIN: Text = Text::new("Next time", "下一次执行");
 
@@ -85,6 +86,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send());
     let kept =
         use_mut_ref(|| Kept { follower: Follower::new(run), run: run.clone(), selected: None });
+    let edit = send.reform(|_| Message::Code(CodeMessage::EditTwin));
     let on_select = use_callback(send, {
         let kept = kept.clone();
         move |line, send| {
@@ -128,6 +130,9 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
             hidden={listings.roles.is_empty()}>
             <div class="code-frame">
                 <div class="code-tools">
+                    if listings.has_twin(timeline.setup().entry) {
+                        <button type="button" class="link edit-twin" onclick={edit}>{ EDIT.say(lang) }</button>
+                    }
                     <RustButton run={run.clone()} />
                     <button type="button" class="code-toggle" aria-expanded={is_open.to_string()}
                         aria-label={ALL_LINES.say(lang)} title={ALL_LINES.say(lang)} onclick={toggle} />
@@ -174,8 +179,8 @@ fn section(lang: Lang, listing: &Listing, lines: Html) -> Html {
             <h3 title={title.clone()}>{ &title }</h3>
             <ol class="listing" tabindex="0" aria-label={title}>
                 { lines }
-                for omitted in &listing.omits {
-                    <li class="omits">{ labelled(lang, OMITS.say(lang), omitted.say(lang)) }</li>
+                for omitted in listing.omissions(lang) {
+                    <li class="omits">{ omitted }</li>
                 }
             </ol>
         </div>

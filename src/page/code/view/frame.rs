@@ -21,8 +21,9 @@ use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::python::use_loaded;
 use crate::page::view::{memory, on_click};
+use crate::protocols::settings::Setting;
 use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::words::{Lang, Text, Ui, narrate};
 
 const EDITORS: Text = Text::new("Editors", "编辑器");
 const EXAMPLES: Text = Text::new("Examples", "示例");
@@ -34,6 +35,9 @@ const EXERCISE: Text = Text::new(
     "You are curing a program: “Watch it run” repeats the faults of the exercise. ",
     "你正在做修复练习：“看它运行”会重现练习里的故障。",
 );
+const SETTINGS: Text =
+    Text::new("Settings that came with the code – {}. ", "随代码带来的设置——{}。");
+const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
@@ -42,6 +46,7 @@ pub(super) struct FrameProps {
     pub(super) text: AttrValue,
     pub(super) spare: Vec<Offer>,
     pub(super) is_exercise: bool,
+    pub(super) settings: Vec<Setting>,
     /// The answer.
     pub(super) children: Html,
 }
@@ -71,7 +76,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
             }
         })
     };
-    let opens = |then| open(editor, lang, area.clone(), refused.setter(), then);
+    let opens = |then| open(props, lang, area.clone(), refused.setter(), then);
     let other = match editor {
         Editor::Script => on_click(&act, Act::Course(CourseAct::Keep(text.to_string()))),
         Editor::Sql | Editor::Python => opens(send.reform(CodeMessage::Watch)),
@@ -126,19 +131,20 @@ struct Refusal {
 
 /// Handles a press that runs the text. A mistake is selected in it.
 fn open(
-    editor: Editor,
+    props: &FrameProps,
     lang: Lang,
     area: NodeRef,
     refused: UseStateSetter<Option<Refusal>>,
     then: Callback<Opened>,
 ) -> Callback<MouseEvent> {
+    let (editor, settings) = (props.editor, props.settings.clone());
     Callback::from(move |_| {
         // The properties may lag behind the text area by a letter.
         let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
         let text = area.value();
         // Running it may take a moment, in which nothing is saved.
         memory::keep_changes();
-        match Opened::new(editor, lang, &text) {
+        match Opened::new(editor, lang, &text, &settings) {
             Ok(opened) => {
                 refused.set(None);
                 then.emit(opened);
@@ -200,18 +206,25 @@ fn example_buttons(props: &FrameProps, lang: Lang, send: &Callback<CodeMessage>)
     }
 }
 
-/// Names the exercise, and offers the spare texts, the latest first.
+/// Names the exercise and the settings, and offers the spare texts, the latest first.
 fn notes(
     props: &FrameProps,
     lang: Lang,
     act: &Callback<Act>,
     send: &Callback<CodeMessage>,
 ) -> Html {
-    let onclick = send.reform(|_| CodeMessage::LeaveExercise);
+    let note = |text: String, button: Text, message: CodeMessage| {
+        let onclick = send.reform(move |_| message.clone());
+        html! { <p>{ text }<button type="button" class="link" {onclick}>{ button.say(lang) }</button></p> }
+    };
+    let settings: Vec<_> =
+        props.settings.iter().map(|setting| narrate::setting(lang, setting)).collect();
+    let settings = settings.join(Text::new("; ", "；").say(lang));
     html! {
         <div class="code-notes">
-            if props.is_exercise {
-                <p>{ EXERCISE.say(lang) }<button type="button" class="link" {onclick}>{ LEAVE.say(lang) }</button></p>
+            if props.is_exercise { { note(EXERCISE.say(lang).into(), LEAVE, CodeMessage::LeaveExercise) } }
+            if !settings.is_empty() {
+                { note(fill(SETTINGS.say(lang), &[settings]), DEFAULTS, CodeMessage::DefaultSettings(props.editor)) }
             }
             for Offer { nth, lines, own_line } in &props.spare {
                 <p class="code-spare">

@@ -19,8 +19,9 @@ use frame::Frame;
 pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let spare = state.offers(editor);
     let is_exercise = editor == Editor::Python && state.editors.exercise.is_some();
+    let settings = state.editors.settings[editor as usize].clone();
     html! {
-        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise}>
+        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings}>
             { answer::answer(editor, state, act) }
         </Frame>
     }

@@ -1,0 +1,41 @@
+//! Opens the twin of a built-in protocol in its editor, with the settings of the run that it came from.
+
+use crate::catalog::{self, Setup};
+use crate::listings::twin::twin;
+use crate::page::place::{Editor, Place};
+use crate::page::state::State;
+use crate::protocols::program::Language;
+use crate::protocols::settings::Setting;
+
+impl State {
+    pub(super) fn edit_twin(&mut self) {
+        let Some(twin) = twin(self.run().look().setup(), self.lang) else { return };
+        let Some(program) = twin.settings.program() else { return };
+        let is_sql = twin.entry.knobs.language() == Some(Language::Sql);
+        let editor = if is_sql { Editor::Sql } else { Editor::Python };
+        if !is_sql {
+            self.editors.exercise = None;
+        }
+        self.copy_into(editor, program.text().into());
+        self.run_with(editor, twin.settings.changed());
+        self.go_home(Place::Code(editor));
+    }
+
+    /// Chooses the settings that an editor's text runs with. An answer under other settings goes.
+    pub(super) fn run_with(&mut self, editor: Editor, settings: Vec<Setting>) {
+        if self.editors.settings[editor as usize] != settings {
+            self.editors.settings[editor as usize] = settings;
+            self.editors.answers[editor as usize] = None;
+        }
+    }
+}
+
+/// Reads an editor's saved settings, such as `workers 3`. Unknown ones are left out.
+pub(super) fn read_settings(editor: Editor, saved: &[String]) -> Vec<Setting> {
+    let entry = catalog::all().find(|entry| entry.knobs.language() == editor.language());
+    let Some(mut setup) = entry.map(Setup::of) else { return Vec::new() };
+    for (name, value) in saved.iter().filter_map(|setting| setting.split_once(' ')) {
+        _ = setup.settings.set(name, value);
+    }
+    setup.settings.changed()
+}

@@ -1,0 +1,53 @@
+// "Edit and test it": from the code beside a lesson to a program that runs, and back.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, editorIn, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const MINE = "import bank\n\ndef pay(order):\n    bank.charge(order, key='mine')\n";
+const open = (path) => site.open({ reducedMotion: "reduce", first: true, path });
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+
+async function begin(page, lesson) {
+  await page.evaluate((lesson) => (location.hash = `learn/${lesson}`), lesson);
+  await page.locator(".prologue .lesson-nav .primary").click();
+  await page.locator(".code-panel").waitFor();
+}
+
+test("the lock's twin charges twice too; Back returns to the lesson, and the typed program is kept", async () => {
+  const { page, close } = await open("#code/python");
+  const editor = editorIn(page);
+  await editor.fill(MINE);
+  await begin(page, "the-lock-that-expired");
+  const lesson = page.url();
+  await press(page, "Edit and test it");
+  assert.match(await editor.text(), /while not redis\.set\(k, me, nx=True, px=30000\):/);
+  await page.locator(".code-notes").getByText(/Ask again: 25\ss/).waitFor();
+  await assertAccessible(page, "the twin");
+  await page.locator(".code-buttons .primary").click();
+  await page.locator(".code-answer").getByText(/charges again with another idempotency key/).waitFor({ timeout: 120_000 });
+
+  await page.goBack();
+  await page.locator(".code-panel").waitFor();
+  assert.equal(page.url(), lesson);
+  await page.goForward();
+  await press(page, "Bring it back");
+  await editor.content.getByText("mine").waitFor();
+  assert.equal(await editor.text(), MINE);
+  await close();
+});
+
+test("a wallet's twin runs at the lesson's isolation level, and has no twin itself", async () => {
+  const { page, close } = await open("#learn");
+  await begin(page, "a-stricter-level-a-new-overdraft");
+  await press(page, "Edit and test it");
+  assert.match(await editorIn(page).text(), /-- never: /);
+  await page.locator(".code-notes").getByText(/repeatable read/i).waitFor();
+  await page.locator(".code-buttons > button:not(.primary)").click();
+  await page.locator(".stage-drawing text", { hasText: /repeatable read/i }).or(page.locator(".code-settings", { hasText: /repeatable read/i })).first().waitFor();
+  assert.equal(await page.locator(".edit-twin").count(), 0);
+  await close();
+});
