@@ -1,6 +1,7 @@
 //! The command line.
 
 mod clients;
+mod code;
 mod compare;
 mod experiment;
 mod explore;
@@ -58,6 +59,8 @@ enum Command {
     Open,
     /// List the protocols with their settings, laws and scripts
     List(list::List),
+    /// Print the code that each role of a protocol runs
+    Code(code::Code),
     /// Run a script and print every step
     Run(run::Run),
     /// Search all possible runs, within bounds, for one that breaks a law
@@ -193,6 +196,9 @@ pub fn main() -> ExitCode {
     let mut out = Inert(BufWriter::new(io::stdout().lock()));
     let done = match &command {
         Command::List(list) => Ok((Outcome::Good, list.write(&mut out))),
+        Command::Code(code) => {
+            code.report().map(|report| (Outcome::Good, code.write(&report, &mut out)))
+        }
         Command::Sweep(sweep) => {
             sweep.report().map(|reports| (Outcome::Good, sweep.write(&reports, &mut out)))
         }

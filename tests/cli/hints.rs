@@ -24,6 +24,11 @@ fn a_refusal_is_short_and_names_the_cause_and_the_next_step() {
         ("explore my.script", "faultline explore --from my.script"),
         ("explore mine.txt", "faultline explore --from mine.txt"),
         ("explore slow-work", "faultline explore --from slow-work"),
+        ("code 2pc", "Did you mean 'commit/two-phase'?"),
+        ("code double-spent", "did you mean 'double-spend'?"),
+        ("code lock/redis --cured", "--cured needs a script"),
+        ("code lock/redis --set fencing=yes", "it can be: on, off"),
+        ("code mine.txt --cured", "mine.txt has no cure"),
         ("list locks", "lock, commit, queue, agree, cache"),
     ] {
         let arguments: Vec<&str> = command.split(' ').collect();

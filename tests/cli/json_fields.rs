@@ -10,8 +10,9 @@ use crate::common::command::{json, run, run_with_input};
 const BY_NAME: [&str; 6] = ["settings", "set", "numbers", "trials", "argument", "result"];
 
 /// Runs that together fill every field.
-const RUNS: [(&[&str], &str); 17] = [
+const RUNS: [(&[&str], &str); 18] = [
     (&["list"], ""),
+    (&["code", "what-redis-forgot"], ""),
     (&["run", "the-lock-that-expired"], ""),
     (&["run", "-"], "run lock/none\nat 0s submit order 42\nask charges\nplay until quiet\n"),
     (&["run", "-"], "run lock/none\nat 0s submit order 42\nplay 3 steps\nresume bank\n"),

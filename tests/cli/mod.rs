@@ -1,5 +1,6 @@
 //! The command line, run as a program.
 
+mod code;
 mod commands;
 mod explore;
 mod hints;
