@@ -287,6 +287,8 @@ test("a hand-out is printed with diagram, steps, laws, ledger and link, and noth
   const shown = await printed(page);
   for (const part of [/charges order 42 a second time/, /An order is charged once/, /alice/, /#run-/]) assert.match(shown, part);
   assert(!shown.includes("Playground"), "no menu");
+  assert.match(shown, /def pay\(order\):/);
+  assert.equal(await page.locator("#handout .to-blame").count(), 0, "this sheet gives no answers");
   assert(await page.locator("#handout img").isVisible());
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await page.locator("#handout").waitFor({ state: "detached" });

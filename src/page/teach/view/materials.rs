@@ -7,9 +7,10 @@ use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
 use super::courses::clock;
+use super::printed_code::printed_code;
 use crate::engine::link;
 use crate::lessons::plan::Plan;
-use crate::lessons::{Lecture, Lesson, find};
+use crate::lessons::{Lecture, Lesson, Side, find};
 use crate::page::diagram::Diagram;
 use crate::page::route::Route;
 use crate::page::run::Run;
@@ -123,7 +124,7 @@ fn schedule(lang: Lang, plan: &Plan) -> Html {
     html! { <table><tbody>{ for plan.schedule(lang).into_iter().map(row) }</tbody></table> }
 }
 
-/// Draws a lesson's page of the hand-out, with the timeline of its damage.
+/// Draws a lesson's page of the hand-out, with the timeline and the code of its damage.
 fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
     lecture.turn_to(0);
@@ -135,12 +136,14 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     let code = Route::link_to(&lecture)
         .filter(|_| !links_are_local())
         .map(|it| qr(lang, &link_for_others(&it)));
+    let listings = printed_code(lang, lecture.timeline_of(Side::Mistake), Some(lesson.id));
     Some(html! {
         <article>
             if let Some(code) = code { <figure>{ code }</figure> }
             <h1>{ lesson.title(lang).to_owned() }</h1>
             <p>{ lesson.teaser(lang).to_owned() }</p>
             <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
+            { listings }
             { part(CAUSE, &summary.cause) }
             { part(CURE, &summary.cure) }
             <p class="advice">{ summary.advice }</p>

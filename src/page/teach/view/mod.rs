@@ -6,6 +6,7 @@ mod materials;
 pub(crate) mod own_lessons;
 mod planner;
 pub(crate) mod presenting;
+pub(crate) mod printed_code;
 mod results;
 pub(crate) mod slide;
 pub(crate) mod speaker;
