@@ -107,13 +107,14 @@ fn prefix() -> AttrValue {
     AttrValue::from(format!("diagram{number}"))
 }
 
-/// The elements that show bars, arrows, marks and timers.
+/// The elements that show bars, arrows, marks, timers and messages in flight.
 #[derive(Default)]
 struct Elements {
     bars: Slots,
     arrows: Slots,
     marks: Slots,
     timers: Slots,
+    flights: Slots,
 }
 
 /// Keys of the elements of a scene.
@@ -122,6 +123,7 @@ struct Keys {
     arrows: Vec<usize>,
     marks: Vec<usize>,
     timers: Vec<usize>,
+    flights: Vec<usize>,
 }
 
 impl Elements {
@@ -133,6 +135,9 @@ impl Elements {
                 .assign(scene.arrows.iter().map(|arrow| arrow.number.into()).collect()),
             marks: self.marks.assign(scene.marks.iter().map(|mark| mark.step as u64).collect()),
             timers: self.timers.assign(scene.timers.iter().map(|tick| tick.number()).collect()),
+            flights: self
+                .flights
+                .assign(scene.flights.iter().map(|flight| flight.number.into()).collect()),
         }
     }
 }
@@ -318,11 +323,11 @@ fn under_way(
         let (tick, acts) = (Rc::clone(tick), acts.clone());
         drawn(*key, Item::Timer(TimerItem { tick, selected: selected == Some(&name), acts, id }))
     });
-    let flights = scene.flights.iter().map(|flight| {
+    let flights = scene.flights.iter().zip(&keys.flights).map(|(flight, key)| {
         let selected = selected == Some(&Selection::Message(flight.number));
         let id = format!("{id}-m{}", flight.number);
         html! {
-            <FlightItem key={flight.number} flight={Rc::clone(flight)} {selected} ahead={scene.ahead}
+            <FlightItem key={*key} flight={Rc::clone(flight)} {selected} ahead={scene.ahead}
                 {words} acts={acts.clone()} {id} />
         }
     });

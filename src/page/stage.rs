@@ -22,7 +22,7 @@ use crate::stage::{CardDrawing, Envelope, Post, Survey, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 use motion::{Frame, Motion, Moving};
-use shapes::shapes;
+use shapes::{layer, shapes};
 use touch::{Target, Touch};
 
 #[derive(Properties, PartialEq)]
@@ -55,12 +55,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let mut numbers = frame.envelopes.iter().map(|moving| moving.envelope.number);
     *is_known.borrow_mut() |= matches!(touch.open.get(), Some(Target::Message(_)))
         || numbers.any(|number| touch.pulled(number).is_some());
-    let hints = !*is_known.borrow() && !frame.is_moving;
+    let hints =
+        !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
     let cards = cards.map(|card| {
-        let is_next = next == Some(Target::Node(card.node));
-        html! { <MachineCard drawing={card} {is_next} /> }
+        let target = Target::Node(card.node);
+        let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
+        marked(target.button(card.class, card.spoken, layers.collect()), next == Some(target))
     });
     let wires =
         layout.wires.iter().enumerate().map(|(nth, line)| wire(nth, line, survey, &frame, next));
@@ -94,7 +96,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 onclick={move |event: MouseEvent| clicked.click(&event)}
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 <g>{ for wires }</g>
-                <g class="s-inert">{ shapes(&scissors) }</g>
+                { layer("s-inert", scissors) }
                 <g class="s-inert">{ shapes(&moment.past.shapes(layout)) }</g>
                 <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for walls }</g>
@@ -110,25 +112,6 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             { menu::menu(&touch, &motion, &props.run.look()).unwrap_or_default() }
         </>
     }
-}
-
-#[derive(Properties, PartialEq)]
-struct MachineCardProps {
-    drawing: CardDrawing,
-    is_next: bool,
-}
-
-/// Draws a card. As a component it is left alone while it stays the same.
-#[component]
-fn MachineCard(MachineCardProps { drawing, is_next }: &MachineCardProps) -> Html {
-    let layers =
-        drawing.layers.iter().map(|(class, it)| html! { <g class={*class}>{ shapes(it) }</g> });
-    let card = Target::Node(drawing.node).button(
-        drawing.class.clone(),
-        drawing.spoken.clone(),
-        layers.collect(),
-    );
-    marked(card, *is_next)
 }
 
 fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame, next: Option<Target>) -> Html {

@@ -2,14 +2,24 @@
 
 /// The last `places` digits are decimals; trailing zeros are dropped: `1250`, 3 is `1.25`.
 pub fn decimal(value: i64, places: u32) -> String {
-    let scale = 10u64.pow(places);
-    let (whole, fraction) = (value.unsigned_abs() / scale, value.unsigned_abs() % scale);
-    let sign = if value < 0 { "-" } else { "" };
-    if fraction == 0 {
-        return format!("{sign}{whole}");
+    // Digit by digit from the last one: a frame has hundreds of numbers, and `format!` is several times slower.
+    let (mut rest, mut place) = (value.unsigned_abs(), 0);
+    let mut text = Vec::with_capacity(8);
+    while rest > 0 || place <= places {
+        if place == places && !text.is_empty() {
+            text.push(b'.');
+        }
+        let digit = (rest % 10) as u8;
+        if digit > 0 || place >= places || !text.is_empty() {
+            text.push(b'0' + digit);
+        }
+        (rest, place) = (rest / 10, place + 1);
     }
-    let digits = format!("{fraction:0width$}", width = places as usize);
-    format!("{sign}{whole}.{}", digits.trim_end_matches('0'))
+    if value < 0 {
+        text.push(b'-');
+    }
+    text.reverse();
+    String::from_utf8(text).unwrap_or_default()
 }
 
 /// With at most one decimal.
@@ -26,6 +36,8 @@ mod tests {
         assert_eq!(decimal(1_250, 3), "1.25");
         assert_eq!(decimal(2_000, 3), "2");
         assert_eq!(decimal(7, 3), "0.007");
+        assert_eq!(decimal(100, 0), "100");
+        assert_eq!(decimal(-10_050, 3), "-10.05");
         assert_eq!(tenths(-0.04), "0");
         assert_eq!(tenths(-12.34), "-12.3");
         assert_eq!(tenths(0.96), "1");

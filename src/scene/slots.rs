@@ -1,7 +1,8 @@
 //! Assigns items to drawn elements.
 //!
-//! An item keeps its element while it is visible. A new item reuses the element of one that has gone,
-//! so a jump through the run changes elements instead of creating new ones.
+//! An item keeps its element while it is visible. A new item reuses the element of one that has gone from the same
+//! place, so a jump through the run changes elements instead of creating new ones. An element that moved instead would
+//! lose its style, its layout and the focus.
 
 #[derive(Clone, Debug, Default)]
 pub struct Slots {
@@ -14,20 +15,21 @@ pub struct Slots {
 impl Slots {
     /// In the order of `items`.
     pub fn assign(&mut self, items: Vec<u64>) -> Vec<usize> {
-        let stays = |(item, _): &(u64, usize)| items.contains(item);
-        let gone: Vec<usize> =
-            self.last.iter().filter(|one| !stays(one)).map(|(_, slot)| *slot).collect();
-        let mut gone = gone.into_iter();
-        let slots: Vec<usize> = items
-            .iter()
-            .map(|item| {
-                let known = self.last.iter().find(|(known, _)| known == item);
-                known.map(|(_, slot)| *slot).or_else(|| gone.next()).unwrap_or_else(|| {
-                    self.fresh += 1;
-                    self.fresh
-                })
-            })
-            .collect();
+        let (mut slots, mut next) = (Vec::new(), 0);
+        for item in &items {
+            let known = self.last.iter().position(|(known, _)| known == item);
+            let is_free =
+                |(old, slot): &(u64, usize)| !items.contains(old) && !slots.contains(slot);
+            if let Some(at) =
+                known.or_else(|| self.last.get(next).is_some_and(is_free).then_some(next))
+            {
+                slots.push(self.last[at].1);
+                next = at + 1;
+            } else {
+                self.fresh += 1;
+                slots.push(self.fresh);
+            }
+        }
         self.last = items.into_iter().zip(slots.iter().copied()).collect();
         slots
     }
@@ -38,11 +40,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stays_keeps_its_slot_and_what_comes_takes_one_that_is_free() {
+    fn what_stays_keeps_its_slot_and_what_comes_takes_the_free_one_in_its_place() {
         let mut slots = Slots::default();
         let first = slots.assign(vec![10, 11, 12]);
         let stepped = slots.assign(vec![11, 12, 13]);
-        assert_eq!(stepped, [first[1], first[2], first[0]]);
+        assert!(stepped[..2] == first[1..] && !first.contains(&stepped[2]));
+        assert_eq!(slots.assign(vec![11, 20, 13]), stepped);
         let jumped = slots.assign(vec![70, 71, 72, 73]);
         assert_eq!(jumped[..3], stepped[..]);
         let mut unique = jumped.clone();

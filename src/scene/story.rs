@@ -90,12 +90,17 @@ impl<'a> Story<'a> {
         let mut folds: Vec<_> = self.steps.iter().zip(ends).map(|(at, end)| at + 1..end).collect();
         sorted::sort_by_key(&mut folds, Range::len);
         for fold in folds {
-            self.add(fold, room);
+            if fold.len() <= room {
+                self.add(fold, room);
+            }
         }
     }
 
     fn add_each(&mut self, steps: &mut dyn Iterator<Item = usize>, room: usize) {
         for step in steps.take(room) {
+            if self.steps.len() > room {
+                break;
+            }
             self.add([step], room);
         }
     }

@@ -1,5 +1,6 @@
 // Measures the built page in the browser: how soon a first step can be taken, how a long run scrubs,
 // what a paused page costs, and how fast its laboratory searches.
+// Arguments choose among its PARTS: `node tests/page/bench.mjs frames`.
 import { start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
@@ -151,7 +152,10 @@ const rest = (page, moves) =>
 async function longRun(site) {
   const { page, close } = await site.open({ first: true });
   const events = await openBusyRun(page);
-  console.log(`${await page.locator(".s-card").count()} machines, ${events} events, ${FRAMES} frames, the slider moved once in each:`);
+  // The listing has badges once it has read the whole run.
+  await page.locator(".code-panel .line-badge").first().waitFor({ timeout: 60_000 });
+  const [cards, lines] = [await page.locator(".s-card").count(), await page.locator(".code-line").count()];
+  console.log(`${cards} machines, ${lines} lines of code, ${events} events, ${FRAMES} frames, the slider moved once in each:`);
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" }); // of the processor, not the wall
   const spent = async () => {
@@ -221,12 +225,13 @@ async function searches(site) {
   console.log(`searched in the page: ${best.toFixed(0)} states/s`);
 }
 
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, searches };
+const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
+if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
+
 const site = await start();
 try {
-  await firstVisits(site);
-  await speedScores(site);
-  await longRun(site);
-  await searches(site);
+  for (const name of chosen) await PARTS[name](site);
 } finally {
   await site.stop();
 }

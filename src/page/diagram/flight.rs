@@ -25,6 +25,8 @@ pub(super) struct FlightItemProps {
 
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
+    /// The number of the message. Its element goes to another one when it has arrived.
+    number: u32,
     began: f64,
     by: f64,
 }
@@ -41,7 +43,9 @@ fn later(flight: &Flight, ahead: &Ahead, by: f64) -> Span {
 pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
     let FlightItemProps { flight, ahead, selected, words, id, acts } = props;
     let drag = use_state(|| None::<Drag>);
-    let selection = Selection::Message(flight.number);
+    let number = flight.number;
+    let is_its_own = move |drag: &Drag| drag.number == number;
+    let selection = Selection::Message(number);
     let onkeydown = acts.on_key(selection.clone());
     let onpointerdown = {
         let drag = drag.clone();
@@ -55,15 +59,15 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
                 // Without capture, a fast drag ends when it leaves the arrow.
                 let _ = flight.set_pointer_capture(event.pointer_id());
             }
-            drag.set(Some(Drag { began: f64::from(event.client_x()), by: 0.0 }));
+            drag.set(Some(Drag { number, began: f64::from(event.client_x()), by: 0.0 }));
         })
     };
     let onpointermove = {
         let drag = drag.clone();
         Callback::from(move |event: PointerEvent| {
-            if let Some(Drag { began, .. }) = *drag {
+            if let Some(Drag { began, .. }) = drag.filter(is_its_own) {
                 let by = (f64::from(event.client_x()) - began).max(0.0);
-                drag.set(Some(Drag { began, by }));
+                drag.set(Some(Drag { number, began, by }));
             }
         })
     };
@@ -71,8 +75,9 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
         let (drag, acts) = (drag.clone(), acts.clone());
         let (flight, ahead) = (Rc::clone(flight), *ahead);
         Callback::from(move |event: PointerEvent| {
-            let Some(Drag { began, .. }) = *drag else { return };
+            let ended = drag.filter(is_its_own);
             drag.set(None);
+            let Some(Drag { began, .. }) = ended else { return };
             let by = f64::from(event.client_x()) - began;
             let delay = later(&flight, &ahead, by);
             if by.abs() < SLACK {
@@ -87,6 +92,7 @@ pub(super) fn FlightItem(props: &FlightItemProps) -> Html {
         let drag = drag.clone();
         Callback::from(move |_: PointerEvent| drag.set(None))
     };
+    let drag = drag.filter(is_its_own);
     let class = classes!(
         "diagram-flight",
         flight.colour,

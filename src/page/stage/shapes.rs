@@ -9,8 +9,24 @@ pub(crate) fn shapes(shapes: &[Shape]) -> Html {
     shapes.iter().map(shape).collect()
 }
 
+/// Draws a group that is left alone while its shapes stay the same.
+pub(super) fn layer(class: &'static str, shapes: Vec<Shape>) -> Html {
+    html! { <Layer {class} {shapes} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LayerProps {
+    class: &'static str,
+    shapes: Vec<Shape>,
+}
+
+#[component]
+fn Layer(props: &LayerProps) -> Html {
+    html! { <g class={props.class}>{ shapes(&props.shapes) }</g> }
+}
+
 fn shape(Shape { figure, paint, colour }: &Shape) -> Html {
-    let class = format!("{paint} {colour}");
+    let class = [paint, " ", colour].concat();
     let exact = |share: f64| decimal((share * 1000.0) as i64, 3);
     match figure {
         Figure::Box { rect, radius } => html! {

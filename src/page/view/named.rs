@@ -1,5 +1,6 @@
 //! Names of nodes in a text, in the colours of their cards and lanes.
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::names::{Part, parts};
@@ -13,6 +14,18 @@ pub fn named(names: &[String], text: &str) -> Html {
 
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
     marked(&world.names(), &palette(world), text)
+}
+
+/// Tells the style sheet which name the pointer is on. With `:has(:hover)`, the browser would search the whole page
+/// after every change of a picture.
+pub(super) fn point_out(event: MouseEvent) {
+    let target: Element = event.target_unchecked_into();
+    let Ok(Some(page)) = target.closest(".page") else { return };
+    let name = target.get_attribute("class").filter(|class| class.starts_with("who "));
+    _ = match name {
+        Some(name) if event.type_() == "mouseover" => page.set_attribute("data-pointed", &name),
+        _ => page.remove_attribute("data-pointed"),
+    };
 }
 
 fn marked(names: &[String], colours: &[&'static str], text: &str) -> Html {

@@ -8,6 +8,7 @@ use super::board::{BoardProps, board};
 use super::context::use_act;
 use super::lab::lab_sheet;
 use super::laws::laws;
+use super::named::point_out;
 use super::node::{InspectorProps, inspector};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
@@ -63,7 +64,11 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         *beside = None;
     }
     let Beside { story, caption, panels } = beside.get_or_insert_with(|| Beside {
-        story: if state.lab.is_open() { lab_sheet(state, &act) } else { story(state, &act) },
+        story: frozen(if state.lab.is_open() {
+            lab_sheet(state, &act)
+        } else {
+            story(state, &act)
+        }),
         caption: caption(&facts),
         panels: {
             let panel = |tab: &Tab| match tab {
@@ -80,7 +85,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     act: act.clone(),
                 }),
             };
-            state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect()
+            frozen(state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect())
         },
     });
     // A cover shows only the damage. Of the sheets, only "Why?" is about lines.
@@ -100,7 +105,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.is_at_prologue().then_some("prologue"),
     );
     html! {
-        <main {class}>
+        <main {class} onmouseover={point_out} onmouseout={point_out}>
             { state.slide().map(|it| slide(state, it, &act)) }
             <div class="screen">
                 { story.clone() }
@@ -146,6 +151,27 @@ struct Beside {
     story: Html,
     caption: Html,
     panels: Html,
+}
+
+/// Wraps a drawing, so that Yew does not compare its elements when it gets a clone of it.
+fn frozen(drawn: Html) -> Html {
+    html! { <Frozen drawn={Rc::new(drawn)} /> }
+}
+
+#[derive(Properties)]
+struct FrozenProps {
+    drawn: Rc<Html>,
+}
+
+impl PartialEq for FrozenProps {
+    fn eq(&self, other: &FrozenProps) -> bool {
+        Rc::ptr_eq(&self.drawn, &other.drawn)
+    }
+}
+
+#[component]
+fn Frozen(props: &FrozenProps) -> Html {
+    Html::clone(&props.drawn)
 }
 
 /// Brings a panel into sight when it is opened: it may be below the first screen.

@@ -35,7 +35,10 @@ impl Request {
         let [command, text, key_count, operands @ ..] = self.0.as_slice() else {
             return None;
         };
-        let script = Script::recognise(text).filter(|_| command.eq_ignore_ascii_case(b"EVAL"))?;
+        if !command.eq_ignore_ascii_case(b"EVAL") {
+            return None;
+        }
+        let script = Script::recognise(text)?;
         (parse_integer(key_count) == Some(script.key_count())).then_some((script, operands))
     }
 }
