@@ -194,6 +194,9 @@ impl Tracker {
         let mut facts = Vec::new();
         for (node, name) in (0..).map(NodeId).zip(&self.names) {
             facts.extend(self.state_of(node).iter().map(|fact| format!("{name} {fact}")));
+            if self.world.world().memory(node).is_none() {
+                facts.push(format!("{name} is down"));
+            }
             for claim in
                 claims.iter().filter(|claim| (claim.lane, claim.kind) == (node, Claimed::OnRecord))
             {

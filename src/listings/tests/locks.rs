@@ -1,0 +1,28 @@
+//! When a lock holder's values stop being true.
+
+use crate::engine::Script;
+use crate::kernel::NodeId;
+use crate::listings::Tracker;
+
+/// Tells whether worker-a's node in ZooKeeper is marked as gone, 35 s after it got the lock and a fault struck.
+fn is_node_stale_after(fault: &str) -> bool {
+    let script = format!(
+        "run lock/zookeeper-sequential\nset work 60s\nset ask-again 90s\nat 0s submit order 42\n\
+         when worker-a acquires {fault}\nplay until 35s\n"
+    );
+    let run = Script::parse(&script).unwrap().play().timeline;
+    let mut tracker = Tracker::new(&run);
+    tracker.follow(&run, run.len(), usize::MAX);
+    let readings = &tracker.position(NodeId(1), run.len()).readings;
+    readings.iter().find(|reading| reading.name == "node").unwrap().is_stale
+}
+
+#[test]
+fn a_node_is_stale_when_its_session_has_expired() {
+    assert!(is_node_stale_after("pause worker-a 40s"));
+}
+
+#[test]
+fn a_node_on_the_disk_of_a_crashed_server_is_not_stale() {
+    assert!(!is_node_stale_after("crash zookeeper"));
+}
