@@ -9,6 +9,7 @@
 //! do: one step can run several lines, and a crashed node has no state.
 
 mod cue;
+pub(crate) mod diff;
 mod facts;
 pub(crate) mod files;
 mod parse;
@@ -18,6 +19,7 @@ mod tests;
 mod tracker;
 pub(crate) mod twin;
 
+pub(crate) use diff::diff;
 pub(crate) use tracker::{Reading, Tracker};
 
 use crate::catalog::Setup;
