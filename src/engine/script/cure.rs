@@ -53,22 +53,26 @@ impl Script {
     }
 }
 
-impl Cure {
-    /// A setting that the setup does not have stays out: the script may run under another protocol.
-    pub(super) fn setup(&self, setup: &Setup) -> Setup {
-        let mut cured = setup.clone();
-        for change in &self.changes {
-            match change {
-                Change::Set { name, value } => {
-                    let _ = cured.settings.set(name, value);
-                }
-                Change::Run(arena, id) => {
-                    cured = find(arena, id).map_or(cured.clone(), |entry| cured.under(entry));
-                }
-                Change::Restart(_) | Change::Rules(_) | Change::Or(_) => {}
+/// Applies changes to a setup. A setting that it does not have stays out: the script may run under another protocol.
+pub(super) fn changed(setup: &Setup, changes: &[Change]) -> Setup {
+    let mut setup = setup.clone();
+    for change in changes {
+        match change {
+            Change::Set { name, value } => {
+                let _ = setup.settings.set(name, value);
             }
+            Change::Run(arena, id) => {
+                setup = find(arena, id).map_or(setup.clone(), |entry| setup.under(entry));
+            }
+            Change::Restart(_) | Change::Rules(_) | Change::Or(_) => {}
         }
-        cured
+    }
+    setup
+}
+
+impl Cure {
+    pub(super) fn setup(&self, setup: &Setup) -> Setup {
+        changed(setup, &self.changes)
     }
 
     fn rules(&self, setup: &Setup, rules: &[Rule]) -> Vec<Rule> {
@@ -120,7 +124,7 @@ pub(super) fn cure_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Cha
     Ok(Change::Or(Box::new(change(phrase, setup)?)))
 }
 
-fn change(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Change, ScriptError> {
+pub(super) fn change(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Result<Change, ScriptError> {
     match phrase.words.peek_text() {
         "set" => {
             let mut set = setup.clone();

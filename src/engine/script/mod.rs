@@ -11,6 +11,7 @@ mod aftermath;
 mod cure;
 mod error;
 mod expectation;
+pub(crate) mod fix_it;
 mod names;
 mod parse;
 mod perform;
@@ -25,6 +26,7 @@ mod words;
 
 pub use cure::{Change, Cure};
 pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
+pub(crate) use fix_it::{Fix, FixIt, FixableScript};
 pub(crate) use names::PartNames;
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 pub use spelling::words;
@@ -79,7 +81,7 @@ pub enum Expectation {
 
 /// A run as text: a setup, faults, moves and expectations.
 ///
-/// `Display` prints it without comments, blank lines and the names of parts. Comparisons ignore line numbers.
+/// `Display` prints it without comments, blank lines, the names of parts and Fix it. Comparisons ignore line numbers.
 #[derive(Clone, Debug)]
 pub struct Script {
     /// One line; may be empty.
@@ -118,13 +120,13 @@ impl Script {
     /// Reads a script whose `run` line may also name one of your `own` protocols. They take
     /// precedence over built-in ones of the same name. `cure run` knows only the built-in ones.
     pub fn parse_with(text: &str, own: &[&'static Entry]) -> Result<Script, ScriptErrors> {
-        parse::parse(text, None, own)
+        parse::parse(text, None, own).map(|read| read.script)
     }
 
     /// Reads a script for another setup than it names: the same faults with another setting or
     /// protocol. The script's own `run`, `set` and `seed` must still be valid.
     pub fn parse_in(text: &str, setup: &Setup) -> Result<Script, ScriptErrors> {
-        parse::parse(text, Some(setup), &[setup.entry])
+        parse::parse(text, Some(setup), &[setup.entry]).map(|read| read.script)
     }
 
     /// The script that leads to the current step of a timeline. It expects nothing.

@@ -52,6 +52,7 @@ pub(super) enum Kind {
     Part,
     Question,
     Choice,
+    Fix,
 }
 
 impl Kind {
@@ -60,6 +61,7 @@ impl Kind {
             "say" => Some(Kind::Part),
             "ask" => Some(Kind::Question),
             "choice" | "right" => Some(Kind::Choice),
+            "fix" => Some(Kind::Fix),
             _ => None,
         }
     }
