@@ -132,7 +132,8 @@ impl Listings {
     pub(crate) fn to_blame(&self, lesson: &str) -> Option<LineId> {
         let (_, piece) = self.blames.iter().find(|(id, _)| *id == lesson)?;
         self.roles.iter().enumerate().find_map(|(role, listing)| {
-            let line = listing.lines.iter().position(|line| line.code.contains(piece))?;
+            let whole = listing.lines.iter().position(|line| line.code == *piece);
+            let line = whole.or(listing.lines.iter().position(|line| line.code.contains(piece)))?;
             Some(LineId { role, line })
         })
     }

@@ -11,12 +11,15 @@ use crate::kernel::{Action, NodeId};
 use crate::ledger::{Claim, Claimed};
 use crate::protocols::actor::Cursor;
 use crate::protocols::simulation::{Simulation, StepRecord};
+use crate::protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
 
 /// The history of all badges in one branch of a run. Each step is read once, so moving the playhead only looks it up.
 pub(crate) struct Tracker {
     listings: Rc<Listings>,
     setup: Setup,
     names: Vec<String>,
+    /// `None` unless the listings are SQL.
+    observer: Option<Observer>,
     /// The steps that have been read, and the world after them.
     log: Vec<Entry>,
     world: Simulation,
@@ -39,7 +42,7 @@ pub(crate) struct Position {
 }
 
 /// A value that a machine has read.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Reading {
     /// The line that read it, as an index.
     pub(crate) line: usize,
@@ -49,6 +52,10 @@ pub(crate) struct Reading {
     pub(crate) is_stale: bool,
     /// The cue that decides that.
     stale_if: Option<String>,
+    /// In SQL, the query that decides it, until the machine's own commit changes the result.
+    pub(crate) lookup: Option<Lookup>,
+    /// That query's latest result on the committed rows.
+    pub(crate) truth: Option<String>,
 }
 
 impl Tracker {
@@ -63,6 +70,7 @@ impl Tracker {
             setup: run.setup().clone(),
             positions: vec![vec![(0, Position::default())]; names.len()],
             names,
+            observer: Observer::of(run.setup().entry, &run.setup().settings),
             log: Vec::new(),
             world: run.branch().world(0),
             ran: Vec::new(),
@@ -93,8 +101,12 @@ impl Tracker {
         for entry in log[..until].iter().skip(common).take(budget) {
             let rng = &mut self.setup.seed.rng(self.log.len() as u64);
             self.log.push(*entry);
+            let sql = self.observer.as_ref().map(|observer| (observer, self.world.clone()));
             if let Ok(record) = self.world.apply(&entry.step, rng) {
-                self.move_badge(&record);
+                let trail = sql.map(|(observer, before)| {
+                    observer.trail(before.world(), &record, self.world.world()).unwrap_or_default()
+                });
+                self.move_badge(&record, trail);
                 self.judge_readings(&record, run.index().claims(self.log.len()));
             }
         }
@@ -133,7 +145,7 @@ impl Tracker {
         }
     }
 
-    fn move_badge(&mut self, record: &StepRecord) {
+    fn move_badge(&mut self, record: &StepRecord, trail: Option<Trail>) {
         let Some(node) = record.node else { return };
         let Some(role) = self.listings.role_of(node) else { return };
         let (listing, step) = (&self.listings.roles[role], self.log.len());
@@ -147,6 +159,8 @@ impl Tracker {
         let mut facts = facts::of_step(record, &self.names);
         let ran = if facts.is_empty() || is_program && has_crashed {
             Vec::new()
+        } else if let Some(trail) = trail {
+            position.follow_trail(listing, self.world.cursor(node), trail)
         } else if is_program {
             position.follow_cursor(listing, self.world.cursor(node), !record.sent.is_empty())
         } else if let Some(unsent) = record.unsent.first() {
@@ -176,6 +190,7 @@ impl Tracker {
             }
             let mut position = position.clone();
             for reading in &mut position.readings {
+                reading.ask_again(&self.world, sender == Some(node));
                 let Some(cue) = &reading.stale_if else { continue };
                 let world = world.get_or_insert_with(|| self.facts_of_world(claims));
                 let is_stale = capture(cue, world).is_some();
@@ -207,6 +222,19 @@ impl Tracker {
     }
 }
 
+impl Reading {
+    /// Holds a value from a `SELECT` against the committed rows. `is_own` tells whether the step served the reader.
+    fn ask_again(&mut self, world: &Simulation, is_own: bool) {
+        let Some(lookup) = &self.lookup else { return };
+        let truth = committed_value(world.world(), lookup);
+        if truth.is_none() || is_own && truth != self.truth {
+            self.lookup = None;
+        } else {
+            (self.is_stale, self.truth) = (truth.as_ref() != Some(&self.value), truth);
+        }
+    }
+}
+
 impl Position {
     /// Moves by the cues that fit a step's facts. Returns the lines that ran.
     fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
@@ -233,7 +261,7 @@ impl Position {
                 let Some(captured) = capture(variable.read.text, facts) else { continue };
                 let fill = |text: &str| text.replace("{}", captured).replace("{me}", me);
                 let stale_if = variable.stale.map(|cue| fill(cue.text));
-                self.read(index, variable.name.into(), fill(variable.value), stale_if);
+                self.read(index, variable.name.into(), fill(variable.value)).stale_if = stale_if;
             }
         }
         ran
@@ -255,7 +283,30 @@ impl Position {
         ran
     }
 
-    /// Moves to where a program says that it is. Returns the lines that ran.
+    /// Moves along a step's SQL, to the statement that comes next or waits. Returns the lines that ran.
+    fn follow_trail(
+        &mut self,
+        listing: &Listing,
+        cursor: Option<Cursor>,
+        trail: Trail,
+    ) -> Vec<usize> {
+        if trail.is_first {
+            *self = Position::default();
+        }
+        for assignment in trail.assignments {
+            let Some(line) = listing.numbered(assignment.line) else { continue };
+            self.read(line, assignment.name, assignment.value).lookup = assignment.lookup;
+        }
+        let ran: Vec<usize> =
+            trail.lines.iter().filter_map(|line| listing.numbered(*line)).collect();
+        let next = cursor.as_ref().and_then(|cursor| listing.numbered(cursor.line));
+        self.line = next.or(ran.last().copied()).or(self.line);
+        self.has_ended = cursor.is_none() && self.line.is_some();
+        self.is_ready = cursor.is_some_and(|cursor| cursor.is_ready);
+        ran
+    }
+
+    /// Moves to where a Python program says that it is. Returns the lines that ran.
     fn follow_cursor(
         &mut self,
         listing: &Listing,
@@ -263,15 +314,14 @@ impl Position {
         has_sent: bool,
     ) -> Vec<usize> {
         let Some(cursor) = cursor else {
-            (self.has_ended, self.is_ready) = (self.line.is_some(), false);
+            self.has_ended = self.line.is_some();
             return Vec::new();
         };
         if self.has_ended {
             *self = Position::default();
         }
         let before = self.line;
-        self.line = listing.lines.iter().position(|line| line.number == Some(cursor.line));
-        self.is_ready = cursor.is_ready;
+        self.line = listing.numbered(cursor.line);
         let is = |reading: &Reading, (name, value): &(String, String)| {
             reading.name == *name && reading.value == *value
         };
@@ -280,22 +330,26 @@ impl Position {
             if !self.readings.iter().any(|reading| is(reading, &variable))
                 && let Some(line) = listing.first_mention(&variable.0, before.unwrap_or(0))
             {
-                self.read(line, variable.0, variable.1, None);
+                self.read(line, variable.0, variable.1);
             }
         }
-        self.line
-            .filter(|_| !self.is_ready && (has_sent || before != self.line))
-            .into_iter()
-            .collect()
+        self.line.filter(|_| has_sent || before != self.line).into_iter().collect()
     }
 
-    fn read(&mut self, line: usize, name: String, value: String, stale_if: Option<String>) {
+    fn read(&mut self, line: usize, name: String, value: String) -> &mut Reading {
         self.readings.retain(|reading| reading.name != name);
-        self.readings.push(Reading { line, name, value, is_stale: false, stale_if });
+        let last = self.readings.len();
+        self.readings.push(Reading { line, name, value, ..Reading::default() });
+        &mut self.readings[last]
     }
 }
 
 impl Listing {
+    /// Finds a line by its number in the file.
+    fn numbered(&self, number: u32) -> Option<usize> {
+        self.lines.iter().position(|line| line.number == Some(number))
+    }
+
     /// Finds the first line that has a variable's name as a word, beginning at `from` and wrapping around.
     fn first_mention(&self, name: &str, from: usize) -> Option<usize> {
         let is_between = |letter: char| !letter.is_alphanumeric() && letter != '_';

@@ -57,6 +57,8 @@ pub struct Card {
     pub(crate) status: Option<Phrase>,
     pub(crate) vacant: Option<Text>,
     pub(crate) shows_claims: bool,
+    /// The labels of the amounts and locks that the run is about, which are drawn large.
+    pub(crate) large: Vec<Phrase>,
     pub(crate) memory: Vec<Item>,
     pub(crate) disk: Vec<Item>,
 }
@@ -136,6 +138,15 @@ pub enum Item {
 }
 
 impl Item {
+    /// Returns the owner of an amount, or the name of a lock.
+    pub(crate) fn label(&self) -> Option<&Phrase> {
+        match self {
+            Item::Amount(label, _) => Some(label),
+            Item::Lock(lock) => lock.name.as_ref(),
+            _ => None,
+        }
+    }
+
     pub fn token(label: impl Into<Phrase>, number: impl Into<Phrase>) -> Item {
         Item::Token(label.into(), number.into())
     }
@@ -250,14 +261,22 @@ pub struct Tally {
     pub needed: usize,
 }
 
-/// A transaction, and how far a node has come in it.
+/// A node's progress in a transaction. The stage adds the values that it has read; its listing has the SQL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
-    /// Each with its number in the file.
-    pub(crate) lines: Vec<(u32, String)>,
-    pub(crate) at: Option<u32>,
-    /// Whether the current line has not been sent, so that a scheduler may run it.
-    pub(crate) is_ready: bool,
+    pub(crate) progress: Progress,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Progress {
+    /// The keyword of the next statement, which a scheduler may run.
+    Before(&'static str),
+    /// The keyword of a statement that has no answer yet.
+    Sent(&'static str),
+    /// The reason why there is neither a statement to run nor a result.
+    Idle(Phrase),
+    Committed,
+    RolledBack(Phrase),
 }
 
 /// A table of a database.

@@ -115,9 +115,7 @@ impl Painter<'_> {
             }
             x += 2.0 * radius + 9.0;
         }
-        let has_button = head.w > 290.0
-            && self.state.memory.iter().any(|it| matches!(it, Piece::Item(Item::Code(_))));
-        let room = head.x + head.w - x - if has_button { 135.0 } else { 4.0 };
+        let room = head.x + head.w - x - 4.0;
         let status = self.status(room);
         let font = bold((7.8 + head.w / 26.0).min(15.0));
         self.pen.text(
@@ -343,6 +341,7 @@ impl Painter<'_> {
         let has_clock = memory.iter().chain(disk).any(|it| matches!(it, Piece::Item(Item::Clock)));
         let mut column =
             Column::new(&mut self.pen, self.survey, self.place.node, (area.x, area.y), area.w);
+        column.floor = area.y + area.h;
         column.step = self.moment.step;
         column.passed = Span::us(passed.as_ms().saturating_mul(clock.rate.as_permille().into()));
         column.clock_ms =
@@ -369,36 +368,4 @@ pub(crate) fn deadlock(lang: Lang, layout: &Layout, moment: &Moment) -> Vec<Shap
         pen.tag(Icon::WARNING, text, (x + bold(12.0).width(text) / 2.0 + 15.0, y), f64::MAX);
     }
     pen.shapes
-}
-
-/// Draws a button at the foot of each node that may run its next statement.
-pub(crate) fn turns(
-    survey: &Survey,
-    layout: &Layout,
-    moment: &Moment,
-) -> Vec<(NodeId, Vec<Shape>)> {
-    let is_ready = |place: &&Place| {
-        let NodeState { health, memory, .. } = &moment.nodes[place.node.index()];
-        *health == Health::Up
-            && memory.iter().any(|it| matches!(it, Piece::Item(Item::Code(code)) if code.is_ready))
-    };
-    let button = |&Place { node, card, head, .. }: &Place| {
-        let mut pen = Pen { colour: survey.colour(node), ..Pen::default() };
-        let text = words::RUN_NEXT.say(survey.lang);
-        let w = (bold(13.0).width(text) + 40.0).min(head.w - 16.0);
-        // A wide head has room for it, and so has a flat card below its head.
-        let y = if head.w > 290.0 {
-            card.y + 11.0
-        } else if head.w < card.w {
-            (head.y + head.h).min(card.y + card.h - 8.0)
-        } else {
-            card.y + card.h - 8.0
-        };
-        let (x, middle) = (head.x + head.w - w - 8.0, y + 15.0);
-        pen.rect("s-own", Rect { x, y, w, h: 30.0 }, 15.0);
-        pen.icon("s-on", Icon::RESUME, (x + 16.0, middle), 15.0);
-        pen.text("s-on", bold(13.0).centred(), (x + w / 2.0 + 9.0, middle), w - 34.0, text);
-        (node, pen.shapes)
-    };
-    layout.places.iter().filter(is_ready).map(button).collect()
 }

@@ -36,7 +36,7 @@ impl CloseUp {
     }
 }
 
-/// Leaves out a card's code, and the room that it keeps for other steps.
+/// Leaves out a card's statement, and the room that it keeps for other steps.
 fn shrink(node: NodeId, moment: &mut Moment, survey: &mut Survey) {
     let state = &mut moment.nodes[node.index()];
     for pieces in [&mut state.memory, &mut state.disk] {

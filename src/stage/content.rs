@@ -15,10 +15,12 @@ const MOST_ITEMS: usize = 8;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Piece {
     Item(Item),
+    /// An amount or a lock that the run is about.
+    Large(Item),
     /// An item on disk that a crash could lose.
     Unsynced(Item),
     Belief {
-        icon: Icon,
+        icon: Option<Icon>,
         text: Phrase,
         remark: Option<Phrase>,
         is_wrong: bool,
@@ -77,17 +79,18 @@ pub(super) fn locking(cards: &[Card]) -> Locking {
     Locking { waits, holders: named.filter_map(|it| it.holder).collect() }
 }
 
-/// Lists a node's beliefs, then the items in its memory.
+/// Lists a node's `readings` and other beliefs, then the items in its memory.
 pub(super) fn memory(
     node: NodeId,
     card: &Card,
+    readings: Vec<Piece>,
     claims: &[Content],
     Locking { waits, holders }: &Locking,
     names: &[String],
 ) -> Vec<Piece> {
     let wait = waits.iter().filter(|it| it.waiter == node).find_map(|wait| {
         Some(Piece::Belief {
-            icon: Icon::LOCK,
+            icon: Some(Icon::LOCK),
             text: words::WANTS.with([wait.lock.clone()?]),
             remark: Some(words::LOCKED_BY.with([names.get(wait.holder.index())?.into()])),
             is_wrong: wait.is_in_cycle,
@@ -97,9 +100,12 @@ pub(super) fn memory(
         .iter()
         .filter(|(of, ..)| *of == node && !card.shows_claims)
         .filter_map(|it| claimed(it, names));
-    let mut pieces: Vec<Piece> = wait.map_or_else(|| own.collect(), |wait| vec![wait]);
+    // A wait takes the place of the statement that waits.
+    let (mut pieces, is_waiting) = (readings, wait.is_some());
+    let items = card.memory.iter().filter(|item| !(is_waiting && matches!(item, Item::Code(_))));
+    pieces.extend(wait.map_or_else(|| own.collect(), |wait| vec![wait]));
     pieces.dedup();
-    pieces.extend(card.memory.iter().cloned().map(Piece::Item));
+    pieces.extend(items.map(|item| sized(card, item)));
     // It may hold one of several locks.
     if pieces.is_empty() && !holders.contains(&node) {
         pieces.extend(card.vacant.map(Piece::Vacant));
@@ -111,9 +117,14 @@ pub(super) fn memory(
 pub(super) fn disk(card: &Card, durable: Option<&Card>) -> Vec<Piece> {
     let piece = |item: &Item| match durable {
         Some(durable) if !durable.disk.contains(item) => Piece::Unsynced(item.clone()),
-        _ => Piece::Item(item.clone()),
+        _ => sized(card, item),
     };
     limited(card.disk.iter().map(piece).collect())
+}
+
+fn sized(card: &Card, item: &Item) -> Piece {
+    let is_large = item.label().is_some_and(|label| card.large.contains(label));
+    if is_large { Piece::Large(item.clone()) } else { Piece::Item(item.clone()) }
 }
 
 /// Keeps the first pieces and the latest.
@@ -129,13 +140,13 @@ fn limited(mut pieces: Vec<Piece>) -> Vec<Piece> {
 fn claimed(&(node, whose, says): &Content, names: &[String]) -> Option<Piece> {
     let name = |node: NodeId| Phrase::from(names.get(node.index()).map_or("?", String::as_str));
     let holds = |remark: Option<Phrase>| Piece::Belief {
-        icon: Icon::LOCK,
+        icon: Some(Icon::LOCK),
         text: words::HOLDS.into(),
         is_wrong: remark.is_some(),
         remark,
     };
     let doubts = |text: Text, remark: Text| Piece::Belief {
-        icon: Icon::QUESTION,
+        icon: Some(Icon::QUESTION),
         text: text.into(),
         remark: Some(remark.into()),
         is_wrong: false,

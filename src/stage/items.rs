@@ -4,7 +4,6 @@ use super::content::Piece;
 use super::pen::{FAULT, Font, INHERITED, Pen, Point, WRONG, bold, countdown, plain};
 use super::{Icon, Survey};
 use crate::kernel::{NodeId, Span};
-use crate::ledger::Cents;
 use crate::protocols::card::{Item, Slip, Stamp, Tally};
 use crate::protocols::damage::Subject;
 use crate::protocols::wording::Phrase;
@@ -17,7 +16,6 @@ use crate::words::stage as words;
 pub(super) const LINE: f64 = 21.0;
 const NEXT_LINE: f64 = 14.0;
 pub(super) const GAP: f64 = 4.0;
-const MOST_COINS: i64 = 10;
 const MOST_TICKETS: usize = 8;
 /// Every run begins at noon.
 const START_S: i64 = 12 * 3600;
@@ -30,6 +28,8 @@ pub(super) struct Column<'a> {
     pub(super) x: f64,
     pub(super) y: f64,
     pub(super) w: f64,
+    /// The lower end of the room for all pieces. Zero while they are measured.
+    pub(super) floor: f64,
     pub(super) step: usize,
     /// The time since that step, by the node's clock.
     pub(super) passed: Span,
@@ -58,6 +58,7 @@ impl<'a> Column<'a> {
             x,
             y,
             w,
+            floor: 0.0,
             step: 0,
             passed: Span::ZERO,
             clock_ms: Some(0),
@@ -79,9 +80,10 @@ impl<'a> Column<'a> {
 
     fn piece(&mut self, piece: &Piece) -> f64 {
         match piece {
-            Piece::Item(item) => self.item(item),
+            Piece::Item(item) => self.item(item, false),
+            Piece::Large(item) => self.item(item, true),
             Piece::Unsynced(item) => {
-                let h = self.item(item);
+                let h = self.item(item, false);
                 self.pen.colour = FAULT;
                 self.pen.rect("s-dashed", self.grown(h, 2.0), 7.0);
                 h
@@ -89,7 +91,7 @@ impl<'a> Column<'a> {
             Piece::Belief { icon, text, remark, is_wrong } => {
                 let is_wrong = *is_wrong || self.guilty.contains(&Subject::Claim);
                 self.pen.colour = if is_wrong { WRONG } else { INHERITED };
-                self.bubble(Some(*icon), text, remark.as_ref())
+                self.bubble(*icon, text, remark.as_ref())
             }
             Piece::Task(task, but) => self.task(&words::TASK.with([task.into()]), but.as_ref()),
             Piece::Copy(amount, but) => self.copy(*amount, but.as_ref()),
@@ -107,8 +109,8 @@ impl<'a> Column<'a> {
         }
     }
 
-    fn item(&mut self, item: &Item) -> f64 {
-        let (first, h) = (self.pen.shapes.len(), self.plain_item(item));
+    fn item(&mut self, item: &Item, is_large: bool) -> f64 {
+        let (first, h) = (self.pen.shapes.len(), self.plain_item(item, is_large && self.w > 130.0));
         if self.guilty.iter().any(|subject| subject.is_item(item)) {
             self.pen.redden(first);
             self.pen.colour = WRONG;
@@ -117,8 +119,10 @@ impl<'a> Column<'a> {
         h
     }
 
-    fn plain_item(&mut self, item: &Item) -> f64 {
+    fn plain_item(&mut self, item: &Item, is_large: bool) -> f64 {
         match item {
+            Item::Lock(lock) if is_large => self.row_lock(lock),
+            Item::Amount(label, amount) if is_large => self.wallet(label, *amount),
             Item::Lock(lock) => self.lock(lock),
             Item::Thought(text) => self.bubble(None, text, None),
             Item::Token(label, number) => self.token(label, number),
@@ -128,7 +132,7 @@ impl<'a> Column<'a> {
             Item::Queue(label, tickets) => self.queue(label, tickets),
             Item::Log(cells) => self.log(cells),
             Item::Tally(tally) => self.tally(tally),
-            Item::Code(code) => self.code(code),
+            Item::Code(code) => self.statement(code),
             Item::Table(table) => self.table(table),
             Item::Clock => {
                 self.pen.icon("s-quiet", Icon::CLOCK, (self.x + 8.0, self.y + LINE / 2.0), 16.0);
@@ -152,7 +156,7 @@ impl<'a> Column<'a> {
         self.grown(h, 0.0)
     }
 
-    fn grown(&self, h: f64, by: f64) -> Rect {
+    pub(super) fn grown(&self, h: f64, by: f64) -> Rect {
         Rect { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: h + 2.0 * by }
     }
 
@@ -278,39 +282,6 @@ impl<'a> Column<'a> {
         self.pen.behind(first, "s-tinted", self.area(h), 5.0);
         self.pen.rect("s-own", Rect { w: 5.0, ..self.area(h) }, 2.5);
         h
-    }
-
-    fn copy(&mut self, amount: Cents, but: Option<&Phrase>) -> f64 {
-        let Some(but) = but else { return self.amount("s-ink", &words::COPY.into(), amount) };
-        let first = self.pen.shapes.len();
-        self.pen.colour = WRONG;
-        let mut h = self.amount("s-own", &words::COPY.into(), amount);
-        h += self.centred("s-own", plain(12.0), h, &self.said(but)) + 2.0;
-        self.pen.behind(first, "s-soft", self.grown(h, 3.0), 8.0);
-        h
-    }
-
-    /// Draws money as a number and as coins. The coins that are gone since the start leave their outlines.
-    fn amount(&mut self, paint: &'static str, label: &Phrase, amount: Cents) -> f64 {
-        let (name, value) = (self.said(label), amount.to_string());
-        let font = bold(if self.w < 170.0 { 14.0 } else { 16.0 }).right();
-        let (named, y) = (plain(13.0).width(&name).max(32.0) + 6.0, self.y + LINE / 2.0);
-        let room = self.w - named - font.width(&value) - 4.0;
-        if room < 0.0 {
-            return self.pair(paint, (0.0, 0.0), &name, &value);
-        }
-        self.pen.text(paint, plain(13.0), (self.x, y), named, &name);
-        self.pen.text(paint, font, (self.x + self.w, y), self.w, &value);
-        let coins = |amount: Cents| (amount.0 / self.survey.coin.0).clamp(0, MOST_COINS);
-        let opening =
-            self.survey.scales[self.node.index()].opening.iter().find(|it| it.0 == *label);
-        let places = coins(opening.map_or(amount, |it| it.1.max(amount)));
-        let apart = ((room - 14.0) / (places - 1).max(1) as f64).min(13.0);
-        for nth in (0..places).rev().filter(|_| apart >= 3.0) {
-            let paint = if nth < coins(amount) { "s-coin" } else { "s-spent" };
-            self.pen.disc(paint, (self.x + named + 7.0 + apart * nth as f64, y), 6.5);
-        }
-        LINE
     }
 
     fn token(&mut self, label: &Phrase, number: &Phrase) -> f64 {

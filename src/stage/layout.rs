@@ -111,10 +111,6 @@ fn widest(cast: &Cast, tier: &[NodeId], usual: usize) -> usize {
     }
 }
 
-fn has_code(cast: &Cast, tier: &[NodeId]) -> bool {
-    tier.iter().any(|node| cast.needs[node.index()].has_code)
-}
-
 fn most(values: impl Iterator<Item = f64>) -> f64 {
     values.fold(0.0, f64::max)
 }
@@ -166,7 +162,7 @@ impl Arrangement {
             Tier::of(
                 cast,
                 nodes,
-                if height(NARROW) < height(wide) && !has_code(cast, nodes) { NARROW } else { wide },
+                if height(NARROW) < height(wide) { NARROW } else { wide },
                 true,
                 false,
             )
@@ -179,8 +175,7 @@ impl Arrangement {
         let mut merit = if may_be_flat { 0.79 } else { 0.8 };
         let tier = |nodes: &Vec<NodeId>| {
             let each = (width - 5.0) / nodes.len() as f64 - 7.0;
-            let least = if has_code(cast, nodes) { WIDE + 1 } else { MEDIUM };
-            let is_flat = may_be_flat && each >= WIDTHS[SIDE] + WIDTHS[least];
+            let is_flat = may_be_flat && each >= WIDTHS[SIDE] + WIDTHS[MEDIUM];
             let room = if is_flat { each - WIDTHS[SIDE] } else { each };
             let width =
                 (0..=widest(cast, nodes, WIDE)).rfind(|it| WIDTHS[*it] <= room).unwrap_or(0);

@@ -4,6 +4,7 @@ use super::Icon;
 use super::items::{Column, GAP, LINE};
 use super::pen::{Point, bold, countdown, plain};
 use crate::protocols::card::LockState;
+use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
 use crate::words::stage as words;
 
@@ -29,6 +30,30 @@ impl Column<'_> {
             (self.y, h) = (top, h + more);
         }
         h
+    }
+
+    /// Draws the lock of a row that the run is about: its name, its holder, and who waits.
+    pub(super) fn row_lock(&mut self, lock: &LockState) -> f64 {
+        let (survey, radius) = (self.survey, (self.w / 10.0).min(20.0));
+        let x = self.x + 2.0 * radius + 11.0;
+        let (room, y) =
+            (self.x + self.w - x, self.y + if lock.waiting.is_empty() { 14.0 } else { 6.0 });
+        self.pen.say(words::LOCK.say(survey.lang));
+        self.pen.colour = lock.holder.map_or(GREY, |holder| survey.colour(holder));
+        self.dial(lock, (self.x + radius + 2.0, self.y + 23.0), radius);
+        let name = self.said(&Phrase::Words(words::ROW, lock.name.iter().cloned().collect()));
+        self.pen.text("s-quiet", plain(12.0), (x, y), room, &name);
+        let (font, holder) = match lock.holder {
+            Some(holder) => (bold(15.0), survey.name(holder)),
+            None => (plain(15.0), words::FREE.say(survey.lang)),
+        };
+        self.pen.text("s-own", font, (x, y + 16.0), room, holder);
+        for (nth, waiter) in (2..).zip(&lock.waiting) {
+            self.pen.colour = survey.colour(*waiter);
+            let waits = self.said(&words::WAITER.with([survey.name(*waiter).into()]));
+            self.pen.text("s-own", bold(13.0), (x, y + 17.0 * f64::from(nth)), room, &waits);
+        }
+        30.0 + 17.0 * lock.waiting.len().max(1) as f64
     }
 
     fn named_lock(&mut self, lock: &LockState, name: &str, holder: &str) -> f64 {

@@ -109,8 +109,11 @@ impl Moment {
             let same = changes.iter().rev().take_while(|(_, all)| all[node.index()] == health);
             let since = same.last().map_or(0, |(at, _)| *at as usize);
             let memory = match health {
-                Health::Down => lost(run, node, since.saturating_sub(1), &survey.names),
-                _ => content::memory(node, &card, &claims, &locking, &survey.names),
+                Health::Down => lost(run, node, since.saturating_sub(1), survey),
+                _ => {
+                    let readings = survey.readings(run, step, node, &card);
+                    content::memory(node, &card, readings, &claims, &locking, &survey.names)
+                }
             };
             let disk = content::disk(&card, world.durable_card(node).as_ref());
             survey.measure(step, node, Some(health), [&memory, &disk]);
@@ -167,10 +170,11 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 }
 
 /// Lists what a node had in memory at the last step before its crash.
-fn lost(run: &Timeline, node: NodeId, step: usize, names: &[String]) -> Vec<Piece> {
+fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut Survey) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
     count(run, node, &mut card);
-    content::memory(node, &card, &claims(run.index(), step), &Locking::default(), names)
+    let (readings, claims) = (survey.readings(run, step, node, &card), claims(run.index(), step));
+    content::memory(node, &card, readings, &claims, &Locking::default(), &survey.names)
 }
 
 fn clocks(run: &Timeline, nodes: usize) -> Vec<Clock> {

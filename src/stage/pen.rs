@@ -204,6 +204,21 @@ impl Pen {
         );
     }
 
+    /// Writes an icon and a text in the middle of an area.
+    pub(super) fn caption(
+        &mut self,
+        paint: &'static str,
+        font: Font,
+        icon: Icon,
+        area: Rect,
+        text: &str,
+    ) {
+        let wide = font.width(text).min(area.w - 28.0);
+        let (x, y) = (area.x + area.w / 2.0, area.y + area.h / 2.0);
+        self.icon(paint, icon, (x - wide / 2.0 - 2.0, y), 16.0);
+        self.text(paint, font.centred(), (x + 9.0, y), wide, text);
+    }
+
     /// Paints the plain texts and slips since the `first` shape red.
     pub(super) fn redden(&mut self, first: usize) {
         for shape in &mut self.shapes[first..] {

@@ -10,6 +10,7 @@ use super::pen::Pen;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::{Cents, Claimed};
+use crate::listings::Tracker;
 use crate::protocols::card::{Card, Cell, Item, Machine};
 use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::Phrase;
@@ -30,10 +31,8 @@ const USUAL_STEPS: u32 = 80;
 pub(super) struct Need {
     /// The heights of memory and disk at each of the [`WIDTHS`].
     pub(super) heights: [[f64; 2]; WIDTHS.len()],
-    /// The length of its log, or of one that is as wide as its code or tables.
+    /// The length of its log, or of one that is as wide as its tables.
     pub(super) cells: usize,
-    /// Whether it shows lines of SQL, which a narrow card would cut.
-    pub(super) has_code: bool,
     pub(super) takes_part: bool,
 }
 
@@ -62,7 +61,6 @@ impl Cast {
                 *height = height.max(*their_height);
             }
             need.cells = need.cells.max(theirs.cells);
-            need.has_code |= theirs.has_code;
             need.takes_part |= theirs.takes_part;
         }
         for (one, another) in &other.pairs {
@@ -110,6 +108,8 @@ pub(crate) struct Survey {
     measured: Vec<[Vec<Piece>; 2]>,
     /// The branch that was looked through, and how often somebody had interfered with it.
     followed: Option<(usize, usize)>,
+    /// The history of what servers have read, for a run of SQL.
+    pub(super) tracker: Option<Tracker>,
 }
 
 impl Survey {
@@ -131,6 +131,7 @@ impl Survey {
             logged: Vec::new(),
             measured: vec![Default::default(); names.len()],
             followed: None,
+            tracker: None,
             names,
         }
     }
@@ -196,7 +197,8 @@ impl Survey {
                         self.whole(node, &timer.name, timer.remaining);
                     }
                 }
-                let memory = content::memory(node, card, &claims, &locking, &self.names);
+                let readings = self.readings(run, step, node, card);
+                let memory = content::memory(node, card, readings, &claims, &locking, &self.names);
                 self.measure(step, node, world.health(node), [&memory, &content::disk(card, None)]);
             }
         }
@@ -234,7 +236,7 @@ impl Survey {
                 continue;
             }
             for piece in pieces {
-                if let Piece::Item(item) | Piece::Unsynced(item) = piece {
+                if let Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item) = piece {
                     self.note(step, node, item);
                 }
             }
@@ -257,11 +259,7 @@ impl Survey {
             Item::Amount(label, amount) if scales.opening.iter().all(|it| it.0 != *label) => {
                 scales.opening.push((label.clone(), *amount));
             }
-            Item::Code(_) | Item::Table(_) => {
-                let need = &mut self.cast.needs[node.index()];
-                need.has_code |= matches!(item, Item::Code(_));
-                need.cells = need.cells.max(if need.has_code { 4 } else { 1 });
-            }
+            Item::Table(_) => self.cast.needs[node.index()].cells = 1,
             Item::Log(cells) => {
                 let need = &mut self.cast.needs[node.index()];
                 need.cells = need.cells.max(cells.len().min(super::log::MOST_CELLS));

@@ -4,6 +4,7 @@ mod damage;
 mod lock_cards;
 mod logs;
 mod queue_cards;
+mod wallet_cards;
 
 use super::pen::{DANGER, WRONG};
 use super::*;
@@ -209,12 +210,8 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
     }
 }
 
-/// On a phone, only the current line of a transaction is shown whole.
 #[test]
 fn no_text_in_a_lessons_memories_and_disks_is_cut() {
-    let is_sql = |text: &str| {
-        ["SELECT ", "IF ", "UPDATE ", "INSERT ", "CALL "].iter().any(|it| text.starts_with(it))
-    };
     let mut cut = std::collections::BTreeSet::new();
     for lesson in crate::lessons::LESSONS.iter() {
         for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
@@ -228,9 +225,8 @@ fn no_text_in_a_lessons_memories_and_disks_is_cut() {
             }
             for card in show.moments().iter().flat_map(|it| show.cards(it)) {
                 for shape in card.layers[1..].iter().flat_map(|(_, shapes)| shapes) {
-                    if let Figure::Text { text, font, .. } = &shape.figure
+                    if let Figure::Text { text, .. } = &shape.figure
                         && text.contains('…')
-                        && (font.is_bold || room == DESKTOP || !is_sql(text))
                     {
                         cut.insert(format!("{} at {}: {text}", lesson.id, room.0));
                     }

@@ -40,10 +40,14 @@ pub(crate) const FREE: Text = Text::new("free", "空闲");
 pub(crate) const LEFT: Text = Text::new("{} left", "剩余 {}");
 pub(crate) const UNTIL: Text = Text::new("until {}", "至 {}");
 pub(crate) const WAITING: Text = Text::new("waiting", "等待中");
+pub(crate) const WAITER: Text = Text::new("{} waits", "{} 在等");
 pub(crate) const LOCK: Text = Text::new("lock", "锁");
 pub(crate) const COMMITTED: Text = Text::new("committed", "已提交");
 pub(crate) const OVERWRITTEN: Text = Text::new("overwritten", "已被覆盖");
 pub(crate) const MORE_ITEMS: Text = Text::new("{} more", "另有 {} 项");
+pub(crate) const NEXT: Text = Text::new("next: {}", "下一条 {}");
+pub(crate) const SENT: Text = Text::new("{} sent", "已发出 {}");
+pub(crate) const ROW: Text = Text::new("row {}", "行锁 {}");
 pub(crate) const DEADLOCK: Text = Text::new("deadlock", "死锁");
 
 // Beliefs
@@ -63,6 +67,10 @@ pub(crate) const TASK: Text = Text::new("task {}", "任务 {}");
 pub(crate) const HAS_IT_TOO: Text = Text::new("{} has it, too", "{} 也在处理");
 pub(crate) const COPY: Text = Text::new("copy", "缓存值");
 pub(crate) const BUT_HAS: Text = Text::new("but {} has {}", "但 {} 里是 {}");
+pub(crate) const VALUE_IS: Text = Text::new("{} is {}", "{} 是 {}");
+pub(crate) const BUT_NOW: Text = Text::new("but now it is {}", "但现在已是 {}");
+pub(crate) const HAS_READ: Text = Text::new("I read {} = {}", "我读到 {} = {}");
+pub(crate) const BUT_IT_BECAME: Text = Text::new("but it became {}", "但它变成了 {}");
 pub(crate) const WANTS: Text = Text::new("I wait for {}", "我在等 {}");
 pub(crate) const LOCKED_BY: Text = Text::new("locked by {}", "已被 {} 锁定");
 
@@ -95,9 +103,8 @@ pub(crate) const JOINED: Text = Text::new("The partition is over: {}.", "网络�
 pub(crate) const ARRIVED: Text = Text::new("arrived", "已到达");
 pub(crate) const CRASH_BEFORE: Text = Text::new("Crash {} just before", "在此之前让 {} 崩溃");
 pub(crate) const CRASH_AFTER: Text = Text::new("Crash {} just after", "在此之后让 {} 崩溃");
-pub(crate) const CURRENT_LINE: Text = Text::new("current line", "当前行");
 pub(crate) const LOCK_HOLDER: Text = Text::new("locked by", "持锁者");
-pub(crate) const RUN_NEXT: Text = Text::new("Run this line", "执行这一行");
+pub(crate) const RUN_NEXT: Text = Text::new("Run {}", "执行 {}");
 pub(crate) const RUN_NEXT_OF: Text =
     Text::new("Let {} run its next statement", "让 {} 执行下一条语句");
 

@@ -46,6 +46,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
             "scripts",
             "lessons",
             "words",
+            "listings",
             "scene",
         ],
     ),

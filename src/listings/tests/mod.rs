@@ -3,6 +3,7 @@
 mod locks;
 mod readings;
 mod runs;
+mod sql;
 mod tracking;
 mod truth;
 mod twins;

@@ -17,6 +17,6 @@ pub struct Cursor {
     pub(crate) line: u32,
     /// Whether that line has yet to run.
     pub(crate) is_ready: bool,
-    /// The program's variables: name and value.
+    /// The variables of Python: name and value. Those of SQL are in each step's `Trail`.
     pub(crate) values: Vec<(String, String)>,
 }

@@ -26,7 +26,7 @@ pub(crate) enum Subject {
     /// The node as a whole.
     Node,
     Account(&'static str),
-    /// Every amount, and every negative number in a table.
+    /// Every amount.
     Money,
     Payment(PaymentId),
     /// A place in the log, from 1.

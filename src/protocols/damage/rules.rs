@@ -12,6 +12,7 @@ type Marker<'a> = &'a mut dyn FnMut(NodeId, Subject, Phrase);
 type Rule = fn(&Case, Marker);
 
 const DEPOSIT_MISSING: Text = Text::new("deposit {} missing", "缺少存款 {}");
+const OVERDRAWN: Text = Text::new("{} overdrawn", "{} 已透支");
 const MISSING: Text = Text::new("{} missing", "少了 {}");
 
 pub(super) fn of(law: Law) -> Option<Rule> {
@@ -150,14 +151,13 @@ fn off_by(excess: i64) -> Phrase {
 
 fn overdrawn(case: &Case, mark: Marker) {
     let Some((bank, owner)) = case.account(case.fact.about as usize) else { return };
-    mark(bank, Subject::Account(owner), phrase!("{} overdrawn", "{} 已透支", owner));
+    mark(bank, Subject::Account(owner), OVERDRAWN.with([owner.into()]));
 }
 
 fn wallet_overdrawn(case: &Case, mark: Marker) {
     for (database, part) in case.banks() {
         for wallet in part.books.accounts.iter().filter(|wallet| wallet.balance.0 < 0) {
-            let text = phrase!("{} has {}", "{} 余额 {}", wallet.owner, wallet.balance);
-            mark(*database, Subject::Money, text);
+            mark(*database, Subject::Account(wallet.owner), OVERDRAWN.with([wallet.owner.into()]));
         }
     }
 }

@@ -8,13 +8,13 @@ use super::{Cast, app_name, event, payment_of};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
 use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::protocols::card::{Card, Code, Item};
+use crate::protocols::card::{Card, Code, Item, Progress};
 use crate::protocols::gateway::Submit;
 use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phrase, reply_timeout};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::redis::{self, Script};
-use crate::services::sql::{Answer, Call, Ending, Next, Recipe, Refusal};
+use crate::services::sql::{Answer, Call, Ending, Next, Recipe, Refusal, Sql};
 use crate::text::Text;
 
 /// The time before a statement is this, and up to half as much again. So two servers take turns.
@@ -36,7 +36,7 @@ pub(super) struct App {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Request {
     settlement: Settlement,
-    attempt: u8,
+    pub(super) attempt: u8,
     /// The code of the error that ended it.
     pub(super) error: Option<&'static str>,
     pub(super) refusal: Option<Refusal>,
@@ -50,6 +50,22 @@ pub(super) struct Running {
     pub(super) call: Call,
     awaits: Awaits,
     is_connected: bool,
+}
+
+impl Running {
+    fn progress(&self, recipe: &Recipe) -> Progress {
+        let statement = match self.call.next(recipe) {
+            Next::Send(statements) => statements.last().map_or("", Sql::keyword),
+            Next::Lock(_) => "redis_lock",
+            Next::Unlock(_) => "redis_unlock",
+            Next::End(_) | Next::Refused(_) => "RETURN",
+        };
+        match self.awaits {
+            Awaits::Turn => Progress::Before(statement),
+            Awaits::Database | Awaits::Redis => Progress::Sent(statement),
+            Awaits::Release => Progress::Idle(phrase!("waits for the lock", "正在等锁")),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -149,15 +165,18 @@ impl Actor for App {
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Some(running) = node.memory.map(Option::as_ref) else { return Card::default() };
-        let code = Code {
-            lines: self.recipe.listing(node.id.index()),
-            at: running.and_then(|it| it.call.line(&self.recipe)),
-            is_ready: running.is_some_and(|it| it.awaits == Awaits::Turn),
+        let progress = match (running, node.disk.settlement) {
+            (Some(running), _) => running.progress(&self.recipe),
+            (None, Settlement::Acknowledged) => Progress::Committed,
+            (None, Settlement::Declined) => Progress::RolledBack(standing(node.disk)),
+            (None, _) => Progress::Idle(standing(node.disk)),
         };
-        let variables = running.into_iter().flat_map(|it| it.call.variables(&self.recipe));
-        let variables = variables.map(|(name, value)| Item::fact(format!(":{name}"), value));
-        let memory = std::iter::once(Item::Code(code)).chain(variables);
-        Card::of(memory, []).role(self.recipe.title(node.id.index())).status(standing(node.disk))
+        let keeps_values = self.recipe.keeps_values(node.id.index());
+        Card {
+            status: (running.is_some() && node.disk.attempt > 1).then(|| standing(node.disk)),
+            vacant: keeps_values.then_some(Text::new("no value yet", "还没有取到值")),
+            ..Card::of([Item::Code(Code { progress })], []).role(self.recipe.title(node.id.index()))
+        }
     }
 
     fn source(&self, node: NodeId) -> Option<Source> {
@@ -167,10 +186,8 @@ impl Actor for App {
 
     fn cursor(&self, node: &Seen<'_, Self>) -> Option<Cursor> {
         let Running { call, awaits, .. } = node.memory?.as_ref()?;
-        let values =
-            call.variables(&self.recipe).into_iter().map(|(name, value)| (name, value.to_string()));
         let is_ready = *awaits == Awaits::Turn;
-        Some(Cursor { line: call.line(&self.recipe)?, is_ready, values: values.collect() })
+        Some(Cursor { line: call.line(&self.recipe)?, is_ready, values: Vec::new() })
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

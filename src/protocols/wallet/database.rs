@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
-use super::view::{self, Books};
+use super::books::Books;
 use super::wire::{Query, Reply};
-use super::{app_name, event, laws, payment_of};
+use super::{app_name, event, laws, payment_of, view};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Law, Score};
 use crate::protocols::Glance;
@@ -154,7 +154,7 @@ impl Actor for Database {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        view::card(node.memory, node.disk, self.engine, self.level)
+        view::card(self, node.memory, node.disk)
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -15,10 +15,12 @@
 //! server that connects again ends its old session.
 
 mod app;
+mod books;
 pub(crate) mod coverage;
 mod database;
 pub(crate) mod event;
 mod laws;
+pub(crate) mod observer;
 pub(super) mod playground;
 mod recipes;
 mod redis;
@@ -50,8 +52,8 @@ pub use source::connect;
 pub(crate) use words::{ENGINE, ISOLATION, ROW_COUNT};
 
 use app::App;
+use books::Books;
 use database::Database;
-use view::Books;
 
 protocols! {
     recipes = ("check-then-debit", "Check, then debit", "先查余额，再扣款"),

@@ -1,66 +1,13 @@
-//! The database as people see it: its rows, what each transaction sees of them, its locks, and the money.
+//! The database as people see it: its rows, what each transaction sees of them, and its locks.
 
 use super::app_name;
-use super::database::{Memory, Stored, app_of, session};
+use super::database::{Database, Memory, Stored, app_of, session};
 use crate::kernel::NodeId;
-use crate::ledger::{Account, Cents, Claim, Claimed, Score};
 use crate::protocols::card::{Card, Item, LockState, Slip, Stamp, Table, TableRow};
 use crate::protocols::wording::{Phrase, phrase};
 use crate::protocols::{Glance, Row};
 use crate::services::sql::{Datum, Engine, Level, RowView, Server, Session, TableView};
 use crate::text::Text;
-
-/// Where a recipe keeps its money. Of somebody's own SQL that is not known.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Books {
-    pub(super) accounts: &'static [Sum],
-    /// What all of them must hold together, if they have all the money.
-    pub(super) total: Option<Cents>,
-}
-
-/// An account, as the sum of a column.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Sum {
-    pub(super) owner: &'static str,
-    pub(super) table: &'static str,
-    pub(super) column: &'static str,
-    /// The column and the value that tell its rows from those of others.
-    pub(super) of: Option<(&'static str, i64)>,
-}
-
-impl Books {
-    /// Reads the amount of a built-in call, which is its last argument: `withdraw(1, 80)`.
-    pub(super) fn amount(self, call: &str) -> Option<Cents> {
-        self.accounts.first()?;
-        call.trim_end_matches(')').rsplit([' ', '(']).next()?.parse().ok().map(Cents::whole)
-    }
-
-    pub(super) fn report(self, at: NodeId, server: &Server, score: &mut Score) {
-        if self.accounts.is_empty() {
-            return;
-        }
-        let tables = server.tables();
-        let account =
-            |sum: &Sum| Account { owner: sum.owner, balance: sum.of(&tables).unwrap_or_default() };
-        let accounts = &mut score.books.accounts;
-        accounts.extend(self.accounts.iter().map(account));
-        score.claims.push(Claim { lane: at, kind: Claimed::Shows(accounts[0].balance), whose: at });
-        score.books.opening =
-            self.total.unwrap_or(Cents(accounts.iter().map(|it| it.balance.0).sum()));
-    }
-}
-
-impl Sum {
-    fn of(&self, tables: &[TableView]) -> Option<Cents> {
-        let table = tables.iter().find(|it| it.name == self.table)?;
-        let cents =
-            |row: &[Datum], name| row[table.columns.iter().position(|it| it == name)?].cents();
-        let rows = table.rows.iter().filter_map(|it| it.committed.as_deref());
-        let own =
-            |row: &&[Datum]| self.of.is_none_or(|(name, is)| cents(row, name) == Some(100 * is));
-        Some(Cents(rows.filter(own).filter_map(|row| cents(row, self.column)).sum()))
-    }
-}
 
 /// Lists the committed rows, each with its table's name.
 pub(super) fn committed(server: &Server) -> Vec<(String, Vec<Datum>)> {
@@ -75,7 +22,7 @@ fn cells(row: &[Datum]) -> Vec<String> {
 }
 
 /// Names a row by its table and its first column: `accounts 1`.
-fn name_of(table: &str, row: &[Datum]) -> String {
+pub(super) fn name_of(table: &str, row: &[Datum]) -> String {
     format!("{table} {}", row.first().map(Datum::to_string).unwrap_or_default())
 }
 
@@ -95,38 +42,54 @@ pub(super) fn glance(memory: Option<&Memory>, disk: &Stored) -> Glance {
     Glance::of(sessions, committed(&disk.server).into_iter().map(row))
 }
 
-pub(super) fn card(memory: Option<&Memory>, disk: &Stored, engine: Engine, level: Level) -> Card {
+/// Shows the money of a built-in recipe, and the tables of any other SQL.
+pub(super) fn card(database: &Database, memory: Option<&Memory>, disk: &Stored) -> Card {
+    let Database { engine, level, books, ref start, .. } = *database;
     let server = memory.map_or(&disk.server, |it| &it.server);
     let apps = memory.into_iter().flat_map(|it| it.connections.keys().copied());
     let apps = apps.filter(|app| server.in_transaction(session(*app)));
     let views: Vec<_> = apps.map(|app| (app, server.sees(session(app)))).collect();
     let tables = server.tables();
-    let mut items: Vec<Item> = tables.iter().map(|it| Item::Table(table(it, &views))).collect();
-    let found = |name: &String| Item::from(Slip::new(phrase!("found", "查出"), name, Stamp::Wrong));
-    items.extend(disk.found.iter().map(found));
-    // Room for one, so that the card does not tell how the run ends.
-    items.extend(disk.found.is_empty().then_some(Item::Space));
+    let (mut items, has_tables) = (books.items(&tables, &views, start), books.accounts.is_empty());
+    if has_tables {
+        items.extend(tables.iter().map(|rows| Item::Table(table(rows, &views))));
+        let found = |name| Item::from(Slip::new(phrase!("found", "查出"), name, Stamp::Wrong));
+        items.extend(disk.found.iter().map(found));
+        // Room for one, so that the card does not tell how the run ends.
+        items.extend(disk.found.is_empty().then_some(Item::Space));
+    }
+    let wallets =
+        tables.iter().filter(|table| table.name == books.wallets).flat_map(|table| &table.rows);
+    let mut large: Vec<Phrase> = wallets
+        .filter_map(|row| Some(name_of(books.wallets, row.committed.as_ref()?).into()))
+        .collect();
+    let locks = locks(server, &tables, &large, has_tables);
+    large.extend(items.iter().filter_map(Item::label).cloned());
     let product = if engine == Engine::Postgres { "PostgreSQL" } else { "MySQL" };
     let level = match level {
         Level::ReadCommitted => Text::new("read committed", "读已提交"),
         Level::RepeatableRead => Text::new("repeatable read", "可重复读"),
         Level::Serializable => Text::new("serializable", "可串行化"),
     };
-    Card::of(locks(server, &tables), items).role(product).status(level).showing_claims()
+    Card { large, ..Card::of(locks, items) }.role(product).status(level).showing_claims()
 }
 
-/// Lists the row locks that somebody waits for, and the locks that are on no row.
-fn locks(server: &Server, tables: &[TableView]) -> Vec<Item> {
+/// Lists the locks of `wallets`, those that somebody waits for, and those that no table or slip on the card shows.
+fn locks(server: &Server, tables: &[TableView], wallets: &[Phrase], has_tables: bool) -> Vec<Item> {
     let mut items = Vec::new();
     let mut add = |name: Phrase, holders: Vec<Session>, waiters: &[Session]| {
-        for holder in holders {
-            let waiting = waiters.iter().filter(|it| **it != holder).copied().map(app_of).collect();
-            let (name, holder) = (Some(name.clone()), Some(app_of(holder)));
+        let free = (holders.is_empty() && wallets.contains(&name)).then_some(None);
+        for holder in holders.into_iter().map(Some).chain(free) {
+            let others = waiters.iter().copied().filter(|waiter| Some(*waiter) != holder);
+            let (name, holder, waiting) =
+                (Some(name.clone()), holder.map(app_of), others.map(app_of).collect());
             items.push(Item::Lock(LockState { name, holder, waiting, ..LockState::default() }));
         }
     };
     for table in tables {
-        for row in table.rows.iter().filter(|row| !row.waiters.is_empty()) {
+        let is_listed =
+            |row: &&RowView| !row.waiters.is_empty() || !has_tables && row.committed.is_some();
+        for row in table.rows.iter().filter(is_listed) {
             let values =
                 row.committed.as_ref().or(row.pending.as_ref().and_then(|it| it.1.as_ref()));
             let name = name_of(&table.name, values.map_or(&[], Vec::as_slice));
@@ -145,7 +108,7 @@ fn locks(server: &Server, tables: &[TableView]) -> Vec<Item> {
 }
 
 /// What the transaction of an application server sees: the rows of each table.
-type View = (NodeId, Vec<(String, Vec<Vec<Datum>>)>);
+pub(super) type View = (NodeId, Vec<(String, Vec<Vec<Datum>>)>);
 
 /// Lists each committed row, and after it what a transaction has written there or sees in its place.
 fn table(table: &TableView, views: &[View]) -> Table {
@@ -161,7 +124,7 @@ fn table(table: &TableView, views: &[View]) -> Table {
         rows.extend(committed.as_ref().map(|row| line(row, None)));
         if let Some((writer, new)) = pending {
             let (row, what) = match new {
-                Some(row) => (Some(row), Text::new("not committed", "未提交")),
+                Some(row) => (Some(row), NOT_COMMITTED),
                 None => (committed.as_ref(), Text::new("deletes it", "已删除，未提交")),
             };
             rows.extend(row.map(|row| line(row, Some((app_of(*writer), what)))));
@@ -188,4 +151,5 @@ fn table(table: &TableView, views: &[View]) -> Table {
     Table { name: table.name.clone(), columns: table.columns.clone(), rows }
 }
 
-const STILL_SEES: Text = Text::new("still sees", "仍然看到");
+pub(super) const NOT_COMMITTED: Text = Text::new("not committed", "未提交");
+pub(super) const STILL_SEES: Text = Text::new("still sees", "仍然看到");

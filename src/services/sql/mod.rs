@@ -67,6 +67,7 @@ mod tree;
 mod typed;
 
 pub use client::{Call, Ending, Next};
+pub(crate) use client::{Lookup, Trail};
 pub use parse::{read, read_setup, read_statement};
 pub use server::{Abort, Answer, Failure, OtherLock, RowView, Server, Session, TableView};
 pub use tree::{

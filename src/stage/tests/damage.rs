@@ -103,10 +103,13 @@ fn what_is_missing_is_named_where_it_should_be() {
 }
 
 #[test]
-fn an_overdrawn_wallet_is_red_in_its_table() {
+fn an_overdrawn_wallet_and_the_belief_behind_it_are_red() {
     let mut show = Show::cover("double-spend");
-    assert_eq!(show.damage(), ["database: alice has -50.00"]);
-    assert!(show.red_texts().contains(&"-50".to_owned()));
+    assert_eq!(show.damage(), ["database: alice overdrawn"]);
+    assert_eq!(
+        show.red_texts(),
+        ["I read balance = 100", "but it became 20", "alice", "-50.00", "alice overdrawn"]
+    );
 }
 
 #[test]

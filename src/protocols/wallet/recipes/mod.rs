@@ -2,8 +2,8 @@
 //!
 //! `tests/data/sql/truth.tsv` has what PostgreSQL 15.18 and MySQL 8.4.2 make of ten of them, in every interleaving.
 
+use super::books::{Books, Sum};
 use super::source::FILES;
-use super::view::{Books, Sum};
 use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
 use super::{ARENA, open};
 use crate::ledger::{Cents, Law};
@@ -21,22 +21,28 @@ const TWICE: &[Law] = &[Law::NOTHING_IS_PAID_TWICE];
 const TWICE_OR_LOSS: &[Law] = &[Law::NO_UPDATE_IS_LOST, Law::NOTHING_IS_PAID_TWICE];
 const ANY: &[Law] = &[Law::NO_NEVER_QUERY_FINDS_A_ROW, Law::EVERY_STATEMENT_IS_SIMULATED];
 
-const ALICE: Sum =
-    Sum { owner: "alice", table: "accounts", column: "balance", of: Some(("id", 1)) };
-const SHOPS: Sum = Sum { owner: "shops", table: "payouts", column: "amount", of: None };
+const ALICE: Sum = Sum {
+    owner: "alice",
+    table: "accounts",
+    column: "balance",
+    of: Some(("id", 1)),
+    is_itemised: false,
+};
+const SHOPS: Sum = Sum { owner: "shops", table: "payouts", column: "amount", of: None, ..ALICE };
+const ENTRIES_OF_ALICE: Sum =
+    Sum { table: "ledger", column: "amount", of: Some(("account", 1)), is_itemised: true, ..ALICE };
 
-const BALANCE: Books = Books { accounts: &[ALICE], total: None };
-const PAYOUTS: Books = Books { accounts: &[ALICE, SHOPS], total: Some(Cents::whole(100)) };
+const BALANCE: Books = Books { accounts: &[ALICE], total: None, wallets: "accounts" };
+const PAYOUTS: Books =
+    Books { accounts: &[ALICE, SHOPS], total: Some(Cents::whole(100)), ..BALANCE };
 const TRANSFERS: Books = Books {
     accounts: &[ALICE, Sum { owner: "bob", of: Some(("id", 2)), ..ALICE }],
     total: Some(Cents::whole(200)),
+    ..BALANCE
 };
-const LEDGER: Books = Books {
-    accounts: &[Sum { table: "ledger", column: "amount", of: Some(("account", 1)), ..ALICE }],
-    total: None,
-};
+const LEDGER: Books = Books { accounts: &[ENTRIES_OF_ALICE], total: None, wallets: "wallets" };
 const REFUNDS: Books =
-    Books { accounts: &[Sum { owner: "alice", table: "refunds", ..SHOPS }], total: None };
+    Books { accounts: &[Sum { table: "refunds", of: None, ..ENTRIES_OF_ALICE }], ..LEDGER };
 
 /// The name of the protocol that runs somebody's own SQL.
 pub(crate) const OWN: &str = "sql";

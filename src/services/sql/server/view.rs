@@ -7,8 +7,8 @@ use super::plan::choose;
 use super::rows::{Row, Spot, add, overlaid, row_at};
 use super::run::Wanted;
 use super::select::join_filter;
-use crate::services::sql::Session;
 use crate::services::sql::tree::{Action, Datum, Expr, Level, Select, Source, Sql, Strength};
+use crate::services::sql::{Lookup, Session};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableView {
@@ -105,6 +105,21 @@ impl Server {
             ));
         }
         seen
+    }
+
+    /// Runs a query on the committed rows, with the open writes of `writer` over them. `None` if it fails.
+    pub(crate) fn look_up(&self, lookup: &Lookup, writer: Option<Session>) -> Option<Datum> {
+        let mut copy = Server::new(&self.schema, self.rows.clone());
+        let own = self.open.iter().filter(|open| Some(open.session) == writer);
+        for (key, row) in own.flat_map(|open| open.work.writes.iter()) {
+            match row {
+                Some(_) => copy.rows.insert(key.clone(), row.clone()),
+                None => copy.rows.remove(key),
+            };
+        }
+        // `durable` builds the index entries which InnoDB's locking reads need.
+        let rows = copy.durable().ask(&lookup.query).ok()?;
+        Some(rows.first().map_or(Datum::Null, |row| row[lookup.column].clone()))
     }
 
     /// Lists the gap locks, then the advisory locks.

@@ -81,6 +81,11 @@ impl Recipe {
         self.programs.get(call).map(|program| program.listing.clone()).unwrap_or_default()
     }
 
+    /// Tells whether a call keeps any result in a variable, or looks at a row count.
+    pub(crate) fn keeps_values(&self, call: usize) -> bool {
+        self.programs[call].reads_row_count || self.programs[call].variables.len() > ROW_COUNT + 1
+    }
+
     pub fn nevers(&self) -> &[Never] {
         &self.nevers
     }

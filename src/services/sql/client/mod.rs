@@ -3,6 +3,10 @@
 //! `BEGIN` goes with the next statement. A write outside a transaction takes two steps, because
 //! others can act between it and its automatic commit. An error rolls back, unlocks and ends the call.
 
+mod trail;
+
+pub(crate) use trail::{Lookup, Trail};
+
 use super::server::{Answer, Failure};
 use super::tree::{Action, Datum, Expr, Program, ROW_COUNT, Recipe, Refusal, Sql, Step};
 
@@ -57,10 +61,14 @@ pub struct Call {
 impl Recipe {
     /// Starts a call, up to its first step.
     pub fn call(&self, call: usize) -> Call {
-        let variables = vec![None; self.programs.get(call).map_or(0, |it| it.variables.len())];
-        let mut call = Call::new(call, variables, Phase::Running);
+        let mut call = self.unstarted(call);
         call.advance(self);
         call
+    }
+
+    fn unstarted(&self, call: usize) -> Call {
+        let variables = vec![None; self.programs.get(call).map_or(0, |it| it.variables.len())];
+        Call::new(call, variables, Phase::Running)
     }
 }
 
@@ -123,6 +131,11 @@ impl Call {
 
     /// Takes the answer to the last statement of [`Next::Send`], or to the first that failed.
     pub fn hear(&mut self, recipe: &Recipe, answer: &Answer) {
+        self.take_answer(recipe, answer);
+        self.advance(recipe);
+    }
+
+    fn take_answer(&mut self, recipe: &Recipe, answer: &Answer) {
         let Next::Send(batch) = self.next(recipe) else { return };
         let Some(sql) = batch.last() else { return };
         let commits_next = self.autocommits && self.implies_begin(sql);
@@ -145,7 +158,6 @@ impl Call {
                 }
             }
         }
-        self.advance(recipe);
     }
 
     /// Notes that [`Next::Lock`] or [`Next::Unlock`] is done.
