@@ -38,7 +38,7 @@ pub(crate) struct Listed {
     pub is_core: bool,
 }
 
-/// A lesson's place in its chapter. Core lessons and further ones are counted apart: "core lesson 3 of 5".
+/// A lesson's place in its chapter. Core lessons and further ones are counted apart: "core lesson 3/5".
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Position {
     pub chapter: &'static Chapter,

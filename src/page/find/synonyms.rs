@@ -15,7 +15,8 @@ pub(super) const ALL: &[(&str, &str)] = &[
     ),
     (
         "stale",
-        "old, outdated, previous, out of date, not updated, 旧, 老的, 过时, 没更新, 没有更新, 没变, 之前的",
+        "old, outdated, previous, out of date, not updated, 旧, 老的, 过时, 没更新, 没有更新, 没变, \
+         之前的, 原来的",
     ),
     (
         "stuck",
@@ -23,7 +24,8 @@ pub(super) const ALL: &[(&str, &str)] = &[
     ),
     (
         "concurrent",
-        "concurrently, same time, at once, simultaneous, simultaneously, parallel, both, 同时, 并发",
+        "concurrently, same time, at once, simultaneous, simultaneously, parallel, both, \
+         two servers, two workers, two instances, two clients, two people, 同时, 并发, 两台, 多台",
     ),
     (
         "inconsistent",
@@ -37,7 +39,10 @@ pub(super) const ALL: &[(&str, &str)] = &[
         "task, message, consumer, cron, email, Kafka, MQ, RabbitMQ, RocketMQ, SQS, 任务, 消息, 消费, 邮件",
     ),
     ("charged", "paid, pay, payment, billed, debited, deducted, refund, 扣, 付款, 支付, 退款"),
-    ("data", "value, record, read, write, price, profile, page, 数据, 值, 记录, 读到, 查到, 页面"),
+    (
+        "data",
+        "value, record, read, write, price, profile, page, 数据, 值, 记录, 读到, 查到, 页面, 价格",
+    ),
     ("balance", "wallet, account, stock, inventory, withdraw, withdrawal, 余额, 账户, 库存, 提现"),
     ("money", "funds, transfer, deposit, 钱, 转账, 资金"),
     ("webhook", "callback, notification, 回调, 通知"),

@@ -102,7 +102,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["found-the-next-morning", "paid-and-cancelled"],
     ),
     (
-        "deadlock, lock wait timeout, 死锁, 锁等待超时",
+        "deadlock, lock wait timeout, wait each other, 死锁, 锁等待超时, 互相等, 相互等",
         &["two-rows-opposite-order", "each-has-what-the-other-wants"],
     ),
     (
@@ -119,7 +119,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["the-balance-that-came-back", "the-balance-from-yesterday"],
     ),
     (
-        "stale read, linearizability, replication lag, stale replica, stale leader data, 旧读, 线性一致, \
+        "stale reads, linearizability, replication lag, stale replica, stale leader data, 旧读, 线性一致, \
          主从延迟, 从库 stale",
         &["the-balance-from-yesterday"],
     ),
@@ -184,7 +184,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "job twice, event twice, concurrent same job, \
+        "job twice, event twice, concurrent job, \
          task twice, ran twice, processed twice, consumed twice, credited twice, \
          duplicate job, duplicate task, duplicate message, 重复执行, 重复消费, 重复入账, \
          重复到账, 执行了两次, 跑了两次",

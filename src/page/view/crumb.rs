@@ -11,8 +11,8 @@ use crate::words::Text;
 use crate::words::text::fill;
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
-const CORE: Text = Text::new("core lesson {} of {}", "核心课 {}/{}");
-const FURTHER: Text = Text::new("further lesson {} of {}", "进阶课 {}/{}");
+const CORE: Text = Text::new("core lesson {}/{}", "核心课 {}/{}");
+const FURTHER: Text = Text::new("further {}/{}", "进阶课 {}/{}");
 
 pub(crate) fn crumb(state: &State) -> Html {
     let (place, lang) = (state.screen.place, state.lang);
