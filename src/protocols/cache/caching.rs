@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use super::words::{DECIDE_ON, ON_RETRY, ORDER};
+use super::words::{DECIDE_ON, DELETE_AGAIN, ON_RETRY, ON_WRITE, ORDER};
+use crate::kernel::Span;
 use crate::ledger::Cents;
 use crate::protocols::settings::Settings;
 use crate::protocols::{HashRing, Row};
@@ -21,6 +22,11 @@ pub trait Caching: fmt::Debug + Send + Sync {
 
     /// A payment has changed the balance.
     fn renew(&self, key: Key, balance: Cents) -> Request;
+
+    /// Deletes the cached balance, for a writer that does not know the current one.
+    fn invalidate(&self, key: Key) -> Request {
+        Request::Delete(key)
+    }
 
     /// Which cache node has the key, for an application server that knows so many.
     fn node(&self, _key: &Key, _known: u8) -> u8 {
@@ -58,19 +64,26 @@ pub enum Found {
 pub(super) struct Habits {
     /// They take a payment if the cached balance covers it. The debit itself does not check.
     pub decides_on_cache: bool,
-    /// They renew the cached balance before the payment, not after it.
+    /// They delete the cached balance before the payment.
     pub cache_first: bool,
+    /// They renew it after the payment.
+    pub renews: bool,
     /// They do not renew it if the payment turns out to have been done already.
     pub forgets_on_retry: bool,
+    /// They delete it once more, so long after the payment. Zero: they do not.
+    pub deletes_again: Span,
 }
 
 impl Habits {
     /// What a protocol has no switch for, is done well.
     pub(super) fn of(settings: &Settings) -> Habits {
+        let cache_first = settings.is_at(&ORDER, "cache-first");
         Habits {
             decides_on_cache: settings.is_at(&DECIDE_ON, "cache"),
-            cache_first: settings.is_at(&ORDER, "cache-first"),
+            cache_first,
+            renews: !cache_first || settings.is_at(&ON_WRITE, "set"),
             forgets_on_retry: settings.is_at(&ON_RETRY, "answer"),
+            deletes_again: settings.time_of(&DELETE_AGAIN),
         }
     }
 }

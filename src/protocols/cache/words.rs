@@ -49,6 +49,44 @@ pub(super) const ASK_AGAIN: Quantity = Quantity {
     range: Range::Time { default: Span::ms(500), least: Span::ms(100), most: Span::s(600) },
 };
 
+pub(super) const DELETE_AGAIN: Quantity = Quantity {
+    name: "delete-again",
+    title: Text::new("Delete again after", "延迟双删的间隔"),
+    gloss: Text::new(
+        "This long after a payment, the application deletes the cached balance once more. With 0s it does not. A reader \
+         that is slower still puts the old balance back.",
+        "付款之后过这么久，应用再删一次缓存；0s 表示不再删。比这更慢的读请求，照样会把旧余额写回去。",
+    ),
+    range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(60) },
+};
+
+pub(super) const ON_WRITE: Switch = Switch {
+    name: "on-write",
+    title: Text::new("After a payment", "付款之后"),
+    gloss: Text::new(
+        "What the application does with the cached balance when the database has a new one.",
+        "数据库的余额改变后，应用如何处理缓存中的余额。",
+    ),
+    values: &[
+        choice(
+            "delete",
+            Text::new("delete the cached balance", "删除缓存"),
+            Text::new(
+                "The next reader gets the balance from the database. Two deletions do the same in any order.",
+                "下一个请求会从数据库读取余额。两次删除无论先后，结果都一样。",
+            ),
+        ),
+        mistake(
+            "set",
+            Text::new("store the new balance", "写入新余额"),
+            Text::new(
+                "Of two payments, the one that comes to the cache last decides, even if its balance is the older one.",
+                "两笔付款中，最后到达缓存的说了算，哪怕它带来的余额更旧。",
+            ),
+        ),
+    ],
+};
+
 pub const ORDER: Switch = Switch {
     name: "order",
     title: Text::new("Order", "先后顺序"),

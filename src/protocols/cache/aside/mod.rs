@@ -3,7 +3,8 @@
 //! Whoever finds nothing in the cache reads the database and stores what it has read. Whoever writes to the database
 //! deletes the cached value. That is how memcached's and Redis' manuals show it, and it leaves a gap. A slow reader reads
 //! the balance before a payment, and stores it after the payment has deleted the cached one. Nobody deletes it again, so
-//! the old balance stays until it expires. [Leases](super::lease) close the gap.
+//! the old balance stays until it expires. [Leases](super::lease) close the gap. A second, delayed deletion
+//! (`delete-again`) only narrows it.
 //!
 //! The famous mistakes:
 //! - `decide-on: cache`: two payments read 100.00, and both spend 80.00;
@@ -11,17 +12,19 @@
 //! - `order: cache-first`: a reader stores the old balance again before the database has the new one;
 //! - `on-retry: answer`: the writer dies between database and cache, and whoever repeats the payment finds it done, and
 //!   does not look after the cache.
+//!
+//! Only the debit tells the new balance. So with both `set` and `cache-first`, a payment deletes before it and stores after it.
 
 mod words;
 
 use super::memcached::{balance, cached};
-use super::words::{DECIDE_ON, EXPTIME};
+use super::words::{DECIDE_ON, EXPTIME, ON_WRITE};
 use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
 use crate::ledger::Cents;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Notes};
 use crate::services::memcached::{Content, Key, Reply, Request};
-use words::{CACHE_ASIDE, DECISION, ON_WRITE};
+use words::{CACHE_ASIDE, DECISION, QUANTITIES};
 
 pub static ENTRIES: &[Entry] = &[
     Entry {
@@ -36,7 +39,7 @@ pub static ENTRIES: &[Entry] = &[
         arena: &ARENA,
         id: "cache-aside",
         gloss: CACHE_ASIDE,
-        knobs: Knobs { switches: &[ON_WRITE, ORDER, ON_RETRY], quantities: &WORKLOAD },
+        knobs: Knobs { switches: &[ON_WRITE, ORDER, ON_RETRY], quantities: &QUANTITIES },
         sources: &["aside/mod.rs"],
         open: |settings| open(settings, Aside::of(settings)),
     },

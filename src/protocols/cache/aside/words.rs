@@ -1,4 +1,5 @@
-use crate::protocols::settings::{Switch, choice, mistake};
+use crate::protocols::cache::words::{DELETE_AGAIN, WORKLOAD};
+use crate::protocols::settings::Quantity;
 use crate::text::Text;
 
 pub(super) const DECISION: Text = Text::new(
@@ -13,29 +14,7 @@ pub(super) const CACHE_ASIDE: Text = Text::new(
     "应用在缓存未命中时填充缓存，付款之后删除缓存的余额。慢的读请求可能把旧余额又写回去。",
 );
 
-pub(super) const ON_WRITE: Switch = Switch {
-    name: "on-write",
-    title: Text::new("After a payment", "付款之后"),
-    gloss: Text::new(
-        "What the application does with the cached balance when the database has a new one.",
-        "数据库的余额改变后，应用如何处理缓存中的余额。",
-    ),
-    values: &[
-        choice(
-            "delete",
-            Text::new("delete the cached balance", "删除缓存"),
-            Text::new(
-                "The next reader gets the balance from the database. Two deletions do the same in any order.",
-                "下一个请求会从数据库读取余额。两次删除无论先后，结果都一样。",
-            ),
-        ),
-        mistake(
-            "set",
-            Text::new("store the new balance", "写入新余额"),
-            Text::new(
-                "Of two payments, the one that comes to the cache last decides, even if its balance is the older one.",
-                "两笔付款中，最后到达缓存的说了算，哪怕它带来的余额更旧。",
-            ),
-        ),
-    ],
+pub(super) const QUANTITIES: [Quantity; 6] = {
+    let [exptime, balance, payments, readers, ask_again] = WORKLOAD;
+    [exptime, DELETE_AGAIN, balance, payments, readers, ask_again]
 };

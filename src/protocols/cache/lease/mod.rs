@@ -110,6 +110,10 @@ impl Caching for Leases {
     }
 
     fn renew(&self, key: Key, _: Cents) -> Request {
+        self.invalidate(key)
+    }
+
+    fn invalidate(&self, key: Key) -> Request {
         Request::MetaDelete(key, Vec::new())
     }
 }
