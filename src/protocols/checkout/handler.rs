@@ -13,6 +13,8 @@ use crate::services::sql::{Change, Condition, Locking, Statement};
 pub(super) struct Shop {
     /// The part of a notification that it stores under a unique key, in the transaction of the work.
     pub(super) remembers: Option<fn(Notification) -> String>,
+    /// Whether it stores a notification's id in Redis, before the work.
+    pub(super) uses_redis: bool,
     pub(super) completion: Completion,
     pub(super) older: Older,
     pub(super) early: Early,
@@ -84,6 +86,8 @@ pub(super) enum Step {
     Finish,
     Done,
     Fail,
+    /// Stores the notification's id in Redis, outside any transaction.
+    SetId(Notification),
 }
 
 /// The step after a transaction.
@@ -119,7 +123,7 @@ impl Work {
         if self.in_transaction { Step::Commit(Then::Done) } else { Step::Done }
     }
 
-    /// Undoes what it has written, the notification's id included. So the provider's next attempt counts as new.
+    /// Undoes what it has written to the database. If the notification's id is there, the next attempt counts as new.
     fn undo(self, then: Then) -> Step {
         if self.in_transaction { Step::Rollback(then) } else { then.into() }
     }
@@ -142,6 +146,9 @@ impl Shop {
             Task::Notification(Attempt { of, .. }) if self.remembers.is_some() => {
                 (Step::Remember, of.trade)
             }
+            Task::Notification(Attempt { of, .. }) if self.uses_redis => {
+                (Step::SetId(of), of.trade)
+            }
             Task::Notification(Attempt { of, .. }) => (self.believe(of.trade), of.trade),
             Task::Return => (Step::Call(Api::Query), Trade::Unknown),
             Task::Ask | Task::Expire => (Step::Read(Locking::No), Trade::Unknown),
@@ -157,8 +164,8 @@ impl Shop {
             (Step::AddOrder, Heard::Changed(false)) => work.undo(Then::Call(Api::Create)),
             (Step::AddOrder, _) if commits_first => Step::Commit(Then::Call(Api::Create)),
             (Step::AddOrder, _) => Step::Call(Api::Create),
-            (Step::Remember, Heard::Changed(false)) => work.undo(Then::Done),
-            (Step::Remember, _) => self.believe(work.trade),
+            (Step::Remember | Step::SetId(_), Heard::Changed(false)) => work.undo(Then::Done),
+            (Step::Remember | Step::SetId(_), _) => self.believe(work.trade),
             (Step::Pack, _) => Step::Set(Status::Paid),
             (Step::Set(Status::Paid), Heard::Changed(true)) => Step::Ship,
             (Step::Set(Status::Paid), _) => Step::Read(Locking::No),
@@ -244,7 +251,12 @@ impl Shop {
             Step::Ship => Statement::Insert("parcels", vec![id.into()]),
             Step::Commit(_) => Statement::Commit,
             Step::Rollback(_) => Statement::Rollback,
-            Step::Call(_) | Step::Pack | Step::Finish | Step::Done | Step::Fail => return None,
+            Step::Call(_)
+            | Step::SetId(_)
+            | Step::Pack
+            | Step::Finish
+            | Step::Done
+            | Step::Fail => return None,
         })
     }
 

@@ -17,6 +17,7 @@ mod notification;
 mod order;
 pub(super) mod playground;
 mod provider;
+mod redis;
 mod server;
 mod shops;
 mod trials;
@@ -61,7 +62,7 @@ pub static ARENA: Arena = Arena {
     ),
     outcome,
     trials: &trials::TRIALS,
-    sources: &["customer.rs", "provider.rs", "database.rs"],
+    sources: &["customer.rs", "provider.rs", "database.rs", "redis.rs"],
     names: NAMES,
     protocols: PROTOCOLS,
     notes: NOTES,
@@ -74,6 +75,8 @@ const CUSTOMER: NodeId = NodeId(0);
 const PROVIDER: NodeId = NodeId(1);
 const SHOPS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 const DATABASE: NodeId = NodeId(4);
+/// The node after the job, in a shop that uses Redis.
+const REDIS: NodeId = NodeId(6);
 
 /// The job's time to ask the provider about an order that is still open.
 const ASK_AFTER: Span = Span::s(60);
@@ -112,7 +115,7 @@ fn open(settings: &Settings, shop: Shop, returns: bool) -> Simulation {
         takes_two_steps: settings.is_at(&words::PAYMENT, "in-two-steps"),
         makes_two_events: settings.is_at(&words::EVENTS, "two"),
     };
-    let members = vec![
+    let mut members = vec![
         Member::new("phone", Role::Gateway, customer),
         Member::new("provider", Role::Bank, provider),
         Member::new("shop-a", Role::Worker, server(Vec::new())),
@@ -120,9 +123,10 @@ fn open(settings: &Settings, shop: Shop, returns: bool) -> Simulation {
         Member::new("database", Role::Bank, ShopDatabase),
         Member::new("job", Role::Server, server(rounds.into_iter().flatten().collect())),
     ];
+    members.extend(shop.uses_redis.then(|| Member::new("redis", Role::Server, redis::Redis)));
     let commands = vec![(CUSTOMER, Message::new(Submit(Text::new("order", "订单"), ORDER)))];
     Simulation::new(System::new(settings, &LAWS, members, commands, |from, to| {
-        if from.name == "database" || to.name == "database" {
+        if [from, to].iter().any(|end| end.name == "database" || end.name == "redis") {
             Link { delivery: Delivery::Fifo, latency: (Span::ms(1), Span::ms(2)) }
         } else {
             Link { delivery: Delivery::Unordered, latency: (Span::ms(20), Span::ms(40)) }

@@ -3,8 +3,8 @@
 use super::handler::{Heard, Shop, Step, Task, Work};
 use super::notification::Attempt;
 use super::order::{Status, Trade};
-use super::wire::{Api, Http, Query, Response, Transaction};
-use super::{CUSTOMER, DATABASE, PROVIDER, event};
+use super::wire::{Api, Http, Query, Response, SetId, Transaction};
+use super::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -16,7 +16,7 @@ use crate::rule;
 use crate::services::sql::{Locking, Reply, SqlError};
 use crate::text::Text;
 
-/// The time for which it waits for the database or the provider.
+/// The time for which it waits for the database, Redis or the provider.
 const PATIENCE: Span = Span::s(4);
 /// The times of [`Step::Pack`] and [`Step::Finish`].
 const PACKING: Span = Span::ms(500);
@@ -37,7 +37,8 @@ pub(super) struct Memory {
     /// The tasks that have not begun, each once.
     waiting: Vec<Task>,
     database: Connection,
-    provider: Connection,
+    /// The requests to the provider and to Redis. A task has one open at a time.
+    calls: Connection,
     /// The number of rounds whose time has not come.
     planned: usize,
     /// The failures since the job last finished a round.
@@ -104,7 +105,7 @@ impl Actor for Server {
             work: None,
             waiting: Vec::new(),
             database: Connection::new(Numbering::InOrder, epoch),
-            provider: Connection::new(Numbering::Unordered, epoch),
+            calls: Connection::new(Numbering::Unordered, epoch),
             planned: self.rounds.len(),
             failures: 0,
         }
@@ -121,13 +122,14 @@ impl Actor for Server {
             (Some(Http::Order), _) => rule!(self.take_on(memory, Task::Order, cx)),
             (Some(Http::Return), _) => rule!(self.take_on(memory, Task::Return, cx)),
             (Some(Http::Notify(attempt)), _) => rule!(self.on_notification(memory, *attempt, cx)),
-            (_, Some((Some(ticket), Response::Payment(trade))))
-                if memory.provider.accept(ticket) =>
-            {
+            (_, Some((Some(ticket), Response::Payment(trade)))) if memory.calls.accept(ticket) => {
                 rule!(self.on_provider(memory, *trade, cx))
             }
             (_, Some((Some(ticket), Response::Sql(reply)))) if memory.database.accept(ticket) => {
                 rule!(self.on_database(memory, reply, cx))
+            }
+            (_, Some((Some(ticket), Response::IsNew(is_new)))) if memory.calls.accept(ticket) => {
+                rule!(self.on_redis(memory, *is_new, cx))
             }
             _ => Rule("ignore"),
         }
@@ -237,6 +239,11 @@ impl Server {
         self.go_on(memory, heard, cx);
     }
 
+    /// Goes on with the answer of Redis. A known id tells that somebody began the work, not that it was done.
+    fn on_redis(&self, memory: &mut Memory, is_new: bool, cx: &mut Context) {
+        self.go_on(memory, Heard::Changed(is_new), cx);
+    }
+
     /// Takes the next step of the task.
     fn go_on(&self, memory: &mut Memory, heard: Heard, cx: &mut Context) {
         let Some(work) = memory.work else { return };
@@ -260,8 +267,12 @@ impl Server {
                 connection::send(DATABASE, Some(ticket), Query { transaction, statement }, cx);
             }
             (Step::Call(api), _) => {
-                let ticket = memory.provider.ask(Timer::ReplyTimeout, PATIENCE, cx);
+                let ticket = memory.calls.ask(Timer::ReplyTimeout, PATIENCE, cx);
                 connection::send(PROVIDER, Some(ticket), api, cx);
+            }
+            (Step::SetId(notification), _) => {
+                let ticket = memory.calls.ask(Timer::ReplyTimeout, PATIENCE, cx);
+                connection::send(REDIS, Some(ticket), SetId(notification), cx);
             }
             (Step::Pack, _) => cx.set_timer(Timer::Finished, PACKING),
             (Step::Finish, _) => cx.set_timer(Timer::Finished, FINISHING),
@@ -273,7 +284,7 @@ impl Server {
     fn end(&self, memory: &mut Memory, is_done: bool, cx: &mut Context) {
         let Some(Work { task, .. }) = memory.work.take() else { return };
         cx.cancel_timer(Timer::ReplyTimeout);
-        for connection in [&mut memory.database, &mut memory.provider] {
+        for connection in [&mut memory.database, &mut memory.calls] {
             if connection.is_open() {
                 connection.abandon();
             }

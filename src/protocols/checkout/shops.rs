@@ -66,6 +66,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         shows("duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)
             .with(&["complete check-first", "customer closes-tab", "recovery none"])
             .under(&[Fault::Pause]),
+        shows("duplicates id-in-redis", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["customer closes-tab", "recovery none"])
+            .under(&[Fault::Crash])
+            .of(&["shop-b"]),
         shows("early accept-unknown", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
             .with(&["customer closes-tab", "recovery none"]),
         shows("early fail-unknown", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
@@ -90,6 +94,7 @@ fn shop(settings: &Settings) -> Shop {
             "object-and-type" => Some(Notification::object_and_type),
             _ => None,
         },
+        uses_redis: settings.is_at(&DUPLICATES, "id-in-redis"),
         completion: match settings.choice_of(&COMPLETE) {
             "check-first" => Completion::CheckFirst,
             _ => Completion::Conditional,

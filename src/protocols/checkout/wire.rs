@@ -1,6 +1,6 @@
 //! What customer, shop, provider and database say to each other.
 
-use super::notification::Attempt;
+use super::notification::{Attempt, Notification};
 use super::order::{Status, Trade};
 use crate::kernel::Dated;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
@@ -47,16 +47,22 @@ pub(super) enum Transaction {
     Continues,
 }
 
-/// The answer to an [`Api`] request or a [`Query`].
+/// A request to Redis to store a notification's id, unless it is there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct SetId(pub(super) Notification);
+
+/// The answer to an [`Api`] request, a [`Query`] or a [`SetId`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Response {
     Payment(Trade),
     Sql(Reply),
+    IsNew(bool),
 }
 
 impl Dated for Http {}
 impl Dated for Api {}
 impl Dated for Query {}
+impl Dated for SetId {}
 impl Dated for Response {}
 
 impl Worded for Http {
@@ -193,6 +199,17 @@ impl Worded for Query {
     }
 }
 
+impl Worded for SetId {
+    fn words(&self) -> MessageWords {
+        let id = self.0.id();
+        says!("SET {id} 1 NX", "records the notification at {}", "向 {} 写入回调记录")
+    }
+
+    fn short(&self) -> Phrase {
+        phrase!("add id", "记录回调")
+    }
+}
+
 impl Worded for Response {
     fn words(&self) -> MessageWords {
         match self {
@@ -201,6 +218,12 @@ impl Worded for Response {
                 Text::new("tells {} the payment’s state", "把交易状态告诉 {}"),
             ),
             Response::Sql(reply) => reply.to_string().into(),
+            Response::IsNew(true) => {
+                says!("OK", "tells {} that the id is new", "告诉 {} 这个 ID 是新的")
+            }
+            Response::IsNew(false) => {
+                says!("(nil)", "tells {} that it has the id already", "告诉 {} 这个 ID 已经存在")
+            }
         }
     }
 
@@ -212,7 +235,8 @@ impl Worded for Response {
                 status.map_or(Text::new("no row", "没有这一行"), Status::word).into()
             }
             Response::Sql(Reply::Done(_, Some(0))) => phrase!("no match", "没有匹配"),
-            Response::Sql(Reply::Done(..)) => "OK".into(),
+            Response::Sql(Reply::Done(..)) | Response::IsNew(true) => "OK".into(),
+            Response::IsNew(false) => phrase!("exists", "已存在"),
             Response::Sql(Reply::Error(SqlError::UniqueViolation(_))) => {
                 phrase!("duplicate", "主键重复")
             }

@@ -37,6 +37,14 @@ pub(super) const DUPLICATES: Switch = Switch {
                 "只要丢一个 200，就会再发一次货，除非有条件更新拦住它。",
             ),
         ),
+        mistake(
+            "id-in-redis",
+            Text::new("Store its id in Redis first", "先把回调 ID 写入 Redis"),
+            Text::new(
+                "If the work fails after SET NX, the id stays. The next copy gets a 200, and ships nothing.",
+                "SET NX 之后业务一旦失败，ID 却还在。重发的回调会得到 200，但不会发货。",
+            ),
+        ),
     ],
 };
 
