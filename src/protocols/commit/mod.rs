@@ -72,6 +72,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
     three_phase::DESCRIPTORS,
     paxos_commit::DESCRIPTORS,
     saga::DESCRIPTORS,
+    card::DESCRIPTORS,
     outbox::DESCRIPTORS,
     percolator::DESCRIPTORS,
 ];

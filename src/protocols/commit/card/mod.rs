@@ -22,6 +22,9 @@
 //!   comes in between, finds nothing, and charges, too.
 //! - `event: after-commit`. The service commits the order, then publishes the event from memory. A crash in
 //!   between loses it: alice has paid, and bob gets nothing.
+//! - `event: before-commit`. The service sends the event, and commits without waiting for the bank. Its retries are
+//!   still in memory, so a lost event and a crash do the same damage.
+//! - `on-timeout: decline`. The service never retries, and takes silence for a failure. Alice is charged all the same.
 //!
 //! With `key-lifetime` the API forgets a key, as Stripe's API v1 may after 24 hours. A request that is repeated later
 //! charges again, so a service that was down for that long must look the charge up.
@@ -29,7 +32,8 @@
 //! # What is not modelled
 //! At Stripe, a known key with other parameters is an error, and API v1 also stores a 500 with its key. There is no
 //! message broker, refund or chargeback. The card network belongs to alice's bank, and answers one charge after
-//! the other. Its answer reaches the service even if that has restarted since.
+//! the other. Its answer reaches the service even if that has restarted since. The service's commit never
+//! fails for good, so an event that is sent before it never tells of a payment that did not happen.
 
 pub mod bank;
 pub mod service;
@@ -39,8 +43,10 @@ use std::fmt;
 
 use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::Dated;
-use crate::ledger::{Cents, PaymentId};
+use crate::ledger::{Cents, Law, PaymentId};
 use crate::protocols::Entry;
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::fault::Fault;
 use crate::protocols::settings::Knobs;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 
@@ -60,6 +66,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
             transfer,
             keeps_key: settings.is_at(&words::KEY, "per-order"),
             has_outbox: settings.is_at(&words::EVENT, "outbox"),
+            publishes_first: settings.is_at(&words::EVENT, "before-commit"),
+            retries: settings.is_at(&words::ON_TIMEOUT, "retry"),
         };
         let stores_key_first = settings.is_at(&words::KEY_CHECK, "unique");
         let key_lifetime = Some(settings.time_of(&words::KEY_LIFETIME)).filter(|it| !it.is_zero());
@@ -67,6 +75,11 @@ pub static ENTRIES: &[Entry] = &[Entry {
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("card")
+        .workloads(&[shows("event before-commit", Law::MONEY_IS_CONSERVED)
+            .under(&[Fault::Drop, Fault::Crash])])];
 
 pub use words::NOTES;
 

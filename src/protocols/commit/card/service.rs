@@ -25,6 +25,10 @@ pub(super) struct Service {
     /// Whether all attempts at an order have the same key.
     pub(super) keeps_key: bool,
     pub(super) has_outbox: bool,
+    /// Whether it sends the events before it commits the order.
+    pub(super) publishes_first: bool,
+    /// Whether it repeats a charge that has no answer. Otherwise it declines the order.
+    pub(super) retries: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -94,8 +98,10 @@ impl Actor for Service {
     /// Goes on with what the database says is not finished.
     fn boot(&self, cx: &mut Context) -> Memory {
         let mut memory = Memory { unpublished: cx.disk().outbox.clone(), tries: 0 };
-        if cx.disk().order == Some(Order::Charging) {
-            self.charge(&mut memory, cx);
+        match cx.disk().order {
+            Some(Order::Charging) if self.retries => self.charge(&mut memory, cx),
+            Some(Order::Charging) => self.decline(cx),
+            _ => {}
         }
         if !memory.unpublished.is_empty() {
             cx.set_timer(Timer::Relay, POLL);
@@ -121,7 +127,8 @@ impl Actor for Service {
 
     fn on_timer(&self, memory: &mut Memory, timer: Timer, cx: &mut Context) -> Rule {
         match timer {
-            Timer::ChargeLate => rule!(self.charge(memory, cx)),
+            Timer::ChargeLate if self.retries => rule!(self.charge(memory, cx)),
+            Timer::ChargeLate => rule!(self.decline(cx)),
             Timer::Relay => rule!(self.publish(memory, cx)),
         }
     }
@@ -217,12 +224,13 @@ impl Service {
         }
         cx.cancel_timer(Timer::ChargeLate);
         if !charged {
-            cx.write(|database| database.order = Some(Order::Declined));
-            cx.sync();
-            return self.answer(Request::Declined(self.transfer), cx);
+            return self.decline(cx);
         }
         let payees: Events = self.workload.banks().skip(1).collect();
         *memory = Memory { unpublished: payees.clone(), tries: 0 };
+        if self.publishes_first {
+            self.publish(memory, cx);
+        }
         cx.write(|database| {
             database.order = Some(Order::Paid);
             if self.has_outbox {
@@ -230,8 +238,17 @@ impl Service {
             }
         });
         cx.sync();
-        cx.set_timer(Timer::Relay, POLL);
+        if !self.publishes_first {
+            cx.set_timer(Timer::Relay, POLL);
+        }
         self.answer(Request::Done(self.transfer), cx);
+    }
+
+    /// Stores that the order has failed, and tells the customer.
+    fn decline(&self, cx: &mut Context) {
+        cx.write(|database| database.order = Some(Order::Declined));
+        cx.sync();
+        self.answer(Request::Declined(self.transfer), cx);
     }
 
     /// The relay: sends every event that is not confirmed.

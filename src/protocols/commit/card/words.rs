@@ -10,7 +10,7 @@ pub(super) const GLOSS: Text = Text::new(
     "支付服务用同一个幂等键反复请求扣款，直到得到结果；然后发出事件，由 bob 的银行入账。",
 );
 
-pub(super) const SWITCHES: [Switch; 3] = [KEY, KEY_CHECK, EVENT];
+pub(super) const SWITCHES: [Switch; 4] = [KEY, KEY_CHECK, EVENT, ON_TIMEOUT];
 
 pub(super) const KEY: Switch = Switch {
     name: "key",
@@ -88,6 +88,38 @@ pub(super) const EVENT: Switch = Switch {
             Text::new(
                 "A crash before it is published loses it: alice has paid, and bob gets nothing.",
                 "发送之前崩溃，事件就丢了：alice 付了钱，bob 却没收到。",
+            ),
+        ),
+        mistake(
+            "before-commit",
+            Text::new("in memory, sent before the commit", "放在内存，提交前发送"),
+            Text::new(
+                "The commit does not wait for the bank. If the event is lost and the service crashes, nobody sends it again.",
+                "提交时不等银行确认。如果事件丢失，服务又崩溃，就没有人重发了。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const ON_TIMEOUT: Switch = Switch {
+    name: "on-timeout",
+    title: Text::new("No answer", "扣款超时"),
+    gloss: Text::new(
+        "What the service does about a charge without an answer, after 2 s or a restart.",
+        "等了 2 秒或重启之后，扣款仍然没有结果，服务怎么处理。",
+    ),
+    values: &[
+        choice(
+            "retry",
+            Text::new("retry", "重试"),
+            Text::new("It asks until it knows the result.", "一直重试，直到得到结果。"),
+        ),
+        mistake(
+            "decline",
+            Text::new("never retry", "不重试"),
+            Text::new(
+                "Alice is told that the payment has failed, although she may have been charged.",
+                "告诉 alice 付款失败，但她可能已经被扣款。",
             ),
         ),
     ],

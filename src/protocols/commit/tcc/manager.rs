@@ -13,13 +13,14 @@ use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
 
-/// How long the manager waits for every Try, and at first for the answers to Confirm or Cancel.
+/// How long the manager waits at first for the answers to Confirm or Cancel.
 const TIMEOUT: Span = Span::s(3);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Manager {
     pub(super) workload: Workload,
     pub(super) transfer: PaymentId,
+    pub(super) try_timeout: Span,
 }
 
 /// How far the transfer is. It is on disk before anything follows from it.
@@ -213,7 +214,8 @@ impl Manager {
                 },
             );
         }
-        cx.set_timer(Late, back_off(TIMEOUT, &mut calls.retries));
+        let timeout = if phase == Some(Phase::Trying) { self.try_timeout } else { TIMEOUT };
+        cx.set_timer(Late, back_off(timeout, &mut calls.retries));
     }
 }
 

@@ -17,7 +17,8 @@
 //! # The mistakes
 //! Each request has an HTTP connection of its own, so one can overtake another.
 //! - `empty-rollback: ignored`. Cancel arrives where no Try has been. The bank answers and forgets it. Then
-//!   the Try arrives, and *hangs*: it reserves money that nobody will release.
+//!   the Try arrives, and *hangs*: it reserves money that nobody will release. A longer `try-timeout` only
+//!   makes that rarer.
 //! - `confirm: not-idempotent`. The answer to Confirm is lost, so it is sent again, and books again.
 //!
 //! # What is not modelled
@@ -29,7 +30,7 @@ pub mod bank;
 pub mod manager;
 mod words;
 
-use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
+use super::{ARENA, LAWS, Nodes, Workload};
 use crate::kernel::{Dated, Delivery};
 use crate::ledger::{Cents, PaymentId};
 use crate::protocols::Entry;
@@ -43,11 +44,12 @@ pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "tcc",
     gloss: words::GLOSS,
-    knobs: Knobs { switches: &words::SWITCHES, quantities: &WORKLOAD },
+    knobs: Knobs { switches: &words::SWITCHES, quantities: &words::QUANTITIES },
     sources: &["tcc/manager.rs", "tcc/bank.rs", "local.rs"],
     open: |settings| {
         let workload = Workload::of(settings);
-        let manager = |transfer| Manager { workload, transfer };
+        let try_timeout = settings.time_of(&words::TRY_TIMEOUT);
+        let manager = |transfer| Manager { workload, transfer, try_timeout };
         let bank = |customer| Bank {
             workload,
             customer,

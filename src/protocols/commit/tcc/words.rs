@@ -1,5 +1,7 @@
+use crate::kernel::Span;
 use crate::protocols::Notes;
-use crate::protocols::settings::{Switch, choice, mistake};
+use crate::protocols::commit::WORKLOAD;
+use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
 pub(super) const GLOSS: Text = Text::new(
@@ -61,13 +63,28 @@ pub(super) const CONFIRM: Switch = Switch {
     ],
 };
 
+pub(super) const QUANTITIES: [Quantity; 5] = {
+    let [banks, transfers, funds, ask_again] = WORKLOAD;
+    [TRY_TIMEOUT, banks, transfers, funds, ask_again]
+};
+
+pub(super) const TRY_TIMEOUT: Quantity = Quantity {
+    name: "try-timeout",
+    title: Text::new("Wait for Try", "Try 超时时间"),
+    gloss: Text::new(
+        "How long the service waits for all banks to answer their Try, before it cancels.",
+        "服务等各家银行响应 Try 的最长时间，超时就 Cancel。",
+    ),
+    range: Range::Time { default: Span::s(3), least: Span::ms(100), most: Span::s(600) },
+};
+
 pub const NOTES: Notes = Notes {
     limits: &[
         Text::new(
             "TCC’s fence log follows Seata 2.2.0, but its transfer service follows no product. It waits 3 s for all \
-             Tries, cancels at once after a restart, and answers before it confirms. Seata waits 60 s, even across a \
+             Tries by default, cancels at once after a restart, and answers before it confirms. Seata waits 60 s, even across a \
              restart, confirms before it answers, and cancels only branches that have registered.",
-            "TCC 的 fence 表依据 Seata 2.2.0，转账服务则不对应具体产品：它只等 Try 3 \
+            "TCC 的 fence 表依据 Seata 2.2.0，转账服务则不对应具体产品：它默认只等 Try 3 \
              秒，重启后立即 Cancel，并且先答复再 Confirm。Seata 的全局超时是 60 秒，重\
              启后也要等到超时；它先 Confirm 再答复，而且只 Cancel 已注册的分支。",
         ),
