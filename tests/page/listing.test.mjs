@@ -1,7 +1,7 @@
 // The code beside the picture.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, settle, start } from "./harness.mjs";
+import { assertAccessible, start } from "./harness.mjs";
 import { focusIs, stepIs } from "./visitor.mjs";
 
 let site;
@@ -12,6 +12,10 @@ const open = (path, how) => site.open({ path, first: true, reducedMotion: "reduc
 const line = (page, code) => page.locator(".listing li", { hasText: code });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const DAMAGE = "#learn/the-lock-that-expired/damage";
+
+/** Waits for two frames: a new size is measured in one, and drawn in the next. */
+const drawn = (page) =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 /** Tells whether nothing cuts off or covers an element's first and last row. */
 const isInSight = (element) =>
@@ -32,14 +36,14 @@ test("each core lesson has its line to blame in sight at the damage, at 13 px or
     await page.locator(".prologue").waitFor();
     for (let press = 0; press < 30 && !(await blamed.count()); press++) {
       await page.keyboard.press("n");
-      await settle(page);
+      await drawn(page);
     }
     for (const size of [
       { width: 1366, height: 650 },
       { width: 1440, height: 900 },
     ]) {
       await page.setViewportSize(size);
-      await settle(page);
+      await drawn(page);
       assert.ok(await isInSight(blamed), `${lesson} at ${size.width} px`);
       assert.ok((await blamed.evaluate((code) => parseFloat(getComputedStyle(code).fontSize))) >= 13);
     }
@@ -91,7 +95,7 @@ test("a phone shows the current lines, and the rest on a tap", async () => {
 
 test("a projector shows the line to blame", async () => {
   const { page, close } = await open("?present#teach/the-lock-that-expired/damage", { width: 1920, height: 1080 });
-  await settle(page);
+  await drawn(page);
   assert.ok(await isInSight(page.locator(".blamed .code-text > code")));
   await close();
 });

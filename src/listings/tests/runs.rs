@@ -61,6 +61,26 @@ pub(super) fn random(entry: &'static Entry) -> Vec<(String, Timeline)> {
     (1..).map(|nth| format!("random {nth}")).zip(runs).collect()
 }
 
+/// Crashes a machine before each send of each rule, in a run without other faults.
+pub(super) fn crashes_in_mid_step(entry: &'static Entry) -> Vec<(String, Timeline)> {
+    let (whole, mut runs, mut seen) = (play(Setup::of(entry), None), Vec::new(), Vec::new());
+    for (before, record) in (0..whole.len()).map(|step| (step, whole.record(step + 1).unwrap())) {
+        let Some(node) = record.node else { continue };
+        for sends in 0..record.sent.len() as u16 {
+            if !seen.contains(&(record.rule, sends)) {
+                seen.push((record.rule, sends));
+                let mut run = whole.clone();
+                run.seek(before);
+                let crash = Instruction::Do(Action::CrashSending { node, sends });
+                if run.give(record.step.wait, &crash, None).is_ok() {
+                    runs.push((format!("a crash after {sends} sends"), run));
+                }
+            }
+        }
+    }
+    runs
+}
+
 fn play(setup: Setup, mut dice: Option<Pcg32>) -> Timeline {
     let mut run = Timeline::new(setup, Vec::new());
     let mut commands = run.world().commands().into_iter();

@@ -195,6 +195,9 @@ fn audit(arena: &str) {
         if FILES.iter().any(|(name, _)| name.split_once('/') == Some((arena, entry.id))) {
             runs::random(entry).iter().for_each(|(name, run)| audit.run(&FILES, name, run));
             audit.golden(entry);
+            runs::crashes_in_mid_step(entry)
+                .iter()
+                .for_each(|(name, run)| audit.run(&FILES, name, run));
         }
         if chosen.is_some() {
             fs::create_dir_all("target/listings").unwrap();
