@@ -7,6 +7,7 @@
 
 mod explain;
 pub mod explore;
+pub(crate) mod fix;
 pub mod link;
 mod measure;
 mod own_code;

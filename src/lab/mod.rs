@@ -10,6 +10,7 @@ mod compat;
 pub mod experiment;
 pub mod explore;
 pub mod filled;
+pub(crate) mod fix;
 mod grid;
 pub mod history;
 pub mod html;

@@ -6,16 +6,17 @@ use super::compare::Compare;
 use super::experiment;
 use super::explore::{self, Search};
 use super::filled::Filled;
+use super::fix::Judge;
 use super::grid::Grid;
 use super::history::History;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
 use super::what_if::WhatIf;
 use super::why::Why;
-use crate::catalog;
 use crate::engine::Timeline;
 use crate::engine::script::{Performance, Script};
 use crate::words::{Lang, Text};
+use crate::{catalog, json};
 
 /// Milliseconds of work at a time: short enough to answer a pause at once.
 const SLICE_MS: f64 = 30.0;
@@ -68,12 +69,16 @@ pub struct Runner {
     state: Working,
     /// `spent_ms` at the last report.
     told_ms: f64,
+    /// The trial of a lesson's fix. It goes before the job, which then goes on.
+    judge: Judge,
+    /// The clock at the trial's last report.
+    judge_told_ms: f64,
 }
 
 impl Runner {
     /// Takes an ask. Returns an answer if there is one at once.
     pub fn ask(&mut self, text: &str) -> Option<String> {
-        let ask = Ask::read(text)?;
+        let Some(ask) = Ask::read(text) else { return self.judge.ask(&json::read(text)?) };
         (self.number, self.lang) = (ask.number, ask.lang);
         self.state.filled.take(&ask.values);
         match ask.command {
@@ -101,11 +106,14 @@ impl Runner {
 
     /// Whether there is work to do now.
     pub fn is_busy(&self) -> bool {
-        self.job.is_some() && !self.state.done && !self.state.paused
+        self.judge.is_busy() || self.job.is_some() && !self.state.done && !self.state.paused
     }
 
     /// Works for one slice. `clock` is in milliseconds. Returns an answer if a report is due.
     pub fn work(&mut self, clock: impl Fn() -> f64) -> Option<String> {
+        if self.judge.is_busy() {
+            return self.work_on_fix(&clock);
+        }
         let job = self.job.as_mut().filter(|_| !self.state.done && !self.state.paused)?;
         let begun = clock();
         while !self.state.done && clock() - begun < SLICE_MS {
@@ -114,6 +122,16 @@ impl Runner {
         self.state.spent_ms += clock() - begun;
         let due = self.state.done || self.state.spent_ms - self.told_ms >= TOLD_EVERY_MS;
         if due { self.answer() } else { None }
+    }
+
+    fn work_on_fix(&mut self, clock: &dyn Fn() -> f64) -> Option<String> {
+        let begun = clock();
+        let report = self.judge.work(&|| clock() - begun < SLICE_MS);
+        if self.judge.is_busy() && begun - self.judge_told_ms < TOLD_EVERY_MS {
+            return None;
+        }
+        self.judge_told_ms = begun;
+        report
     }
 
     fn answer(&mut self) -> Option<String> {

@@ -5,6 +5,7 @@ mod compat;
 pub mod diagram;
 pub mod experiment;
 pub mod explore;
+pub(crate) mod fix;
 pub(crate) mod grid;
 pub mod narrate;
 pub mod report;

@@ -29,7 +29,7 @@ const FOR_GOOD: [Law; 2] = [
 ];
 
 /// Narrows a law to the loss of money. `None`: it is not about customers who have paid.
-pub(super) fn for_good(law: Law) -> Option<Law> {
+pub(crate) fn for_good(law: Law) -> Option<Law> {
     FOR_GOOD.into_iter().find(|narrow| *narrow == law)
 }
 

@@ -17,11 +17,17 @@ const WAITING: usize = 4;
 const PRECURSORS: [Law; 3] =
     [Law::AT_MOST_ONE_HOLDER, Law::ONE_LEADER_A_TERM, Law::REPLICAS_NEVER_DISAGREE];
 
+impl Law {
+    pub(crate) fn is_precursor(self) -> bool {
+        PRECURSORS.contains(&self)
+    }
+}
+
 impl Timeline {
     /// Finds the first breach that harms a customer and still stands at a step.
     pub(crate) fn first_damage(&self, step: usize) -> Option<(Law, usize)> {
         let mut breaks = self.index().standing_breaks(step);
-        breaks.find(|(law, _)| !PRECURSORS.contains(law)).map(|(law, at)| (*law, *at as usize))
+        breaks.find(|(law, _)| !law.is_precursor()).map(|(law, at)| (*law, *at as usize))
     }
 
     /// Lists the laws that are broken at the current step, the most serious first, each with the step that broke it.

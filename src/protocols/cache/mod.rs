@@ -25,6 +25,8 @@ mod trials;
 pub mod wire;
 mod words;
 
+pub(crate) use words::EXPTIME;
+
 use std::sync::Arc;
 
 use crate::kernel::{Delivery, Link, NodeId, Span};

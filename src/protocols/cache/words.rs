@@ -5,7 +5,7 @@ use crate::text::Text;
 
 pub const WORKLOAD: [Quantity; 5] = [EXPTIME, BALANCE, PAYMENTS, READERS, ASK_AGAIN];
 
-pub(super) const EXPTIME: Quantity = Quantity {
+pub(crate) const EXPTIME: Quantity = Quantity {
     name: "exptime",
     title: Text::new("Expiry", "过期时间"),
     gloss: Text::new(

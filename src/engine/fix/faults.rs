@@ -1,0 +1,66 @@
+//! The faults of a lesson's run, in the terms of a search.
+
+use crate::engine::explore::{Bounds, Fault, Faults, Way};
+use crate::engine::{By, Entry, Timeline, interference, replay};
+use crate::kernel::{Action, NodeId, Rate, Span};
+
+/// Returns the kind of fault that an action is, and the node that suffers it, unless a link or a message does.
+pub(crate) fn fault_of(action: Action) -> Option<(Fault, Option<NodeId>)> {
+    Some(match action {
+        Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
+            (Fault::Crash, Some(node))
+        }
+        Action::Pause(node) => (Fault::Pause, Some(node)),
+        Action::Jump(node, _) => (Fault::Jump, Some(node)),
+        Action::Skew(node, rate) if rate != Rate::TRUE => (Fault::Skew, Some(node)),
+        Action::Cut(..) => (Fault::Cut, None),
+        Action::Drop(_) => (Fault::Drop, None),
+        Action::Duplicate(_) => (Fault::Duplicate, None),
+        Action::Delay(..) => (Fault::Delay, None),
+        _ => return None,
+    })
+}
+
+/// Lists the faults that have happened up to a run's current step.
+fn suffered(run: &Timeline) -> impl Iterator<Item = (Fault, Option<NodeId>)> {
+    run.branch().log()[..run.position()].iter().filter_map(|entry| fault_of(entry.step.action))
+}
+
+pub(super) fn count(run: &Timeline) -> Faults {
+    suffered(run)
+        .fold(Faults::NONE, |all, (kind, _)| all.with(kind, all.of(kind).saturating_add(1)))
+}
+
+/// Narrows bounds for nodes of these `names` to a run's kinds of faults, and to its victims.
+pub(super) fn like_those_of(run: &Timeline, bounds: &Bounds, names: &[String]) -> Bounds {
+    let faults =
+        count(run).kinds().fold(Faults::NONE, |kept, kind| kept.with(kind, bounds.faults.of(kind)));
+    let theirs = run.world().names();
+    let namesakes = suffered(run).filter_map(|(_, victim)| {
+        let name = &theirs[victim?.index()];
+        names.iter().position(|other| other == name).map(|at| NodeId(at as u8))
+    });
+    let victims = namesakes.filter(|victim| bounds.may_suffer(*victim)).collect();
+    Bounds { faults, victims: Some(victims), ..bounds.clone() }
+}
+
+/// Plays a run again with faults that last as long as `bounds` allow. `None`: they do not allow its faults.
+pub(super) fn prolonged(run: &Timeline, bounds: &Bounds) -> Option<Timeline> {
+    let is_allowed = |(kind, victim): (Fault, Option<NodeId>)| {
+        bounds.faults.of(kind) > 0 && victim.is_none_or(|victim| bounds.may_suffer(victim))
+    };
+    if !suffered(run).all(is_allowed) || bounds.way < (Way::Timed { faults: count(run).total() }) {
+        return None;
+    }
+    let mut list = interference::list(run, run.len());
+    for fault in list.iter_mut().filter(|fault| fault.length().flatten().is_some()) {
+        fault.set_length(Some(bounds.within));
+    }
+    Some(replay::played_out(run, &list, run.setup().clone()).0)
+}
+
+/// Returns the time at which a run's last fault begins or ends, or its last request comes.
+pub(super) fn last_change(run: &Timeline) -> Span {
+    let is_change = |entry: &Entry| entry.by != By::Director && entry.step.action != Action::Elapse;
+    run.branch().log().iter().rposition(is_change).map_or(Span::ZERO, |at| run.index().time(at + 1))
+}

@@ -1,0 +1,208 @@
+//! Turns a lesson's attack into the searches for one fix, those nearest to the lesson's subject first.
+
+use std::rc::Rc;
+
+use super::{faults, laws, same_run};
+use crate::catalog::Setup;
+use crate::engine::explore::{
+    Bounds, Fault, Faults, Question, Team, Timeouts, Way, after_script, at_the_start, for_good,
+    tries_any_time,
+};
+use crate::engine::script::fix_it::{AllowedFaults, FixIt, Remains};
+use crate::engine::{Script, Timeline};
+use crate::kernel::{NodeId, Seed, Span};
+use crate::ledger::Law;
+use crate::protocols::gateway::MOST_ASKS;
+use crate::protocols::lock::workload::ASK_AGAIN;
+use crate::protocols::settings::{Range, Setting, Value};
+
+/// The memory that browsers give a page without asking. The command line keeps to it, too, and so answers alike.
+const MOST_BYTES: u64 = 512 << 20;
+
+/// A fix, and the terms on which it is judged.
+pub(super) struct Case {
+    pub(super) lesson: Script,
+    pub(super) fix_it: FixIt,
+    pub(super) setup: Setup,
+    pub(super) harder: bool,
+    /// The lesson's run without the fix.
+    pub(super) told: Timeline,
+    /// The start of the searches.
+    pub(super) from: Rc<Timeline>,
+    /// The whole attack.
+    pub(super) bounds: Bounds,
+    /// The goal, and then the other laws that are not left to another lesson.
+    pub(super) laws: Vec<Law>,
+}
+
+pub(super) struct Search {
+    pub(super) from: Rc<Timeline>,
+    pub(super) question: Question,
+    /// The other lesson whose subject it looks for.
+    pub(super) remains: Option<String>,
+}
+
+/// Returns the faults that a fix must stand. `harder` allows one more, of any kind and node.
+pub(crate) fn allowed(fix_it: &FixIt, harder: bool) -> AllowedFaults {
+    let own = &fix_it.attack.faults;
+    if harder {
+        AllowedFaults {
+            most: own.most.saturating_add(1),
+            kinds: Fault::ALL.into(),
+            victims: Vec::new(),
+        }
+    } else {
+        own.clone()
+    }
+}
+
+impl Case {
+    pub(super) fn new(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Case {
+        let told = lesson.play().timeline;
+        let from = start(lesson, fix_it, &under_attack(lesson, fix_it, setup));
+        let bounds = bounds(&allowed(fix_it, harder), &told, &from);
+        let is_left = |remains: &Remains, law: Law| {
+            remains.law == law
+                && !laws::is_of_gaps(law)
+                && remains.faults.as_ref().is_none_or(|faults| *faults == fix_it.attack.faults)
+        };
+        let mut laws = laws::judged(fix_it.goal.law, setup);
+        let goal = laws[0];
+        laws.retain(|law| {
+            *law == goal || !fix_it.remains.iter().any(|remains| is_left(remains, *law))
+        });
+        let (lesson, fix_it, setup) = (lesson.clone(), fix_it.clone(), setup.clone());
+        Case { lesson, fix_it, setup, harder, told, from, bounds, laws }
+    }
+
+    pub(super) fn searches(&self) -> Vec<Search> {
+        let never = |law: &Law| if law.is_of_the_end { for_good(*law) } else { Some(*law) };
+        let never: Vec<Law> = self.laws.iter().filter_map(never).collect();
+        let in_the_end: Vec<Law> =
+            self.laws.iter().copied().filter(|law| law.is_of_the_end).collect();
+        let starts = [Rc::clone(&self.from)].into_iter().chain(self.with_a_patient_gateway());
+        let safety = starts.map(|from| Search::new(&from, self.bounds.clone(), &never));
+        let endings = self
+            .end_bounds()
+            .into_iter()
+            .map(|bounds| Search::new(&self.from, bounds, &in_the_end));
+        let whole: Vec<Search> = safety.chain(endings).collect();
+
+        let on_the_subject = whole.iter().filter_map(|search| self.on_the_subject(search));
+        let mut searches: Vec<Search> = on_the_subject.collect();
+        searches.extend(whole);
+        searches.extend(self.fix_it.remains.iter().map(|remains| self.search_for(remains)));
+        searches
+    }
+
+    /// Narrows a search to the goal, and to the lesson's own faults and victims.
+    fn on_the_subject(&self, Search { from, question, .. }: &Search) -> Option<Search> {
+        let goal = question.laws.first().filter(|law| **law == self.laws[0])?;
+        let bounds = faults::like_those_of(&self.told, &question.bounds, &from.world().names());
+        Some(Search::new(from, bounds, &[*goal]))
+    }
+
+    fn search_for(&self, Remains { lesson, law, faults }: &Remains) -> Search {
+        let own = |faults| bounds(faults, &self.told, &self.from);
+        let bounds = faults.as_ref().map_or_else(|| self.bounds.clone(), own);
+        let search = Search::new(&self.from, bounds, &[laws::fitted(*law, &self.setup)]);
+        Search { remains: Some(lesson.clone()), ..search }
+    }
+
+    /// Lists the faults under which every payment must get its result. No fix could promise that under all.
+    pub(super) fn end_bounds(&self) -> Vec<Bounds> {
+        if !self.laws.iter().any(|law| law.is_of_the_end) {
+            return Vec::new();
+        }
+        let attack = &self.fix_it.attack;
+        let crash = AllowedFaults { most: 1, kinds: vec![Fault::Crash], ..attack.faults.clone() };
+        let blocking = attack.blocking.then(|| bounds(&crash, &self.told, &self.from));
+        let others = Some(self.bounds.leaving_others(&Team::of(&self.from)));
+        let others = others.filter(|others| !attack.blocking || others.faults != Faults::NONE);
+        blocking.into_iter().chain(others).collect()
+    }
+
+    /// Starts with a gateway that still asks when the fix's longer time-out ends. One that has given up hides the damage.
+    fn with_a_patient_gateway(&self) -> Option<Rc<Timeline>> {
+        let mut setup = self.from.setup().clone();
+        // Every arena's gateway has this setting, by the same name and up to the same limit.
+        let (Value::Time(patience), Range::Time { most, .. }) =
+            (setup.settings.get(ASK_AGAIN.name)?, ASK_AGAIN.range)
+        else {
+            return None;
+        };
+        let longest = self.setup.longest_timeout();
+        let enough = Span::us(longest.as_us() / u64::from(MOST_ASKS / 2)).min(most);
+        if longest <= self.lesson.setup.longest_timeout() || enough <= patience {
+            return None;
+        }
+        setup.settings.set(ASK_AGAIN.name, &enough.to_string()).ok()?;
+        Some(start(&self.lesson, &self.fix_it, &setup))
+    }
+
+    /// Lists the settings of a search that are not those of the fix.
+    pub(super) fn workload(&self, searched: &Setup) -> Vec<Setting> {
+        differences(searched, &self.setup)
+    }
+
+    pub(super) fn opening(&self) -> usize {
+        self.fix_it.attack.after.unwrap_or(0) as usize
+    }
+}
+
+impl Search {
+    fn new(from: &Rc<Timeline>, mut bounds: Bounds, laws: &[Law]) -> Search {
+        bounds.way = bounds.way.min(Way::Timed { faults: bounds.faults.total() });
+        let mut question = Question::new(bounds, laws);
+        question.limits.bytes = MOST_BYTES;
+        Search { from: Rc::clone(from), question, remains: None }
+    }
+}
+
+fn differences(setup: &Setup, other: &Setup) -> Vec<Setting> {
+    setup
+        .settings
+        .iter()
+        .filter(|setting| other.settings.get(setting.name) != Some(setting.value))
+        .collect()
+}
+
+/// Applies the attack's settings, except where they would undo the fix.
+fn under_attack(lesson: &Script, fix_it: &FixIt, fix: &Setup) -> Setup {
+    let mut setup = fix_it.attack.setup(fix);
+    for Setting { name, value, .. } in differences(fix, &lesson.setup.under(fix.entry)) {
+        // The value comes from the same protocol.
+        let _ = setup.settings.set(name, &value.to_string());
+    }
+    setup
+}
+
+fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeline> {
+    let way = Way::Timed { faults: 0 };
+    let opened = fix_it.attack.after.and_then(|steps| {
+        let mut run = same_run(lesson, &Setup { seed: Seed::Least, ..setup.clone() });
+        run.seek(steps as usize);
+        after_script(&Script::of(&run, ""), way).ok()
+    });
+    Rc::new(opened.unwrap_or_else(|| at_the_start(setup, way)))
+}
+
+/// Makes the bounds of a search that begins at `from`. Only nodes that the lesson's run has, too, can be spared.
+fn bounds(allowed: &AllowedFaults, told: &Timeline, from: &Timeline) -> Bounds {
+    let (known, names) = (told.world().names(), from.world().names());
+    let is_victim = |node: &NodeId| {
+        let name = &names[node.index()];
+        allowed.victims.contains(name) || !known.contains(name)
+    };
+    let victims = from.world().world().node_ids().filter(is_victim);
+    Bounds {
+        faults: allowed
+            .kinds
+            .iter()
+            .fold(Faults::NONE, |faults, kind| faults.with(*kind, allowed.most)),
+        victims: (!allowed.victims.is_empty()).then(|| victims.collect()),
+        within: Bounds::outlasting(from.setup()).max(faults::last_change(told)),
+        any_time: tries_any_time(from),
+        ..Bounds::timed(allowed.most)
+    }
+}
