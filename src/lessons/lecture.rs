@@ -3,13 +3,14 @@
 //! The lecture goes its own way through each run. Whatever the learner does in between, on whichever
 //! branch, the next page comes back to that way, and the learner's branches stay.
 //!
-//! A part may take two screens: its text and its question.
+//! A part may take two screens: its text and its question. Fix it is a third, between them.
 //!
 //! Both runs are known from the start, so the diagram draws what has happened on the axis of the whole run. Where that
 //! is crowded, the current part gets more of it.
 
 mod asking;
 mod exercise;
+mod fixing;
 mod pages;
 mod texts;
 
@@ -18,9 +19,11 @@ use std::sync::Arc;
 use super::rehearsal::{Pair, Rehearsal};
 use super::{Lesson, Side, cover};
 use crate::engine::news::is_fault;
-use crate::engine::script::{Halt, Part, PartNames};
+use crate::engine::script::{FixIt, Halt, Part, PartNames};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
+pub(crate) use fixing::FIX_IT;
+use fixing::Tryout;
 use pages::{Page, pages};
 pub(super) use texts::slide;
 
@@ -37,6 +40,9 @@ pub struct Lecture {
     cover: Option<usize>,
     /// Whether the page has gone on to its question, and so past the fault of its exercise, or on to the cured run.
     is_at_question: bool,
+    fix_it: Option<FixIt>,
+    is_at_fix: bool,
+    tryout: Option<Tryout>,
 }
 
 impl Lecture {
@@ -59,6 +65,7 @@ impl Lecture {
         let mut lecture = Lecture {
             cover: cover::telling_step(script, &rehearsals.mistake),
             names: lesson.names(),
+            fix_it: lesson.fix_it(),
             lesson,
             stages,
             rehearsals,
@@ -66,6 +73,8 @@ impl Lecture {
             at: 0,
             prologue: false,
             is_at_question: false,
+            is_at_fix: false,
+            tryout: None,
         };
         lecture.arrive();
         Ok(lecture)
@@ -103,7 +112,8 @@ impl Lecture {
         let last = self.pages[self.climax()].step;
         let broken = self.rehearsed(Side::Mistake).index().breaks().first();
         let damage = broken.map_or(last, |(_, step)| last.min(*step as usize));
-        self.side() == Side::Mistake && self.position() >= damage && self.is_on_its_way()
+        let is_told = self.side() == Side::Mistake && self.shown_tryout().is_none();
+        is_told && self.position() >= damage && self.is_on_its_way()
     }
 
     /// Returns the run that is shown. A question stands over the run that answers it.
@@ -126,11 +136,20 @@ impl Lecture {
     }
 
     pub fn timeline(&self) -> &Timeline {
-        self.stages.get(self.side())
+        self.shown_tryout().map_or(self.stages.get(self.side()), |tryout| &tryout.stage)
     }
 
     pub fn timeline_mut(&mut self) -> &mut Timeline {
-        self.stages.get_mut(self.side())
+        self.shown_mut().0
+    }
+
+    /// Returns the run that is shown, and the way that it should go.
+    fn shown_mut(&mut self) -> (&mut Timeline, &Rehearsal) {
+        let side = self.side();
+        match &mut self.tryout {
+            Some(tryout) if self.is_at_fix => (&mut tryout.stage, &tryout.rehearsal),
+            _ => (self.stages.get_mut(side), self.rehearsals.get(side)),
+        }
     }
 
     /// The run that this page's text does not tell of, if there is one.
@@ -143,14 +162,14 @@ impl Lecture {
 
     /// The runs in which the learner did something. The lecture goes on with new ones.
     pub fn take_own_runs(&mut self) -> Vec<Timeline> {
+        let tryout = self.try_out(None);
         let Lecture { stages, rehearsals, .. } = self;
         let cure = stages.cure.as_mut().zip(rehearsals.cure.as_ref());
         let runs = [Some((&mut stages.mistake, &rehearsals.mistake)), cure].into_iter().flatten();
-        let own = runs.filter(|(run, rehearsal)| {
-            let is_own = |log: &[_]| rehearsal.in_common(log, log.len()) < log.len();
-            run.branches().iter().any(|branch| is_own(branch.log()))
-        });
-        own.map(|(run, rehearsal)| std::mem::replace(run, rehearsal.timeline().clone())).collect()
+        let own = runs.filter(|(run, rehearsal)| rehearsal.is_left_by(run));
+        own.map(|(run, rehearsal)| std::mem::replace(run, rehearsal.timeline().clone()))
+            .chain(tryout)
+            .collect()
     }
 
     pub fn timeline_of(&self, side: Side) -> &Timeline {
@@ -162,6 +181,9 @@ impl Lecture {
     }
 
     pub fn target(&self) -> usize {
+        if let Some(tryout) = self.shown_tryout() {
+            return tryout.end;
+        }
         if self.side() != self.told_side() {
             let answered = self.pages[self.at].judged.min(self.pages[self.at + 1].step);
             return self.rehearsals.get(Side::Cure).premise(answered);
@@ -175,6 +197,7 @@ impl Lecture {
     pub fn steps(&self) -> usize {
         let before = self.at.checked_sub(1).map(|before| &self.pages[before]);
         let before = before.filter(|page| page.side == self.side() && !self.prologue);
+        let before = before.filter(|_| self.shown_tryout().is_none());
         self.target().saturating_sub(before.map_or(0, |page| page.step)).max(1)
     }
 
@@ -186,7 +209,9 @@ impl Lecture {
     /// Whether the learner has not interfered with the run that is shown.
     pub fn is_on_its_way(&self) -> bool {
         let log = self.timeline().branch().log();
-        self.rehearsals.get(self.side()).in_common(log, self.position()) == self.position()
+        let told = self.rehearsals.get(self.side());
+        let way = self.shown_tryout().map_or(told, |tryout| &tryout.rehearsal);
+        way.in_common(log, self.position()) == self.position()
     }
 
     /// `false`: this is the last.
@@ -209,7 +234,7 @@ impl Lecture {
     pub fn turn_to(&mut self, number: usize) -> bool {
         let there_is = number <= self.count();
         if there_is {
-            (self.prologue, self.is_at_question) = (number == 0, false);
+            (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }
         self.come_back();
@@ -233,9 +258,7 @@ impl Lecture {
     /// Brings the run that is shown onto the lecture's own way, if the learner has left it: onto a branch that has
     /// every step of the lecture's and no other, so that nothing of the learner's lies ahead.
     fn come_back(&mut self) {
-        let side = self.side();
-        let rehearsal = self.rehearsals.get(side);
-        let stage = self.stages.get_mut(side);
+        let (stage, rehearsal) = self.shown_mut();
         let common = |id: BranchId| {
             let log = stage.branches().get(id.0).map_or(&[][..], |branch| branch.log());
             let steps = rehearsal.in_common(log, log.len());

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Lecture, Lesson, released};
+use super::{FIX_IT, Lecture, Lesson, released};
 use crate::engine::script::PartNames;
 use crate::words::Lang;
 
@@ -31,6 +31,9 @@ impl Lesson {
         match name.parse() {
             Ok(number) => Some(self.released_part(number)),
             Err(_) if name.is_empty() => Some(0),
+            Err(_) if name == FIX_IT && self.fix_it().is_some() => {
+                Some(self.script.task.parts.iter().filter(|part| !part.cured).count())
+            }
             Err(_) => self.names().iter().position(|names| names.part == name).map(|at| at + 1),
         }
     }
@@ -60,6 +63,9 @@ impl Lecture {
 
     /// Returns the name of the part that is shown, without reading the script again.
     pub(crate) fn part_name(&self) -> String {
+        if self.is_at_fix() {
+            return FIX_IT.into();
+        }
         let names = self.number().checked_sub(1).and_then(|at| self.names.get(at));
         names.map_or_else(|| self.lesson().part_name(self.number()), |names| names.part.clone())
     }
@@ -84,5 +90,8 @@ impl Lecture {
             self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);
         }
         self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
+        if bookmark.part == FIX_IT {
+            self.turn_to_fix();
+        }
     }
 }

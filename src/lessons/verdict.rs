@@ -112,7 +112,7 @@ impl Lecture {
 
     /// The same, even if nobody predicted anything. A poll has an answer only if a class gave it.
     pub fn answer(&self, lang: Lang) -> Option<Revealed> {
-        let asked_at = self.at.checked_sub(1).filter(|_| !self.prologue)?;
+        let asked_at = self.at.checked_sub(1).filter(|_| !self.prologue && !self.is_at_fix())?;
         let page = &self.pages[asked_at];
         let truths = self.truths(asked_at);
         let asked = self.asked(asked_at, lang)?;

@@ -146,8 +146,12 @@ impl Elements {
 fn focus(run: &Run, causes: Option<&Vec<usize>>) -> Focus {
     let part = run.lecture().filter(|lecture| lecture.is_on_its_way()).map(|lecture| {
         let end = lecture.target() + 1;
-        // The prologue shows the damage, and tells no steps.
-        if lecture.number() == 0 { end..end } else { end - lecture.steps()..end }
+        // The prologue and Fix it show a whole run, and tell no steps.
+        if lecture.number() == 0 || lecture.is_at_fix() {
+            end..end
+        } else {
+            end - lecture.steps()..end
+        }
     });
     Focus { part, named: causes.cloned().unwrap_or_default() }
 }

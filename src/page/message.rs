@@ -2,6 +2,7 @@
 
 use super::code::CodeMessage;
 use super::learn::LearnMessage;
+use super::learn::fix::FixMessage;
 use super::place::Place;
 use super::playground::choice::Choice;
 use super::route::Route;
@@ -14,6 +15,7 @@ pub(crate) enum Message {
     Act(Act),
     Go(Route),
     Learn(LearnMessage),
+    Fix(FixMessage),
     Code(CodeMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
     Arrive(Guise, String),
@@ -42,6 +44,7 @@ impl State {
             Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => self.go(&route),
             Message::Learn(message) => self.update_learn(message),
+            Message::Fix(message) => self.update_fix(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
                 self.act(Act::Follow(fragment));
@@ -52,6 +55,7 @@ impl State {
             }
             Message::ToggleTools => self.shows_tools = !self.shows_tools,
         }
+        self.judge_next();
         self.note_stop();
     }
 }

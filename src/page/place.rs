@@ -136,7 +136,12 @@ impl State {
             }
             Route::Run(_, entry) => self.return_to(entry),
             Route::Lesson { place, id, part } => match lessons::find(id) {
-                Some(lesson) => self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0)),
+                Some(lesson) => {
+                    self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0));
+                    if part == lessons::FIX_IT {
+                        self.open_fix();
+                    }
+                }
                 None => {
                     self.go_home(*place);
                     self.notice = Some(Notice::Link(UNKNOWN.say(self.lang).into()));

@@ -128,6 +128,14 @@ const beatIs = (page, number) => page.locator(`.lesson .dots[aria-label^="${numb
 const standsStill = (page) =>
   page.getByRole("button", { name: "Play", exact: true, includeHidden: true }).waitFor({ state: "attached" });
 
+const fixIt = (page) => page.locator(".fix-it");
+
+/** Leaves Fix it without a pick, if the lesson is there. */
+async function passFixIt(page, press) {
+  if (await fixIt(page).count()) await press();
+  await fixIt(page).waitFor({ state: "detached" });
+}
+
 /** On to the next beat, to the end of its way. */
 async function onward(page, hands, number) {
   await turnTo(page, number, hands.next);
@@ -165,8 +173,11 @@ async function takeLesson(page, hands, story) {
   let asked = 0;
   for (let number = 2; number <= count; number++) {
     const choices = page.locator(".question .choices button");
+    const further = choices.first().or(page.locator(`.lesson .dots[aria-label^="${number} of "]`));
     await hands.next();
-    await choices.first().or(page.locator(`.lesson .dots[aria-label^="${number} of "]`)).waitFor();
+    await further.or(fixIt(page)).waitFor();
+    await passFixIt(page, hands.next);
+    await further.waitFor();
     if ((await choices.count()) > 0) {
       assert.equal(await page.locator(".revealed").count(), 0, "a question has its own screen");
       asked++;
@@ -201,6 +212,7 @@ async function takeItAgain(page, hands, headlines) {
   for (let number = count - 1; number >= 1; number--) {
     await hands.previous();
     await beatIs(page, number);
+    await passFixIt(page, hands.previous);
     await headlineIs(page, headlines[number - 1]);
   }
   assert(await page.getByRole("button", { name: "Previous", exact: true }).isDisabled());

@@ -134,11 +134,12 @@ export async function openForm(page, name, other = "Other bounds") {
   await form.waitFor();
 }
 
-/** Goes on to a part of the lesson, also past a question's own screen. `next` presses a key or a button. */
+/** Goes on to a part of the lesson, also past Fix it and a question's own screen. `next` presses a key or a button. */
 export async function turnTo(page, number, next = () => page.keyboard.press("n")) {
-  const [there, question] = [page.locator(`.lesson .dots i:nth-child(${number}).now`), page.locator(".question")];
-  const wasAsking = await question.isVisible();
+  const there = page.locator(`.lesson .dots i:nth-child(${number}).now`);
+  const [wasFixing, wasAsking] = await Promise.all([".fix-it", ".question"].map((screen) => page.locator(screen).isVisible()));
+  const between = page.locator(wasFixing ? ".question" : ".fix-it, .question");
   await next();
-  await (wasAsking ? there : there.or(question).first()).waitFor({ state: "attached" });
+  await (wasAsking ? there : there.or(between).first()).waitFor({ state: "attached" });
   if ((await there.count()) === 0) await turnTo(page, number, next);
 }

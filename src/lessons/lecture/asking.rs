@@ -25,6 +25,7 @@ impl Lecture {
         let before = self.at.checked_sub(1).and_then(|before| self.part(before));
         let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
         let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
+        let is_busy = is_busy || self.fix_page() == Some(self.number());
         part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
     }
 
@@ -37,12 +38,12 @@ impl Lecture {
 
     /// Goes on to the page's question, or back to its text.
     pub(crate) fn show_question(&mut self, is_shown: bool) {
-        self.is_at_question = is_shown && !self.prologue;
+        self.is_at_question = is_shown && !self.prologue && !self.is_at_fix;
     }
 
     /// Returns this page's question, which the next page answers.
     pub fn question(&self, lang: Lang) -> Option<Asked> {
-        self.asked(self.at, lang).filter(|_| !self.prologue)
+        self.asked(self.at, lang).filter(|_| !self.prologue && !self.is_at_fix)
     }
 
     pub(crate) fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {

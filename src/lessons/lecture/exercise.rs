@@ -10,7 +10,7 @@ impl Lecture {
     /// Returns the task for the learner's own hand, if this page has one.
     pub(crate) fn exercise(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
-        Some(part.exercise.say(lang))
+        (!self.is_at_fix).then(|| part.exercise.say(lang))
     }
 
     /// Tells whether an action solves that task: the run does the like on its way to the next page.

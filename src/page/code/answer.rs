@@ -15,7 +15,7 @@ use crate::words::Lang;
 #[derive(Clone, PartialEq)]
 pub(crate) struct Opened {
     pub(crate) editor: Editor,
-    text: String,
+    pub(super) text: String,
     pub(crate) run: Run,
     pub(crate) unmet: Vec<Unmet>,
 }

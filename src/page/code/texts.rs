@@ -113,6 +113,7 @@ impl State {
     /// Shows a text that nobody has typed, and keeps the one that somebody has.
     pub(super) fn copy_into(&mut self, editor: Editor, text: String) {
         if text.trim() != self.text_in(editor).trim() {
+            self.learn.fixes.release(editor);
             self.replace_typed(editor.dialog(), None);
             self.editors.copies[editor as usize] = Some(text);
         }

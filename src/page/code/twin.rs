@@ -7,13 +7,26 @@ use crate::page::state::State;
 use crate::protocols::program::Language;
 use crate::protocols::settings::Setting;
 
+impl Editor {
+    pub(crate) fn of_twin(twin: &Setup) -> Editor {
+        if twin.entry.knobs.language() == Some(Language::Sql) {
+            Editor::Sql
+        } else {
+            Editor::Python
+        }
+    }
+}
+
 impl State {
     pub(super) fn edit_twin(&mut self) {
         let Some(twin) = twin(self.run().look().setup(), self.lang) else { return };
+        self.edit_program(&twin);
+    }
+
+    pub(crate) fn edit_program(&mut self, twin: &Setup) {
         let Some(program) = twin.settings.program() else { return };
-        let is_sql = twin.entry.knobs.language() == Some(Language::Sql);
-        let editor = if is_sql { Editor::Sql } else { Editor::Python };
-        if !is_sql {
+        let editor = Editor::of_twin(twin);
+        if editor == Editor::Python {
             self.editors.exercise = None;
         }
         self.copy_into(editor, program.text().into());

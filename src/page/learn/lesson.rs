@@ -45,7 +45,7 @@ impl State {
 
     /// Whether nothing more is said in this lesson.
     pub(crate) fn is_at_end(&self) -> bool {
-        self.run().lecture().is_some_and(|it| it.arrived() && it.number() == it.count())
+        self.run().lecture().is_some_and(|it| it.arrived() && it.ends())
     }
 
     /// Whether the damage is shown that a lesson explains.
@@ -147,8 +147,8 @@ impl State {
     }
 
     /// Whether the lesson is done, for the list of lessons.
-    fn note_done(&mut self) {
-        let ended = self.run().lecture().filter(|it| it.number() == it.count());
+    pub(super) fn note_done(&mut self) {
+        let ended = self.run().lecture().filter(|it| it.ends());
         let id = ended.map(|lecture| lecture.lesson().id).filter(|id| !id.is_empty());
         if let Some(id) = id.filter(|id| !self.done.iter().any(|done| done == id)) {
             self.done.push(id.to_owned());
@@ -269,6 +269,10 @@ impl State {
             return;
         };
         self.enter_lessons();
+        if self.screen.place == Place::Teach {
+            // The next class has tried nothing yet.
+            self.learn.fixes.clear(Place::Teach);
+        }
         match self.listed_lesson(id) {
             Some((at, _)) => {
                 self.keep_answers(at);

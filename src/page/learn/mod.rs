@@ -2,6 +2,7 @@
 
 mod challenge;
 pub(crate) mod file;
+pub(crate) mod fix;
 pub(crate) mod lesson;
 pub(crate) mod progress;
 #[cfg(test)]
@@ -21,6 +22,7 @@ pub(crate) struct Learn {
     pub(crate) stops: progress::Stops,
     /// The answers in lessons that have given way to another, by lesson.
     pub(crate) answers: Vec<(String, Bookmark)>,
+    pub(crate) fixes: fix::Notebook,
     /// The result of opening a progress file, until the map is left.
     opened: Option<Result<file::Added, file::FileError>>,
 }

@@ -101,7 +101,7 @@ impl State {
             self.learn.opened = None;
         }
         let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
-        let ends = self.run().lecture().is_some_and(|lecture| lecture.number() == lecture.count());
+        let ends = self.run().lecture().is_some_and(|lecture| lecture.ends());
         if ends {
             // The query has found its lesson, and would hide the map with the new tick.
             self.learn.map.query.clear();

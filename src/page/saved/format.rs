@@ -12,6 +12,7 @@ use crate::json;
 use crate::lessons::Bookmark;
 use crate::page::code::saved::SavedEditors;
 use crate::page::learn::Map;
+use crate::page::learn::fix::Notebook;
 use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
@@ -139,6 +140,8 @@ pub(super) struct Workspace {
     pub protocol_query: String,
     #[serde(default)]
     pub lesson_answers: Vec<(String, Bookmark)>,
+    #[serde(default, skip_serializing_if = "Notebook::is_empty")]
+    pub fixes: Notebook,
     /// The places that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,

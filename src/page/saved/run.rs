@@ -23,6 +23,9 @@ pub(super) struct SavedRun {
     /// The run before each of its last changes, the latest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undo: Vec<SavedTimeline>,
+    /// The run of the fix that was chosen last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tryout: Option<SavedTimeline>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -68,6 +71,7 @@ impl SavedRun {
             guide: run.guide.clone(),
             place: Some(run.place),
             undo: save_undo(run),
+            tryout: run.teach_aside(|lecture| lecture.tryout_mut().map(save_timeline)).flatten(),
         }
     }
 

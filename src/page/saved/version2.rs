@@ -132,7 +132,14 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         position: from.number()?,
         branches: from.list(branch)?,
     };
-    Some(SavedRun { place: None, undo: Vec::new(), lesson, timeline, guide: Default::default() })
+    Some(SavedRun {
+        tryout: None,
+        place: None,
+        undo: Vec::new(),
+        lesson,
+        timeline,
+        guide: Default::default(),
+    })
 }
 
 fn branch(from: &mut Reader) -> Option<SavedBranch> {

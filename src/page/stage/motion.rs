@@ -37,6 +37,7 @@ pub(super) struct Motion {
     /// What survey and layout were made for.
     run: Run,
     setup: Setup,
+    tryout: Option<usize>,
     planned: (Cast, (i32, i32)),
     under_way: Option<Move>,
     next_frame: Option<AnimationFrame>,
@@ -109,6 +110,7 @@ impl Motion {
             now: Picture::of(&layout, moment),
             run: props.run.clone(),
             setup: run.setup().clone(),
+            tryout: props.run.tryout_number(),
             planned: (survey.cast.clone(), props.size),
             under_way: None,
             next_frame: None,
@@ -120,8 +122,8 @@ impl Motion {
     /// Sets out for where the run stands now. Returns whether anything has changed.
     pub(super) fn follow(&mut self, props: &StageProps) -> bool {
         let run = props.run.look();
-        if !self.run.is(&props.run) || self.setup != *run.setup() || self.survey.lang != props.lang
-        {
+        let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
+        if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {
             *self = Motion::after(plan::continues(&self.run, &props.run).then_some(self), props);
             return true;
         }

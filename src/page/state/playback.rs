@@ -13,13 +13,18 @@ impl State {
     pub fn pause_ms(&self) -> u32 {
         let run = self.run();
         let pause = self.speed.pause_ms(run::last_wait(&run.look()));
-        match run.lecture().filter(|_| self.to_beat) {
+        match run.lecture().filter(|_| self.rushes()) {
             _ if !self.stepped => pause.min(SHORTEST_MS),
             Some(lecture) => pause.min(SHORTEST_MS.max(TO_NEXT_PART_MS / lecture.steps() as u32)),
             None if self.playing => self.speed.watching_ms(&run.look()),
             None if run.look().is_at_news() => pause,
             None => pause * 2 / 3,
         }
+    }
+
+    /// Tells whether a lesson's way is played in a fixed time. An attack has no text, so it is watched step by step.
+    fn rushes(&self) -> bool {
+        self.to_beat && !self.watches_attack()
     }
 
     /// Moves within the run and stops playing.
@@ -67,7 +72,7 @@ impl State {
 
     /// Takes one step of playback, or several: through repeats, or on a long way to a lesson's next part.
     pub(super) fn tick(&mut self) {
-        let way = self.run().lecture().filter(|_| self.to_beat).map(|lecture| lecture.steps());
+        let way = self.run().lecture().filter(|_| self.rushes()).map(|lecture| lecture.steps());
         let Some(way) = way else { return self.hurry() };
         for _ in 0..way.div_ceil((TO_NEXT_PART_MS / SHORTEST_MS) as usize) {
             self.play_on();

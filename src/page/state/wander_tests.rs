@@ -9,6 +9,8 @@ use crate::engine::partition::Partition;
 use crate::engine::{Script, cures};
 use crate::kernel::{Action, Jump};
 use crate::lessons::LESSONS;
+use crate::page::learn::fix::FixMessage::{Attack, Back, Choose, Stop, Watch, Write};
+use crate::page::message::Message;
 use crate::page::{playground, saved, scripts};
 
 /// Saves and restores the page, and checks that all of it is back.
@@ -25,6 +27,7 @@ fn reloaded(page: &State) -> State {
     assert_eq!((runs(&again), again.route()), (runs(page), page.route()));
     assert_eq!((&again.done, &again.draft, &again.code), (&page.done, &page.draft, &page.code));
     assert_eq!(again.ways(), page.ways());
+    assert_eq!(again.attempts(), page.attempts());
     again
 }
 
@@ -93,7 +96,7 @@ fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
     let (run, nth) = (page.run().look(), rng.random_range(0..4));
     let protocol = playground::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
     let knobs = run.setup().entry.knobs;
-    Some(match rng.random_range(0..35) {
+    Some(match rng.random_range(0..37) {
         0 => Act::OpenLesson(one(rng, &LESSONS)?.id),
         1..=4 => Act::Lesson { onward: nth > 0 },
         5 => Act::Predict(nth),
@@ -118,6 +121,8 @@ fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
         29 => Act::Challenge(one(rng, &LESSONS).map(|it| it.id)),
         30 => one(rng, &[Act::Draft(Some(protocol.clone())), Act::Code(protocol), Act::NextLang])?,
         31..=33 => Act::Follow(page.ways()[nth].to_string()),
+        34 => Act::Follow(format!("learn/{}/fix", one(rng, &LESSONS[..8])?.id)),
+        35 => Act::Escape,
         _ => Act::Follow(one(
             rng,
             &[String::new(), format!("play-{protocol}"), "lesson-the-herd-9".into()],
@@ -133,6 +138,11 @@ fn four_thousand_random_actions_lose_nothing() {
             let done = page.done.clone();
             if let Some(act) = whim(&mut rng, &page) {
                 page.act(act);
+            }
+            if page.is_at_fix() && !page.screen.is_home {
+                let messages =
+                    [Choose(rng.random_range(0..5)), Watch(0), Back, Attack, Stop, Write];
+                page.update(Message::Fix(one(&mut rng, &messages).unwrap()));
             }
             assert!(page.screen.is_home || page.shows_own_run());
             assert!(page.done.starts_with(&done));

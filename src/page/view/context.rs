@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::page::learn::fix::FixMessage;
 use crate::page::message::Message;
 use crate::page::route::Route;
 use crate::page::state::Act;
@@ -25,6 +26,7 @@ impl Shell {
             Message::Arrive(_, fragment) => to.emit(Act::Follow(fragment)),
             Message::Code(message) => message.acts().into_iter().for_each(|act| to.emit(act)),
             Message::GoToStep(step) => to.emit(Act::Seek(step)),
+            Message::Fix(FixMessage::Choose(nth)) => to.emit(Act::Predict(nth)),
             _ => {}
         });
         Shell { lang, send, act: act.clone() }

@@ -32,7 +32,8 @@ pub(super) fn use_next(state: &State) {
         move || drop(listener)
     });
     let part = state.run().lecture().map(|lecture| (lecture.lesson().id, lecture.number()));
-    let screen = (state.screen, part, state.shows_question(), state.run().look().setup().entry.id);
+    let phase = (state.shows_question(), state.is_at_fix(), state.watches_attack());
+    let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || if before.replace(screen) == screen { follow() } else { focus_next() });
 }

@@ -103,6 +103,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.hides_tools().then_some("no-tools"),
         state.dragged.then_some("dragged"),
         state.is_at_prologue().then_some("prologue"),
+        state.is_at_fix().then_some("fixing"),
     );
     html! {
         <main {class} onmouseover={point_out} onmouseout={point_out}>

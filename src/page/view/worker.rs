@@ -53,17 +53,25 @@ impl Drop for Connection {
 /// Sends new asks, and passes the answers on.
 #[hook]
 pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
-    let connection = use_mut_ref(|| None::<Connection>);
+    use_worker_and_judge(lab, None, act);
+}
+
+/// Also sends each new request of Fix it.
+#[hook]
+pub(super) fn use_worker_and_judge(lab: &Lab, request: Option<Rc<str>>, act: &Callback<Act>) {
+    let (connection, act) = (use_mut_ref(|| None::<Connection>), act.clone());
+    let send = move |text: Rc<str>| {
+        if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
+            act.emit(Act::Lab(LabAct::Failed));
+        }
+    };
+    let send_request = send.clone();
+    use_effect_with(request, move |request| request.iter().cloned().for_each(send_request));
     let told = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*told.borrow()).collect();
-    let act = act.clone();
     use_effect_with(lab.number(), move |number| {
         told.replace(*number);
-        for text in outgoing {
-            if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
-                act.emit(Act::Lab(LabAct::Failed));
-            }
-        }
+        outgoing.into_iter().for_each(send);
     });
 }
 

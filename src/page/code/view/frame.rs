@@ -12,6 +12,7 @@ use super::snippets::Snippets;
 use crate::page::code::examples::examples;
 use crate::page::code::texts::Offer;
 use crate::page::code::{CodeMessage, Opened, own};
+use crate::page::learn::fix::FixMessage;
 use crate::page::message::Message;
 use crate::page::place::{Editor, Place};
 use crate::page::route::Route;
@@ -38,6 +39,9 @@ const EXERCISE: Text = Text::new(
 const SETTINGS: Text =
     Text::new("Settings that came with the code – {}. ", "随代码带来的设置——{}。");
 const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
+const FIXING: Text = Text::new("You are writing a fix for “{}”. ", "你正在为“{}”写修复方案。");
+const TO_FIXES: Text = Text::new("Back to the lesson", "回到这一课");
+const TRY_FIX: Text = Text::new("Try it in the lesson", "在这一课里检验");
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
@@ -47,6 +51,8 @@ pub(super) struct FrameProps {
     pub(super) spare: Vec<Offer>,
     pub(super) is_exercise: bool,
     pub(super) settings: Vec<Setting>,
+    /// The title and address of the lesson that waits for the text as a fix.
+    pub(super) lesson: Option<(String, Route)>,
     /// The answer.
     pub(super) children: Html,
 }
@@ -77,6 +83,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
         })
     };
     let opens = |then| open(props, lang, area.clone(), refused.setter(), then);
+    let bring = use_send().reform(|opened: Opened| Message::Fix(FixMessage::Bring(opened.text)));
     let other = match editor {
         Editor::Script => on_click(&act, Act::Course(CourseAct::Keep(text.to_string()))),
         Editor::Sql | Editor::Python => opens(send.reform(CodeMessage::Watch)),
@@ -104,7 +111,10 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
                     <div class="code-aids"><Snippets {text} area={area.clone()} /><Outline {text} /></div>
                 }
                 <div class="code-buttons">
-                    <button type="button" class="primary" ref={main_button} {disabled} onclick={opens(ask)}
+                    if props.lesson.is_some() {
+                        <button type="button" class="primary" {disabled} onclick={opens(bring)}>{ icon(Icon::Bolt) }{ TRY_FIX.say(lang) }</button>
+                    }
+                    <button type="button" class={props.lesson.is_none().then_some("primary")} ref={main_button} {disabled} onclick={opens(ask)}
                         aria-keyshortcuts="Control+Enter Meta+Enter">
                         { icon(Icon::Play) }{ editor.main_button(lang) }
                     </button>
@@ -222,6 +232,9 @@ fn notes(
     let settings = settings.join(Text::new("; ", "；").say(lang));
     html! {
         <div class="code-notes">
+            if let Some((title, route)) = &props.lesson {
+                <p>{ fill(FIXING.say(lang), &[title]) }<Link to={route.clone()}>{ TO_FIXES.say(lang) }</Link></p>
+            }
             if props.is_exercise { { note(EXERCISE.say(lang).into(), LEAVE, CodeMessage::LeaveExercise) } }
             if !settings.is_empty() {
                 { note(fill(SETTINGS.say(lang), &[settings]), DEFAULTS, CodeMessage::DefaultSettings(props.editor)) }

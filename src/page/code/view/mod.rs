@@ -13,6 +13,7 @@ mod words;
 use yew::prelude::*;
 
 use crate::page::place::Editor;
+use crate::page::route::Route;
 use crate::page::state::{Act, State};
 use frame::Frame;
 
@@ -20,8 +21,12 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let spare = state.offers(editor);
     let is_exercise = editor == Editor::Python && state.editors.exercise.is_some();
     let settings = state.editors.settings[editor as usize].clone();
+    let fixed = state.lesson_edited_in(editor).map(|at| &state.runs[at]);
+    let lesson = fixed.and_then(|run| {
+        Some((run.lecture()?.lesson().title(state.lang).to_owned(), Route::of_run(run.place, run)))
+    });
     html! {
-        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings}>
+        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson}>
             { answer::answer(editor, state, act) }
         </Frame>
     }

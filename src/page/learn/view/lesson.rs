@@ -7,6 +7,7 @@ use crate::lab::Command;
 use crate::lessons::{Lecture, Lesson, Outcome};
 #[expect(deprecated)]
 pub use crate::page::compat::{LessonProps, lesson_panel};
+use crate::page::learn::fix::view::fix_it;
 use crate::page::opening::FIRST_LESSON;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -80,13 +81,18 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let asked = lecture.question(lang).filter(|_| asks);
     let title = Some(lesson.title(lang)).filter(|title| !title.is_empty());
-    let ends = lecture.number() == lecture.count();
+    let ends = lecture.ends();
     let next = ends.then(|| state.lesson_after(lesson)).flatten();
     let onward = match &next {
         Some(next) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         None if exercise.is_some() => (FOR_ME.say(lang), Act::Lesson { onward: true }),
         None => (ui.next, Act::Lesson { onward: true }),
     };
+    let stops = [!only_asks && !lecture.is_at_fix(), ends && next.is_none()];
+    let navigation = navigation(ui, (lecture.number(), lecture.count()), stops, onward, act);
+    if let Some(fixes) = fix_it(state) {
+        return html! { <><div class="story">{ crumb(state) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
+    }
     html! {
         <>
             // It may scroll, also where it has no button.
@@ -133,8 +139,8 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
                     <button type="button" class="primary" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>{ ui.how }</button>
                     <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
                 </div>
-            } else if lecture.count() > 1 {
-                { navigation(ui, (lecture.number(), lecture.count()), [!only_asks, next.is_none()], onward, act) }
+            } else if lecture.count() > 1 || !ends {
+                { navigation }
             }
         </>
     }

@@ -1,0 +1,197 @@
+//! The fixes that a learner has tried, with their answers, as a session stores them.
+
+use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
+
+use crate::catalog::Setup;
+use crate::engine::fix::{Grade, same_run};
+use crate::engine::{Script, Timeline};
+use crate::lab::fix::FixAnswer;
+use crate::lessons::{Lecture, Lesson};
+use crate::listings::twin::twin;
+use crate::page::place::{Editor, Place};
+use crate::protocols::program::Program;
+use crate::words::Lang;
+
+/// The name of the learner's own fix. No fix of a script has it.
+pub(super) const OWN: &str = "";
+/// So many lessons keep their answers. In the others, the picks are judged again.
+const LESSONS_WITH_ANSWERS: usize = 4;
+
+/// The attempts in all lessons, the latest lesson last.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Notebook(Vec<Attempts>);
+
+/// A lesson in a place: a trainer's class must not see what the trainer tried in Learn.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Subject {
+    place: Place,
+    lesson: String,
+    /// A hash of the lesson's text and the release. An answer holds only for these.
+    edition: u32,
+}
+
+/// The attempts in one lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Attempts {
+    pub(super) subject: Subject,
+    /// In the order in which they were first chosen.
+    pub(crate) tried: Vec<Attempt>,
+    /// The name of the fix that is on the stage.
+    pub(crate) chosen: Option<String>,
+    /// The round whose breaking run is shown in place of the lesson's faults.
+    pub(crate) watched: Option<usize>,
+    /// The editor that has the lesson's program, after "Write your own".
+    pub(super) draft_in: Option<Editor>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Attempt {
+    pub(crate) name: String,
+    /// The text of the learner's own fix.
+    pub(super) program: Option<String>,
+    /// The answers to the lesson's attack, and then to the harder one. `None` is awaited.
+    pub(crate) rounds: Vec<Option<FixAnswer>>,
+}
+
+impl Subject {
+    pub(super) fn new(place: Place, lesson: &Lesson) -> Subject {
+        let name = if lesson.id.is_empty() { lesson.title(Lang::En) } else { lesson.id };
+        let release = xxh3_64(env!("CARGO_PKG_VERSION").as_bytes());
+        let edition = xxh3_64_with_seed(lesson.source.as_bytes(), release) as u32;
+        Subject { place, lesson: name.into(), edition }
+    }
+}
+
+impl Notebook {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn get(&self, subject: &Subject) -> Option<&Attempts> {
+        self.0.iter().find(|attempts| attempts.subject == *subject)
+    }
+
+    pub(super) fn get_mut(&mut self, subject: &Subject) -> Option<&mut Attempts> {
+        self.0.iter_mut().find(|attempts| attempts.subject == *subject)
+    }
+
+    /// Makes a lesson the latest. If it has changed, only the picks stay that it still offers.
+    pub(super) fn open(&mut self, place: Place, lecture: &Lecture) -> &mut Attempts {
+        let subject = Subject::new(place, lecture.lesson());
+        let known = self
+            .0
+            .iter()
+            .position(|old| (old.subject.place, &old.subject.lesson) == (place, &subject.lesson));
+        let mut attempts = match known {
+            Some(at) => self.0.remove(at),
+            None => Attempts {
+                subject: subject.clone(),
+                tried: Vec::new(),
+                chosen: None,
+                watched: None,
+                draft_in: None,
+            },
+        };
+        if attempts.subject != subject {
+            attempts.tried.retain(|attempt| attempt.setup(lecture).is_some());
+            attempts.forget_answers();
+            attempts.subject = subject;
+        }
+        self.0.iter_mut().rev().skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
+        let at = self.0.len();
+        self.0.push(attempts);
+        &mut self.0[at]
+    }
+
+    /// Notes that an editor has got another program.
+    pub(crate) fn release(&mut self, editor: Editor) {
+        for attempts in &mut self.0 {
+            attempts.draft_in.take_if(|had| *had == editor);
+        }
+    }
+
+    pub(crate) fn clear(&mut self, place: Place) {
+        self.0.retain(|attempts| attempts.subject.place != place);
+    }
+}
+
+impl Attempts {
+    pub(crate) fn named(&self, name: &str) -> Option<&Attempt> {
+        self.tried.iter().find(|attempt| attempt.name == name)
+    }
+
+    pub(crate) fn on_stage(&self) -> Option<&Attempt> {
+        self.named(self.chosen.as_ref()?)
+    }
+
+    /// Puts a fix on the stage. Another program has no answers yet.
+    pub(super) fn choose(&mut self, name: &str, program: Option<String>) {
+        let new = Attempt { name: name.into(), program, rounds: vec![None] };
+        match self.tried.iter_mut().find(|old| old.name == name) {
+            Some(old) if new.program.is_some() && new.program != old.program => *old = new,
+            Some(_) => {}
+            None => self.tried.push(new),
+        }
+        (self.chosen, self.watched) = (Some(name.into()), None);
+    }
+
+    /// Notes the answer of a round, or that it is awaited.
+    pub(super) fn note(&mut self, name: &str, round: usize, answer: Option<FixAnswer>) {
+        if let Some(attempt) = self.tried.iter_mut().find(|attempt| attempt.name == name) {
+            attempt.rounds.truncate(round);
+            attempt.rounds.push(answer);
+        }
+    }
+
+    fn forget_answers(&mut self) {
+        self.tried.iter_mut().for_each(|attempt| attempt.rounds = vec![None]);
+        (self.chosen, self.watched) = (None, None);
+    }
+
+    /// Plays the run that belongs on the stage, up to its damage or else to its end.
+    pub(super) fn play(&self, lecture: &Lecture) -> Option<Timeline> {
+        let attempt = self.on_stage()?;
+        if let Some(round) = self.watched {
+            return Some(Script::parse(attempt.breaking_run(round)?).ok()?.play().timeline);
+        }
+        let mut run = same_run(&lecture.lesson().script, &attempt.setup(lecture)?);
+        run.seek(run.len());
+        let goal = lecture.fix_it()?.goal.law;
+        if let Some((_, step)) = run.broken().into_iter().find(|(law, _)| *law == goal) {
+            run.seek(step as usize);
+        }
+        Some(run)
+    }
+}
+
+impl Attempt {
+    /// Returns the round that the learner may start: an undecided one again, or the harder one after a fix has worked.
+    pub(crate) fn next_round(&self) -> Option<usize> {
+        match &self.rounds[..] {
+            [Some(first)] if first.grade.works() => Some(1),
+            [before @ .., Some(last)] if last.grade == Grade::Undecided => Some(before.len()),
+            _ => None,
+        }
+    }
+
+    pub(super) fn breaking_run(&self, round: usize) -> Option<&str> {
+        self.rounds.get(round)?.as_ref()?.run.as_deref()
+    }
+
+    /// Applies the fix to the lesson's setup, if the lesson offers it.
+    pub(super) fn setup(&self, lecture: &Lecture) -> Option<Setup> {
+        let setup = &lecture.lesson().script.setup;
+        match &self.program {
+            Some(program) => Some(with_program(twin(setup, Lang::En)?, program)),
+            None => {
+                Some(lecture.fix_it()?.fixes.iter().find(|fix| fix.name == self.name)?.setup(setup))
+            }
+        }
+    }
+}
+
+pub(super) fn with_program(mut twin: Setup, program: &str) -> Setup {
+    twin.settings.bring(Program::of(program));
+    twin
+}

@@ -1,0 +1,80 @@
+//! Asks the worker for the answers that are awaited, one after the other.
+
+use std::rc::Rc;
+
+use super::attempts::{Attempt, Subject};
+use crate::lab::fix::{FixAsk, FixReport};
+use crate::page::state::State;
+
+/// The page's side of the trial that the worker runs.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Judging {
+    /// The latest request, which replaces all before it. `view::worker` delivers it.
+    pub(crate) request: Option<Rc<str>>,
+    number: u32,
+    case: Option<Case>,
+    /// The states that the search has seen so far.
+    pub(super) states: u64,
+    /// Whether the worker could not be started. Nothing is asked then until the learner tries again.
+    pub(super) has_failed: bool,
+}
+
+/// An attempt whose last round is being judged.
+#[derive(Clone, PartialEq)]
+struct Case {
+    subject: Subject,
+    attempt: Attempt,
+}
+
+impl Judging {
+    pub(crate) fn fail(&mut self) {
+        (self.case, self.has_failed) = (None, true);
+    }
+
+    pub(super) fn stop(&mut self) {
+        self.request = Some(FixAsk::stop(self.number).into());
+    }
+}
+
+impl State {
+    /// Asks for an answer that the open Fix it awaits, first for that of the fix on the stage.
+    pub(crate) fn judge_next(&mut self) {
+        let Some(attempts) = self.attempts().filter(|_| !self.judging.has_failed) else { return };
+        let mut in_turn = attempts.on_stage().into_iter().chain(&attempts.tried);
+        let Some(attempt) = in_turn.find(|attempt| attempt.rounds.last() == Some(&None)) else {
+            if self.judging.request.is_none() {
+                // Any request starts the worker, so it loads while the learner reads.
+                self.judging.stop();
+            }
+            return;
+        };
+        let case = Some(Case { subject: attempts.subject.clone(), attempt: attempt.clone() });
+        if case != self.judging.case {
+            let number = self.judging.number + 1;
+            let request = self.request_for(attempt, number).map(Rc::from);
+            self.judging = Judging { request, number, case, ..Judging::default() };
+        }
+    }
+
+    fn request_for(&self, attempt: &Attempt, number: u32) -> Option<String> {
+        let lecture = self.run().lecture()?;
+        let is_harder = attempt.rounds.len() > 1;
+        Some(FixAsk::judge(number, &lecture.lesson().source, &attempt.setup(&lecture)?, is_harder))
+    }
+
+    /// Takes a report of the worker. Its lesson may have been left meanwhile.
+    pub(crate) fn hear_judge(&mut self, report: FixReport) {
+        if report.number != self.judging.number {
+            return;
+        }
+        self.judging.states = report.states;
+        if report.answer.is_some()
+            && let Some(Case { subject, attempt }) = self.judging.case.take()
+            && let Some(attempts) = self.learn.fixes.get_mut(&subject)
+            && attempts.tried.contains(&attempt)
+        {
+            attempts.note(&attempt.name, attempt.rounds.len() - 1, report.answer);
+        }
+        self.judge_next();
+    }
+}

@@ -1,0 +1,186 @@
+//! Fix it: the learner chooses a fix, the stage plays it under the lesson's faults, and the search attacks it.
+//!
+//! The [`Attempts`] are all that is stored. The run on the stage and the request to the worker follow from them, so a
+//! reload goes on with a search that it has interrupted.
+
+mod attempts;
+mod judging;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use crate::engine::Timeline;
+use crate::lessons::Lecture;
+use crate::listings::twin::twin;
+use crate::page::place::{Editor, Place};
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::page::teach::class::Stage;
+pub(crate) use attempts::{Attempts, Notebook};
+use attempts::{OWN, Subject};
+pub(crate) use judging::Judging;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum FixMessage {
+    /// Try the fix at this place in the list. The learner's own comes last.
+    Choose(usize),
+    /// Play the run that breaks the chosen fix in this round.
+    Watch(usize),
+    /// Go back to the list of fixes, and to the damage.
+    Back,
+    /// Attack the chosen fix harder, or again if it has no answer.
+    Attack,
+    Stop,
+    /// Go to the editor, to write a fix.
+    Write,
+    /// Come back from the editor, and try its program.
+    Bring(String),
+}
+
+impl State {
+    pub(crate) fn is_at_fix(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| lecture.is_at_fix())
+    }
+
+    /// Returns the attempts in the current lesson, while it is at Fix it.
+    pub(crate) fn attempts(&self) -> Option<&Attempts> {
+        self.attempts_in(self.run())
+    }
+
+    fn attempts_in(&self, run: &Run) -> Option<&Attempts> {
+        let lecture = run.lecture().filter(|lecture| lecture.is_at_fix())?;
+        self.learn.fixes.get(&Subject::new(run.place, lecture.lesson()))
+    }
+
+    /// Tells whether the stage shows a run that the search has found.
+    pub(crate) fn watches_attack(&self) -> bool {
+        self.attempts().is_some_and(|attempts| attempts.watched.is_some())
+    }
+
+    /// Tells whether Next or Previous leads to Fix it, or away from it.
+    pub(crate) fn passes_fix(&self, onward: bool) -> bool {
+        let lecture = self.lesson_at().and_then(|at| self.runs[at].lecture());
+        self.dialog.is_none()
+            && lecture.is_some_and(|lecture| match onward {
+                _ if lecture.is_at_fix() => !(onward && lecture.ends()),
+                true => lecture.is_before_fix() && !self.is_under_way(),
+                false => lecture.is_after_fix() && self.stage != Stage::Counted,
+            })
+    }
+
+    pub(crate) fn pass_fix(&mut self, onward: bool) {
+        self.come_back();
+        if !self.is_at_fix() {
+            return self.open_fix();
+        }
+        self.runs[self.at].teach(|lecture| lecture.turn_to(lecture.number()));
+        self.enter(Stage::Begun);
+        if onward {
+            self.go_on(true);
+        }
+    }
+
+    /// Opens the current lesson's Fix it as it was left.
+    pub(crate) fn open_fix(&mut self) {
+        self.runs[self.at].teach(Lecture::turn_to_fix);
+        if self.is_at_fix() {
+            self.stage = Stage::Begun;
+            self.show_attempt(false);
+            self.note_done();
+            self.judge_next();
+        }
+    }
+
+    pub(crate) fn update_fix(&mut self, message: FixMessage) {
+        if let FixMessage::Bring(_) = message {
+            let Some(at) = self.editor_shown().and_then(|editor| self.lesson_edited_in(editor))
+            else {
+                return;
+            };
+            self.show_run(at);
+            self.make_way();
+        }
+        let run = self.run().clone();
+        let Some(lecture) = run.lecture().filter(|lecture| lecture.is_at_fix()) else { return };
+        let attempts = self.learn.fixes.open(run.place, &lecture);
+        let fixes = lecture.fix_it().map_or(&[][..], |fix_it| &fix_it.fixes);
+        let mut names: Vec<String> = fixes.iter().map(|fix| fix.name.clone()).collect();
+        names.extend(attempts.named(OWN).map(|own| own.name.clone()));
+        drop(lecture);
+        let plays = message != FixMessage::Back;
+        self.judging.has_failed = false;
+        match (message, attempts.on_stage().cloned()) {
+            (FixMessage::Choose(nth), _) if nth < names.len() => attempts.choose(&names[nth], None),
+            (FixMessage::Bring(program), _) => attempts.choose(OWN, Some(program)),
+            (FixMessage::Watch(round), Some(chosen)) if chosen.breaking_run(round).is_some() => {
+                attempts.watched = Some(round);
+            }
+            (FixMessage::Back, _) => (attempts.chosen, attempts.watched) = (None, None),
+            (FixMessage::Attack, Some(chosen)) if let Some(round) = chosen.next_round() => {
+                return attempts.note(&chosen.name, round, None);
+            }
+            (FixMessage::Stop, _) => return self.judging.stop(),
+            (FixMessage::Write, _) => return self.write_own(),
+            _ => return,
+        }
+        self.show_attempt(plays);
+    }
+
+    /// Puts the chosen fix on the stage. A run that the learner has changed there goes to the Playground.
+    pub(crate) fn show_attempt(&mut self, plays: bool) {
+        let (at, plays) = (self.at, plays && !self.still);
+        if let Some(changed) = self.stage_attempt(at) {
+            self.runs.insert(at + 1, Run::new(changed));
+        }
+        self.come_back();
+        if plays {
+            self.change(|run| run.seek(0));
+        }
+        (self.playing, self.to_beat, self.stepped, self.fit) = (plays, true, false, true);
+    }
+
+    /// Gives a lesson the run of its chosen fix. Returns the run before, if the learner has changed it.
+    fn stage_attempt(&mut self, at: usize) -> Option<Timeline> {
+        let (place, notebook) = (self.runs[at].place, &mut self.learn.fixes);
+        self.runs[at]
+            .teach(|lecture| lecture.try_out(notebook.open(place, lecture).play(lecture)))?
+    }
+
+    /// Brings back the run of a fix after a reload. `saved` has its playhead, and the learner's changes.
+    pub(crate) fn restore_attempt(&mut self, at: usize, saved: Option<Timeline>) {
+        if saved.is_none() && self.runs[at].lecture().is_none_or(|lecture| !lecture.is_at_fix()) {
+            return;
+        }
+        self.stage_attempt(at);
+        self.runs[at].teach(|lecture| match (lecture.tryout_mut(), saved) {
+            (Some(run), Some(saved)) if run.setup() == saved.setup() => *run = saved,
+            _ => {}
+        });
+    }
+
+    /// Opens the lesson's program in its editor, unless that has the learner's draft.
+    fn write_own(&mut self) {
+        let Some(lesson) = self.run().lecture().map(|lecture| lecture.lesson().clone()) else {
+            return;
+        };
+        let Some(twin) = twin(&lesson.script.setup, self.lang) else { return };
+        let editor = Editor::of_twin(&twin);
+        if self.lesson_edited_in(editor) == Some(self.at) {
+            return self.go_home(Place::Code(editor));
+        }
+        let subject = Subject::new(self.screen.place, &lesson);
+        match self.attempts().and_then(|attempts| attempts.named(OWN)?.program.clone()) {
+            Some(program) => self.edit_program(&attempts::with_program(twin, &program)),
+            None => self.edit_program(&twin),
+        }
+        if let Some(attempts) = self.learn.fixes.get_mut(&subject) {
+            attempts.draft_in = Some(editor);
+        }
+    }
+
+    /// Finds the lesson whose Fix it waits for the text of an editor.
+    pub(crate) fn lesson_edited_in(&self, editor: Editor) -> Option<usize> {
+        let draft_in = |run| self.attempts_in(run)?.draft_in;
+        self.runs.iter().position(|run| draft_in(run) == Some(editor))
+    }
+}

@@ -1,0 +1,229 @@
+use std::cell::Cell;
+
+use super::FixMessage::{self, Attack, Bring, Choose, Stop, Watch, Write};
+use crate::engine::Instruction;
+use crate::engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
+use crate::kernel::{Action, NodeId};
+use crate::lab::Runner;
+use crate::ledger::Law;
+use crate::lessons::{LESSONS, own};
+use crate::page::message::Message;
+use crate::page::place::{Editor, Place};
+use crate::page::saved::{restore, save};
+use crate::page::scripts;
+use crate::page::state::{Act, LabAct, OpenRun, State};
+use crate::words::Lang;
+
+/// A lesson that ends with Fix it.
+const LESSON: &str = "\
+title A pause
+run lock/redis
+set fencing off
+set ask-again 25s
+at 0s submit order 42
+when worker-a acquires pause worker-a 40s
+play until bank charges #2
+say[damage] Alice has paid twice.
+goal an_order_is_charged_once
+attack 1 pause of worker-a
+fix[lease] Make the lease longer
+with set lease 60s
+fix[watchdog] Renew the lease
+with set watchdog on
+fix[fencing] Send a token
+with set fencing on
+";
+const LEASE: FixMessage = Choose(0);
+const WATCHDOG: FixMessage = Choose(1);
+const FENCING: FixMessage = Choose(2);
+const NEXT: Act = Act::Lesson { onward: true };
+const PREVIOUS: Act = Act::Lesson { onward: false };
+
+fn at(address: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow(address.into()));
+    page
+}
+
+fn at_fix() -> State {
+    at(&format!("learn/{}/fix", own::adopt(LESSON).unwrap().id))
+}
+
+fn reloaded(page: &State) -> State {
+    restore(&save(page), State::new(Lang::En, true)).unwrap()
+}
+
+/// Lets the worker take the page's request, and returns its last report.
+fn report(page: &State, worker: &mut Runner) -> Act {
+    let (mut last, now) = (worker.ask(page.judging.request.as_ref().unwrap()), Cell::new(0.0));
+    while worker.is_busy() {
+        last = worker.work(|| now.replace(now.get() + 1.0));
+    }
+    Act::Lab(LabAct::Answered(last.unwrap()))
+}
+
+impl State {
+    fn fix(&mut self, message: FixMessage) {
+        self.update(Message::Fix(message));
+    }
+
+    fn await_answer(&mut self) {
+        self.act(report(self, &mut Runner::default()));
+    }
+
+    fn grades(&self) -> Vec<Option<Grade>> {
+        let rounds = self.attempts().unwrap().tried.iter().flat_map(|attempt| &attempt.rounds);
+        rounds.map(|answer| Some(answer.as_ref()?.grade)).collect()
+    }
+
+    fn charges_twice(&self) -> bool {
+        self.run().look().broken().iter().any(|(law, _)| *law == Law::AN_ORDER_IS_CHARGED_ONCE)
+    }
+}
+
+#[test]
+fn fix_it_lies_between_the_damage_and_the_cure_in_both_directions() {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.fix_it().is_some()) {
+        let address = format!("learn/{}/fix", lesson.id);
+        let mut page = at(&address);
+        assert!(page.run().lecture().unwrap().question(Lang::En).is_none(), "{address}");
+        for (away, back) in [(PREVIOUS, NEXT), (NEXT, PREVIOUS)] {
+            page.fix(Choose(0));
+            let tried = page.run().look().fingerprint();
+            page.act(away);
+            assert!(!page.is_at_fix() && !page.is_short_of_its_beat(), "{address}");
+            page.act(back);
+            assert_eq!(page.route().to_string(), address);
+            assert_eq!(page.run().look().fingerprint(), tried, "{address}");
+        }
+    }
+}
+
+#[test]
+fn a_longer_lease_survives_the_same_run_and_the_attack_is_watched_through_a_reload() {
+    let mut page = at_fix();
+    assert!(page.charges_twice());
+    page.fix(LEASE);
+    assert!(!page.charges_twice());
+    page.await_answer();
+    page.fix(Watch(0));
+    assert!(page.charges_twice());
+    page.act(Act::Seek(3));
+
+    let mut page = reloaded(&page);
+    assert_eq!((page.watches_attack(), page.run().look().position()), (true, 3));
+    page.act(Act::Escape);
+    assert_eq!(page.grades(), [Some(Broken)]);
+    assert!(page.run().lecture().unwrap().shows_its_damage());
+}
+
+#[test]
+fn a_fix_plays_from_the_start_and_next_does_not_wait_for_it() {
+    let mut page = at("learn/the-lock-that-expired/fix");
+    page.still = false;
+    page.fix(Choose(0));
+    assert_eq!((page.playing, page.run().look().position()), (true, 0));
+    page.act(NEXT);
+    assert!(page.is_asking());
+}
+
+#[test]
+fn a_late_answer_is_not_taken_for_another_fix_and_every_pick_gets_its_own() {
+    let mut page = at_fix();
+    page.fix(WATCHDOG);
+    let late = report(&page, &mut Runner::default());
+    page.fix(LEASE);
+    page.act(late);
+    assert_eq!(page.grades(), [None, None]);
+    page.await_answer();
+    assert_eq!(page.grades(), [None, Some(Broken)]);
+    let mut page = reloaded(&page);
+    page.await_answer();
+    assert_eq!(page.grades(), [Some(Fails), Some(Broken)]);
+}
+
+#[test]
+fn a_harder_attack_that_is_stopped_decides_nothing_and_can_begin_again() {
+    let (mut page, mut worker) = (at_fix(), Runner::default());
+    page.fix(FENCING);
+    page.await_answer();
+    page.fix(Attack);
+    worker.ask(page.judging.request.as_ref().unwrap());
+    page.fix(Stop);
+    page.act(report(&page, &mut worker));
+    assert_eq!(page.grades(), [Some(Holds), Some(Undecided)]);
+    page.fix(Attack);
+    assert_eq!(page.grades(), [Some(Holds), None]);
+}
+
+#[test]
+fn a_worker_that_did_not_start_is_asked_again_only_by_the_learner() {
+    let mut page = at_fix();
+    page.fix(WATCHDOG);
+    let asked = page.judging.request.clone();
+    page.act(Act::Lab(LabAct::Failed));
+    assert_eq!(page.judging.request, asked);
+    page.fix(Attack);
+    assert_ne!(page.judging.request, asked);
+}
+
+#[test]
+fn answers_outlast_another_lesson_and_are_not_shown_to_a_class() {
+    let mut page = at_fix();
+    let address = page.route().to_string();
+    page.fix(WATCHDOG);
+    page.act(Act::Follow("learn/double-spend".into()));
+    page.await_answer();
+    page.act(Act::Follow(address.replace("learn", "teach")));
+    assert_eq!(page.grades(), []);
+    page.act(Act::Follow(address));
+    assert_eq!(page.grades(), [Some(Fails)]);
+}
+
+#[test]
+fn a_changed_lesson_keeps_the_picks_that_it_still_offers_but_no_answer() {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, LESSON).ok().unwrap().0)));
+    assert!(!page.is_at_end());
+    page.act(NEXT);
+    assert!(page.is_at_end());
+    for pick in [FENCING, WATCHDOG] {
+        page.fix(pick);
+    }
+    page.await_answer();
+    let changed = save(&page).replace("fix[fencing]", "fix[token]");
+    let page = restore(&changed, State::new(Lang::En, true)).unwrap();
+    assert_eq!(page.grades(), [None]);
+}
+
+#[test]
+fn a_fault_made_by_hand_in_the_run_of_a_fix_is_kept() {
+    let mut page = at_fix();
+    page.fix(LEASE);
+    page.act(Act::Seek(2));
+    page.act(Act::Give(vec![Instruction::Do(Action::Pause(NodeId(2)))], None));
+    let made = page.run().look().fingerprint();
+    let mut page = reloaded(&page);
+    page.fix(WATCHDOG);
+    let kept: Vec<_> = page.runs.iter().filter(|run| run.place == Place::Playground).collect();
+    assert_eq!((kept.len(), kept[0].look().fingerprint()), (1, made));
+}
+
+#[test]
+fn an_own_fix_keeps_its_draft_and_meets_the_same_attack() {
+    let mut page = at_fix();
+    let address = page.route().to_string();
+    page.fix(Write);
+    assert_eq!(page.editor_shown(), Some(Editor::Python));
+    let draft = page.text_in(Editor::Python).replace("30", "60");
+    page.act(Act::Code(draft.clone()));
+    page.act(Act::Follow(address.clone()));
+    page.fix(Write);
+
+    let mut page = reloaded(&page);
+    assert_eq!(page.text_in(Editor::Python), draft);
+    page.fix(Bring(draft));
+    assert_eq!((page.route().to_string(), page.charges_twice()), (address, false));
+    page.await_answer();
+    assert_eq!(page.grades(), [Some(Broken)]);
+}

@@ -1,0 +1,119 @@
+//! The answers on a fix's card. The chosen card has them in full, with their buttons; the others only their headlines.
+
+use yew::prelude::*;
+
+use super::{Attempt, FixMessage, OWN, Screen};
+use crate::engine::fix::Grade;
+use crate::lab::fix::FixAnswer;
+use crate::lessons;
+use crate::page::route::Route;
+use crate::page::view::context::Link;
+use crate::page::view::icons::{Icon, icon};
+use crate::words::{Text, fix as words};
+
+const ATTACKING: Text = Text::new("The search attacks it…", "搜索正在尝试攻破它……");
+const NO_WORKER: Text = Text::new("The search could not start.", "搜索无法启动。");
+const HARDER_ROUND: Text = Text::new("With one more fault, of any kind", "再加一个故障，类型不限");
+const STOP: Text = Text::new("Stop", "停止");
+const AGAIN: Text = Text::new("Attack again", "重新攻击");
+const HARDER: Text = Text::new("Attack harder", "加大攻击");
+const WATCH: Text = Text::new("Watch that run", "看这次运行");
+const WATCH_AGAIN: Text = Text::new("Play it again", "再看一遍");
+const EDIT: Text = Text::new("Edit your fix", "修改你的方案");
+const BOUNDS: Text = Text::new("What was searched", "搜索范围");
+const LESSON: Text = Text::new("The lesson about that: ", "相关课程：");
+
+impl Screen<'_> {
+    pub(super) fn answers(&self, attempt: &Attempt, because: &str, is_chosen: bool) -> Html {
+        let watched = self.props.attempts.watched;
+        let rounds = attempt.rounds.iter().enumerate();
+        let shown = rounds.filter(|(round, _)| watched.is_none_or(|watched| watched == *round));
+        let draw = |(round, answer): (usize, &Option<FixAnswer>)| {
+            let (sign, headline) = match answer {
+                Some(answer) => (sign(answer.grade), answer.headline(self.lang)),
+                None if self.props.states.is_none() => (Icon::Help, NO_WORKER.say(self.lang)),
+                None => (Icon::Open, ATTACKING.say(self.lang)),
+            };
+            let details = is_chosen.then(|| match answer {
+                Some(answer) => self.details(
+                    answer,
+                    if round == 0 { because } else { "" },
+                    self.buttons(attempt, round),
+                ),
+                None => self.progress(),
+            });
+            html! {
+                <div class="fix-answer" data-grade={answer.as_ref().map(|answer| answer.grade.name())}>
+                    if round > 0 { <small>{ HARDER_ROUND.say(self.lang) }</small> }
+                    <p class="fix-verdict">{ icon(sign) }{ headline }</p>
+                    { details }
+                </div>
+            }
+        };
+        shown.map(draw).collect()
+    }
+
+    fn progress(&self) -> Html {
+        let Some(states) = self.props.states else {
+            return self.button(Icon::Bolt, AGAIN, FixMessage::Attack);
+        };
+        html! {
+            <div class="fix-buttons" aria-live="off">
+                <progress aria-hidden="true" />
+                { self.button(Icon::Close, STOP, FixMessage::Stop) }
+                <small>{ words::progress(self.lang, states) }</small>
+            </div>
+        }
+    }
+
+    fn details(&self, answer: &FixAnswer, because: &str, buttons: Html) -> Html {
+        let (lang, place) = (self.lang, self.props.run.place);
+        html! {
+            <>
+                <p>{ answer.sentence(lang) }</p>
+                if answer.grade != Grade::Undecided && !because.is_empty() { <p class="fix-because">{ because }</p> }
+                if let Some(lesson) = answer.lesson.as_deref().and_then(lessons::find) {
+                    <p>
+                        { LESSON.say(lang) }
+                        <Link to={Route::Lesson { place, id: lesson.id.into(), part: String::new() }}>{ lesson.title(lang) }</Link>
+                    </p>
+                }
+                <div class="fix-buttons">
+                    { buttons }
+                    if !answer.bounds(lang).is_empty() {
+                        <details><summary>{ BOUNDS.say(lang) }</summary>{ answer.bounds(lang) }</details>
+                    }
+                </div>
+            </>
+        }
+    }
+
+    fn buttons(&self, attempt: &Attempt, round: usize) -> Html {
+        if self.props.attempts.watched.is_some() {
+            return self.button(Icon::Play, WATCH_AGAIN, FixMessage::Watch(round));
+        }
+        let is_last = round + 1 == attempt.rounds.len();
+        let attack = if attempt.next_round() == Some(round) { AGAIN } else { HARDER };
+        let buttons = [
+            (attempt.breaking_run(round).is_some(), Icon::Play, WATCH, FixMessage::Watch(round)),
+            (is_last && attempt.next_round().is_some(), Icon::Bolt, attack, FixMessage::Attack),
+            (is_last && attempt.name == OWN, Icon::Script, EDIT, FixMessage::Write),
+        ];
+        let offered = buttons.into_iter().filter(|(is_offered, ..)| *is_offered);
+        offered.map(|(_, sign, label, message)| self.button(sign, label, message)).collect()
+    }
+
+    fn button(&self, sign: Icon, label: Text, message: FixMessage) -> Html {
+        html! { <button type="button" onclick={self.sends(message)}>{ icon(sign) }{ label.say(self.lang) }</button> }
+    }
+}
+
+const fn sign(grade: Grade) -> Icon {
+    match grade {
+        Grade::Fails => Icon::Close,
+        Grade::Broken => Icon::Bolt,
+        Grade::Remains => Icon::Bad,
+        Grade::Holds => Icon::Good,
+        Grade::Undecided => Icon::Help,
+    }
+}

@@ -1,0 +1,150 @@
+//! The screen of Fix it: the goal, the faults allowed, and a card for each fix.
+
+mod answer;
+mod diff;
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::attempts::{Attempt, OWN, with_program};
+use super::{Attempts, FixMessage};
+use crate::catalog::Setup;
+use crate::listings::twin::twin;
+use crate::page::message::Message;
+use crate::page::run::Run;
+use crate::page::state::State;
+use crate::page::view::context::{use_lang, use_send};
+use crate::words::{Lang, Text, fix as words};
+pub(crate) use diff::CodeDiff;
+
+pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");
+const GOAL: Text = Text::new("Goal: ", "目标：");
+const CHOOSE: Text = Text::new(
+    "Pick the fix that you trust. A search then attacks it. ",
+    "选一个你信得过的方案，搜索会设法攻破它。",
+);
+const FIRST: Text = Text::new("first pick", "首选");
+const BACK: Text = Text::new("Back to the fixes", "返回方案列表");
+const WRITE: Text = Text::new("Write your own", "自己写一个");
+const YOURS: Text = Text::new("Your own fix", "你写的方案");
+
+/// Draws Fix it, while the current lesson is there.
+pub(crate) fn fix_it(state: &State) -> Option<Html> {
+    let (run, attempts) = (state.run().clone(), Rc::new(state.attempts()?.clone()));
+    let states = (!state.judging.has_failed).then_some(state.judging.states);
+    Some(html! { <Fixes {run} {attempts} {states} /> })
+}
+
+#[derive(Properties, PartialEq)]
+struct FixesProps {
+    run: Run,
+    attempts: Rc<Attempts>,
+    /// The progress of the search. `None`: its worker did not start.
+    states: Option<u64>,
+}
+
+/// A fix as its card shows it.
+struct Card<'a> {
+    name: &'a str,
+    title: &'a str,
+    because: &'a str,
+    /// The setups before and after the fix.
+    change: (Setup, Setup),
+}
+
+/// The context that all cards share.
+struct Screen<'a> {
+    lang: Lang,
+    props: &'a FixesProps,
+    send: Callback<Message>,
+}
+
+#[component]
+fn Fixes(props: &FixesProps) -> Html {
+    let (lang, attempts) = (use_lang(), &props.attempts);
+    let screen = Screen { lang, props, send: use_send() };
+    let lecture = props.run.lecture();
+    let setup = lecture.as_ref().map(|lecture| lecture.lesson().script.setup.clone());
+    let twin = use_memo((setup.clone(), lang), |(setup, lang)| twin(setup.as_ref()?, *lang));
+    use_effect_with((attempts.on_stage().cloned(), attempts.watched), |_| _ = show_chosen());
+    let Some((fix_it, setup)) = lecture.as_ref().and_then(|lecture| lecture.fix_it()).zip(setup)
+    else {
+        return Html::default();
+    };
+    let offered = fix_it.fixes.iter().map(|fix| Card {
+        name: &fix.name,
+        title: fix.title.say(lang),
+        because: fix.because.say(lang),
+        change: (setup.clone(), fix.setup(&setup)),
+    });
+    let program = attempts.named(OWN).and_then(|own| own.program.as_ref());
+    let own = Option::as_ref(&twin).zip(program).map(|(twin, program)| Card {
+        name: OWN,
+        title: YOURS.say(lang),
+        because: "",
+        change: (twin.clone(), with_program(twin.clone(), program)),
+    });
+    let (has_chosen, watches) = (attempts.chosen.is_some(), attempts.watched.is_some());
+    // The list takes the focus as a whole, so that one Enter too many picks nothing.
+    html! {
+        <div class={classes!("fix-it", has_chosen.then_some("trying"), watches.then_some("watching"))}
+            role="group" aria-labelledby="lesson-title fix-goal" tabindex="-1" data-next={(!has_chosen).then_some("")}>
+            <div class="fix-head">
+                <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
+                <p id="fix-goal">{ GOAL.say(lang) }<b>{ words::goal(lang, fix_it) }</b></p>
+                <p class="gloss">{ CHOOSE.say(lang) }{ words::attack(lang, fix_it, false) }</p>
+            </div>
+            <button type="button" class="fix-back" data-next={watches.then_some("")} onclick={screen.sends(FixMessage::Back)}>
+                { BACK.say(lang) }
+            </button>
+            <ol class="fixes">{ for offered.chain(own).enumerate().map(|(nth, card)| screen.card(nth, card)) }</ol>
+            if twin.is_some() && program.is_none() {
+                <button type="button" class="fix-own" onclick={screen.sends(FixMessage::Write)}>{ WRITE.say(lang) }</button>
+            }
+        </div>
+    }
+}
+
+impl Screen<'_> {
+    fn sends(&self, message: FixMessage) -> Callback<MouseEvent> {
+        self.send.reform(move |_| Message::Fix(message.clone()))
+    }
+
+    fn card(&self, nth: usize, card: Card<'_>) -> Html {
+        let attempts = &self.props.attempts;
+        let is =
+            |attempt: Option<&Attempt>| attempt.is_some_and(|attempt| attempt.name == card.name);
+        let (is_chosen, attempt) = (is(attempts.on_stage()), attempts.named(card.name));
+        html! {
+            <li class={classes!("fix", is_chosen.then_some("chosen"))}>
+                <div class="fix-change">
+                    <button type="button" aria-pressed={is_chosen.to_string()} aria-keyshortcuts={(nth + 1).to_string()}
+                        data-next={is_chosen.then_some("")} onclick={self.sends(FixMessage::Choose(nth))}>
+                        { card.title }
+                        if is(attempts.tried.first()) { <small>{ FIRST.say(self.lang) }</small> }
+                    </button>
+                    <CodeDiff change={card.change} />
+                </div>
+                <div aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>
+            </li>
+        }
+    }
+}
+
+/// Scrolls the story to the chosen card, or to its end if it is too high. The page itself stays where it is.
+fn show_chosen() -> Option<()> {
+    const MARGIN: f64 = 8.0;
+    let list = gloo::utils::document().query_selector(".fix-it").ok()??;
+    let story = list.parent_element()?;
+    let Some(card) = list.query_selector(".chosen").ok()? else {
+        story.set_scroll_top(0);
+        return None;
+    };
+    let [room, card] = [&story, &card].map(Element::get_bounding_client_rect);
+    let down =
+        (card.top() - room.top() - MARGIN).min(0.0).max(card.bottom() - room.bottom() + MARGIN);
+    story.set_scroll_top(story.scroll_top() + down as i32);
+    Some(())
+}

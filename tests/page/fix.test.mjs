@@ -1,0 +1,104 @@
+// Fix it: the learner picks a fix, and the search in the page attacks it.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { assertAccessible, editorIn, start } from "./harness.mjs";
+import { focusIs, headlineIs, tabTo } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 844, touch: true, theme: "dark" };
+const LESSON = "#learn/the-lock-that-expired";
+const [ONCE, TWICE] = ["Order 42 charged once", "Order 42 charged twice"];
+const [LEASE, KEY] = [/lease longer/, /idempotency key/i];
+const SEARCH = { timeout: 60_000 };
+
+const open = (path, how = LAPTOP) => site.open({ first: true, reducedMotion: "reduce", path, ...how });
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const title = (page, hasText) => page.locator(".fix-change > button", { hasText });
+const card = (page, name) => page.locator(".fix", { has: title(page, name) });
+const answerIs = (page, name, grade) => card(page, name).locator(`[data-grade=${grade}]`).waitFor(SEARCH);
+
+/** Waits until nothing covers a part or cuts it off, without scrolling to it. */
+async function comesIntoSight(part) {
+  await part.page().waitForFunction((shown) => {
+    const { left, top, bottom } = shown.getBoundingClientRect();
+    return [top + 3, bottom - 3].every((y) => shown.contains(document.elementFromPoint(left + 10, y)));
+  }, await part.elementHandle());
+}
+
+for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone": PHONE })) {
+  test(`on ${name}, a longer pause breaks the longer lease, the key holds, and a reload loses nothing`, async () => {
+    const { page, close } = await open(`${LESSON}/damage`, screen);
+    const press = (target) => (screen.touch ? target.tap() : target.click());
+    const back = button(page, "Back to the fixes");
+    await press(button(page, "Next"));
+    await comesIntoSight(page.locator("#fix-goal"));
+    assert(page.url().endsWith(`${LESSON}/fix`));
+    assert.match(await card(page, LEASE).locator(".diff").innerText(), /30[^]*60/);
+    assert.equal(await page.locator(".fix-answer").count(), 0);
+    await assertAccessible(page, "the fixes");
+
+    await press(title(page, LEASE));
+    await headlineIs(page, ONCE);
+    await answerIs(page, LEASE, "broken");
+    for (const part of [page.locator(".fix-verdict"), button(page, "Watch that run")]) await comesIntoSight(part);
+    await press(button(page, "Watch that run"));
+    await headlineIs(page, TWICE);
+    await page.locator(".fix-answer", { hasText: "pause" }).waitFor();
+    await comesIntoSight(back);
+    await assertAccessible(page, "the attack");
+    await press(back);
+
+    await press(title(page, KEY));
+    await answerIs(page, KEY, "holds");
+    await assertAccessible(page, "the answers");
+    await page.reload();
+    await answerIs(page, KEY, "holds");
+    await headlineIs(page, ONCE);
+    if (screen.touch) await press(back);
+    await answerIs(page, LEASE, "broken");
+    assert.match(await title(page, "first pick").innerText(), LEASE);
+    await close();
+  });
+}
+
+test("keys pick, watch and return, and the answer outlasts another place and language", async () => {
+  const { page, close } = await open(`${LESSON}/damage`);
+  await page.keyboard.press("n");
+  await focusIs(page.locator(".fix-it"));
+  await page.keyboard.press(await title(page, LEASE).getAttribute("aria-keyshortcuts"));
+  await answerIs(page, LEASE, "broken");
+  await tabTo(page, button(page, "Watch that run"), 1);
+  await page.keyboard.press("Enter");
+  await focusIs(button(page, "Back to the fixes"));
+  await page.keyboard.press("Escape");
+  await focusIs(page.locator(".fix-it"));
+
+  await page.locator(".places a", { hasText: "Playground" }).click();
+  await page.locator("main.home").waitFor();
+  await page.goBack();
+  await answerIs(page, LEASE, "broken");
+  await page.keyboard.press("l");
+  await page.locator(".fix-verdict", { hasText: "攻破" }).waitFor();
+  await close();
+});
+
+test("a fix of one's own is written in the editor, and meets the same attack", async () => {
+  const { page, close } = await open("#learn/double-spend/fix");
+  await button(page, "Write your own").click();
+  const editor = editorIn(page);
+  const original = await editor.text();
+  await button(page, "Try it in the lesson").click();
+  await answerIs(page, "Your own fix", "fails");
+
+  await button(page, "Edit your fix").click();
+  await editor.fill(original.replace(/^(\s*SELECT .*);/m, "$1 FOR UPDATE;"));
+  await button(page, "Try it in the lesson").click();
+  await answerIs(page, "Your own fix", "holds");
+  await page.reload();
+  await card(page, "Your own fix").locator("ins", { hasText: "FOR UPDATE" }).waitFor();
+  await close();
+});
