@@ -4,6 +4,7 @@
 
 use super::fault::Fault;
 use super::program::Language;
+use super::settings::{Setting, Settings};
 use super::{Arena, DESCRIPTORS, Entry};
 use crate::ledger::Law;
 
@@ -53,6 +54,16 @@ impl Entry {
         Descriptor::all()
             .find(|(arena, descriptor)| *arena == self.arena && descriptor.id == self.id)
             .map_or(EMPTY, |(_, descriptor)| descriptor)
+    }
+}
+
+/// Mistakes that do no harm beside another setting, each with that setting.
+const MADE_UP_FOR: [(&str, &str); 1] = [("fencing off", "key per-order")];
+
+impl Settings {
+    /// Finds the setting that makes a mistake harmless.
+    pub(crate) fn making_up_for(&self, mistake: Setting) -> Option<Setting> {
+        self.iter().find(|other| MADE_UP_FOR.contains(&(&mistake.to_string(), &other.to_string())))
     }
 }
 

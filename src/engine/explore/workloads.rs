@@ -28,9 +28,11 @@ impl Mistake {
         let settings = setup.settings.iter().filter(is_mistake).map(Some);
         settings.chain(workload("").map(|_| None)).map(move |setting| {
             let name = setting.map(|it| it.to_string()).unwrap_or_default();
+            let is_made_up_for =
+                setting.and_then(|mistake| setup.settings.making_up_for(mistake)).is_some();
             Mistake {
                 setting,
-                breaks_a_law: !descriptor.only_costly.contains(&&*name),
+                breaks_a_law: !is_made_up_for && !descriptor.only_costly.contains(&&*name),
                 workload: workload(&name),
             }
         })

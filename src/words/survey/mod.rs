@@ -28,10 +28,24 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
             let safe = holds(lang, survey, &first.part.question.bounds);
             fill(BUT.say(lang), &[safe, breach(lang, finding, law)])
         }
+        Some((finding, law)) if turns_cures_off(survey, finding) => {
+            let safe = Text::new(
+                "With your settings the search finds nothing",
+                "按你的设置，搜索没有发现问题",
+            );
+            fill(BUT.say(lang), &[safe.say(lang), &breach(lang, finding, law)])
+        }
         Some((finding, law)) => broken(lang, finding, law),
         None => unbroken(lang, survey, holds),
     };
     with_cut_off(lang, survey, verdict)
+}
+
+/// Tells whether a search has added mistakes to the user's setup, in order to show one that the user has set.
+fn turns_cures_off(survey: &Survey, finding: &Finding) -> bool {
+    let mistakes = |setup| Mistake::all_in(setup).count();
+    matches!(finding.part.purpose, Purpose::Mistake(_))
+        && mistakes(finding.part.from.setup()) > mistakes(survey.from.setup())
 }
 
 /// `Not safe: “An order is charged once” breaks with 1 pause.`

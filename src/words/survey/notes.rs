@@ -62,6 +62,10 @@ pub(crate) fn counts(lang: Lang, survey: &Survey) -> Vec<String> {
 pub(crate) fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
     let explain = |mistake: Mistake| match mistake.setting {
         Some(setting @ Setting { value: Value::Choice(choice), .. }) => {
+            if let Some(other) = setup.settings.making_up_for(setting) {
+                let words = Text::new("“{}” makes up for “{}”.", "“{}”弥补了“{}”的缺陷。");
+                return fill(words.say(lang), &[other.to_string(), setting.to_string()]);
+            }
             let (words, subject) = if mistake.breaks_a_law {
                 (Text::new("{}. {}", "{}。{}"), is_known(lang, mistake))
             } else {
