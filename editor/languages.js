@@ -37,11 +37,11 @@ const sql = simpleMode({
 });
 
 /** The statements whose line is a text for people. */
-const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because");
+const TEXTS = anyOf("title zh en teaser task say slide try note ask choice right given because fix goal");
 /** The statements whose text goes on in indented lines. */
 const PARAGRAPHS = anyOf("say slide try note given because zh en");
 /** The statements that may have a name: `say[lease]`. */
-const NAMED = /^\s*(?:say|ask|choice|right)$/i;
+const NAMED = /^\s*(?:say|ask|choice|right|fix)$/i;
 const INSTRUCTIONS = anyOf("submit deliver drop duplicate delay slow fire crash restart pause resume jump skew cut heal");
 
 /** Reads a token of a script: see docs/scripts.md. */

@@ -6,6 +6,7 @@ mod compare;
 mod experiment;
 mod explore;
 mod first_screen;
+mod fixes;
 mod guess;
 mod interrupt;
 mod linearizable;
@@ -214,6 +215,9 @@ pub fn main() -> ExitCode {
         Command::FirstScreen(screen) => served(screen.write()),
         Command::Linearizable(history) => {
             history.judge().map(|show| (show.outcome(), show.write(&mut out)))
+        }
+        Command::Run(run) if run.fixes => {
+            run.judge_fixes().map(|fixes| (fixes.outcome(), fixes.write(run.json, &mut out)))
         }
         Command::Run(run) => run.play().map(|show| (show.outcome(), show.write(&mut out))),
         Command::Explore(explore) => match explore.sql() {

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use clap::Args;
 
+use super::fixes::FixesReport;
 use super::real_python::PythonOption;
 use super::report::RunReport;
 use super::source::{Changes, Source, complain_of, refusal};
@@ -25,12 +26,18 @@ pub(super) struct Run {
     python: PythonOption,
     /// Print JSON
     #[arg(long)]
-    json: bool,
+    pub(super) json: bool,
     /// Print a picture of the run, as SVG
-    #[arg(long, conflicts_with = "json")]
+    #[arg(long, conflicts_with = "json", group = "translated")]
     svg: bool,
-    /// Language of the picture: en or zh
-    #[arg(long, default_value = "en", value_parser = language, requires = "svg")]
+    /// Attack each fix that the lesson offers, and print its answer; exit with 1 if an `answer` line is not met
+    #[arg(long, conflicts_with_all = ["set", "cured", "seed"], group = "translated")]
+    pub(super) fixes: bool,
+    /// Attack the fixes with one more fault, of any kind; `answer` lines are then not judged
+    #[arg(long, requires = "fixes", conflicts_with_all = ["set", "cured", "seed", "svg"])]
+    harder: bool,
+    /// Language of the picture or the fixes: en or zh
+    #[arg(long, default_value = "en", value_parser = language, requires = "translated")]
     lang: Lang,
 }
 
@@ -45,6 +52,10 @@ pub(super) struct Show {
 }
 
 impl Run {
+    pub(super) fn judge_fixes(&self) -> Result<FixesReport, String> {
+        FixesReport::of(&Source::read_for(&self.script, &self.python)?, self.harder, self.lang)
+    }
+
     pub(super) fn play(&self) -> Result<Show, String> {
         let (script, as_written) =
             Source::read_for(&self.script, &self.python)?.with(&self.changes)?;

@@ -5,6 +5,8 @@ use crate::catalog::Setup;
 use crate::protocols::Entry;
 use crate::protocols::settings::{Setting, Value};
 use crate::protocols::wording::Phrase;
+use crate::text::Lang;
+use crate::words::narrate::{phrase, protocol_title};
 
 /// Another protocol whose diff has more rows is a rewrite. Only its new lines are shown then, and at most so many.
 const MOST_ROWS: usize = 10;
@@ -42,6 +44,28 @@ impl Edit {
             Edit::Added => '+',
             Edit::Context => ' ',
         }
+    }
+}
+
+impl Diff {
+    /// Prints the diff as plain text. A role is named only if several change.
+    pub(crate) fn lines(&self, lang: Lang) -> Vec<String> {
+        let mut lines = Vec::from_iter(
+            self.protocol.map(|entry| format!("@ {}", protocol_title(lang, entry.arena, entry.id))),
+        );
+        for (old, Setting { name, value, .. }) in &self.settings {
+            lines.extend(old.map(|old| format!("- {name} = {old}")));
+            lines.push(format!("+ {name} = {value}"));
+        }
+        for role in &self.roles {
+            if self.roles.len() > 1 {
+                lines.push(format!("@ {}", phrase(lang, &role.title)));
+            }
+            lines.extend(
+                role.rows.iter().map(|(edit, line)| format!("{} {}", edit.sign(), line.text(lang))),
+            );
+        }
+        lines
     }
 }
 

@@ -3,6 +3,7 @@
 mod code;
 mod commands;
 mod explore;
+mod fixes;
 mod hints;
 mod json_fields;
 mod linearizable;

@@ -138,17 +138,33 @@ fn scripts() -> impl Strategy<Value = Script> {
     )
 }
 
+const FIX_IT: &str = "run lock/redis
+goal an_order_is_charged_once Once.
+zh 一次。
+attack 1 pause crash of worker-a redis
+attack set workers 3
+attack blocking
+attack after 3
+remains the-herd at_most_one_holder 2 crash
+fix[lease] Longer
+with set lease 60s
+answer broken
+because Pauses.
+fix Other
+with run lock/etcd
+";
+
 /// A valid script with some words removed, repeated, swapped or replaced.
-fn mutated() -> impl Strategy<Value = String> {
+fn mutated(script: &'static str) -> impl Strategy<Value = String> {
     let word = prop_oneof![
-        select(EVERY_LINE.split_whitespace().collect::<Vec<_>>()).prop_map(str::to_string),
+        select(script.split_whitespace().collect::<Vec<_>>()).prop_map(str::to_string),
         "[ -~]{0,6}",
         Just("\n".to_string()),
     ];
     let change = (any::<Index>(), any::<Index>(), word, 0..4u8);
-    vec(change, 1..8).prop_map(|changes| {
+    vec(change, 1..8).prop_map(move |changes| {
         let mut words: Vec<String> =
-            EVERY_LINE.split_inclusive([' ', '\n']).map(str::to_string).collect();
+            script.split_inclusive([' ', '\n']).map(str::to_string).collect();
         for (one, other, word, how) in changes {
             let (one, other) = (one.index(words.len()), other.index(words.len()));
             match how {
@@ -191,8 +207,15 @@ proptest! {
     }
 
     #[test]
-    fn no_mutation_panics(text in mutated()) {
+    fn no_mutation_panics(text in mutated(EVERY_LINE)) {
         exercise(&text);
+    }
+
+    #[test]
+    fn no_mutation_of_fix_it_panics_and_its_errors_are_in_order(text in mutated(FIX_IT)) {
+        exercise(&text);
+        let errors = Script::parse(&text).err().map_or(Vec::new(), |errors| errors.0);
+        prop_assert!(errors.is_sorted_by_key(|error| error.line));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Tests of listings. They read the files from the working directory, so an edit needs no build.
 
+mod diffs;
 mod locks;
 mod readings;
 mod runs;

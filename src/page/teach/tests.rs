@@ -268,6 +268,7 @@ fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
         page.in_teach(TeachMessage::Write);
         page.act(Act::Course(CourseAct::Keep(page.draft.clone().unwrap())));
         assert_eq!((page.notice, page.screen.place, page.teach.own.len()), (None, Place::Teach, 1));
+        assert!(crate::lessons::find(page.teach.own[0]).unwrap().fix_it().is_some());
     }
 }
 

@@ -50,7 +50,7 @@ fn protocol(script: &str) -> Option<&'static Entry> {
     })
 }
 
-/// Lists lines that fit a protocol: its request, an event of its run, a question, and a cure.
+/// Lists lines that fit a protocol: its request, an event of its run, a question, fixes, and a cure.
 fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     let mut run = playground::opening(entry);
     let _ = run.play(Until::Steps(MOST_STEPS));
@@ -86,6 +86,13 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
             (
                 format!("set {} {}", switch.name, value(true)),
                 Text::new("below “run”: a mistake", "写在 run 下面：一个错误"),
+            ),
+            (
+                format!(
+                    "goal {0}\nattack 1\nfix One proposal\nwith set {1} {2}\nfix Another\nwith set {1} {3}",
+                    known.laws[0].name, switch.name, value(true), value(false)
+                ),
+                Text::new("fixes to choose from; the search attacks them", "供学员选择的修复方案，由搜索来攻击"),
             ),
             (
                 format!("cure set {} {}\nplay until quiet", switch.name, value(false)),
@@ -148,7 +155,7 @@ mod tests {
             };
             let body = all(&[
                 "set", "at", "when", "play", "say", "slide", "try", "ask", "given", "judged",
-                "because", "cure",
+                "because", "goal", "cure",
             ]);
             let text = format!("run {}\n{body}", playground::id(entry));
             assert_eq!(protocol(&text).map(|it| it.id), Some(entry.id));

@@ -1,0 +1,38 @@
+//! The diffs of fixes.
+
+use crate::catalog::{self, Setup};
+use crate::engine::Script;
+use crate::listings::diff;
+use crate::text::Lang;
+
+fn between(old: &str, new: &str) -> Vec<String> {
+    let [old, new] = [old, new].map(|lines| Script::parse(lines).unwrap().setup);
+    diff(&old, &new).lines(Lang::En)
+}
+
+#[test]
+fn a_setting_is_shown_as_the_line_that_it_changes_or_else_by_itself() {
+    let lines = between("run lock/redis", "run lock/redis\nset lease 60s\nset workers 3");
+    assert_eq!(lines.len(), 4, "{lines:?}");
+    assert_eq!(lines[..2], ["- workers = 2", "+ workers = 3"]);
+    assert!(lines[2].starts_with('-') && lines[2].contains("ex=30"), "{lines:?}");
+    assert!(lines[3].starts_with('+') && lines[3].contains("ex=60"), "{lines:?}");
+}
+
+#[test]
+fn an_inserted_line_is_shown_with_its_neighbours() {
+    let lines = between("run lock/redis", "run lock/redis\nset watchdog on");
+    assert!(lines[0].starts_with(' ') && lines[1].starts_with('+'), "{lines:?}");
+}
+
+#[test]
+fn any_other_protocol_is_named_and_takes_ten_rows_at_most() {
+    for old in catalog::all() {
+        for new in catalog::all().filter(|new| new.arena == old.arena) {
+            let diff = diff(&Setup::of(old), &Setup::of(new));
+            let rows: usize = diff.roles.iter().map(|role| role.rows.len()).sum();
+            assert!(rows <= 10, "{} to {}", old.id, new.id);
+            assert_eq!(diff.lines(Lang::En).is_empty(), old.id == new.id);
+        }
+    }
+}
