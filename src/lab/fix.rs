@@ -163,3 +163,52 @@ impl Judge {
         json::write(&FixReport { number: self.number, states, answer })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use super::*;
+    use crate::lab::{Answer, Ask, Command, Runner, Shown};
+
+    fn lesson() -> &'static str {
+        crate::scripts::find("the-lock-that-expired").unwrap().text
+    }
+
+    fn ask_about(setting: &str, value: &str) -> String {
+        let mut setup = Script::parse(lesson()).unwrap().setup;
+        setup.settings.set(setting, value).unwrap();
+        FixAsk::judge(7, lesson(), &setup, false)
+    }
+
+    fn grade(report: &str) -> Option<Grade> {
+        Some(FixReport::read(report)?.answer?.grade)
+    }
+
+    #[test]
+    fn a_fix_is_judged_beside_an_open_sheet() {
+        let (mut runner, mut told) = (Runner::default(), Vec::new());
+        let runs = vec![Shown { script: lesson().into(), ..Shown::default() }];
+        runner.ask(
+            &Ask { number: 1, lang: Lang::En, command: Command::History, values: Vec::new(), runs }
+                .write(),
+        );
+        runner.ask(&ask_about("lease", "60s"));
+        while runner.is_busy() {
+            told.extend(runner.work(|| 0.0));
+        }
+        let [fix, sheet] = &told[..] else { panic!("{told:?}") };
+        assert_eq!((grade(fix), Answer::read(fix)), (Some(Grade::Broken), None));
+        assert_eq!((Answer::read(sheet).unwrap().number, FixReport::read(sheet)), (1, None));
+    }
+
+    #[test]
+    fn a_trial_tells_its_progress_and_is_undecided_if_stopped() {
+        let (mut runner, now) = (Runner::default(), Cell::new(1_000.0));
+        runner.ask(&ask_about("key", "per-order"));
+        let progress = runner.work(|| now.replace(now.get() + 1_000.0)).unwrap();
+        assert_eq!(FixReport::read(&progress).unwrap().answer, None);
+        assert_eq!(grade(&runner.ask(&FixAsk::stop(7)).unwrap()), Some(Grade::Undecided));
+        assert!(!runner.is_busy());
+    }
+}

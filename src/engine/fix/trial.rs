@@ -37,7 +37,7 @@ impl Trial {
     }
 
     /// Plans the attack, whatever becomes of the lesson's run.
-    pub(super) fn unjudged(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
+    pub(crate) fn unjudged(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
         let case = Case::new(lesson, fix_it, setup, harder);
         let run = same_run(lesson, setup);
         let ruling = Ruling {
@@ -167,7 +167,7 @@ impl Trial {
     }
 
     /// Searches to the end, and returns the answer.
-    #[cfg(not(target_arch = "wasm32"))]
+    #[cfg(all(test, not(target_arch = "wasm32")))]
     pub(crate) fn finish(mut self) -> Ruling {
         while self.go_on() {}
         self.ruling()
