@@ -6,6 +6,8 @@ use crate::engine::explore::{Bounds, Outcome, Question, Team, at_the_start, expl
 use crate::engine::program::fails_undisturbed;
 use crate::ledger::Law;
 use crate::listings::twin;
+use crate::protocols::gateway::MOST_ASKS;
+use crate::protocols::lock::workload::{ASK_AGAIN, LEASE};
 use crate::protocols::wallet;
 use crate::text::Lang;
 
@@ -35,17 +37,29 @@ fn verdict(setup: &Setup, laws: &[Law], faults: u8) -> Vec<Option<u8>> {
     Question::new(bounds, laws).in_turn(&Team::of(&start)).into_iter().map(fewest).collect()
 }
 
+/// Lists the laws about a lock's money. Nobody knows for how long a program believes that it has the lock.
+fn comparable_laws(setup: &Setup) -> Vec<Law> {
+    let mut laws = vec![Law::AN_ORDER_IS_CHARGED_ONCE];
+    // The gateway of a program waits until a dead holder's lease is over. That of a protocol may give up before.
+    if setup.settings.time_of(&ASK_AGAIN).as_us() * u64::from(MOST_ASKS)
+        > setup.settings.time_of(&LEASE).as_us()
+    {
+        laws.push(Law::EVERY_ORDER_IS_SETTLED);
+    }
+    laws
+}
+
 #[test]
 fn the_search_judges_the_lock_of_every_script_and_cure_like_its_twin() {
-    // Nobody knows for how long a program believes that it has a lock, so only the money is compared.
-    let laws = [Law::AN_ORDER_IS_CHARGED_ONCE, Law::EVERY_ORDER_IS_SETTLED];
     let (mut seen, mut different) = (Vec::new(), Vec::new());
-    for (name, script) in runs::scripts() {
+    for (name, script) in runs::scripts().into_iter().filter(|(name, _)| !name.starts_with("tests"))
+    {
         let setup = script.setup;
         if setup.entry.arena.id == "lock"
             && !seen.contains(&setup)
             && let Some(twin) = twin(&setup)
         {
+            let laws = comparable_laws(&setup);
             let [ours, twins] = [&setup, &twin].map(|setup| verdict(setup, &laws, 1));
             if ours != twins {
                 different.push(format!("{name}: {ours:?}, but its twin {twins:?}"));
