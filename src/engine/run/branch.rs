@@ -45,8 +45,15 @@ pub struct Entry {
     pub by: By,
 }
 
-/// Its number, and the records of its steps.
-type Stretch = (usize, Rc<Vec<Rc<StepRecord>>>);
+/// The records that follow a kept world, as far as somebody has asked for them.
+#[derive(Clone)]
+struct Stretch {
+    /// The index of that world.
+    number: usize,
+    records: Vec<Rc<StepRecord>>,
+    /// The world after them.
+    world: Simulation,
+}
 
 #[derive(Clone)]
 struct Kept {
@@ -78,8 +85,9 @@ pub struct Branch {
     index: Index,
     /// At the end.
     director: Director,
-    records: RefCell<VecDeque<Stretch>>,
-    singles: RefCell<LiteMap<usize, Rc<StepRecord>>>,
+    records: RefCell<VecDeque<Rc<Stretch>>>,
+    /// Two generations, the newer first. A record that is still asked for outlives its generation.
+    singles: RefCell<[LiteMap<usize, Rc<StepRecord>>; 2]>,
 }
 
 impl Branch {
@@ -191,7 +199,7 @@ impl Branch {
     pub fn under_way(&self, step: usize) -> UnderWay {
         let number = step.min(self.len()) / STRIDE;
         let mut under_way = UnderWay::clone(&self.kept[number].under_way);
-        for record in self.stretch(number).iter().take(step - number * STRIDE) {
+        for record in self.stretch(number, step).records.iter().take(step - number * STRIDE) {
             under_way.go_on(record);
         }
         under_way
@@ -200,42 +208,39 @@ impl Branch {
     /// Steps count from 1.
     pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let at = step.checked_sub(1).filter(|at| *at < self.len())?;
-        self.stretch(at / STRIDE).get(at % STRIDE).cloned()
+        self.stretch(at / STRIDE, step).records.get(at % STRIDE).cloned()
     }
 
     /// Returns a record and caches it by itself: a picture of the whole run needs, in every frame, a few steps from
     /// more stretches than are kept.
     pub(crate) fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
-        let mut singles = self.singles.borrow_mut();
-        if !singles.contains_key(&step) {
-            if singles.len() >= KEPT_SINGLES {
-                singles.clear();
+        let [newer, older] = &mut *self.singles.borrow_mut();
+        if !newer.contains_key(&step) {
+            let record = older.get(&step).cloned().or_else(|| self.record(step))?;
+            if newer.len() >= KEPT_SINGLES {
+                *older = std::mem::take(newer);
             }
-            singles.insert(step, self.record(step)?);
+            newer.insert(step, record);
         }
-        singles.get(&step).cloned()
+        newer.get(&step).cloned()
     }
 
-    /// The records from the `number`-th kept world up to the next.
-    fn stretch(&self, number: usize) -> Rc<Vec<Rc<StepRecord>>> {
+    /// Rebuilds the records from the `number`-th kept world up to `step` at least.
+    fn stretch(&self, number: usize, step: usize) -> Rc<Stretch> {
         let first = number * STRIDE;
-        let last = self.len().min(first + STRIDE);
         let mut cache = self.records.borrow_mut();
-        if let Some(at) = cache.iter().position(|(known, _)| *known == number) {
-            let found = cache.remove(at).filter(|(_, records)| records.len() == last - first);
-            if let Some(found) = found {
-                cache.push_front(found.clone());
-                return found.1;
-            }
-        }
-        let mut world = self.fork_kept(first);
-        let apply = |at: usize| {
+        let known = cache.iter().position(|stretch| stretch.number == number);
+        let mut stretch = known.and_then(|at| cache.remove(at)).unwrap_or_else(|| {
+            Rc::new(Stretch { number, records: Vec::new(), world: self.fork_kept(first) })
+        });
+        for at in first + stretch.records.len()..step.min(self.len()) {
+            let Stretch { records, world, .. } = Rc::make_mut(&mut stretch);
             let rng = &mut self.seed.rng(at as u64);
-            world.apply(&self.log[at].step, rng).ok().map(Rc::new)
-        };
-        let records = Rc::new((first..last).map_while(apply).collect::<Vec<_>>());
-        cache.push_front((number, Rc::clone(&records)));
+            let Ok(record) = world.apply(&self.log[at].step, rng) else { break };
+            records.push(Rc::new(record));
+        }
+        cache.push_front(Rc::clone(&stretch));
         cache.truncate(KEPT_STRETCHES);
-        records
+        stretch
     }
 }

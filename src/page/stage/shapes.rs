@@ -26,7 +26,7 @@ fn Layer(props: &LayerProps) -> Html {
 }
 
 fn shape(Shape { figure, paint, colour }: &Shape) -> Html {
-    let class = [paint, " ", colour].concat();
+    let class = classes!(*paint, *colour);
     let exact = |share: f64| decimal((share * 1000.0) as i64, 3);
     match figure {
         Figure::Box { rect, radius } => html! {
@@ -35,7 +35,7 @@ fn shape(Shape { figure, paint, colour }: &Shape) -> Html {
         Figure::Path(path) => html! { <path {class} d={path.clone()} /> },
         Figure::Icon { icon, centre, size } => {
             let [x, y] = [centre.0, centre.1].map(|it| tenths(it - size / 2.0));
-            html! { <path class={class + " s-icon"} d={icon.0} transform={format!("translate({x} {y}) scale({})", exact(size / 24.0))} /> }
+            html! { <path class={classes!(class, "s-icon")} d={icon.0} transform={format!("translate({x} {y}) scale({})", exact(size / 24.0))} /> }
         }
         Figure::Arc { centre, radius, share } => html! {
             <circle {class} r={tenths(*radius)} pathLength="1" stroke-dasharray={exact(*share) + " 1"}
