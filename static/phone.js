@@ -59,7 +59,9 @@ function draw() {
   const choice = (said, at) => {
     const item = document.createElement("li");
     if (phase === "open") {
-      const button = element("button", said[lang], { type: "button", onclick: () => vote(at) });
+      const [label, ...diff] = said[lang].split("\n");
+      const button = element("button", label, { type: "button", onclick: () => vote(at) });
+      button.append(...diff.map((line) => element("code", line, { className: { "+": "added", "-": "removed" }[line[0]] ?? "" })));
       button.setAttribute("aria-pressed", at === chosen);
       item.append(button);
     } else {

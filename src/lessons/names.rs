@@ -47,9 +47,13 @@ impl Lesson {
 impl Lecture {
     /// Names the question of a page, from 1, among those of all lessons. A class's votes are stored under that name.
     pub(crate) fn question_id(&self, page: usize) -> Option<String> {
+        Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
+    }
+
+    /// Puts the lesson's name before that of something on which a class votes.
+    pub(crate) fn vote_id(&self, name: &str) -> String {
         let lesson = self.lesson();
-        let id = if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id };
-        Some(format!("{id}/{}", self.names.get(page.checked_sub(1)?)?.question))
+        format!("{}/{name}", if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id })
     }
 
     /// Names the choices of a page's question, in the order in which they are offered.

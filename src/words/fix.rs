@@ -9,6 +9,7 @@ use crate::engine::explore::{Bounds, Fault, Faults, Way};
 use crate::engine::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
 use crate::engine::interference;
 use crate::engine::script::fix_it::{AllowedFaults, FixIt};
+use crate::engine::script::fix_it::{Expected, Fix};
 
 pub(crate) const UNDECIDED: Text = Text::new("Not decided.", "尚无结论。");
 pub(crate) const UNREADABLE: Text = Text::new(
@@ -30,6 +31,20 @@ pub(crate) fn goal(lang: Lang, fix_it: &FixIt) -> String {
         "" => say(lang, "{}.", "{}。", &[fix_it.goal.law.title.say(lang)]),
         text => text.to_owned(),
     }
+}
+
+/// Tells what the author expects of a fix, and why. It is for the speaker and the hand-out, where no search runs.
+pub(crate) fn foretold(lang: Lang, fix: &Fix) -> String {
+    let answer = match fix.expected {
+        None => Text::new("", ""),
+        Some(Expected::Fails) => Text::new("Fails on the same run. ", "同样的运行就出错。"),
+        Some(Expected::Broken) => Text::new("The search breaks it. ", "会被搜索攻破。"),
+        Some(Expected::Remains) => {
+            Text::new("Cures this, but a problem remains. ", "本课的问题解决了，但还有隐患。")
+        }
+        Some(Expected::Holds) => Text::new("Stands the attack. ", "经受住了攻击。"),
+    };
+    [answer.say(lang), fix.because.say(lang)].concat()
 }
 
 /// States the faults allowed: `The search may use 1 fault (crash, pause).`

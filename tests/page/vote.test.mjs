@@ -168,3 +168,46 @@ test("who tries the run alone is called back to vote, and no phone comes in when
     await served.stop();
   }
 });
+
+test("hands and phones vote on the fixes, the search attacks the winner, and then all hear the answers", async () => {
+  const served = await begin();
+  try {
+    const trainer = await open(served.trainer, { viewport: { width: 1280, height: 720 } });
+    await trainer.getByRole("button", { name: "Begin" }).click();
+    await trainer.evaluate(() => (location.hash = "teach/the-lock-that-expired/fix"));
+    const press = (key) => trainer.keyboard.press(key);
+    const [notes] = await Promise.all([trainer.context().waitForEvent("page"), press("v")]);
+    await notes.getByText(/^The search breaks it\./).first().waitFor();
+
+    const [wrong, right] = [await open(served.students, phone), await open(served.students, { ...phone, locale: "zh-CN" })];
+    await wrong.getByRole("button", { name: /lease longer.*ex=60/ }).click();
+    await right.getByRole("button", { name: /幂等键/ }).click();
+    await press("h");
+    await trainer.getByLabel(/^Hands: .*lease longer/).fill("2");
+    await trainer.getByText("Votes: 4. Phones: 2.").waitFor();
+    for (const page of [trainer, wrong]) await assertAccessible(page, "voting on the fixes");
+    await press("PageDown");
+    await trainer.locator(".fix-votes b", { hasText: "3" }).waitFor();
+
+    await press("PageDown");
+    await trainer.locator(".fix.chosen", { hasText: "lease longer" }).getByText("The search breaks it").waitFor();
+    await notes.getByText("The run that breaks this fix.").waitFor();
+    await press("PageDown");
+    await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
+    assert.equal(await wrong.locator(".right").count(), 0, "the other fixes are still to come");
+
+    for (let presses = 0; !(await trainer.locator("[data-phase=answered]").isVisible()); presses++) {
+      assert(presses < 8, "the answers do not come");
+      await trainer.locator(".chosen [data-grade]").waitFor();
+      await press("PageDown");
+      await trainer.evaluate(() => new Promise(requestAnimationFrame));
+    }
+    await wrong.getByText("Your score: 0 of 1 right.").waitFor();
+    await right.getByText("答对了：").waitFor();
+    await assertAccessible(trainer, "all answers");
+    await trainer.getByRole("button", { name: "Exit" }).click();
+    await trainer.getByRole("row", { name: /Which fix do you trust\?.* 4 25/ }).waitFor();
+  } finally {
+    await served.stop();
+  }
+});

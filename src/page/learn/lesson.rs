@@ -269,6 +269,7 @@ impl State {
             return;
         };
         self.enter_lessons();
+        self.learn.fixes.forget_votes(self.screen.place);
         if self.screen.place == Place::Teach {
             // The next class has tried nothing yet.
             self.learn.fixes.clear(Place::Teach);

@@ -38,6 +38,11 @@ impl State {
 
     /// `None`: nobody leads a class, or the run is on its way to where the lesson stops.
     pub fn phase(&self) -> Option<Phase> {
+        if self.leads()
+            && let Some(attempts) = self.attempts()
+        {
+            return Some(attempts.phase());
+        }
         let run = self.run();
         let lecture = run.lecture().filter(|lecture| self.leads() && lecture.arrived())?;
         Some(match self.stage {
@@ -91,7 +96,11 @@ impl State {
             (1..=it.count()).find(|page| it.question_id(*page).as_ref() == Some(&asked))
         });
         let counts = self.phase() == Some(Phase::Open) || votes.iter().any(|count| *count > 0);
-        if let Some(page) = page.filter(|_| counts) {
+        if !counts {
+            return;
+        }
+        self.count_fix_phones(&asked, &votes);
+        if let Some(page) = page {
             let at = self.at;
             self.runs[at].teach(|lecture| lecture.count_phones(page, votes));
             self.note_votes(at, Some(page));
@@ -129,11 +138,15 @@ impl State {
 
     /// Copies the votes on a question into the results: on that of a page from 1, or of the open one.
     pub(crate) fn note_votes(&mut self, run: usize, page: Option<usize>) {
-        let Some(mut tally) = self.runs[run].lecture().and_then(|lecture| {
+        let tally = self.runs[run].lecture().and_then(|lecture| {
             tally(&lecture, page.unwrap_or(lecture.number()), &self.teach.cohort)
-        }) else {
-            return;
-        };
+        });
+        if let Some(tally) = tally {
+            self.note_tally(tally);
+        }
+    }
+
+    pub(crate) fn note_tally(&mut self, mut tally: Tally) {
         // To come back to a question takes no votes away, and to hear yesterday's again adds none.
         if tally.votes.iter().all(|count| *count == 0) || self.teach.results.contains(&tally) {
             return;
@@ -194,6 +207,7 @@ impl State {
             });
         }
         match phase {
+            _ if lecture.is_at_fix() => return self.shown_fixes(shown),
             Phase::Reading => return Some(shown),
             Phase::Open | Phase::Counted => {
                 if lecture.asks_apart() {

@@ -1,9 +1,12 @@
 //! What the speaker reads on a screen of their own, while the class looks at the projector.
 
 use crate::lessons::Lecture;
+use crate::page::learn::fix::FixSlide;
+use crate::page::learn::fix::view::TITLE as FIX_IT;
 use crate::page::state::State;
+use crate::page::teach::class::Phase;
 use crate::words::text::fill;
-use crate::words::{Text, Ui};
+use crate::words::{Text, Ui, fix as words};
 
 const OPENING: Text = Text::new("The opening", "开场");
 const PART: Text = Text::new("Part {} of {}", "第 {} 部分，共 {} 部分");
@@ -11,6 +14,9 @@ pub const NOTES: Text = Text::new("Notes for the speaker", "讲师备注");
 const QUESTION: Text = Text::new("The question", "问题");
 const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
 const NEXT: Text = Text::new("Next", "接下来");
+const VOTES: Text = Text::new("Voting closes, and the votes show.", "结束投票，显示票数。");
+const ATTACK: Text = Text::new("The run that breaks this fix.", "攻破这个方案的那次运行。");
+const ALL_ANSWERS: Text = Text::new("All fixes with their answers.", "所有方案及其结论。");
 const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程。");
 
 /// The language, what takes the lesson back and on, the title, and then headings with a text each.
@@ -34,9 +40,23 @@ pub fn prompt(state: &State) -> Vec<String> {
         0 => OPENING.say(lang).to_owned(),
         number => fill(PART.say(lang), &[number.to_string(), lecture.count().to_string()]),
     };
-    add(&part, lecture.text(lang).join("\n"));
+    if let Some((fix_it, attempts)) = lecture.fix_it().zip(state.attempts()) {
+        add(
+            FIX_IT.say(lang),
+            [words::goal(lang, fix_it), words::attack(lang, fix_it, false)].join("\n"),
+        );
+        for fix in &fix_it.fixes {
+            if attempts.chosen.as_ref().is_none_or(|chosen| *chosen == fix.name) {
+                add(fix.title.say(lang), words::foretold(lang, fix));
+            }
+        }
+    } else {
+        add(&part, lecture.text(lang).join("\n"));
+    }
     add(NOTES.say(lang), lecture.notes(lang).join("\n"));
-    if let Some(asked) = lecture.question(lang) {
+    if !lecture.is_before_fix()
+        && let Some(asked) = lecture.question(lang)
+    {
         let answer = lecture.foretold(&asked, lang);
         add(QUESTION.say(lang), asked.text);
         add(ANSWER.say(lang), answer);
@@ -45,11 +65,24 @@ pub fn prompt(state: &State) -> Vec<String> {
     told
 }
 
-/// How the next part begins, or the next lesson.
+/// Names the next slide of Fix it, or tells how the next part begins, or names the next lesson.
 fn next(state: &State, lecture: &Lecture) -> String {
-    let ahead = lecture.ahead(state.lang);
-    let lesson = || state.lesson_after(lecture.lesson()).map_or("", |next| next.title(state.lang));
-    if lecture.number() < lecture.count() { ahead.to_owned() } else { lesson().to_owned() }
+    let lang = state.lang;
+    let text = match state.fix_slide(true) {
+        Some(FixSlide::List(Phase::Answered)) => ALL_ANSWERS.say(lang),
+        Some(FixSlide::List(_)) => VOTES.say(lang),
+        Some(FixSlide::Attack(_)) => ATTACK.say(lang),
+        Some(FixSlide::Fix(name)) => {
+            let fix = lecture
+                .fix_it()
+                .and_then(|fix_it| fix_it.fixes.iter().find(|fix| fix.name == name));
+            fix.map_or("", |fix| fix.title.say(lang))
+        }
+        None if lecture.is_before_fix() => FIX_IT.say(lang),
+        None if lecture.number() < lecture.count() => lecture.ahead(lang),
+        None => state.lesson_after(lecture.lesson()).map_or("", |next| next.title(lang)),
+    };
+    text.to_owned()
 }
 
 #[cfg(test)]

@@ -88,7 +88,7 @@ pub(crate) struct Fix {
     pub(crate) because: Said,
 }
 
-/// The answer that an author expects for a fix. The page never shows it.
+/// The answer that an author expects for a fix. A learner gets the search's instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Expected {
     Fails,

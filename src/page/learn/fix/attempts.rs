@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
+use super::class::Ballot;
 use crate::catalog::Setup;
 use crate::engine::fix::{Grade, same_run};
 use crate::engine::{Script, Timeline};
@@ -43,6 +44,8 @@ pub(crate) struct Attempts {
     pub(crate) watched: Option<usize>,
     /// The editor that has the lesson's program, after "Write your own".
     pub(super) draft_in: Option<Editor>,
+    #[serde(default)]
+    pub(super) ballot: Ballot,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -91,12 +94,13 @@ impl Notebook {
                 chosen: None,
                 watched: None,
                 draft_in: None,
+                ballot: Ballot::default(),
             },
         };
         if attempts.subject != subject {
             attempts.tried.retain(|attempt| attempt.setup(lecture).is_some());
             attempts.forget_answers();
-            attempts.subject = subject;
+            (attempts.subject, attempts.ballot) = (subject, Ballot::default());
         }
         self.0.iter_mut().rev().skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
         let at = self.0.len();
@@ -108,6 +112,12 @@ impl Notebook {
     pub(crate) fn release(&mut self, editor: Editor) {
         for attempts in &mut self.0 {
             attempts.draft_in.take_if(|had| *had == editor);
+        }
+    }
+
+    pub(crate) fn forget_votes(&mut self, place: Place) {
+        for attempts in self.0.iter_mut().filter(|attempts| attempts.subject.place == place) {
+            attempts.ballot = Ballot::default();
         }
     }
 

@@ -74,6 +74,7 @@ impl State {
             && attempts.tried.contains(&attempt)
         {
             attempts.note(&attempt.name, attempt.rounds.len() - 1, report.answer);
+            self.note_fix_votes();
         }
         self.judge_next();
     }

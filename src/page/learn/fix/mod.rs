@@ -4,6 +4,7 @@
 //! reload goes on with a search that it has interrupted.
 
 mod attempts;
+mod class;
 mod judging;
 #[cfg(test)]
 mod tests;
@@ -15,9 +16,10 @@ use crate::listings::twin::twin;
 use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
 use crate::page::state::State;
-use crate::page::teach::class::Stage;
+use crate::page::teach::class::{Phase, Stage};
 pub(crate) use attempts::{Attempts, Notebook};
 use attempts::{OWN, Subject};
+pub(crate) use class::FixSlide;
 pub(crate) use judging::Judging;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -71,7 +73,11 @@ impl State {
     pub(crate) fn pass_fix(&mut self, onward: bool) {
         self.come_back();
         if !self.is_at_fix() {
-            return self.open_fix();
+            self.open_fix();
+            if onward && self.has_audience() {
+                self.show_fix_slide(FixSlide::List(Phase::Open), false);
+            }
+            return;
         }
         self.runs[self.at].teach(|lecture| lecture.turn_to(lecture.number()));
         self.enter(Stage::Begun);

@@ -227,3 +227,51 @@ fn an_own_fix_keeps_its_draft_and_meets_the_same_attack() {
     page.await_answer();
     assert_eq!(page.grades(), [Some(Broken)]);
 }
+
+/// Presents Fix it to a class with 9 hands for the token and 3 for the lease.
+fn after_a_vote() -> State {
+    let mut page = at_fix();
+    for act in [
+        Act::Present,
+        Act::CountHands,
+        Act::Vote { choice: 0, count: 3 },
+        Act::Vote { choice: 2, count: 9 },
+    ] {
+        page.act(act);
+    }
+    page
+}
+
+#[test]
+fn the_search_attacks_the_winner_first_and_the_phones_hear_the_answers_last() {
+    let mut page = after_a_vote();
+    let on_stage = |page: &State| {
+        (page.attempts().unwrap().chosen.clone().unwrap_or_default(), page.watches_attack())
+    };
+    let slides =
+        [("", false), ("fencing", false), ("lease", false), ("lease", true), ("watchdog", false)];
+    for (fix, is_attack) in slides {
+        page.act(NEXT);
+        assert_eq!(on_stage(&page), (fix.into(), is_attack));
+        if page.grades().contains(&None) {
+            page.await_answer();
+        }
+        assert!(page.shown().unwrap().truth.is_empty());
+    }
+    page.act(NEXT);
+    assert_eq!(page.shown().unwrap().truth, [2]);
+    assert_eq!(page.teach.results[0].row(Lang::En)[2..], ["Send a token", "12", "75"]);
+    for (fix, is_attack) in slides.into_iter().rev() {
+        page.act(PREVIOUS);
+        assert_eq!(on_stage(&page), (fix.into(), is_attack));
+    }
+}
+
+#[test]
+fn votes_on_the_fixes_outlive_a_reload_but_not_their_class() {
+    let mut page = reloaded(&after_a_vote());
+    assert_eq!(page.attempts().unwrap().ballot.voters(), 12);
+    page.act(Act::OpenLesson(own::adopt(LESSON).unwrap().id));
+    page.act(NEXT);
+    assert_eq!(page.attempts().unwrap().ballot.voters(), 0);
+}

@@ -81,7 +81,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let asked = lecture.question(lang).filter(|_| asks);
     let title = Some(lesson.title(lang)).filter(|title| !title.is_empty());
-    let ends = lecture.ends();
+    let ends = lecture.ends() && state.fix_slide(true).is_none();
     let next = ends.then(|| state.lesson_after(lesson)).flatten();
     let onward = match &next {
         Some(next) => (NEXT.say(lang), Act::OpenLesson(next.id)),
@@ -90,7 +90,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     };
     let stops = [!only_asks && !lecture.is_at_fix(), ends && next.is_none()];
     let navigation = navigation(ui, (lecture.number(), lecture.count()), stops, onward, act);
-    if let Some(fixes) = fix_it(state) {
+    if let Some(fixes) = fix_it(state, act) {
         return html! { <><div class="story">{ crumb(state) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
     }
     html! {

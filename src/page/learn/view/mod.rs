@@ -9,7 +9,7 @@ pub mod lesson;
 mod list;
 pub(crate) mod map;
 pub(crate) mod progress;
-mod question;
+pub(super) mod question;
 
 use yew::prelude::*;
 

@@ -32,26 +32,20 @@ pub(crate) fn question(
     let (is_open, is_over) = (phase == Some(Phase::Open), phase == Some(Phase::Counted));
     let types = state.counts && is_open;
     let choice = |(at, text): (usize, &String)| {
-        let [count, hands] = [&votes[..], hands].map(|of| of.get(at).copied().unwrap_or_default());
-        let typed = act.reform(move |event: InputEvent| {
-            let typed = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-            Act::Vote { choice: at, count: typed as u32 } // what is no number is 0
-        });
+        let count = votes.get(at).copied().unwrap_or_default();
         html! {
             <>
                 <button type="button" aria-pressed={(lecture.prediction() == Some(at)).to_string()}
                     aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
                     tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
                 if types {
-                    <input type="number" min="0" max="9999" placeholder="0" aria-label={labelled(lang, HANDS.say(lang), text)}
-                        value={if hands > 0 { hands.to_string() } else { String::new() }} oninput={typed} />
+                    { hands_field(lang, text, at, hands, act) }
                 } else if is_over {
                     <b>{ count }</b>{ bar(count, voters) }
                 }
             </>
         }
     };
-    let phones = state.class.as_ref().filter(|_| is_open).map(|class| class.phones.to_string());
     // Another question has fields of its own. It takes the focus as a whole, so that one Enter too many answers nothing.
     html! {
         <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
@@ -61,17 +55,47 @@ pub(crate) fn question(
             <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>
                 { for asked.choices.iter().enumerate().map(choice) }
             </div>
-            if let Some(phones) = phones {
-                <p class="gloss" role="status">{ fill(VOTED.say(lang), &[voters.to_string(), phones]) }</p>
-            }
-            if state.guise == Guise::Presented && !state.counts && !is_over {
-                <button type="button" class="link" onclick={on_click(act, Act::CountHands)}>{ COUNT.say(lang) }</button>
-            }
+            if !is_over { { turnout(state, voters, act) } }
         </div>
     }
 }
 
-fn bar(count: u32, voters: u32) -> Html {
+/// Draws the field for the hands that are raised for a choice.
+pub(crate) fn hands_field(
+    lang: Lang,
+    title: &str,
+    choice: usize,
+    hands: &[u32],
+    act: &Callback<Act>,
+) -> Html {
+    let typed = act.reform(move |event: InputEvent| {
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+        Act::Vote { choice, count: typed as u32 } // what is no number is 0
+    });
+    let value =
+        hands.get(choice).filter(|count| **count > 0).map_or_else(String::new, u32::to_string);
+    html! {
+        <input type="number" min="0" max="9999" placeholder="0" aria-label={labelled(lang, HANDS.say(lang), title)}
+            {value} oninput={typed} />
+    }
+}
+
+/// Says how many have voted so far, and offers to count hands.
+pub(crate) fn turnout(state: &State, voters: u32, act: &Callback<Act>) -> Html {
+    let lang = state.lang;
+    html! {
+        <>
+            if let Some(class) = &state.class {
+                <p class="gloss" role="status">{ fill(VOTED.say(lang), &[voters.to_string(), class.phones.to_string()]) }</p>
+            }
+            if state.guise == Guise::Presented && !state.counts {
+                <button type="button" class="link" onclick={on_click(act, Act::CountHands)}>{ COUNT.say(lang) }</button>
+            }
+        </>
+    }
+}
+
+pub(crate) fn bar(count: u32, voters: u32) -> Html {
     html! { <progress aria-hidden="true" max={voters.max(1).to_string()} value={count.to_string()} /> }
 }
 

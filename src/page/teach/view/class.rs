@@ -119,7 +119,8 @@ pub(crate) fn use_class(state: &State, act: &Callback<Act>) {
     });
     let types = state.counts && state.phase() == Some(Phase::Open);
     use_effect_with(types, |types| {
-        let field = gloo::utils::document().query_selector(".choices input").ok().flatten();
+        let field =
+            gloo::utils::document().query_selector(".choices input, .fixes input").ok().flatten();
         let field =
             field.filter(|_| *types).and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok());
         // Fails only if it has left the page.

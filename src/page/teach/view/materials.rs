@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
 use super::courses::clock;
-use super::printed_code::printed_code;
+use super::printed_code::{printed_code, printed_fixes};
 use crate::engine::link;
 use crate::lessons::plan::Plan;
 use crate::lessons::{Lecture, Lesson, Side, find};
@@ -136,6 +136,7 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     let code = Route::link_to(&lecture)
         .filter(|_| !links_are_local())
         .map(|it| qr(lang, &link_for_others(&it)));
+    let fixes = printed_fixes(lang, &lecture);
     let listings = printed_code(lang, lecture.timeline_of(Side::Mistake), Some(lesson.id));
     Some(html! {
         <article>
@@ -145,6 +146,7 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
             <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
             { listings }
             { part(CAUSE, &summary.cause) }
+            { fixes }
             { part(CURE, &summary.cure) }
             <p class="advice">{ summary.advice }</p>
         </article>

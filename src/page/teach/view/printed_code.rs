@@ -1,18 +1,19 @@
-//! The listings on a hand-out.
+//! The listings and fixes on a hand-out.
 
 use yew::prelude::*;
 
 use crate::engine::Timeline;
-use crate::listings::{LineId, Listings};
-use crate::words::{Lang, Text, narrate};
+use crate::lessons::Lecture;
+use crate::listings::{LineId, Listings, diff};
+use crate::words::{Lang, Text, fix as words, narrate};
 
+const FIXES: Text = Text::new("The fixes, attacked", "修复方案与攻击结果");
 const TO_BLAME: Text = Text::new("▶ marks the line to blame.", "▶ 标出的是出问题的那一行。");
 
 /// Draws a run's listings. A sheet that gives the answers of a lesson names it, and gets its line to blame marked.
 pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -> Html {
     let (listings, names) = (Listings::of(run.setup()), run.world().names());
     let blamed = answered.and_then(|lesson| listings.to_blame(lesson));
-    let row = |class: &'static str, text: String| html! { <div {class}>{ text }</div> };
     let mut rows = Vec::new();
     for setting in &listings.settings {
         rows.push(row("printed-note", narrate::setting(lang, setting)));
@@ -32,4 +33,28 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
     }
     rows.extend(blamed.map(|_| row("printed-note", TO_BLAME.say(lang).into())));
     html! { <div class="printed-code">{ rows }</div> }
+}
+
+/// Draws a lesson's fixes, each with its diff and the author's answer.
+pub(super) fn printed_fixes(lang: Lang, lecture: &Lecture) -> Option<Html> {
+    let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
+    let fixes = fix_it.fixes.iter().map(|fix| {
+        let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
+        for line in diff(setup, &fix.setup(setup)).lines(lang) {
+            rows.push(row("printed-line", line));
+        }
+        rows.push(row("printed-note", words::foretold(lang, fix)));
+        html! { <div>{ rows }</div> }
+    });
+    Some(html! {
+        <section class="printed-fixes">
+            <h2>{ FIXES.say(lang) }</h2>
+            <p>{ words::attack(lang, fix_it, false) }</p>
+            <div class="printed-code">{ for fixes }</div>
+        </section>
+    })
+}
+
+fn row(class: &'static str, text: String) -> Html {
+    html! { <div {class}>{ text }</div> }
 }

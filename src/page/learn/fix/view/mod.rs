@@ -2,6 +2,7 @@
 
 mod answer;
 mod diff;
+mod votes;
 
 use std::rc::Rc;
 
@@ -12,15 +13,17 @@ use super::attempts::{Attempt, OWN, with_program};
 use super::{Attempts, FixMessage};
 use crate::catalog::Setup;
 use crate::listings::twin::twin;
+use crate::page::learn::view::question::turnout;
 use crate::page::message::Message;
 use crate::page::run::Run;
-use crate::page::state::State;
+use crate::page::state::{Act, State};
+use crate::page::teach::class::Phase;
 use crate::page::view::context::{use_lang, use_send};
 use crate::words::{Lang, Text, fix as words};
 pub(crate) use diff::CodeDiff;
 
 pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");
-const GOAL: Text = Text::new("Goal: ", "目标：");
+pub(super) const GOAL: Text = Text::new("Goal: ", "目标：");
 const CHOOSE: Text = Text::new(
     "Pick the fix that you trust. A search then attacks it. ",
     "选一个你信得过的方案，搜索会设法攻破它。",
@@ -31,10 +34,15 @@ const WRITE: Text = Text::new("Write your own", "自己写一个");
 const YOURS: Text = Text::new("Your own fix", "你写的方案");
 
 /// Draws Fix it, while the current lesson is there.
-pub(crate) fn fix_it(state: &State) -> Option<Html> {
+pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
     let (run, attempts) = (state.run().clone(), Rc::new(state.attempts()?.clone()));
     let states = (!state.judging.has_failed).then_some(state.judging.states);
-    Some(html! { <Fixes {run} {attempts} {states} /> })
+    let phase = state.has_audience().then(|| attempts.phase());
+    let turnout =
+        (phase == Some(Phase::Open)).then(|| turnout(state, attempts.ballot.voters(), act));
+    Some(
+        html! { <Fixes {run} {attempts} {states} {phase} counts_hands={state.counts} {turnout} /> },
+    )
 }
 
 #[derive(Properties, PartialEq)]
@@ -43,6 +51,10 @@ struct FixesProps {
     attempts: Rc<Attempts>,
     /// The progress of the search. `None`: its worker did not start.
     states: Option<u64>,
+    /// The phase of the vote, if there is an audience.
+    phase: Option<Phase>,
+    counts_hands: bool,
+    turnout: Option<Html>,
 }
 
 /// A fix as its card shows it.
@@ -90,6 +102,7 @@ fn Fixes(props: &FixesProps) -> Html {
     // The list takes the focus as a whole, so that one Enter too many picks nothing.
     html! {
         <div class={classes!("fix-it", has_chosen.then_some("trying"), watches.then_some("watching"))}
+            data-phase={props.phase.map(Phase::name)}
             role="group" aria-labelledby="lesson-title fix-goal" tabindex="-1" data-next={(!has_chosen).then_some("")}>
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
@@ -100,6 +113,7 @@ fn Fixes(props: &FixesProps) -> Html {
                 { BACK.say(lang) }
             </button>
             <ol class="fixes">{ for offered.chain(own).enumerate().map(|(nth, card)| screen.card(nth, card)) }</ol>
+            if let Some(turnout) = &props.turnout { <div class="fix-turnout">{ turnout.clone() }</div> }
             if twin.is_some() && program.is_none() {
                 <button type="button" class="fix-own" onclick={screen.sends(FixMessage::Write)}>{ WRITE.say(lang) }</button>
             }
@@ -127,6 +141,7 @@ impl Screen<'_> {
                     </button>
                     <CodeDiff change={card.change} />
                 </div>
+                { self.votes(nth, card.title) }
                 <div aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>
             </li>
         }

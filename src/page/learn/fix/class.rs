@@ -1,0 +1,252 @@
+//! Fix it in front of a class: the vote, then each fix by its votes with the run that breaks it, then all answers.
+
+use serde::{Deserialize, Serialize};
+
+use super::Attempts;
+use super::attempts::Subject;
+use crate::engine::fix::Grade;
+use crate::engine::script::Fix;
+use crate::engine::script::fix_it::Expected;
+use crate::lab::fix::FixAnswer;
+use crate::page::notice::Notice;
+use crate::page::state::{Guise, State};
+use crate::page::teach::class::{Both, Phase, Shown};
+use crate::page::teach::results::Tally;
+use crate::words::text::labelled;
+use crate::words::{Text, fix as words};
+use crate::{listings, sorted};
+
+const QUESTION: Text = Text::new("Which fix do you trust?", "你信得过哪个修复方案？");
+
+/// A class's votes for each fix.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Ballot {
+    pub(super) hands: Vec<u32>,
+    phones: Vec<u32>,
+    /// The phase of the list. Voting is closed as well while a fix is on the stage.
+    phase: Phase,
+}
+
+impl Default for Ballot {
+    fn default() -> Ballot {
+        Ballot { hands: Vec::new(), phones: Vec::new(), phase: Phase::Open }
+    }
+}
+
+impl Ballot {
+    pub(super) fn votes(&self, nth: usize) -> u32 {
+        let [hands, phones] =
+            [&self.hands, &self.phones].map(|counts| counts.get(nth).copied().unwrap_or(0));
+        hands.saturating_add(phones)
+    }
+
+    pub(super) fn voters(&self) -> u32 {
+        self.hands.iter().chain(&self.phones).fold(0, |all, count| all.saturating_add(*count))
+    }
+}
+
+/// One stop of the slide clicker.
+#[derive(Clone, PartialEq)]
+pub(crate) enum FixSlide {
+    List(Phase),
+    /// The fix of this name under the lesson's faults.
+    Fix(String),
+    /// The run that breaks it.
+    Attack(String),
+}
+
+impl Attempts {
+    pub(crate) fn phase(&self) -> Phase {
+        if self.chosen.is_some() { Phase::Counted } else { self.ballot.phase }
+    }
+
+    fn answer(&self, fix: &Fix) -> Option<&FixAnswer> {
+        self.named(&fix.name)?
+            .rounds
+            .first()?
+            .as_ref()
+            .filter(|answer| answer.grade != Grade::Undecided)
+    }
+
+    fn slide(&self) -> FixSlide {
+        match self.chosen.clone() {
+            None => FixSlide::List(self.ballot.phase),
+            Some(name) if self.watched.is_some() => FixSlide::Attack(name),
+            Some(name) => FixSlide::Fix(name),
+        }
+    }
+
+    /// Lists the slides. Of fixes with equal votes, one that the trainer has picked comes first.
+    fn slides(&self, fixes: &[Fix]) -> Vec<FixSlide> {
+        let mut ranked: Vec<(usize, &Fix)> = fixes.iter().enumerate().collect();
+        sorted::sort_by_key(&mut ranked, |(nth, fix)| {
+            let picked = self.tried.iter().take_while(|attempt| attempt.name != fix.name).count();
+            (u32::MAX - self.ballot.votes(*nth), picked)
+        });
+        let mut slides = vec![FixSlide::List(Phase::Open)];
+        if self.ballot.voters() > 0 {
+            slides.push(FixSlide::List(Phase::Counted));
+        }
+        for (_, fix) in ranked {
+            slides.push(FixSlide::Fix(fix.name.clone()));
+            let attack = FixSlide::Attack(fix.name.clone());
+            if attack == self.slide()
+                || self.answer(fix).is_some_and(|answer| answer.grade == Grade::Broken)
+            {
+                slides.push(attack);
+            }
+        }
+        slides.push(FixSlide::List(Phase::Answered));
+        slides
+    }
+}
+
+impl State {
+    pub(super) fn has_audience(&self) -> bool {
+        self.leads() || self.guise == Guise::Presented
+    }
+
+    /// Finds the next or previous slide of a Fix it that has an audience. `None`: the press leaves Fix it.
+    pub(crate) fn fix_slide(&self, onward: bool) -> Option<FixSlide> {
+        if !self.has_audience() || self.dialog.is_some() {
+            return None;
+        }
+        let attempts = self.attempts()?;
+        let slides = attempts.slides(&self.run().lecture()?.fix_it()?.fixes);
+        let here = slides.iter().position(|slide| *slide == attempts.slide()).unwrap_or(0);
+        slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
+    }
+
+    /// Takes a press of the slide clicker. `is_told`: that the last one has stopped at the open vote.
+    pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, is_told: bool) {
+        let is_unanswered =
+            |attempts: &Attempts| attempts.phase() == Phase::Open && attempts.ballot.voters() == 0;
+        if onward && self.is_under_way() {
+            self.come_back();
+        } else if !is_told && self.attempts().is_some_and(is_unanswered) {
+            // Some clickers send two presses for one.
+            self.notice = Some(Notice::Asking);
+        } else {
+            self.show_fix_slide(slide, onward);
+        }
+    }
+
+    pub(super) fn show_fix_slide(&mut self, slide: FixSlide, plays: bool) {
+        self.change_attempts(&|attempts, fixes| match &slide {
+            FixSlide::List(phase) => {
+                if *phase == Phase::Answered {
+                    // The trainer may have skipped some.
+                    fixes.iter().for_each(|fix| attempts.choose(&fix.name, None));
+                }
+                (attempts.ballot.phase, attempts.chosen, attempts.watched) = (*phase, None, None);
+            }
+            FixSlide::Fix(name) | FixSlide::Attack(name) => {
+                attempts.choose(name, None);
+                attempts.watched = matches!(slide, FixSlide::Attack(_)).then_some(0);
+            }
+        });
+        self.show_attempt(plays && !matches!(slide, FixSlide::List(_)));
+    }
+
+    fn change_attempts(&mut self, change: &dyn Fn(&mut Attempts, &[Fix])) {
+        let run = &self.runs[self.at];
+        if let Some(lecture) = run.lecture()
+            && let Some(fix_it) = lecture.fix_it()
+            && let Some(attempts) =
+                self.learn.fixes.get_mut(&Subject::new(run.place, lecture.lesson()))
+        {
+            change(attempts, &fix_it.fixes);
+        }
+    }
+
+    pub(crate) fn count_fix_hands(&mut self, nth: usize, count: u32) {
+        self.change_attempts(&|attempts, fixes| {
+            attempts.ballot.hands.resize(fixes.len(), 0);
+            if let Some(hands) = attempts.ballot.hands.get_mut(nth) {
+                *hands = count;
+            }
+        });
+        self.note_fix_votes();
+    }
+
+    /// Takes the phones' votes, if they are on the open Fix it.
+    pub(crate) fn count_fix_phones(&mut self, question: &str, counts: &[u32]) {
+        if self.fix_tally().is_some_and(|tally| tally.question == question) {
+            self.change_attempts(&|attempts, _| attempts.ballot.phones = counts.to_vec());
+            self.note_fix_votes();
+        }
+    }
+
+    pub(super) fn note_fix_votes(&mut self) {
+        if self.leads()
+            && let Some(tally) = self.fix_tally()
+        {
+            self.note_tally(tally);
+        }
+    }
+
+    /// Sums up the vote. Every fix that works is right, and it is a poll until that is known of all.
+    fn fix_tally(&self) -> Option<Tally> {
+        let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
+        let (lesson, fixes) = (lecture.lesson(), &lecture.fix_it()?.fixes);
+        let works = |fix: &Fix| match attempts.answer(fix) {
+            Some(answer) => Some(answer.grade.works()),
+            None if lesson.is_own() => None,
+            // A test holds these against the search, so a trainer in a hurry still gets results.
+            None => Some(matches!(fix.expected?, Expected::Remains | Expected::Holds)),
+        };
+        let is_known = fixes.iter().all(|fix| works(fix).is_some());
+        Some(Tally {
+            cohort: self.teach.cohort.clone(),
+            // No question of a script can have this name.
+            question: lecture.vote_id("#fix"),
+            title: Both::of(|lang| lesson.title(lang).to_owned()),
+            asks: Both::of(|lang| QUESTION.say(lang).to_owned()),
+            choices: fixes
+                .iter()
+                .map(|fix| Both::of(|lang| fix.title.say(lang).to_owned()))
+                .collect(),
+            truth: (0..fixes.len())
+                .filter(|nth| is_known && works(&fixes[*nth]) == Some(true))
+                .collect(),
+            votes: (0..fixes.len()).map(|nth| attempts.ballot.votes(nth)).collect(),
+        })
+    }
+
+    /// Fills in the phones' screen. While they vote, each choice has its diff below its first line.
+    pub(crate) fn shown_fixes(&self, shown: Shown) -> Option<Shown> {
+        let (attempts, lecture) = (self.attempts()?, self.run().lecture()?);
+        let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
+        let Tally { question, asks, choices, truth, .. } = self.fix_tally()?;
+        let text = Both::of(|lang| {
+            [
+                super::view::GOAL.say(lang),
+                &words::goal(lang, fix_it),
+                "\n",
+                &words::attack(lang, fix_it, false),
+            ]
+            .concat()
+        });
+        let mut shown =
+            Shown { question, asks, choices, text, hands: attempts.ballot.hands.clone(), ..shown };
+        for (choice, fix) in shown.choices.iter_mut().zip(&fix_it.fixes) {
+            match (shown.phase, attempts.answer(fix)) {
+                (Phase::Open, _) => {
+                    let diff = listings::diff(setup, &fix.setup(setup));
+                    *choice = Both::of(|lang| {
+                        [choice.say(lang), &diff.lines(lang).join("\n")].join("\n")
+                    });
+                }
+                (Phase::Answered, Some(answer)) => {
+                    let told = |lang| labelled(lang, choice.say(lang), answer.headline(lang));
+                    shown.why = Both::of(|lang| [shown.why.say(lang), &told(lang)].join("\n"));
+                }
+                _ => {}
+            }
+        }
+        if shown.phase == Phase::Answered {
+            shown.truth = truth;
+        }
+        Some(shown)
+    }
+}

@@ -1,0 +1,25 @@
+//! A class's votes on the cards.
+
+use yew::prelude::*;
+
+use super::Screen;
+use crate::page::learn::view::question::{bar, hands_field};
+use crate::page::message::Message;
+use crate::page::teach::class::Phase;
+
+impl Screen<'_> {
+    /// Draws the field for a fix's hands, or its votes once voting is over.
+    pub(super) fn votes(&self, nth: usize, title: &str) -> Option<Html> {
+        let ballot = &self.props.attempts.ballot;
+        let votes = match self.props.phase? {
+            Phase::Open if self.props.counts_hands => {
+                hands_field(self.lang, title, nth, &ballot.hands, &self.send.reform(Message::Act))
+            }
+            Phase::Counted | Phase::Answered if ballot.voters() > 0 => {
+                html! { <>{ bar(ballot.votes(nth), ballot.voters()) }<b>{ ballot.votes(nth) }</b></> }
+            }
+            _ => return None,
+        };
+        Some(html! { <div class="fix-votes">{ votes }</div> })
+    }
+}
