@@ -13,6 +13,11 @@ impl Cue {
         capture(self.text, facts).is_some()
     }
 
+    /// Counts the patterns that do not hold.
+    pub(super) fn misses(&self, facts: &[String]) -> usize {
+        self.text.split(" & ").filter(|pattern| capture(pattern, facts).is_none()).count()
+    }
+
     /// Tells whether the cue asks for this fact.
     pub(super) fn declares(&self, fact: &str) -> bool {
         self.text.split(" & ").any(|pattern| matches(pattern, fact).is_some())

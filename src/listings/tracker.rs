@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::cue::capture;
-use super::{LineId, Listing, Listings, Mark, facts};
+use super::{Line, LineId, Listing, Listings, Mark, facts};
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::branch::Entry;
@@ -276,9 +276,13 @@ impl Position {
     ) -> Vec<usize> {
         let ran = self.follow_cues(listing, &facts, "");
         facts.extend_from_slice(&unsent);
-        let sending = listing.lines.iter().position(|line| {
-            line.cues.iter().any(|(_, cue)| cue.declares(&unsent[0]) && cue.fits(&facts))
-        });
+        // The events and timers after the message are lost with it, so the closest cue counts.
+        let misses = |(index, line): (usize, &Line)| {
+            let declaring = line.cues.iter().filter(|(_, cue)| cue.declares(&unsent[0]));
+            Some((declaring.map(|(_, cue)| cue.misses(&facts)).min()?, index))
+        };
+        let sending =
+            listing.lines.iter().enumerate().filter_map(misses).min().map(|(_, line)| line);
         (self.line, self.has_ended) = (sending.or(self.line), false);
         ran
     }
