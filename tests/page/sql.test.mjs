@@ -48,8 +48,16 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await button(page, "Break it yourself").click();
   await schedule(page, "abab");
   await drawn(page, "I wait for accounts 1").waitFor();
+  await drawn(page, "app-b waits").waitFor();
+  await drawn(page, "Run INSERT").waitFor();
   await assertAccessible(page, "two transactions on the stage");
-  await schedule(page, "aabb");
+  const untrue = page.locator(".code-panel").getByText("no longer true");
+  assert.equal(await untrue.count(), 0);
+  await schedule(page, "aa");
+  await drawn(page, "but now it is 20").waitFor();
+  await untrue.first().waitFor();
+  await schedule(page, "bb");
+  await drawn(page, "alice overdrawn").waitFor();
   await board(page).getByText("wallet overdrawn").waitFor();
   await board(page).getByText("-50.00").first().waitFor();
 

@@ -103,7 +103,8 @@ impl Sum {
             if let Some((writer, Some(row))) = pending
                 && let Some(amount) = self.share(table, row)
             {
-                let value = if committed.is_some() { amount.to_string() } else { signed(amount) };
+                let value =
+                    if committed.is_some() { format!("→ {amount}") } else { signed(amount) };
                 slips.push(Slip::new(NOT_COMMITTED, value, Stamp::Tentative).by(app_of(*writer)));
                 writers.push(app_of(*writer));
             }

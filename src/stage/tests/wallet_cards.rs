@@ -14,7 +14,7 @@ fn a_server_spends_a_balance_that_is_gone() {
         &[
             "I wait for accounts 1",
             "row accounts 1, app-a, app-b waits",
-            "app-a, not committed, 20.00",
+            "app-a, not committed, → 20.00",
         ],
         &["balance is 100, but now it is 20", "row accounts 1, app-b", "alice, 20.00"],
         &[
