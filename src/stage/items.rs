@@ -266,7 +266,8 @@ impl<'a> Column<'a> {
         }
         h += edge;
         self.pen.behind(first, "s-tinted", self.area(h), (h / 2.0).min(self.w / 9.0));
-        if self.w > 140.0 {
+        // The dots lead to the head, and would cover a piece above.
+        if self.w > 140.0 && first == 0 {
             self.pen.disc("s-tinted", (self.x + 36.0, self.y - 0.5), 3.6);
             self.pen.disc("s-tinted", (self.x + 31.0, self.y - 6.5), 1.9);
         }

@@ -37,9 +37,11 @@ impl Survey {
         let position = tracker.position(node, step);
         let piece = |reading: &Reading| {
             let Reading { name, value, is_stale, .. } = reading;
-            let has_room = *is_stale || position.readings.len() <= MOST_BUBBLES;
-            let (Some(truth), true) = (&reading.truth, has_room) else {
+            if !is_stale && position.readings.len() > MOST_BUBBLES {
                 return Piece::Item(Item::fact(name, value));
+            }
+            let Some(truth) = &reading.truth else {
+                return Piece::Item(Item::Thought(format!("{name} = {value}").into()));
             };
             let (text, but) = if position.has_ended || reading.lookup.is_none() {
                 (words::HAS_READ, words::BUT_IT_BECAME)

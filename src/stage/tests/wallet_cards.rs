@@ -26,6 +26,12 @@ fn a_server_spends_a_balance_that_is_gone() {
 }
 
 #[test]
+fn a_guarded_update_believes_no_balance_and_goes_by_its_row_count() {
+    race("guarded-update", Lang::En, DESKTOP)
+        .plays(&[&["memory, ROW_COUNT() = 1, committed", "memory, ROW_COUNT() = 0, declined"]]);
+}
+
+#[test]
 fn a_snapshot_keeps_the_ledgers_old_sum() {
     Show::lesson("a-stricter-level-a-new-overdraft").plays(&[
         &["row wallets 1, app-a, app-b waits", "app-a, not committed, -80.00"],
