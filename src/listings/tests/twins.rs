@@ -71,6 +71,18 @@ fn the_search_judges_the_lock_of_every_script_and_cure_like_its_twin() {
 }
 
 #[test]
+fn one_fault_breaks_a_lock_that_is_checked_again_and_its_twin() {
+    let looks = [("fencing", "off"), ("recheck", "on"), ("release", "get-then-delete")];
+    let lock = setup("lock", "redis", &looks);
+    let twin = twin(&lock).unwrap();
+    assert_eq!(twin.settings.program().unwrap().text().matches("redis.get(k)").count(), 2);
+    assert_eq!(fails_undisturbed(&twin), None);
+    for setup in [lock, twin] {
+        assert_eq!(verdict(&setup, &[Law::AN_ORDER_IS_CHARGED_ONCE], 1), [Some(1)]);
+    }
+}
+
+#[test]
 fn the_search_judges_every_recipe_like_its_twin_in_every_database() {
     let recipes = catalog::all().filter(|entry| *entry.arena == wallet::ARENA);
     for recipe in recipes.filter(|entry| entry.id != wallet::OWN) {

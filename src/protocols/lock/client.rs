@@ -50,6 +50,29 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     /// Releases the lock, when the worker is done or gives up.
     fn release(&self, client: &mut Self::Client, job: Job, cx: &mut Cx<'_, '_, Self>);
 
+    /// May ask whether the lock is still the worker's, before it charges. Returns whether it has asked.
+    ///
+    /// The worker then waits for [`Progress::Granted`]. It gives up after [`Progress::Lost`], or after
+    /// [`Progress::Busy`] for a time-out.
+    fn check_before_charge(
+        &self,
+        _client: &mut Self::Client,
+        _job: Job,
+        _cx: &mut Cx<'_, '_, Self>,
+    ) -> bool {
+        false
+    }
+
+    /// May ask as [`Lock::check_before_charge`] does. The worker then calls [`Lock::release`] only if it has the lock.
+    fn check_before_release(
+        &self,
+        _client: &mut Self::Client,
+        _job: Job,
+        _cx: &mut Cx<'_, '_, Self>,
+    ) -> bool {
+        false
+    }
+
     /// Handles a message from a server or a peer. `job` is the worker's current attempt, if any.
     fn on_message(
         &self,

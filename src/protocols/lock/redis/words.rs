@@ -10,8 +10,8 @@ pub(super) const LOCK: Text = Text::new(
     "谁在 Redis 里创建了键，谁就持有锁。键到期自动删除，以 Redis 的时钟为准，持有者未必知道。",
 );
 
-pub(super) const SWITCHES: [Switch; 7] =
-    [FENCING, KEY, RELEASE, ACQUIRE, RESULT, WATCHDOG, PERSISTENCE];
+pub(super) const SWITCHES: [Switch; 8] =
+    [FENCING, KEY, RELEASE, ACQUIRE, RESULT, WATCHDOG, PERSISTENCE, RECHECK];
 
 pub(super) const RELEASE: Switch = Switch {
     name: "release",
@@ -35,6 +35,41 @@ pub(super) const RELEASE: Switch = Switch {
             Text::new(
                 "DEL deletes the key, whoever created it. A late worker releases somebody else’s lock.",
                 "DEL 不管键是谁创建的都会删掉，迟到的 worker 会释放别人的锁。",
+            ),
+        ),
+        mistake(
+            "get-then-delete",
+            Text::new("GET, then DEL", "先 GET，再 DEL"),
+            Text::new(
+                "The worker compares by itself. The lock can change hands between the two commands.",
+                "worker 在客户端比较。两条命令之间，锁可能已经易主。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const RECHECK: Switch = Switch {
+    name: "recheck",
+    title: Text::new("Check before charging", "扣款前再查锁"),
+    gloss: Text::new(
+        "Whether a worker reads the lock once more, right before it charges.",
+        "扣款之前，worker 是否再查一次锁。",
+    ),
+    values: &[
+        choice(
+            "off",
+            Text::new("off", "关"),
+            Text::new(
+                "The worker charges as soon as its work is done.",
+                "worker 处理完就直接扣款。",
+            ),
+        ),
+        choice(
+            "on",
+            Text::new("on", "开"),
+            Text::new(
+                "The worker gives up unless GET returns its own value. The lease can still end right after that.",
+                "GET 返回的不是自己的标识，worker 就放弃。但租约仍可能在查完之后到期。",
             ),
         ),
     ],

@@ -1,6 +1,6 @@
 //! A worker's client: takes a key of one Redis as a lock, renews it and gives it back.
 
-use super::wire::{Ask, Call, Message, fence_key, lock_key};
+use super::wire::{Ask, Call, Message, fence_key, is_held_by, lock_key};
 use crate::kernel::{Rule, Span};
 use crate::protocols::Row;
 use crate::protocols::lock::call::RELEASE;
@@ -51,6 +51,13 @@ impl Client {
         cx.send(cx.server(server), Message::Request { call, request });
     }
 
+    /// Reads the lock with `GET`.
+    pub(crate) fn ask_for_holder(&mut self, job: Job, cx: &mut Cx<impl InRedis>) {
+        // The reply to a renewal that is still open no longer counts.
+        cx.cancel_timer(Timer::SinceAsked);
+        self.ask(job, Ask::HOLDER, Request::words(&format!("GET {}", lock_key(job.order))), cx);
+    }
+
     /// The attempt that waits for this reply, if it still does. It stops waiting.
     pub fn hears(
         &mut self,
@@ -71,6 +78,7 @@ impl Client {
         let word = |ask| match ask {
             Ask::Master | Ask::NewMaster => Text::new("which server is the master", "谁是主节点"),
             Ask::Lock | Ask::Hold => Text::new("the lock", "锁的申请"),
+            Ask::HOLDER => Text::new("who holds the lock", "锁的持有者"),
             Ask::Token => Text::new("a fencing token", "栅栏令牌的申请"),
             Ask::Expiry(_) => Text::new("the lock’s time to live", "锁的过期时间"),
             Ask::Replicas(_) => Text::new("the replica", "副本的进度"),
@@ -137,6 +145,7 @@ impl KeyLock {
             Ask::Lock => ran!(self.on_lock_reply(client, job, reply, cx)),
             Ask::Token => ran!(self.on_token_reply(client, job, reply, cx)),
             Ask::Expiry(fence) => ran!(self.granted(fence, cx)),
+            Ask::HOLDER => ran!(self.on_holder_reply(job, reply)),
             Ask::Renewal => ran!(self.on_renewal_reply(reply, cx)),
             _ => IGNORED,
         }
@@ -221,6 +230,11 @@ impl KeyLock {
 
     /// A third of the lease is over: ask for a whole one again.
     pub fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
+        if client.waits_for == Some(Ask::HOLDER) {
+            // The connection is in use, so the watchdog misses its turn.
+            cx.set_timer(Timer::Watchdog, third_of(self.lease));
+            return;
+        }
         let request = Request::eval(
             Script::CompareAndExpire,
             &[lock_key(job.order).into()],
@@ -239,6 +253,15 @@ impl KeyLock {
         cx.cancel_timer(Timer::SinceAsked);
         cx.cancel_timer(Timer::Watchdog);
         Progress::Lost
+    }
+
+    /// Trusts the reply to `GET`, although the lease may have ended since Redis sent it.
+    fn on_holder_reply(&self, job: Job, reply: &Reply) -> Progress {
+        if is_held_by(job.id, reply) {
+            Progress::Granted { fence: None, lease: None }
+        } else {
+            Progress::Lost
+        }
     }
 
     /// Redis has not answered. The client cannot know whether the request was executed.

@@ -86,6 +86,13 @@ impl Worded for Message {
     fn short(&self) -> Phrase {
         match self {
             Message::Request { call, request } => call.ask.short(request).into(),
+            Message::Reply { call: Call { ask: Ask::HOLDER, job, .. }, reply } => {
+                if is_held_by(*job, reply) {
+                    phrase!("yours", "是你的锁")
+                } else {
+                    short::NOT_YOURS.into()
+                }
+            }
             Message::Reply { call, reply } => call.ask.short_reply(reply),
             Message::Published(_) => phrase!("lock is free", "锁已释放"),
         }
@@ -125,9 +132,13 @@ pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
 }
 
 impl Ask {
+    /// The lock's holder, read with `GET`. This released enum cannot gain a variant, so an impossible token stands for one.
+    pub(crate) const HOLDER: Ask = Ask::Replicas(Some(Fence(u64::MAX)));
+
     fn means(self, request: &Request) -> Text {
         let is_script = is_script(request);
         match self {
+            Ask::HOLDER => Text::new("asks {} who holds the lock", "向 {} 查询锁的持有者"),
             Ask::Master | Ask::NewMaster => {
                 Text::new("asks {} which server is the master", "问 {} 谁是主节点")
             }
@@ -169,6 +180,7 @@ impl Ask {
         match self {
             Ask::Master | Ask::NewMaster => Text::new("master?", "谁是主节点？"),
             Ask::Lock | Ask::Hold => short::LOCK,
+            Ask::HOLDER => Text::new("still mine?", "还是我的？"),
             Ask::Token => short::TOKEN,
             Ask::Expiry(_) => Text::new("EXPIRE", "EXPIRE"),
             Ask::Replicas(_) => Text::new("WAIT", "WAIT"),
@@ -195,6 +207,11 @@ impl Ask {
             _ => short::ok_if(is_granted(reply)),
         })
     }
+}
+
+/// Reads the reply to [`Ask::HOLDER`].
+pub(super) fn is_held_by(job: JobId, reply: &Reply) -> bool {
+    *reply == Reply::Bulk(Some(job.to_string().into()))
 }
 
 fn is_script(request: &Request) -> bool {

@@ -32,7 +32,9 @@ impl<L: Lock> Worker<L> {
                 Doing::Reading => Text::new("asks: paid?", "查询是否已付"),
                 Doing::Working => Text::new("works", "处理中"),
                 Doing::Charging => Text::new("charges", "扣款中"),
+                Doing::Checking => Text::new("checks the lock", "检查锁"),
             },
+            Phase::Releasing(_) => Text::new("releases the lock", "释放锁"),
         };
         let mut rows = vec![
             Row::new(Text::new("order", "订单"), task.job.order),
@@ -50,6 +52,7 @@ impl<L: Lock> Worker<L> {
                 let token = Text::new("fencing token", "栅栏令牌");
                 rows.extend(hold.fence.map(|fence| Row::new(token, fence.0)));
             }
+            Phase::Releasing(_) => {}
         }
         rows.extend(self.lock.glance(&memory.client));
         Glance { badge: Some(badge.into()), busy: true, memory: rows, ..Glance::default() }
