@@ -107,7 +107,7 @@ fn Fixes(props: &FixesProps) -> Html {
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ words::goal(lang, fix_it) }</b></p>
-                <p class="gloss">{ CHOOSE.say(lang) }{ words::attack(lang, fix_it, false) }</p>
+                <p class="gloss">{ (props.phase != Some(Phase::Answered)).then(|| CHOOSE.say(lang)) }{ words::attack(lang, fix_it, false) }</p>
             </div>
             <button type="button" class="fix-back" data-next={watches.then_some("")} onclick={screen.sends(FixMessage::Back)}>
                 { BACK.say(lang) }
