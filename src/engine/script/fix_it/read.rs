@@ -103,12 +103,12 @@ impl<'t> Lines<'t> {
             }
             let name = head.name().map_or_else(|| (fixes.len() + 1).to_string(), str::to_owned);
             let mut fix = Fix { name, title: reader.text(head), ..Fix::default() };
-            let mut given = Given::default();
+            let (mut given, mut changed) = (Given::default(), Given::default());
             for line in &lines[1..] {
                 let phrase = Phrase { vocabulary: known, words: line.clone() };
                 let read = match line.peek_text() {
                     "with" => with_line(phrase, &fix.setup(setup)).and_then(|change| {
-                        given.once(subject(&change), line).map(|()| fix.changes.push(change))
+                        changed.once(subject(&change), line).map(|()| fix.changes.push(change))
                     }),
                     "answer" => answer_line(phrase.words).and_then(|answer| {
                         fix.expected = Some(answer);

@@ -111,3 +111,10 @@ fn one_mistake_gives_one_error_with_its_line_and_its_remedy() {
         assert!(errors.to_string().contains(remedy), "{errors}");
     }
 }
+
+#[test]
+fn a_setting_may_be_named_like_a_line() {
+    let fixes = "fix Early\nwith set answer first\nanswer fails\n".repeat(2);
+    let text = format!("run checkout/webhooks\ngoal an_order_is_shipped_once\nattack 1\n{fixes}");
+    assert_eq!(Script::parse(&text).err(), None);
+}
