@@ -45,6 +45,7 @@ const UNSAFE: &[&str] = &["debit-credit", "verify-update", "redis-list", "propos
 const SERIALIZABLE: &[&str] = &[
     "check-then-debit",
     "read-check-write",
+    "process-mutex",
     "ledger-sum",
     "one-statement",
     "check-then-insert",

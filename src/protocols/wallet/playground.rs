@@ -52,6 +52,21 @@ const GUARANTEES: &[Guarantee] = &[
         "No overdraft and no lost update; the second payment waits.",
         "不会透支，也不会丢失更新；第二笔付款需要等待。",
     ),
+    Guarantee::of(
+        "version-column",
+        "No overdraft and no lost update; the loser of a race is declined.",
+        "不会透支，也不会丢失更新；竞争失败的付款被拒绝。",
+    ),
+    Guarantee::of(
+        "check-constraint",
+        "No overdraft; the payment that would cause it gets an error.",
+        "不会透支；会造成透支的付款直接报错。",
+    ),
+    Guarantee::none(
+        "process-mutex",
+        "two servers do not share a mutex.",
+        "两台服务器并不共用一把互斥锁。",
+    ),
     Guarantee::none(
         "ledger-sum",
         "two payments can see the same sum and overdraw.",

@@ -88,6 +88,15 @@ pub(super) static ENTRIES: &[Entry] = entries! {
     "for-update": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
         "Reading the balance locks its row, so the second server waits until the first has committed.",
         "读余额时就锁住这一行，第二台服务器要等第一台提交。";
+    "version-column": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "Optimistic locking: the UPDATE names the version that was read. If another payment came first, it changes no row.",
+        "乐观锁：UPDATE 带上读到的版本号。如果另一笔付款抢先了，就一行也更新不到。";
+    "check-constraint": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "The table has CHECK (balance >= 0). An UPDATE that would overdraw the wallet fails with an error.",
+        "表上有 CHECK (balance >= 0)。会造成透支的 UPDATE 直接报错。";
+    "process-mutex": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "The transaction runs under a mutex, as in a synchronized method. But each server has a mutex of its own.",
+        "事务在互斥锁里执行，就像 synchronized 方法。但每台服务器各有各的锁。";
     "ledger-sum": KNOBS, OVERDRAFT, LEDGER,
         "The balance is the sum of a ledger, and a payment adds a row. Two payments write no row in common.",
         "余额是流水之和，付款就是插入一行。两笔付款不会写同一行。";

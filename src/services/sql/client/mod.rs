@@ -271,6 +271,7 @@ impl Call {
             Some(Step::Assign(slot, value)) => {
                 self.set(*slot, recipe.schema.compute(value, &self.variables)?)
             }
+            Some(Step::Mutex) => {}
             Some(Step::Autocommit(true)) if self.has_begun() => {
                 return Err(Refusal::unmodelled("BEGIN; SET autocommit = 1"));
             }

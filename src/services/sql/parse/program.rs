@@ -247,6 +247,10 @@ impl Builder<'_> {
             return Ok(Step::Lock(self.value(name)?.0));
         } else if let Some(name) = after(statement, "CALL redis_unlock") {
             return Ok(Step::Unlock(self.value(name)?.0));
+        } else if let Some(name) =
+            after(statement, "CALL mutex_lock").or(after(statement, "CALL mutex_unlock"))
+        {
+            return self.value(name).map(|_| Step::Mutex);
         } else if let Some(value @ [_]) = after(statement, "SET autocommit =") {
             only_in(Engine::MySql, self.schema.engine, "SET autocommit")?;
             let is_on = value[0].text == "1" || is_phrase(value, "ON");

@@ -18,6 +18,8 @@ pub(crate) enum Step {
     Lock(Expr),
     Unlock(Expr),
     Autocommit(bool),
+    /// Takes or releases a mutex of the server's process. Each call has its own server, so it never waits.
+    Mutex,
 }
 
 /// A transaction with the arguments of one `-- run:` line in place.

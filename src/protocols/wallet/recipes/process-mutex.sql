@@ -1,0 +1,23 @@
+-- A mutex in each server, around the whole transaction.
+CREATE TABLE accounts (id INT PRIMARY KEY, balance INT NOT NULL);
+CREATE TABLE payouts (id INT PRIMARY KEY, amount INT NOT NULL);
+INSERT INTO accounts VALUES (1, 100);
+
+-- transaction: withdraw(request, amount)
+CALL mutex_lock('wallet:1');
+BEGIN;
+SELECT balance INTO :balance FROM accounts WHERE id = 1;
+IF :balance < :amount THEN ROLLBACK; RETURN; END IF;
+UPDATE accounts SET balance = balance - :amount WHERE id = 1;
+INSERT INTO payouts VALUES (:request, :amount);
+COMMIT;
+CALL mutex_unlock('wallet:1');
+
+-- run: withdraw(1, 80)
+-- run: withdraw(2, 70)
+
+-- never: overdraft
+SELECT * FROM accounts WHERE balance < 0;
+-- never: lost_update
+SELECT * FROM accounts
+WHERE balance + (SELECT COALESCE(SUM(amount), 0) FROM payouts) <> 100;
