@@ -154,7 +154,7 @@ impl Tracker {
             _ => self.position(node, step).clone(),
         };
         let has_crashed =
-            matches!(record.step.action, Action::Crash { .. } | Action::CrashSending { .. });
+            matches!(record.step.action, Action::Crash { .. }) || !record.unsent.is_empty();
         let is_program = listing.lines.first().is_some_and(|line| line.number.is_some());
         let mut facts = facts::of_step(record, &self.names);
         let ran = if facts.is_empty() || is_program && has_crashed {

@@ -110,6 +110,10 @@ fn a_crash_in_the_middle_of_a_step_is_on_the_line_that_could_not_send() {
     let mut run = lock_expiry();
     run.seek(18);
     let crash = Instruction::Do(Action::CrashSending { node: WORKER_B, sends: 0 });
-    run.give(run.next_in().unwrap(), &crash, None).unwrap();
-    assert!(badge(&tracked(&run), WORKER_B, 19).unwrap().contains("DELETE_IF_MINE"));
+    run.give(Span::ZERO, &crash, None).unwrap();
+    run.step().unwrap();
+    let tracker = tracked(&run);
+    assert!(!tracker.position(WORKER_B, 19).readings.is_empty(), "it has not crashed yet");
+    assert!(badge(&tracker, WORKER_B, 20).unwrap().contains("DELETE_IF_MINE"));
+    assert!(tracker.position(WORKER_B, 20).readings.is_empty());
 }
