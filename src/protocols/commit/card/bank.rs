@@ -176,6 +176,16 @@ impl Actor for Bank {
         }
     }
 
+    /// Counts an event that travels as money on its way, even if its sender has forgotten it.
+    fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
+        if let Some(Packet::Paid(id, _)) = message.get()
+            && node.disk.find(*id).is_none()
+        {
+            let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
+            score.books.payment(id.order, AMOUNT).bookings.push(rest);
+        }
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Ledger { balance, entries } = node.disk;
         let is_payer = node.id.0 == FIRST_BANK;

@@ -270,6 +270,16 @@ impl Actor for Bank {
         }
     }
 
+    /// Counts an event that travels as money on its way, even if its sender has forgotten it.
+    fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
+        if let Some(Packet::Publish(transfer, event)) = message.get()
+            && !node.disk.ledger.knows(key_of(*transfer, *event))
+        {
+            let rest = Booking { at: node.id, amount: Cents(0), state: Booked::Pending };
+            score.books.payment(*transfer, AMOUNT).bookings.push(rest);
+        }
+    }
+
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let event = |transfer: &PaymentId| items::event(*transfer, self.has_outbox);
         let mut disk = node.disk.ledger.items(&self.local.customer);
@@ -277,6 +287,11 @@ impl Actor for Bank {
         let publisher = node.memory.filter(|_| !self.has_outbox);
         Card::of(publisher.into_iter().flat_map(|it| it.events.keys()).map(event), disk)
     }
+}
+
+/// Returns the key of the booking that an event asks for.
+fn key_of(transfer: PaymentId, event: Event) -> Key {
+    Key { transfer, attempt: 1, undo: event == Event::Cancelled }
 }
 
 impl Bank {
@@ -288,7 +303,7 @@ impl Bank {
         from: NodeId,
         cx: &mut Context,
     ) {
-        let key = Key { transfer, attempt: 1, undo: event == Event::Cancelled };
+        let key = key_of(transfer, event);
         if !cx.disk().ledger.knows(key) {
             self.step(publisher, key, cx);
         }
