@@ -184,6 +184,12 @@ pub(crate) fn sentence(lang: Lang, ruling: &Ruling) -> String {
             "没有违反不变量，但即使没有故障，付款也不会成功。",
             &[],
         ),
+        Conclusion::Broken(breach) if breach.faults == Faults::NONE => say(
+            lang,
+            "The lesson’s run passes, but another one fails, without any fault.",
+            "本课的运行能通过，但另一种运行不需要故障就会出错。",
+            &[],
+        ),
         Conclusion::Broken(breach) => say(
             lang,
             "The lesson’s run passes, but not this one: {}.",
@@ -218,9 +224,7 @@ fn cause(lang: Lang, breach: &Breach) -> String {
     // No envelope is under way at the start, so none is taken for the one that a fault has hit.
     run.seek(0);
     match made.len() {
-        _ if breach.faults == Faults::NONE => {
-            say(lang, "no fault, only other timing", "没有故障，只是时序不同", &[])
-        }
+        _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
         1..=2 => {
             list(lang, &made.iter().map(|fault| suggestion(lang, &run, fault)).collect::<Vec<_>>())
         }
@@ -228,14 +232,19 @@ fn cause(lang: Lang, breach: &Breach) -> String {
     }
 }
 
+/// Says under which faults the goal is reached.
 fn held(lang: Lang, ruling: &Ruling) -> String {
-    let under = under(lang, ruling, &ruling.bounds);
-    if ruling.goal.is_of_the_end {
-        let safe = say(lang, "The money is safe {}.", "{}时资金安全。", &[&under]);
-        return joined(lang, &[settled(lang, ruling), safe]);
+    if ruling.goal.costs_only_time() {
+        return settled(lang, ruling);
     }
-    let goal = quoted(lang, ruling.goal.title.say(lang));
-    say(lang, "{0} holds {1}.", "{1}时，{0}始终成立。", &[&goal, &under])
+    let (goal, under) =
+        (quoted(lang, ruling.goal.title.say(lang)), under(lang, ruling, &ruling.bounds));
+    let words = if ruling.goal.is_of_the_end {
+        Text::new("No payment is lost for good {1}.", "{1}时，没有付款会永久丢失。")
+    } else {
+        Text::new("{0} holds {1}.", "{1}时，{0}始终成立。")
+    };
+    fill(words.say(lang), &[goal, under])
 }
 
 fn settled(lang: Lang, ruling: &Ruling) -> String {
@@ -276,8 +285,16 @@ fn undecided(lang: Lang, doubt: &Doubt) -> String {
 pub(crate) fn bounds(lang: Lang, ruling: &Ruling) -> String {
     let mut said = Vec::new();
     if ruling.grade().works() {
-        said.extend(ruling.lesson().map(|_| held(lang, ruling)));
-        if !ruling.goal.is_of_the_end && !ruling.end_bounds.is_empty() {
+        said.push(match ruling.conclusion {
+            Conclusion::Holds => say(
+                lang,
+                "No law on money breaks under this attack.",
+                "在这次攻击下，资金方面的不变量都成立。",
+                &[],
+            ),
+            _ => held(lang, ruling),
+        });
+        if !ruling.goal.costs_only_time() && !ruling.end_bounds.is_empty() {
             said.push(settled(lang, ruling));
         }
         said.push(say(

@@ -64,3 +64,21 @@ pub(super) fn last_change(run: &Timeline) -> Span {
     let is_change = |entry: &Entry| entry.by != By::Director && entry.step.action != Action::Elapse;
     run.branch().log().iter().rposition(is_change).map_or(Span::ZERO, |at| run.index().time(at + 1))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::Script;
+    use crate::ledger::Law;
+
+    #[test]
+    fn a_prolonged_pause_outlasts_the_lease_if_the_attack_allows_it() {
+        let text = "run lock/redis\nset fencing off\nat 0s submit order 42\n\
+                    when worker-a acquires pause worker-a 5s\nplay until quiet";
+        let run = Script::parse(text).unwrap().play().timeline;
+        assert_eq!(run.broken(), []);
+        let longer = prolonged(&run, &Bounds::timed(1)).unwrap();
+        assert_eq!(longer.broken()[0].0, Law::AN_ORDER_IS_CHARGED_ONCE);
+        assert!(prolonged(&run, &Bounds::timed(1).with(Fault::Pause, 0)).is_none());
+    }
+}

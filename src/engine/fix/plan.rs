@@ -40,6 +40,8 @@ pub(super) struct Search {
     pub(super) question: Question,
     /// The other lesson whose subject it looks for.
     pub(super) remains: Option<String>,
+    /// Whether it only looks for a run on the lesson's subject. A later search covers all its runs.
+    pub(super) is_preview: bool,
 }
 
 /// Returns the faults that a fix must stand. `harder` allows one more, of any kind and node.
@@ -99,7 +101,7 @@ impl Case {
     fn on_the_subject(&self, Search { from, question, .. }: &Search) -> Option<Search> {
         let goal = question.laws.first().filter(|law| **law == self.laws[0])?;
         let bounds = faults::like_those_of(&self.told, &question.bounds, &from.world().names());
-        Some(Search::new(from, bounds, &[*goal]))
+        Some(Search { is_preview: true, ..Search::new(from, bounds, &[*goal]) })
     }
 
     fn search_for(&self, Remains { lesson, law, faults }: &Remains) -> Search {
@@ -118,7 +120,9 @@ impl Case {
         let crash = AllowedFaults { most: 1, kinds: vec![Fault::Crash], ..attack.faults.clone() };
         let blocking = attack.blocking.then(|| bounds(&crash, &self.told, &self.from));
         let others = Some(self.bounds.leaving_others(&Team::of(&self.from)));
-        let others = others.filter(|others| !attack.blocking || others.faults != Faults::NONE);
+        let others = others.filter(|others| {
+            blocking.as_ref().is_none_or(|crash| others.faults != Faults::NONE && others != crash)
+        });
         blocking.into_iter().chain(others).collect()
     }
 
@@ -155,7 +159,7 @@ impl Search {
         bounds.way = bounds.way.min(Way::Timed { faults: bounds.faults.total() });
         let mut question = Question::new(bounds, laws);
         question.limits.bytes = MOST_BYTES;
-        Search { from: Rc::clone(from), question, remains: None }
+        Search { from: Rc::clone(from), question, remains: None, is_preview: false }
     }
 }
 

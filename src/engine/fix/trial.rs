@@ -92,7 +92,10 @@ impl Trial {
     /// Searches on for a moment. Returns whether there is more to do.
     pub(crate) fn go_on(&mut self) -> bool {
         let Some(search) = self.searches.pop_front() else { return false };
-        let begin = || explore(&search.from, &search.question).raising_limits();
+        let begin = || {
+            let exploration = explore(&search.from, &search.question);
+            if search.is_preview { exploration } else { exploration.raising_limits() }
+        };
         let mut exploration = self.exploration.take().unwrap_or_else(begin);
         if exploration.go_on() {
             self.searches.push_front(search);
@@ -106,11 +109,11 @@ impl Trial {
     fn judge_search(&mut self, search: Search, exploration: &Exploration) -> Option<Conclusion> {
         let (answer, cut_off) = (exploration.answer(), exploration.cut_off());
         self.ruling.states += answer.progress.statistics.distinct;
-        let Search { from, question, remains } = search;
+        let Search { from, question, remains, is_preview } = search;
         let found = match answer.outcome {
             Outcome::Broken(found) => Breach::found(&found, &from),
             Outcome::Unfinished(why) => Err(Doubt::Unfinished(why)),
-            Outcome::Holds if cut_off.runs() == 0 => return None,
+            Outcome::Holds if is_preview || cut_off.runs() == 0 => return None,
             // A run that does not end may well leave its payment open.
             Outcome::Holds
                 if cut_off.endless > 0

@@ -44,7 +44,7 @@ fn checking_the_lock_again_is_broken_and_a_key_holds() {
     if client.get('lock') != me: return False
     bank.charge(order)";
     assert_says(&python(checks_again), &["The search breaks it: order charged twice"]);
-    assert_says(&python("bank.charge(order, idempotency_key=str(order))"), &["It holds"]);
+    assert_says(&python("bank.charge(order, key=str(order))"), &["It holds"]);
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn a_program_that_never_charges_fails() {
 #[test]
 fn what_is_not_simulated_is_not_decided() {
     assert_says(&python("if ("), &["Not decided"]);
-    let only_after_a_fault = "try: bank.charge(order, idempotency_key=str(order))
+    let only_after_a_fault = "try: bank.charge(order, key=str(order))
     except Exception: client.geoadd('places', (1, 2, 'here'))";
     assert_says(&python(only_after_a_fault), &["Not decided", "Line 8"]);
     assert_says(&sql("BEGIN;", "BEGIN; VACUUM;"), &["Not decided"]);

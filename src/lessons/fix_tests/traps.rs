@@ -25,6 +25,7 @@ fn a_cure_is_not_blamed_for_the_next_lessons_problem() {
     let terms = "goal every_order_is_settled\nattack 1\nremains the-lock-that-expired an_order_is_charged_once";
     let ruling = judge("setnx-then-the-lights-went-out", terms, &["set acquire set-nx-px"]);
     assert_says(&ruling, &["Cures this", "order charged twice"]);
+    assert!(!said(Lang::En, &ruling).contains("No law on money"));
     assert_eq!(ruling.lesson(), Some(LOCK));
 }
 
@@ -77,10 +78,19 @@ fn three_phase_commit_falls_to_two_cuts() {
 }
 
 #[test]
-fn blocking_fails_and_a_new_node_is_not_spared() {
-    let terms = "goal every_transfer_is_settled\nattack 1 crash of transfers\nattack blocking";
-    let ruling = judge("in-doubt-for-ever", terms, &["run commit/paxos-commit", "set acceptors 1"]);
-    assert_says(&ruling, &["The search breaks it: transfer never settled", "crash acceptor"]);
+fn a_node_that_only_the_fix_has_is_not_spared() {
+    let terms = "goal no_wallet_is_overdrawn\nattack 1 crash of database";
+    let ruling = judge("double-spend", terms, &["run wallet/unlock-after-commit"]);
+    assert_says(&ruling, &["The search breaks it: wallet overdrawn", "crash redis"]);
+}
+
+#[test]
+fn blocking_fails_only_where_the_lesson_says_so() {
+    let terms = "goal money_is_conserved\nattack 1 crash of transfers";
+    let judge = |terms: &str| judge("the-event-nobody-published", terms, &["run commit/two-phase"]);
+    let blocking = format!("{terms}\nattack blocking");
+    assert_says(&judge(terms), &["It holds"]);
+    assert_says(&judge(&blocking), &["The search breaks it: transfer never settled"]);
 }
 
 #[test]
