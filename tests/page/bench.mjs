@@ -1,7 +1,9 @@
 // Measures the built page in the browser: how soon a first step can be taken, how a long run scrubs,
-// what a paused page costs, and how fast its laboratory searches.
+// what a paused page costs, and how fast its laboratory searches and judges fixes.
 // Arguments choose among its PARTS: `node tests/page/bench.mjs frames`.
-import { start, started } from "./harness.mjs";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { root, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
 
@@ -225,7 +227,37 @@ async function searches(site) {
   console.log(`searched in the page: ${best.toFixed(0)} states/s`);
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, searches };
+/** Clicks a fix's card, and returns the milliseconds until its answer is on the page. */
+async function timeToAnswer(card) {
+  const begun = performance.now();
+  card.querySelector(".fix-change > button").click();
+  while (!card.querySelector("[data-grade]")) {
+    if (performance.now() - begun > 120_000) throw new Error(`no answer about ${card.innerText}`);
+    await new Promise(requestAnimationFrame);
+  }
+  return performance.now() - begun;
+}
+
+/** Every fix of every lesson. The first of a lesson may also wait for the worker to start. */
+async function fixes(site) {
+  const folder = join(root, "src", "scripts");
+  const times = [];
+  for (const file of readdirSync(folder)) {
+    const names = readFileSync(join(folder, file), "utf8").match(/(?<=^fix\[)[^\]]+/gm);
+    if (!names) continue;
+    const lesson = file.replace(/^\d+-|\.script$/g, "");
+    const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: `#learn/${lesson}/fix` });
+    for (const [nth, name] of names.entries()) {
+      times.push(await page.locator(".fix").nth(nth).evaluate(timeToAnswer));
+      console.log(`${`${lesson}: ${name}`.padEnd(70)} ${times.at(-1).toFixed(0).padStart(6)} ms`);
+    }
+    await close();
+  }
+  row("the answer about a fix", times);
+  console.log(`${times.filter((time) => time <= 1000).length} of ${times.length} within 1 s; the budget is 9 in 10`);
+}
+
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, searches, fixes };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 
