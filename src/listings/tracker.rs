@@ -239,7 +239,8 @@ impl Position {
     /// Moves by the cues that fit a step's facts. Returns the lines that ran.
     fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
         if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
-            *self = Position::default();
+            self.readings.retain(|reading| reading.is_stale);
+            (self.line, self.has_ended) = (None, !self.readings.is_empty());
         }
         let mut marks = Vec::new();
         for (index, line) in listing.lines.iter().enumerate() {

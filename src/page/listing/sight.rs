@@ -8,6 +8,11 @@ use crate::listings::LineId;
 
 /// Shows as many of the `wanted` lines as fit, the first ones first. The page itself stays where it is.
 pub(super) fn scroll_to(roles: &Element, wanted: &[LineId]) {
+    // The neighbours of the first line come last, as its context.
+    let around = wanted
+        .first()
+        .map(|id| [-1, 1, -2].map(|by| LineId { line: id.line.saturating_add_signed(by), ..*id }));
+    let wanted: Vec<LineId> = wanted.iter().copied().chain(around.into_iter().flatten()).collect();
     let find = |selector: String| roles.query_selector(&selector).ok().flatten();
     let section = |role: usize| format!(".role:nth-child({})", role + 1);
     for role in 0..roles.child_element_count() as usize {
