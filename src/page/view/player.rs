@@ -18,6 +18,7 @@ use super::tools::Tools;
 use super::transport::transport;
 use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
+use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
@@ -113,6 +114,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 if let Some(causes) = causes { <CodePanel run={run.clone()} {causes} /> }
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
+                    { run_label(state) }
                     <div class="controls">
                         { transport(state, &act) }
                         { views(lang, stage_size.1, size.1, &act) }

@@ -6,7 +6,7 @@ use crate::catalog::Setup;
 use crate::listings::diff::{Edit, diff};
 use crate::page::view::context::use_lang;
 use crate::protocols::settings::Setting;
-use crate::words::narrate::{phrase, setting};
+use crate::words::narrate::{phrase, protocol_title, setting};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct DiffProps {
@@ -17,26 +17,66 @@ pub(crate) struct DiffProps {
 #[component]
 pub(crate) fn CodeDiff(DiffProps { change: (old, new) }: &DiffProps) -> Html {
     let (lang, diff) = (use_lang(), diff(old, new));
-    let mut rows = Vec::new();
+    let heading = |title: &str| html! { <small>{ title }</small> };
+    let mut rows = Vec::from_iter(
+        diff.protocol.map(|entry| heading(protocol_title(lang, entry.arena, entry.id))),
+    );
     for (before, after) in &diff.settings {
-        let before = before.map(|value| setting(lang, &Setting { value, ..*after }));
-        rows.extend(before.map(|before| row(Edit::Removed, &before)));
-        rows.push(row(Edit::Added, &setting(lang, after)));
+        let before =
+            before.map(|value| (Edit::Removed, setting(lang, &Setting { value, ..*after })));
+        rows.push(lines(before.into_iter().chain([(Edit::Added, setting(lang, after))]).collect()));
     }
     for role in &diff.roles {
         if diff.roles.len() > 1 {
-            rows.push(html! { <small>{ phrase(lang, &role.title) }</small> });
+            rows.push(heading(&phrase(lang, &role.title)));
         }
-        rows.extend(role.rows.iter().map(|(edit, line)| row(*edit, &line.text(lang))));
+        rows.push(lines(role.rows.iter().map(|(edit, line)| (*edit, line.text(lang))).collect()));
     }
     html! { <div class="diff">{ for rows }</div> }
 }
 
-fn row(edit: Edit, text: &str) -> Html {
-    let tag = match edit {
-        Edit::Removed => "del",
-        Edit::Added => "ins",
-        Edit::Context => "span",
-    };
-    html! { <@{tag}><code>{ text }</code></@> }
+/// Draws lines. Where one replaces another, the words that differ stand out.
+fn lines(all: Vec<(Edit, String)>) -> Html {
+    let mut drawn = Vec::new();
+    for hunk in all.chunk_by(|one, next| one.0 != Edit::Context && next.0 != Edit::Context) {
+        for (edit, text) in hunk {
+            let (tag, other) = match (edit, hunk) {
+                (Edit::Removed, [_, (Edit::Added, new)]) => ("del", new),
+                (Edit::Added, [(Edit::Removed, old), _]) => ("ins", old),
+                (Edit::Removed, _) => ("del", text),
+                (Edit::Added, _) => ("ins", text),
+                (Edit::Context, _) => ("span", text),
+            };
+            let [start, changed, end] = split_at_change(text, other);
+            drawn.push(html! { <@{tag}><code>{ start }<b>{ changed }</b>{ end }</code></@> });
+        }
+    }
+    drawn.into_iter().collect()
+}
+
+/// Splits a line into the start that it shares with another, the words that differ, and the shared end.
+fn split_at_change<'a>(text: &'a str, other: &str) -> [&'a str; 3] {
+    let shared = |(one, other): (char, char)| (one == other).then_some(one.len_utf8());
+    let is_in_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+    if text == other {
+        return [text, "", ""];
+    }
+    let start: usize = text.chars().zip(other.chars()).map_while(shared).sum();
+    let start = text[..start].trim_end_matches(is_in_word);
+    let (rest, other) = (&text[start.len()..], &other[start.len()..]);
+    let end: usize = rest.chars().rev().zip(other.chars().rev()).map_while(shared).sum();
+    let end = rest[rest.len() - end..].trim_start_matches(is_in_word);
+    [start, &rest[..rest.len() - end.len()], end]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::split_at_change;
+
+    #[test]
+    fn whole_words_stand_out() {
+        assert_eq!(split_at_change("set(ex=60)", "set(ex=30)"), ["set(ex=", "60", ")"]);
+        assert_eq!(split_at_change("看门狗：开", "看门狗：关"), ["看门狗：", "开", ""]);
+        assert_eq!(split_at_change("f()", "f(g())"), ["f(", "", ")"]);
+    }
 }

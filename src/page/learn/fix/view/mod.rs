@@ -28,7 +28,7 @@ const CHOOSE: Text = Text::new(
     "Pick the fix that you trust. A search then attacks it. ",
     "选一个你信得过的方案，搜索会设法攻破它。",
 );
-const FIRST: Text = Text::new("first pick", "首选");
+const FIRST: Text = Text::new("first pick", "最先选的");
 const BACK: Text = Text::new("Back to the fixes", "返回方案列表");
 const WRITE: Text = Text::new("Write your own", "自己写一个");
 const YOURS: Text = Text::new("Your own fix", "你写的方案");
@@ -43,6 +43,20 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
     Some(
         html! { <Fixes {run} {attempts} {states} {phase} counts_hands={state.counts} {turnout} /> },
     )
+}
+
+/// Names the run on the stage. Its ledger may be fine while the card tells of another run that is not.
+pub(crate) fn run_label(state: &State) -> Option<Html> {
+    let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
+    let label = match attempts.watched {
+        _ if !lecture.is_on_its_way() => Text::new("A run that you have changed", "你改动过的运行"),
+        Some(_) => Text::new("With the fix: the run that breaks it", "修改后：攻破它的那次运行"),
+        None if attempts.chosen.is_some() => {
+            Text::new("With the fix: the lesson’s run again", "修改后：重放本课的运行")
+        }
+        None => Text::new("Without a fix: the lesson’s run", "修改前：本课的运行"),
+    };
+    Some(html! { <p class="fix-run">{ label.say(state.lang) }</p> })
 }
 
 #[derive(Properties, PartialEq)]
@@ -122,8 +136,14 @@ fn Fixes(props: &FixesProps) -> Html {
 }
 
 impl Screen<'_> {
+    /// Ignores the second press of a double click, as another button has moved under it.
     fn sends(&self, message: FixMessage) -> Callback<MouseEvent> {
-        self.send.reform(move |_| Message::Fix(message.clone()))
+        let send = self.send.clone();
+        Callback::from(move |event: MouseEvent| {
+            if event.detail() != 2 {
+                send.emit(Message::Fix(message.clone()));
+            }
+        })
     }
 
     fn card(&self, nth: usize, card: Card<'_>) -> Html {
