@@ -41,7 +41,7 @@ test("a late charge is harmless for its key, and a slider follows the run that i
 });
 
 test("the question about the cure stands over the cured run, also after a reload", async () => {
-  const { page, close } = await visit("#lesson-the-lock-that-expired-7");
+  const { page, close } = await visit("#learn/the-lock-that-expired/fix");
   await headlineIs(page, "Order 42 charged twice");
   await button(page, "Next").click();
   const seePremise = async () => {

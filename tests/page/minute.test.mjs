@@ -190,8 +190,10 @@ test("when the cure begins, the text says at once what is different", async () =
     await turnTo(page, beat);
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
-  await page.keyboard.press("n");
-  await page.locator(".question").waitFor();
+  for (const screen of [".fix-it", ".question"]) {
+    await page.keyboard.press("n");
+    await page.locator(screen).waitFor();
+  }
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();
   await page.locator(".lesson-change").getByText("The same faults again, with one change: “Fencing tokens: on”.").waitFor();
