@@ -113,7 +113,9 @@ impl Lecture {
         let broken = self.rehearsed(Side::Mistake).index().breaks().first();
         let damage = broken.map_or(last, |(_, step)| last.min(*step as usize));
         let is_told = self.side() == Side::Mistake && self.shown_tryout().is_none();
-        is_told && self.position() >= damage && self.is_on_its_way()
+        // Blame could give away the answer to a question about the mistake.
+        let asks = self.at < self.climax() && self.pages[self.at].answer.is_some();
+        is_told && !asks && self.position() >= damage && self.is_on_its_way()
     }
 
     /// Returns the run that is shown. A question stands over the run that answers it.
