@@ -9,6 +9,7 @@ use crate::text::Lang;
 use crate::words::narrate::{phrase, protocol_title};
 
 /// Another protocol whose diff has more rows is a rewrite. Only its new lines are shown then, and at most so many.
+/// A transaction in SQL is short, and always compared whole.
 const MOST_ROWS: usize = 10;
 
 /// The changes that lead from one setup to another.
@@ -76,7 +77,7 @@ pub(crate) fn diff(old: &Setup, new: &Setup) -> Diff {
     let whole = changed_roles(&Listings::of(old), &listings);
     let mut roles: Vec<RoleDiff> = whole.iter().map(RoleDiff::hunks).collect();
     let rows: usize = roles.iter().map(|role| role.rows.len()).sum();
-    let is_rewrite = protocol.is_some() && rows > MOST_ROWS;
+    let is_rewrite = protocol.is_some() && !new.open().interleaves() && rows > MOST_ROWS;
     if is_rewrite {
         let grown = whole.iter().filter(|role| role.has(Edit::Added));
         let share = MOST_ROWS / grown.clone().count().max(1);

@@ -75,7 +75,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1, 1),
+        counts: (5_078, 7_260),
     },
     Case {
         title: "a constraint tests the new balance",
@@ -84,7 +84,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2, 2),
+        counts: (5_047, 7_163),
     },
     Case {
         title: "a mutex in each server keeps nobody out",
