@@ -1,8 +1,8 @@
 // In front of a class: presenting, the slide clicker, links to a part of a lesson, the hand-out, embedding.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
 import { goTo, headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
@@ -93,6 +93,21 @@ test("a slide clicker walks through the lesson and stops at an open question, wh
   await question.waitFor();
   await page.keyboard.press("PageDown"); // it has been answered
   await beatIs(page, 5);
+  await close();
+});
+
+test("the fixes of every lesson fit on one slide, as a clicker cannot scroll", async () => {
+  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
+  await page.keyboard.press("h");
+  const tooHigh = [];
+  for (const file of readdirSync(`${root}/src/scripts`).filter((file) => file.endsWith(".script"))) {
+    const titles = [...readFileSync(`${root}/src/scripts/${file}`, "utf8").matchAll(/^fix\[.*?\] (.*)/gm)];
+    if (titles.length === 0) continue;
+    await page.evaluate((id) => (location.hash = `teach/${id}/fix`), /-(.*)\.script/.exec(file)[1]);
+    for (const [, title] of titles) await page.getByLabel(`Hands: ${title}`, { exact: true }).waitFor();
+    if (await page.locator(".story").evaluate((story) => story.scrollHeight > story.clientHeight + 1)) tooHigh.push(file);
+  }
+  assert.deepEqual(tooHigh, []);
   await close();
 });
 
