@@ -91,7 +91,8 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     let stops = [!only_asks && !lecture.is_at_fix(), ends && next.is_none()];
     let navigation = navigation(ui, (lecture.number(), lecture.count()), stops, onward, act);
     if let Some(fixes) = fix_it(state, act) {
-        return html! { <><div class="story">{ crumb(state) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
+        // The key keeps the next text from opening as far down as the list was scrolled.
+        return html! { <><div class="story" key="fix">{ crumb(state) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
     }
     html! {
         <>

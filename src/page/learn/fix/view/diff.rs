@@ -18,9 +18,10 @@ pub(crate) struct DiffProps {
 pub(crate) fn CodeDiff(DiffProps { change: (old, new) }: &DiffProps) -> Html {
     let (lang, diff) = (use_lang(), diff(old, new));
     let heading = |title: &str| html! { <small>{ title }</small> };
-    let mut rows = Vec::from_iter(
-        diff.protocol.map(|entry| heading(protocol_title(lang, entry.arena, entry.id))),
-    );
+    // Above changed lines, the protocol's name would only repeat the fix's title.
+    let protocol = diff.protocol.filter(|_| diff.roles.is_empty());
+    let mut rows =
+        Vec::from_iter(protocol.map(|entry| heading(protocol_title(lang, entry.arena, entry.id))));
     for (before, after) in &diff.settings {
         let before =
             before.map(|value| (Edit::Removed, setting(lang, &Setting { value, ..*after })));

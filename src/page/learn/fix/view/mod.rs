@@ -19,14 +19,15 @@ use crate::page::run::Run;
 use crate::page::state::{Act, State};
 use crate::page::teach::class::Phase;
 use crate::page::view::context::{use_lang, use_send};
+use crate::words::text::fill;
 use crate::words::{Lang, Text, fix as words};
 pub(crate) use diff::CodeDiff;
 
 pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");
 pub(super) const GOAL: Text = Text::new("Goal: ", "目标：");
 const CHOOSE: Text = Text::new(
-    "Pick the fix that you trust. A search then attacks it. ",
-    "选一个你信得过的方案，搜索会设法攻破它。",
+    "Pick one of {} fixes. A search then attacks it. ",
+    "从 {} 个方案里选一个，搜索会设法攻破它。",
 );
 const FIRST: Text = Text::new("first pick", "最先选的");
 const BACK: Text = Text::new("Back to the fixes", "返回方案列表");
@@ -121,7 +122,7 @@ fn Fixes(props: &FixesProps) -> Html {
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ words::goal(lang, fix_it) }</b></p>
-                <p class="gloss">{ (props.phase != Some(Phase::Answered)).then(|| CHOOSE.say(lang)) }{ words::attack(lang, fix_it, false) }</p>
+                <p class="gloss">{ (props.phase != Some(Phase::Answered)).then(|| fill(CHOOSE.say(lang), &[fix_it.fixes.len().to_string()])) }{ words::attack(lang, fix_it, false) }</p>
             </div>
             <button type="button" class="fix-back" data-next={watches.then_some("")} onclick={screen.sends(FixMessage::Back)}>
                 { BACK.say(lang) }
