@@ -185,6 +185,9 @@ impl State {
             (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
             (self.stage, self.slides_turned) = (desk.stage, desk.slides_turned);
             self.resume_lab(desk.lab);
+        } else {
+            // The run that was shown may be closed, while the place's lesson still stands at a question.
+            self.note_stage(Stage::Begun);
         }
         self.deselect();
     }

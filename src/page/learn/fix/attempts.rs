@@ -16,7 +16,7 @@ use crate::words::Lang;
 
 /// The name of the learner's own fix. No fix of a script has it.
 pub(super) const OWN: &str = "";
-/// So many lessons keep their answers. In the others, the picks are judged again.
+/// So many lessons of a place keep their answers. In the others, the picks are judged again.
 const LESSONS_WITH_ANSWERS: usize = 4;
 
 /// The attempts in all lessons, the latest lesson last.
@@ -102,7 +102,8 @@ impl Notebook {
             attempts.forget_answers();
             (attempts.subject, attempts.ballot) = (subject, Ballot::default());
         }
-        self.0.iter_mut().rev().skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
+        let older = self.0.iter_mut().rev().filter(|old| old.subject.place == place);
+        older.skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
         let at = self.0.len();
         self.0.push(attempts);
         &mut self.0[at]
