@@ -59,6 +59,9 @@ pub(crate) fn attack(lang: Lang, fix_it: &FixIt, harder: bool) -> String {
         ),
         _ => say(lang, "The search may use {}.", "搜索最多注入 {}。", &[&budget(lang, &allowed)]),
     }];
+    if !allowed.victims.is_empty() {
+        said.push(say(lang, "New machines can fail, too.", "新增的机器也可能出故障。", &[]));
+    }
     if fix_it.attack.blocking {
         said.push(say(
             lang,
