@@ -5,7 +5,7 @@ use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
 use super::place::Place;
 use super::playground::choice::Choice;
-use super::route::Route;
+use super::route::{ATTACK, Route};
 use super::state::{Act, Guise, State};
 use super::teach::TeachMessage;
 
@@ -47,7 +47,11 @@ impl State {
             Message::Fix(message) => self.update_fix(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
+                let (before, watches) = (self.route(), fragment.ends_with(ATTACK));
                 self.act(Act::Follow(fragment));
+                if self.route() == before && guise == Guise::Whole && !self.screen.is_home {
+                    self.watch_attack(watches);
+                }
             }
             Message::GoToStep(step) => {
                 self.act(Act::Seek(step));

@@ -5,6 +5,7 @@
 //! | none | the first lesson's damage |
 //! | `learn`, `playground`, `code/sql`, `code/python`, `code/script`, `teach` | a place's home |
 //! | `learn/double-spend`, `learn/double-spend/PART` | a lesson; under `teach`, with the speaker's notes |
+//! | `learn/double-spend/fix`, `learn/double-spend/fix/attack` | its Fix it, and a run that breaks the chosen fix |
 //! | `playground/agree/raft` | a run; other places have theirs too |
 //! | `lesson-double-spend-3`, `play-agree/raft` | the released forms, which are only read |
 //!
@@ -18,6 +19,9 @@ use super::playground;
 use super::run::Run;
 use crate::catalog::{self, Entry};
 use crate::lessons::{self, Lecture};
+
+/// The part in the address bar while a run that breaks a fix is watched. It has an entry of its own in the history.
+pub(crate) const ATTACK: &str = "fix/attack";
 
 #[derive(Clone)]
 pub(crate) enum Route {
@@ -76,7 +80,8 @@ impl Route {
                 Some(Route::Run(place, entry))
             }
             [id, ref part @ ..] => {
-                Some(Route::Lesson { place, id: id.into(), part: part.join("/") })
+                let part = part.join("/").replace(ATTACK, lessons::FIX_IT);
+                Some(Route::Lesson { place, id: id.into(), part })
             }
         }
     }
@@ -98,7 +103,9 @@ impl Route {
 
     /// Leaves out a lesson's part: the parts share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
-        if let Route::Lesson { part, .. } = &mut self {
+        if let Route::Lesson { part, .. } = &mut self
+            && part != ATTACK
+        {
             part.clear();
         }
         self

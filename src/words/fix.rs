@@ -10,6 +10,9 @@ use crate::engine::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
 use crate::engine::interference;
 use crate::engine::script::fix_it::{AllowedFaults, FixIt};
 use crate::engine::script::fix_it::{Expected, Fix};
+use crate::kernel::Action;
+use crate::ledger::Law;
+use crate::protocols::wallet;
 
 pub(crate) const UNDECIDED: Text = Text::new("Not decided.", "尚无结论。");
 pub(crate) const UNREADABLE: Text = Text::new(
@@ -170,7 +173,7 @@ pub(crate) fn headline(lang: Lang, ruling: &Ruling) -> String {
 pub(crate) fn sentence(lang: Lang, ruling: &Ruling) -> String {
     let mut said = vec![match &ruling.conclusion {
         Conclusion::Fails(breach) if breach.faults == Faults::NONE => {
-            say(lang, "It takes no fault.", "不需要任何故障。", &[])
+            say(lang, "No fault is needed.", "不需要任何故障。", &[])
         }
         Conclusion::Fails(_) => {
             say(lang, "The lesson’s fault is enough.", "本课的故障就足以触发。", &[])
@@ -195,19 +198,26 @@ pub(crate) fn sentence(lang: Lang, ruling: &Ruling) -> String {
         ),
         Conclusion::Broken(breach) => say(
             lang,
-            "The lesson’s run passes, but not this one: {}.",
-            "本课的运行能通过，但这一种不行：{}。",
+            "The lesson’s run passes. Another run breaks it: {}.",
+            "本课的运行能通过，但换一种运行就会出错：{}。",
             &[&cause(lang, breach)],
         ),
         Conclusion::Remains { breach, .. } => say(
             lang,
-            "Still possible: {} ({}).",
-            "仍可能出现：{}（{}）。",
+            "Beyond this lesson’s goal or faults: {} ({}).",
+            "在本课的目标或故障范围之外，仍可能出现：{}（{}）。",
             &[breach.law.breach.say(lang), &cause(lang, breach)],
         ),
         Conclusion::Holds => held(lang, ruling),
         Conclusion::Undecided(doubt) => undecided(lang, doubt),
     }];
+    if let Some(breach) =
+        ruling.breach().filter(|breach| breach.law == Law::NO_NEVER_QUERY_FINDS_A_ROW)
+    {
+        let run = breach.script.play().timeline;
+        let names = list(lang, &wallet::found(run.world().world()).cloned().collect::<Vec<_>>());
+        said.push(say(lang, "The tables show: {}.", "表里出现了：{}。", &[&names]));
+    }
     if ruling.breach().is_some_and(|breach| breach.expires) {
         said.push(say(
             lang,
@@ -223,13 +233,17 @@ pub(crate) fn sentence(lang: Lang, ruling: &Ruling) -> String {
 fn cause(lang: Lang, breach: &Breach) -> String {
     let mut run = breach.script.play().timeline;
     let mut made = interference::list(&run, run.len());
+    // A message that is delivered by hand cuts its delay short, so the delay's length would be untrue.
+    let is_hurried = made.iter().any(|one| matches!(one.action(), Some(Action::Deliver(_))));
     made.retain(|one| one.action().and_then(fault_of).is_some());
     // No envelope is under way at the start, so none is taken for the one that a fault has hit.
     run.seek(0);
     match made.len() {
         _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
-        1..=2 => {
-            list(lang, &made.iter().map(|fault| suggestion(lang, &run, fault)).collect::<Vec<_>>())
+        1..=2 if !is_hurried => {
+            let each: Vec<String> =
+                made.iter().map(|fault| suggestion(lang, &run, fault)).collect();
+            each.join(Text::new("; ", "；").say(lang))
         }
         _ => faults(lang, breach.faults),
     }

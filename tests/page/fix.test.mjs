@@ -102,3 +102,16 @@ test("a fix of one's own is written in the editor, and meets the same attack", a
   await card(page, "Your own fix").locator("ins", { hasText: "FOR UPDATE" }).waitFor();
   await close();
 });
+
+test("Back leads from a watched attack to the fixes, and Forward to the attack", async () => {
+  const path = "#learn/the-lock-that-expired/fix";
+  const { page, close } = await site.open({ path, first: true, reducedMotion: "reduce" });
+  await page.getByText("Make the lease longer").click();
+  await page.getByRole("button", { name: "Watch that run" }).click();
+  await page.waitForURL(/fix\/attack$/);
+  await page.goBack();
+  await page.getByText("Send a fencing token").waitFor();
+  await page.goForward();
+  await page.getByRole("button", { name: "Play it again" }).waitFor();
+  await close();
+});

@@ -65,6 +65,14 @@ test("a line leads to the step that runs it, and the machine is crashed there", 
   await close();
 });
 
+test("a machine can crash between its write and its request", async () => {
+  const { page, close } = await open("#playground/commit/card");
+  await line(page, "db.save(order, CHARGING)").getByRole("button").click();
+  await button(page, "Crash before it sends").click();
+  await line(page, "api.charge").getByText("crashed here").waitFor();
+  await close();
+});
+
 test("a changed setting changes its line", async () => {
   const { page, close } = await open("#playground/lock/redis");
   await line(page, "bank.charge(order, token").waitFor();

@@ -15,6 +15,8 @@ const PAUSED: Text = Text::new("paused here", "暂停在这一行");
 const CRASHED: Text = Text::new("crashed here", "崩溃在这一行");
 const STALE: Text = Text::new("no longer true", "已不成立");
 const BLAME: Text = Text::new("the line to blame", "问题出在这一行");
+const SELECT: Text =
+    Text::new("Go to the next step that runs this line", "跳到下一次执行这一行的那一步");
 const CHANGED: Text = Text::new("changed", "已修改");
 const CAUSE: Text = Text::new("why: step {}", "原因：第 {} 步");
 
@@ -49,7 +51,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
     let tabindex = onclick.as_ref().map(|_| if props.rank == Some(0) { "0" } else { "-1" });
     html! {
         <li {class} aria-current={row.has_run.then_some("step")}>
-            <@{if onclick.is_some() { "button" } else { "div" }} class="code-line" {tabindex} {onclick}>
+            <@{if onclick.is_some() { "button" } else { "div" }} class="code-line" title={tabindex.map(|_| SELECT.say(lang))} {tabindex} {onclick}>
                 <span class="gutter" data-number={props.number.map(|number| number.to_string())}>{ for row.badges.iter().map(badge) }</span>
                 <code class="indent">{ &props.text[..props.text.len() - code.len()] }</code>
                 <span class="code-text">

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::line::CodeLine;
 use super::rows::{Follower, Row, Rows};
 use super::sight::{move_focus, scroll_to};
-use crate::engine::{Instruction, Timeline};
+use crate::engine::{By, Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
 use crate::listings::{LineId, Listing, Listings};
 use crate::page::code::CodeMessage;
@@ -34,7 +34,12 @@ const RUST: Text = Text::new("The Rust of this step", "这一步的 Rust 源码"
 const ALL_LINES: Text = Text::new("More room for the code", "展开代码");
 const EDIT: Text = Text::new("Edit and test it", "修改并测试");
 const NEVER: Text = Text::new("This run does not reach this line.", "这次运行执行不到这一行。");
-const AGAIN: Text = Text::new("Next time", "下一次执行");
+const AGAIN: Text = Text::new("Go to its next run", "跳到下一次执行");
+const ONE_STEP: Text = Text::new(
+    "The shaded lines are one step. A fault comes after it.",
+    "高亮的几行是同一步，故障发生在这一步之后。",
+);
+const UNSENT: Text = Text::new("Crash before it sends", "发送前崩溃");
 
 /// A pause that outlasts the usual leases.
 const A_WHILE: Span = Span::s(40);
@@ -57,6 +62,8 @@ struct Selected {
     step: usize,
     /// Whether that step runs the line.
     is_reached: bool,
+    /// Whether that step runs other lines, too.
+    is_shared: bool,
 }
 
 /// The panel's memory between frames.
@@ -75,8 +82,14 @@ impl Kept {
             && self.selected.as_ref().is_none_or(|selected| selected.line != line);
         let found = if stays { Some(here) } else { self.follower.next_step_of(line, &timeline) };
         let step = found.unwrap_or(here);
-        self.selected =
-            Some(Selected { line, run: self.run.clone(), step, is_reached: found.is_some() });
+        let is_shared = self.follower.tracker.lines_at(step).count() > 1;
+        self.selected = Some(Selected {
+            line,
+            run: self.run.clone(),
+            step,
+            is_reached: found.is_some(),
+            is_shared,
+        });
         step
     }
 }
@@ -105,6 +118,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let (panel, roles) = use_sight(wanted, is_behind);
 
     let listings = kept.follower.tracker.listings();
+    let names = timeline.world().names();
     let syntax = if timeline.world().interleaves() { Syntax::Sql } else { Syntax::Python };
     let line = |id: LineId, row: Row| {
         let line = &listings.roles[id.role].lines[id.line];
@@ -119,7 +133,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let sections = of_roles.into_iter().enumerate().map(|(role, rows)| {
         let lines =
             rows.into_iter().enumerate().map(|(nth, row)| line(LineId { role, line: nth }, row));
-        section(lang, &listings.roles[role], lines.collect())
+        section(lang, &listings.roles[role], &names, lines.collect())
     });
     let toggle = {
         let is_open = is_open.clone();
@@ -144,7 +158,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     }
 }
 
-/// Chooses the first few lines with a badge or the blame, or else the very first line.
+/// Chooses the first few lines of one role with a badge or the blame, or else the very first line.
 fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
     let mut current = Vec::new();
     for id in wanted {
@@ -154,6 +168,8 @@ fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
             current.push(*id);
         }
     }
+    let role = current.first().map(|first| first.role);
+    current.retain(|id| Some(id.role) == role);
     current.resize(current.len().clamp(1, CURRENT_LINES), LineId { role: 0, line: 0 });
     current
 }
@@ -172,8 +188,11 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     (panel, roles)
 }
 
-fn section(lang: Lang, listing: &Listing, lines: Html) -> Html {
-    let title = phrase(lang, &listing.title);
+fn section(lang: Lang, listing: &Listing, names: &[String], lines: Html) -> Html {
+    let mut title = phrase(lang, &listing.title);
+    if let [only] = listing.nodes[..] {
+        title = format!("{title} · {}", names[only.index()]);
+    }
     html! {
         <div class="role">
             <h3 title={title.clone()}>{ &title }</h3>
@@ -210,6 +229,14 @@ fn menu(
     };
     let (line, world) = (selected.line, run.world());
     let faults = faults(node).into_iter().filter(|_| world.health(node) == Some(Health::Up));
+    let (step, act_in_turn) = (selected.step, act.clone());
+    let sends =
+        run.record(step).is_some_and(|record| record.rule.is_some() && !record.sent.is_empty())
+            && run.branch().log()[step - 1].by == By::Director;
+    let crash_early = move |_| {
+        let crash = Act::Give(vec![Instruction::Do(Action::CrashSending { node, sends: 0 })], None);
+        [Act::Seek(step - 1), crash, Act::Step].into_iter().for_each(|act| act_in_turn.emit(act));
+    };
     html! {
         <p class="line-menu">
             { coloured(world, &world.names()[node.index()]) }
@@ -218,7 +245,9 @@ fn menu(
                     { fill(label.say(lang), &[duration(A_WHILE)]) }
                 </button>
             }
+            if sends { <button type="button" onclick={crash_early}>{ UNSENT.say(lang) }</button> }
             <button type="button" class="link" onclick={select.reform(move |_| line)}>{ AGAIN.say(lang) }</button>
+            if selected.is_shared { <small>{ ONE_STEP.say(lang) }</small> }
         </p>
     }
 }
@@ -229,6 +258,14 @@ fn faults(node: NodeId) -> [(Text, Action, Option<Span>); 3] {
         (words::PAUSE_FOR, Action::Pause(node), Some(A_WHILE)),
         (words::CRASH, Action::Crash { node, keep: 0 }, None),
     ]
+}
+
+/// Goes back over faults, which run no code.
+fn at_last_rule(run: &Timeline) -> Timeline {
+    let has_rule = |step: &usize| run.record(*step).is_some_and(|record| record.rule.is_some());
+    let mut earlier = run.clone();
+    earlier.seek((1..=run.position()).rfind(has_rule).unwrap_or(0));
+    earlier
 }
 
 /// The button that shows the simulator's own source of the current step.
@@ -248,7 +285,7 @@ fn RustButton(PanelProps { run, .. }: &PanelProps) -> Html {
             }
             if *is_shown {
                 <Modal title={RUST.say(lang)} {lang} on_close={move |()| close.set(false)}>
-                    { rule_that_ran(&timeline, lang, &shelf) }
+                    { rule_that_ran(&at_last_rule(&timeline), lang, &shelf) }
                 </Modal>
             }
         </>

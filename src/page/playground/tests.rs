@@ -291,8 +291,9 @@ fn a_service_that_is_cut_off_may_ask_for_ever() {
     page.cut_off(page.node("transfers"));
     let setup = page.run().setup().under(find("commit/card").unwrap());
     for mistakes in cures::avoided_mistakes(&setup) {
+        let stops_asking = mistakes.iter().any(|mistake| mistake.name == "on-timeout");
         let harm = cures::harm_under(&page.run(), &setup, mistakes);
-        assert_eq!(harm.filter(|it| !it.law.is_of_the_end), None);
+        assert_eq!(harm.is_some_and(|harm| !harm.law.is_of_the_end), stops_asking);
     }
 }
 

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use super::{browser, memory};
-use crate::page::route::Route;
+use crate::page::route::{ATTACK, Route};
 use crate::page::state::{Guise, State};
 
 #[derive(Clone, PartialEq)]
@@ -33,7 +33,13 @@ thread_local! {
 
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
 pub(super) fn note(state: &State) {
-    let route = state.route();
+    let mut route = state.route();
+    if let Route::Lesson { part, .. } = &mut route
+        && state.watches_attack()
+        && state.guise == Guise::Whole
+    {
+        *part = ATTACK.into();
+    }
     let title = if route.in_bar().is_empty() {
         "Faultline".into()
     } else {

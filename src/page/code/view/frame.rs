@@ -37,7 +37,7 @@ const EXERCISE: Text = Text::new(
     "你正在做修复练习：“看它运行”会重现练习里的故障。",
 );
 const SETTINGS: Text =
-    Text::new("Settings that came with the code – {}. ", "随代码带来的设置——{}。");
+    Text::new("The simulation keeps that run’s settings – {}. ", "模拟沿用那次运行的设置——{}。");
 const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const FIXING: Text = Text::new("You are writing a fix for “{}”. ", "你正在为“{}”写修复方案。");
 const TO_FIXES: Text = Text::new("Back to the lesson", "回到这一课");
@@ -53,6 +53,8 @@ pub(super) struct FrameProps {
     pub(super) settings: Vec<Setting>,
     /// The title and address of the lesson that waits for the text as a fix.
     pub(super) lesson: Option<(String, Route)>,
+    /// The address of a lesson that is under way.
+    pub(super) way_back: Option<Route>,
     /// The answer.
     pub(super) children: Html,
 }
@@ -234,6 +236,8 @@ fn notes(
         <div class="code-notes">
             if let Some((title, route)) = &props.lesson {
                 <p>{ fill(FIXING.say(lang), &[title]) }<Link to={route.clone()}>{ TO_FIXES.say(lang) }</Link></p>
+            } else if let Some(route) = &props.way_back {
+                <p><Link to={route.clone()}>{ TO_FIXES.say(lang) }</Link></p>
             }
             if props.is_exercise { { note(EXERCISE.say(lang).into(), LEAVE, CodeMessage::LeaveExercise) } }
             if !settings.is_empty() {

@@ -25,8 +25,10 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let lesson = fixed.and_then(|run| {
         Some((run.lecture()?.lesson().title(state.lang).to_owned(), Route::of_run(run.place, run)))
     });
+    let [learn, ..] = state.ways();
+    let way_back = matches!(learn, Route::Lesson { .. }).then_some(learn);
     html! {
-        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson}>
+        <Frame key={editor as usize} {editor} text={state.text_in(editor).to_owned()} {spare} {is_exercise} {settings} {lesson} {way_back}>
             { answer::answer(editor, state, act) }
         </Frame>
     }

@@ -59,6 +59,23 @@ impl State {
         self.attempts().is_some_and(|attempts| attempts.watched.is_some())
     }
 
+    /// Follows Back and Forward between the chosen fix and the latest run that breaks it.
+    pub(crate) fn watch_attack(&mut self, watches: bool) {
+        let Some(lesson) = self.run().lecture().map(|lecture| lecture.lesson().clone()) else {
+            return;
+        };
+        if self.is_at_fix()
+            && let Some(attempts) =
+                self.learn.fixes.get_mut(&Subject::new(self.screen.place, &lesson))
+            && attempts.watched.is_some() != watches
+            && let Some(chosen) = attempts.on_stage()
+        {
+            attempts.watched = (0..chosen.rounds.len())
+                .rfind(|round| watches && chosen.breaking_run(*round).is_some());
+            self.show_attempt(false);
+        }
+    }
+
     /// Tells whether Next or Previous leads to Fix it, or away from it.
     pub(crate) fn passes_fix(&self, onward: bool) -> bool {
         let lecture = self.lesson_at().and_then(|at| self.runs[at].lecture());

@@ -95,7 +95,11 @@ fn Fixes(props: &FixesProps) -> Html {
     let lecture = props.run.lecture();
     let setup = lecture.as_ref().map(|lecture| lecture.lesson().script.setup.clone());
     let twin = use_memo((setup.clone(), lang), |(setup, lang)| twin(setup.as_ref()?, *lang));
-    use_effect_with((attempts.on_stage().cloned(), attempts.watched), |_| _ = show_chosen());
+    // The ledger grows when a law breaks, and takes room from the list.
+    let broken = props.run.look().broken().len();
+    use_effect_with((attempts.on_stage().cloned(), attempts.watched, broken), |_| {
+        _ = show_chosen()
+    });
     let Some((fix_it, setup)) = lecture.as_ref().and_then(|lecture| lecture.fix_it()).zip(setup)
     else {
         return Html::default();
