@@ -108,7 +108,7 @@ const views = {
     await page.locator(".revealed").waitFor();
   },
   "the end of the lesson": async (page) => {
-    await press(page, "n", 12);
+    await press(page, "n", 13);
     await page.locator(".comparison").waitFor();
   },
   "the lessons for a symptom": async (page) => {
