@@ -154,8 +154,8 @@ impl Line {
         }
     }
 
-    /// Tells whether a step can mark the line. None marks an `else:` or a comment.
+    /// Tells whether a step can mark the line. None marks an empty line, or one without a cue or number.
     pub(crate) fn can_run(&self) -> bool {
-        self.number.is_some() || !self.cues.is_empty()
+        self.number.is_some() && !self.code.trim().is_empty() || !self.cues.is_empty()
     }
 }

@@ -54,7 +54,7 @@ test("each core lesson has its line to blame in sight at the damage, at 13 px or
 test("a line leads to the step that runs it, and the machine is crashed there", async () => {
   const { page, close } = await open("#playground/lock/redis");
   await line(page, "sleep").getByRole("button").click();
-  await line(page, "sleep").getByText("This run does not reach this line.").waitFor();
+  await line(page, "sleep").getByText("No step was found at this line.").waitFor();
   await page.keyboard.press("ArrowDown");
   await focusIs(line(page, "is_paid").getByRole("button"));
   await page.keyboard.press("Enter");

@@ -33,7 +33,7 @@ const CODE: Text = Text::new("The code", "代码");
 const RUST: Text = Text::new("The Rust of this step", "这一步的 Rust 源码");
 const ALL_LINES: Text = Text::new("More room for the code", "展开代码");
 const EDIT: Text = Text::new("Edit and test it", "修改并测试");
-const NEVER: Text = Text::new("This run does not reach this line.", "这次运行执行不到这一行。");
+const NEVER: Text = Text::new("No step was found at this line.", "没有找到停在这一行的步骤。");
 const AGAIN: Text = Text::new("Go to its next run", "跳到下一次执行");
 const ONE_STEP: Text = Text::new(
     "The shaded lines are one step. A fault comes after it.",
