@@ -240,10 +240,16 @@ fn cause(lang: Lang, breach: &Breach) -> String {
     run.seek(0);
     match made.len() {
         _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
-        1..=2 if !is_hurried => {
-            let each: Vec<String> =
-                made.iter().map(|fault| suggestion(lang, &run, fault)).collect();
-            each.join(Text::new("; ", "；").say(lang))
+        1..=2 => {
+            let names = run.world().names();
+            let each = made.iter().map(|fault| match fault.action() {
+                Some(Action::Delay(at, _)) if is_hurried => {
+                    let ends = [at.from, at.to].map(|node| names[node.index()].as_str());
+                    say(lang, "delay a message from {} to {}", "延迟 {} 发给 {} 的一条消息", &ends)
+                }
+                _ => suggestion(lang, &run, fault),
+            });
+            each.collect::<Vec<_>>().join(Text::new("; ", "；").say(lang))
         }
         _ => faults(lang, breach.faults),
     }
