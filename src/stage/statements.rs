@@ -16,7 +16,7 @@ use crate::words::stage as words;
 
 /// The height of a statement, and of its button.
 const HEIGHT: f64 = 32.0;
-/// With more values than this, only the untrue ones get bubbles.
+/// The most values that each get a bubble. Among more, only the untrue ones do.
 const MOST_BUBBLES: usize = 2;
 
 impl Survey {

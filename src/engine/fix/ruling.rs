@@ -12,11 +12,11 @@ use crate::protocols::settings::Setting;
 /// The four answers about a fix, or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Grade {
-    /// It fails on the lesson's own run.
+    /// The fix fails on the lesson's own run.
     Fails,
-    /// It survives that run, but the search breaks it.
+    /// The fix survives that run, but the search breaks it.
     Broken,
-    /// It stands the attack, but another lesson's problem remains.
+    /// The fix stands the attack, but another lesson's problem remains.
     Remains,
     Holds,
     Undecided,

@@ -59,7 +59,7 @@ impl Lecture {
         }
     }
 
-    /// Has Fix it show a run up to the step at which that stands, or else the damage. Returns the run that this
+    /// Shows a fix's run up to its playhead, or the lesson's damage for `None`. Returns the run that this
     /// replaces, if the learner has changed it.
     pub(crate) fn try_out(&mut self, run: Option<Timeline>) -> Option<Timeline> {
         let old = self.tryout.take();

@@ -12,7 +12,7 @@ use crate::services::sql::{Datum, RowView, Server, TableView};
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Books {
     pub(super) accounts: &'static [Sum],
-    /// What all of them must hold together, if they have all the money.
+    /// The sum that the accounts must keep, if they have all the money.
     pub(super) total: Option<Cents>,
     /// The table whose rows stand for wallets. The card shows their locks even while they are free.
     pub(super) wallets: &'static str,
