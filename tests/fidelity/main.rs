@@ -6,6 +6,7 @@
 #[path = "../common/mod.rs"]
 mod common;
 mod installed;
+mod socket;
 
 mod etcd;
 #[cfg(target_os = "linux")]

@@ -7,6 +7,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::common::server::free_port;
+use crate::socket;
 
 /// An item that expires at the end of the year 2100, so that the time it has left tells the server's clock.
 pub(crate) const CLOCK: &[u8] = b"set clock 0 2147483647 4\r\ntick\r\n";
@@ -62,11 +63,8 @@ impl Wire {
         let asked = [ASK_FOR_TIME, request, ASK_FOR_TIME].concat();
         self.stream.write_all(&asked).expect("a server that listens");
         let mut received = Vec::new();
-        let mut chunk = [0; 4096];
         loop {
-            let length = self.stream.read(&mut chunk).expect("a server that answers");
-            assert_ne!(length, 0, "the server hung up");
-            received.extend_from_slice(&chunk[..length]);
+            socket::receive(&mut self.stream, &mut received).expect("a server that answers");
             if let Some((reply, seconds)) = between_times(&received) {
                 return (reply.to_vec(), seconds);
             }

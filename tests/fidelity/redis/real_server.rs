@@ -9,6 +9,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::common::server::{free_path, free_port};
+use crate::socket;
 use faultline::services::redis::resp::{MAX_BULK, parse_reply};
 use faultline::services::redis::{Reply, Request};
 
@@ -125,11 +126,8 @@ impl Wire {
     /// The next reply, and the bytes that it came in.
     pub(crate) fn hear(&mut self) -> (Reply, Vec<u8>) {
         let mut received = Vec::new();
-        let mut chunk = [0; 4096];
         loop {
-            let length = self.stream.read(&mut chunk).expect("a server that answers");
-            assert_ne!(length, 0, "the server hung up");
-            received.extend_from_slice(&chunk[..length]);
+            socket::receive(&mut self.stream, &mut received).expect("a server that answers");
             if let Some((reply, taken)) = parse_reply(&received).expect("RESP2") {
                 assert_eq!(taken, received.len(), "one reply");
                 return (reply, received);
@@ -196,10 +194,7 @@ impl Listener {
     }
 
     fn receive(&mut self) {
-        let mut chunk = [0; 4096];
-        let length = self.stream.read(&mut chunk).expect("a server that tells");
-        assert_ne!(length, 0, "the server hung up");
-        self.received.extend_from_slice(&chunk[..length]);
+        socket::receive(&mut self.stream, &mut self.received).expect("a server that tells");
     }
 }
 

@@ -1,7 +1,7 @@
 //! A real PostgreSQL for the length of a test, and plain connections to it.
 
 use std::fs;
-use std::io::{ErrorKind, Read, Write};
+use std::io::Write;
 use std::net::{Ipv4Addr, TcpStream};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use crate::common::server::{free_path, free_port};
 use crate::installed;
+use crate::socket;
 use crate::transactions::Response;
 use faultline::services::sql::{Reply, SqlError, Value};
 
@@ -208,17 +209,7 @@ impl Wire {
             self.stream
                 .set_read_timeout(Some(left.max(Duration::from_millis(1))))
                 .expect("a timeout that is not zero");
-            let mut chunk = [0; 4096];
-            match self.stream.read(&mut chunk) {
-                Ok(0) => return None,
-                Ok(length) => self.received.extend_from_slice(&chunk[..length]),
-                Err(error)
-                    if [ErrorKind::WouldBlock, ErrorKind::TimedOut].contains(&error.kind()) =>
-                {
-                    return None;
-                }
-                Err(_) => return None,
-            }
+            socket::receive(&mut self.stream, &mut self.received).ok()?;
         }
     }
 
