@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 
 use super::super::kind::decimal;
 use super::super::lexer::{self, Class, Lexeme, after};
-use super::super::tree::{Recipe, Refusal};
+use super::super::tree::{Expr, Program, Recipe, Refusal, Step};
 use super::{Origins, Read};
 
 fn has(lexemes: &[Lexeme], phrases: &[&str]) -> bool {
@@ -32,18 +32,39 @@ fn sent(statement: &[Lexeme]) -> Option<&[Lexeme]> {
     (0..statement.len()).find(begins).map(|nth| &statement[nth..])
 }
 
+fn uses_any(step: &Step, variables: &[usize]) -> bool {
+    match step {
+        Step::Send(command, _) => {
+            command.text.iter().filter_map(|(_, slot)| *slot).any(|slot| variables.contains(&slot))
+        }
+        Step::Assign(_, value)
+        | Step::Unless(value, _)
+        | Step::Lock(value)
+        | Step::Unlock(value) => {
+            value.any(&mut |part| matches!(part, Expr::Variable(slot) if variables.contains(slot)))
+        }
+        Step::Return | Step::Autocommit(_) | Step::Mutex => false,
+    }
+}
+
+/// Tells whether a statement in `line` sets variables, and no later step uses any of them.
+fn drops_variables(program: &Program, line: u32) -> bool {
+    program.steps.iter().enumerate().any(|(nth, step)| match step {
+        (own, Step::Send(_, into)) if *own == line && !into.is_empty() => {
+            !program.steps[nth + 1..].iter().any(|(_, later)| uses_any(later, into))
+        }
+        _ => false,
+    })
+}
+
 /// Tells whether a read's result is lost before a write. A locking read can be there for its lock alone.
-fn is_unused(read: &[Lexeme], later: &[&[Lexeme]], is_pasted: bool) -> bool {
-    let into = read.iter().skip_while(|lexeme| !lexeme.is("INTO")).skip(1);
-    let targets: Vec<_> =
-        into.take_while(|lexeme| lexeme.class == Class::Variable || lexeme.is(",")).collect();
-    let is_target = |lexeme: &Lexeme| {
-        lexeme.class == Class::Variable && targets.iter().any(|target| target.text == lexeme.text)
-    };
+fn is_unused(read: &[Lexeme], later: &[&[Lexeme]], is_pasted: bool, recipe: &Recipe) -> bool {
     let is_count = |lexeme: &Lexeme| lexeme.is("FOUND") || lexeme.text == lexer::ROW_COUNT_NAME;
     let is_used = match (has(read, &["INTO"]), has(read, &["FOR", "LOCK IN"])) {
         (true, true) => true,
-        (true, false) => !is_pasted || later.iter().copied().flatten().any(is_target),
+        (true, false) => {
+            !recipe.programs.iter().any(|program| drops_variables(program, read[0].line))
+        }
         (false, locks) => locks && !is_pasted,
     };
     has(read, &["FROM"])
@@ -99,7 +120,7 @@ impl Origins {
             let Some(sql @ [verb, ..]) = sent(statement) else { continue };
             if verb.is("SELECT")
                 && (is_pasted || recipe.nevers.is_empty())
-                && is_unused(sql, &statements[nth + 1..], is_pasted)
+                && is_unused(sql, &statements[nth + 1..], is_pasted, recipe)
             {
                 recipe.unused_reads.push(verb.line);
             } else if verb.is("UPDATE")
