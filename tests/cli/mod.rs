@@ -20,5 +20,6 @@ mod sql_pasted;
 mod sql_schemas;
 mod sql_seemingly_safe;
 mod sql_serial;
+mod sql_snapshot;
 mod sql_transcript;
 mod workers;

@@ -39,3 +39,36 @@ fn a_logged_decrement_and_its_reload_need_no_warning() {
     let log = "prisma:query UPDATE accounts SET balance = (balance - 5)\nprisma:query SELECT * FROM accounts";
     assert!(warnings("decrement.sql", &format!("{setup}{log}")).is_empty());
 }
+
+#[test]
+fn a_variable_that_nothing_uses_is_no_logic() {
+    let sql = "CREATE TABLE items (id INT PRIMARY KEY, stock INT);
+        INSERT INTO items VALUES (1, 5);
+        -- transaction: buy()
+        SELECT stock INTO :stock FROM items WHERE id = 1;
+        UPDATE items SET stock = 4 WHERE id = 1;";
+    assert_eq!(warnings("kept.sql", sql), ["unused_read 4"]);
+    for used in [
+        sql.replace("= 4", "= :stock - 1"),
+        sql.replace(":stock", ":had").replace("= 4", "= had - 1"),
+        sql.replace("UPDATE", "IF :stock < 5 THEN RETURN; END IF; UPDATE"),
+    ] {
+        assert!(warnings("kept.sql", &used).is_empty(), "{used}");
+    }
+}
+
+#[test]
+fn columns_for_mysql_say_what_quoted_names_need() {
+    let quoted = LOG
+        .split("-- run:")
+        .next()
+        .unwrap()
+        .replace(" FROM ", " INTO :id, :balance FROM ")
+        .replacen("'20.00'", ":balance - 80", 1);
+    let names_the_mode = |sql: &str, engine: &str| {
+        stdout(&with_file("explore", "quoted.sql", sql, &["--set", engine])).contains("ANSI_QUOTES")
+    };
+    assert!(names_the_mode(&quoted, "engine=mysql"));
+    assert!(!names_the_mode(&quoted, "engine=postgres"));
+    assert!(!names_the_mode(&quoted.replace('"', "`"), "engine=mysql"));
+}

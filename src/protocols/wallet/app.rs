@@ -14,7 +14,7 @@ use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phras
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::services::redis::{self, Script};
-use crate::services::sql::{Answer, Call, Ending, Next, Recipe, Refusal, Sql};
+use crate::services::sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
 use crate::text::Text;
 
 /// The time before a statement is this, and up to half as much again. So two servers take turns.
@@ -24,6 +24,7 @@ const MOST_ATTEMPTS: u8 = 3;
 
 pub(super) struct App {
     pub(super) recipe: Arc<Recipe>,
+    pub(super) level: Level,
     pub(super) cast: Cast,
     pub(super) amount: Cents,
     /// Whether it makes a call again whose result is unknown.
@@ -224,7 +225,7 @@ impl App {
     fn begin(&self, running: &mut Option<Running>, cx: &mut Context) {
         let attempt = cx.disk().attempt + 1;
         cx.save(Request { settlement: Settlement::Open, attempt, ..Request::default() });
-        let call = self.recipe.call(cx.me().index());
+        let call = self.recipe.racing_call(cx.me().index(), self.level);
         *running = Some(Running { call, awaits: Awaits::Turn, is_connected: false });
         self.go_on(running, cx);
     }
@@ -292,13 +293,14 @@ impl App {
     fn on_answer(&self, running: &mut Option<Running>, answer: &Answer, cx: &mut Context) {
         let Some(Running { call, .. }) = running else { return };
         let line = u64::from(call.line(&self.recipe).unwrap_or(0));
+        call.hear(&self.recipe, answer);
         match answer {
+            _ if call.has_only_snapshot() => cx.happens(event::SNAPSHOTS.of([line])),
             Answer::Rows(_) => cx.happens(event::READS.of([line])),
             Answer::Done(_, Some(rows)) => cx.happens(event::WRITES.of([line, *rows])),
             Answer::Refused(refusal) => return refuse(running, refusal.clone(), cx),
             Answer::Done(_, None) | Answer::Failed(_) => {}
         }
-        call.hear(&self.recipe, answer);
         self.go_on(running, cx);
     }
 

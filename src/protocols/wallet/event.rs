@@ -8,6 +8,8 @@ verbs! {
         "{who} begins payment {payment}" "{who}开始处理付款 {payment}";
     READS "reads" "reads" "读到结果" ["line"]
         "{who} has the result of line {line}" "{who}得到第 {line} 行的查询结果";
+    SNAPSHOTS "snapshots" "has a snapshot" "已取快照" ["line"]
+        "{who} has its snapshot, but line {line} has yet to try its lock" "{who}已取得快照，但第 {line} 行还没有尝试加锁";
     WRITES "writes" "writes" "已写入" ["line", "rows"]
         "{who} hears that line {line} has changed {rows} of the rows" "{who}得知第 {line} 行的语句改动了 {rows} 行数据";
     LOCKS "locks" "has the lock" "拿到锁" []

@@ -192,6 +192,7 @@ fn members(
     let app = |nth| {
         let app = App {
             recipe: Arc::clone(recipe),
+            level: level(settings),
             cast,
             amount: books.amount(recipe.title(usize::from(nth))).unwrap_or(Cents(0)),
             retries: settings.is_at(&words::NO_REPLY, "call-again"),

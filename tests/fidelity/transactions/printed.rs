@@ -12,14 +12,14 @@ use crate::common::command::{run, stdout};
 const FOLDERS: [&str; 2] = ["src/protocols/wallet/recipes", "tests/data/sql/transcripts"];
 
 pub(crate) fn printed_answers_replay_in_postgresql() {
-    replay_all(Engine::Postgres, &["ERROR 40001", "ERROR 40P01", "ERROR 23514"]);
+    replay_all(Engine::Postgres, &["ERROR 40001", "ERROR 40P01", "ERROR 23514", "AS snapshot"]);
 }
 
 pub(crate) fn printed_answers_replay_in_mysql() {
     replay_all(Engine::MySql, &["ERROR 1213", "ERROR 3819"]);
 }
 
-fn replay_all(engine: Engine, errors: &[&str]) {
+fn replay_all(engine: Engine, phrases: &[&str]) {
     let (mut real, mut answers) = (Real::start(engine), Vec::new());
     for file in FOLDERS.iter().flat_map(|folder| fs::read_dir(folder).unwrap().flatten()) {
         let path = file.path().display().to_string();
@@ -46,7 +46,7 @@ fn replay_all(engine: Engine, errors: &[&str]) {
             answers.push(answer.to_owned());
         }
     }
-    for wanted in errors.iter().chain(&[
+    for wanted in phrases.iter().chain(&[
         "stops waiting",
         "Redis: locks",
         "D: buy",
@@ -193,6 +193,7 @@ impl Reader<'_> {
                     self.uuids.push((ours.clone(), real.clone()));
                 }
                 ours == *real
+                    || matches!((ours.as_str(), real.as_str()), ("TRUE", "t") | ("FALSE", "f"))
                     || ours.starts_with("NOW()")
                     || self.uuids.contains(&(ours, real.clone()))
             })

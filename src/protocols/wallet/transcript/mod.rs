@@ -88,15 +88,21 @@ impl Transcript {
         self.turns.iter().any(|(_, turn)| turn.is_implied("BEGIN"))
     }
 
-    fn runs_mysql_function(&self) -> bool {
-        self.turns.iter().any(|(_, turn)| matches!(turn, Turn::Answered(sql, _) if sql.command.function_writes.is_some()))
+    fn has_statement(&self, test: &dyn Fn(&Sql) -> bool) -> bool {
+        self.turns.iter().any(
+            |(_, turn)| matches!(turn, Turn::Answered(sql, _) | Turn::Waits(sql, _) if test(sql)),
+        )
     }
 
-    /// Tells whether a session sets a lock timeout.
-    fn limits_waits(&self) -> bool {
-        self.turns
-            .iter()
-            .any(|(_, turn)| matches!(turn, Turn::Answered(sql, _) if sql.sets_lock_timeout()))
+    /// Tells whether a statement has the name of a table or a column in double quotes.
+    fn quotes_names(&self) -> bool {
+        let is_name = |word: &str| {
+            self.recipe.schema.tables.iter().any(|table| {
+                table.name.eq_ignore_ascii_case(word)
+                    || table.columns.iter().any(|column| column.name.eq_ignore_ascii_case(word))
+            })
+        };
+        self.has_statement(&|sql| sql.to_string().split('"').any(is_name))
     }
 
     /// Lists the values in all results.
@@ -219,6 +225,8 @@ impl Transcript {
         match waiting {
             Some((0, sql)) => {
                 self.turns.pop();
+                // A snapshot is shown only if something comes between it and its statement.
+                self.turns.pop_if(|(whose, turn)| *whose == call && turn.is_snapshot());
                 self.turns.push((call, Turn::Answered(sql, answer)));
                 self.fold_autocommit(call);
             }
@@ -243,6 +251,10 @@ impl Transcript {
 }
 
 impl Turn {
+    fn is_snapshot(&self) -> bool {
+        matches!(self, Turn::Answered(sql, _) if sql.is_snapshot())
+    }
+
     /// Tells whether this is a statement that the file does not spell out, and that has succeeded.
     fn is_implied(&self, keyword: &str) -> bool {
         matches!(self, Turn::Answered(sql, Answer::Done(tag, _)) if *tag == keyword && sql.command.step.is_none())

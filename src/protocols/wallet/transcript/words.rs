@@ -17,6 +17,14 @@ const ADDED_BEGIN: Text = Text::new(
     "Implicit transactions are spelled out with BEGIN, because others can act between a write and its commit.",
     "隐式事务在这里用 BEGIN 显式写出，因为在写入和提交之间，别的会话也可能执行语句。",
 );
+const SNAPSHOT: Text = Text::new(
+    "“SELECT 1 AS snapshot” stands for the start of that call’s next statement: PostgreSQL takes the snapshot first, and tries the lock a moment later.",
+    "“SELECT 1 AS snapshot”代表该调用下一条语句刚开始的那一刻：PostgreSQL 先取快照，稍后才尝试加锁。",
+);
+const QUOTES: Text = Text::new(
+    "For names in double quotes, MySQL needs ANSI_QUOTES in its sql_mode.",
+    "要用双引号括起表名或列名，MySQL 的 sql_mode 里需要有 ANSI_QUOTES。",
+);
 const MYSQL_FUNCTION: Text = Text::new(
     "To MySQL, a function is one statement, with one snapshot. Typed one by one, its queries can see newer rows or take other locks.",
     "在 MySQL 里，整个函数算一条语句，只用一个快照。逐条输入时，其中的查询可能读到更新的行，加的锁也可能不同。",
@@ -204,12 +212,18 @@ impl Teller<'_> {
     /// Lists what a reader must know to get the same on a real server.
     fn notes(&self) -> Vec<String> {
         let transcript = self.transcript;
+        let is_mysql = transcript.recipe.engine() == Engine::MySql;
         let notes = [
             (transcript.adds_begin(), ADDED_BEGIN),
-            (transcript.runs_mysql_function(), MYSQL_FUNCTION),
-            (transcript.counts_matched && transcript.recipe.engine() == Engine::MySql, MATCHED),
+            (transcript.has_statement(&Sql::is_snapshot), SNAPSHOT),
+            (
+                transcript.has_statement(&|sql| sql.command.function_writes.is_some()),
+                MYSQL_FUNCTION,
+            ),
+            (is_mysql && transcript.quotes_names(), QUOTES),
+            (is_mysql && transcript.counts_matched, MATCHED),
             (transcript.values().any(Datum::is_reading), TIMES),
-            (transcript.limits_waits(), TIMEOUT),
+            (transcript.has_statement(&Sql::sets_lock_timeout), TIMEOUT),
             (transcript.has_race, RACE),
             (transcript.has_rare_victim, RARE_VICTIM),
         ];

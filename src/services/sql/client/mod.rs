@@ -4,12 +4,13 @@
 //! others can act between it and its automatic commit. An error rolls back, unlocks and ends the call.
 
 mod checks;
+mod snapshot;
 mod trail;
 
 pub(crate) use checks::Check;
 pub(crate) use trail::{Lookup, Trail};
 
-use super::server::{Answer, Failure, Fault};
+use super::server::{Answer, Failure, Fault, Unhashed};
 use super::tree::{Action, Datum, Engine, Expr, Program, ROW_COUNT, Recipe, Refusal, Sql, Step};
 
 /// The step that a call takes next.
@@ -42,6 +43,8 @@ enum Phase {
     Closing(Option<Failure>),
     Ended(Ending),
     Refused(Refusal),
+    /// The [snapshot] is taken, and its statement comes next. The call's other fields change with that statement's answer.
+    Snapshotted,
 }
 
 /// The progress of one `-- run:` line.
@@ -58,6 +61,8 @@ pub struct Call {
     autocommits: bool,
     has_committed: bool,
     redis_locks: Vec<String>,
+    /// Whether a snapshot of PostgreSQL may last for a whole transaction.
+    keeps_snapshots: Unhashed<bool>,
 }
 
 impl Recipe {
@@ -86,10 +91,25 @@ impl Call {
             autocommits: true,
             has_committed: false,
             redis_locks: Vec::new(),
+            keeps_snapshots: Unhashed(false),
         }
     }
 
     pub fn next(&self, recipe: &Recipe) -> Next {
+        let mut next = self.whole_step(recipe);
+        if let Next::Send(batch) = &mut next {
+            let last = batch.len() - 1;
+            if self.has_only_snapshot() {
+                *batch = vec![batch[last].clone()];
+            } else if self.snapshot_comes_first(recipe, batch) {
+                batch[last] = Sql::snapshot(batch[last].line());
+            }
+        }
+        next
+    }
+
+    /// Returns the next step as it is if no snapshot is taken apart.
+    fn whole_step(&self, recipe: &Recipe) -> Next {
         let line = self.line(recipe).unwrap_or(0);
         let implied = |action, text| Sql::implied(action, text, line);
         let named = |name, next: fn(String) -> Next| {
@@ -104,7 +124,7 @@ impl Call {
                 Some(name) if !self.is_open => Next::Unlock(name.clone()),
                 _ => Next::Send(vec![implied(Action::Rollback, "ROLLBACK")]),
             },
-            (Phase::Running, Some(Step::Send(command, _))) => {
+            (Phase::Running | Phase::Snapshotted, Some(Step::Send(command, _))) => {
                 let (sql, mut batch) = (Sql::new(command, &self.variables), self.deferred.clone());
                 if self.implies_begin(&sql) {
                     batch.push(implied(
@@ -117,7 +137,7 @@ impl Call {
             }
             (Phase::Running, Some(Step::Lock(name))) => named(name, Next::Lock),
             (Phase::Running, Some(Step::Unlock(name))) => named(name, Next::Unlock),
-            (Phase::Running, _) => Next::End(Ending::RolledBack),
+            (Phase::Running | Phase::Snapshotted, _) => Next::End(Ending::RolledBack),
         }
     }
 
@@ -138,8 +158,14 @@ impl Call {
     }
 
     fn take_answer(&mut self, recipe: &Recipe, answer: &Answer) {
-        let Next::Send(batch) = self.next(recipe) else { return };
+        let Next::Send(batch) = self.whole_step(recipe) else { return };
         let Some(sql) = batch.last() else { return };
+        if self.has_only_snapshot() {
+            self.phase = Phase::Running;
+        } else if matches!(answer, Answer::Rows(_)) && self.snapshot_comes_first(recipe, &batch) {
+            self.phase = Phase::Snapshotted;
+            return;
+        }
         let commits_next = self.autocommits && self.implies_begin(sql);
         let ends = matches!(sql.command.action, Action::Commit | Action::Rollback);
         let was_open = self.is_open || batch.iter().any(|sql| sql.keyword() == "BEGIN");

@@ -42,7 +42,7 @@ impl Trail {
     /// Lists the statement that a call sends next, after the `BEGIN` or `SET` that goes with it.
     pub(crate) fn of_sending(recipe: &Recipe, call: &Call) -> Trail {
         let mut trail = Trail::default();
-        if matches!(call.step(recipe), Some(Step::Send(..))) {
+        if !call.has_only_snapshot() && matches!(call.step(recipe), Some(Step::Send(..))) {
             for step in call.deferred.iter().filter_map(|sql| sql.command.step) {
                 trail.run(recipe, call, step);
             }
@@ -55,8 +55,9 @@ impl Trail {
     pub(crate) fn of_answer(recipe: &Recipe, before: &Call, answer: &Answer) -> Trail {
         let (mut trail, mut call) = (Trail::default(), before.clone());
         call.take_answer(recipe, answer);
-        if let (Phase::Running, Some(Step::Send(command, into))) =
+        if let (Phase::Running | Phase::Snapshotted, Some(Step::Send(command, into))) =
             (&before.phase, before.step(recipe))
+            && !call.has_only_snapshot()
             && let Answer::Rows(_) | Answer::Done(_, Some(_)) = answer
         {
             let query = Sql::new(command, &before.variables);

@@ -158,6 +158,25 @@ pub(crate) struct Select {
 }
 
 impl Select {
+    /// Makes a query without a table, or any other clause.
+    pub(crate) fn of(items: Vec<Expr>) -> Select {
+        Select {
+            items,
+            is_distinct: false,
+            from: None,
+            joins: Vec::new(),
+            filter: Expr::TRUE,
+            late_filter: Expr::TRUE,
+            group: None,
+            having: Expr::TRUE,
+            order: Vec::new(),
+            limit: None,
+            lock: None,
+            busy: Busy::Wait,
+            is_correlated: false,
+        }
+    }
+
     /// Lists the expressions of all clauses but `ON`.
     pub(crate) fn expressions(&self) -> Vec<&Expr> {
         let mut all = vec![&self.filter, &self.late_filter, &self.having];

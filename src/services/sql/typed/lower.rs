@@ -105,15 +105,8 @@ fn assignment(table: &Table, change: &Change) -> Result<(usize, Expr), SqlError>
 
 fn select(from: Option<usize>, width: usize, filter: Expr, locking: Locking) -> Action {
     Action::Select(Select {
-        items: (0..width).map(Expr::Column).collect(),
-        is_distinct: false,
         from,
-        joins: Vec::new(),
         filter,
-        late_filter: Expr::TRUE,
-        group: None,
-        having: Expr::TRUE,
-        order: Vec::new(),
         limit: (locking == Locking::First).then_some(1),
         lock: (locking != Locking::No).then_some(Strength::Update),
         busy: match locking {
@@ -121,7 +114,7 @@ fn select(from: Option<usize>, width: usize, filter: Expr, locking: Locking) -> 
             Locking::NoWait => Busy::NoWait,
             Locking::SkipLocked | Locking::First => Busy::SkipLocked,
         },
-        is_correlated: false,
+        ..Select::of((0..width).map(Expr::Column).collect())
     })
 }
 
