@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { languages, start, started } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, walk, turnTo } from "./visitor.mjs";
+import { headline, headlineIs, place, restingBox, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -162,7 +162,7 @@ test("a name in a text has the colour of its lane, and points it out", async () 
 test("a message is dragged by its label, too", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 1);
-  const { x, y, width, height } = await page.locator(".diagram-flight .diagram-wire").boundingBox();
+  const { x, y, width, height } = await restingBox(page.locator(".diagram-flight .diagram-wire"));
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2 + 60, y + height / 2, { steps: 4 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { settle, start, started } from "./harness.mjs";
-import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
+import { cause, focusIs, goTo, headlineIs, place, placeBeyond, restingBox, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -226,7 +226,7 @@ test("a message is dragged to make it later; dragged back it stays", async () =>
   const { page, close } = await site.open(still);
   await walk(page, 1);
   const drag = async (by) => {
-    const { x, y, width, height } = await message(page).locator(".diagram-grip").boundingBox();
+    const { x, y, width, height } = await restingBox(message(page).locator(".diagram-grip"));
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + width / 2 + by, y + height / 2, { steps: 5 });

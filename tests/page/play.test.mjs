@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { goTo, headline, headlineIs, leave, place, runScript, stepIs, told, tool } from "./visitor.mjs";
+import { goTo, headline, headlineIs, leave, place, restingBox, runScript, stepIs, told, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -97,7 +97,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
 
 test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
   const { page, close } = await visit({}, "Raft");
-  const [upper, lower] = await Promise.all(["b", "c"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
+  const [upper, lower] = await Promise.all(["b", "c"].map((it) => restingBox(onStage(page, new RegExp(`^replica-${it}`)))));
   const y = (upper.y + upper.height + lower.y) / 2;
   await page.mouse.move(upper.x + 10, y);
   await page.mouse.down();

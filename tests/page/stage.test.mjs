@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { focusIs, leave, place, runScript, sheet, stepIs } from "./visitor.mjs";
+import { focusIs, leave, place, restingBox, runScript, sheet, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -23,7 +23,7 @@ async function open(how, script = PREPARING) {
 }
 
 async function middle(target) {
-  const { x, y, width, height } = await target.boundingBox();
+  const { x, y, width, height } = await restingBox(target);
   return { x: x + width / 2, y: y + height / 2 };
 }
 

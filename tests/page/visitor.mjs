@@ -1,5 +1,6 @@
 // What a visitor sees of the page and does to it, in the words of the page.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import { editorIn, showTools } from "./harness.mjs";
 
 /** What the scoreboard says of the money. */
@@ -30,6 +31,20 @@ export async function placeBeyond(page, step) {
 /** Waits until something has the focus. The page gives it when it has drawn, maybe a turn later. */
 export async function focusIs(target) {
   await target.and(target.page().locator(":focus")).waitFor();
+}
+
+/**
+ * Returns the box of a target that has kept its place for three frames. A picture that has just opened is redrawn for
+ * its measured size: Yew starts the measuring in a later task, and the browser reports in the frame after that.
+ */
+export async function restingBox(target) {
+  const boxes = [];
+  do {
+    assert(boxes.length < 200, `${target} does not come to rest`);
+    await target.page().evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+    boxes.unshift(await target.boundingBox());
+  } while (!boxes[0] || ![1, 2, 3].every((earlier) => isDeepStrictEqual(boxes[earlier], boxes[0])));
+  return boxes[0];
 }
 
 /** What the page has to tell, when it has something to tell but that it is loading. */

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { start, started } from "./harness.mjs";
-import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { headlineIs, place, restingBox, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -65,7 +65,7 @@ test("on a phone, a message is dragged as far as the finger goes", async () => {
   const { page, context, close } = await site.open(phone);
   await walk(page, 1);
   await showLanes(page);
-  const { x, y, width, height } = await page.locator(".diagram-flight .diagram-grip").boundingBox();
+  const { x, y, width, height } = await restingBox(page.locator(".diagram-flight .diagram-grip"));
   const [from, line] = [x + width / 2, y + height / 2];
   const finger = await context.newCDPSession(page);
   const touch = (type, by, down = 0) =>
@@ -83,7 +83,7 @@ for (const [what, screen] of [["the axis", still], ["the strip", phone]]) {
   test(`dragging along ${what} seeks`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
     const { of } = await place(page);
-    const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
+    const { x, y, width, height } = await restingBox(page.locator(".diagram-slider"));
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + 2, y - 20, { steps: 4 });
