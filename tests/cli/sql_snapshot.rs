@@ -5,6 +5,7 @@ use crate::common::command::stdout;
 
 const TRY_LOCK: &str = include_str!("../data/sql/transcripts/try-lock.sql");
 const JOB_QUEUE: &str = include_str!("../data/sql/transcripts/job-queue.sql");
+const NOWAIT: &str = include_str!("../data/sql/transcripts/nowait.sql");
 const POSTGRES: &str = "--set=engine=postgres";
 
 fn by_level(name: &str, sql: &str) -> Vec<serde_json::Value> {
@@ -17,21 +18,20 @@ fn a_tried_lock_does_not_protect_a_repeatable_read() {
     let begun = |begin: &str| by_level("try-lock.sql", &TRY_LOCK.replace("BEGIN;", begin));
     assert_eq!(begun("BEGIN;"), ["safe", "broken", "safe_retry"]);
     assert_eq!(begun("BEGIN; SAVEPOINT nested;"), ["safe", "broken", "safe_retry"]);
+    for no_query in ["RELEASE SAVEPOINT s;", "IF :id = 9 THEN DELETE FROM bookings; END IF;"] {
+        let begin = format!("BEGIN; SAVEPOINT s; {no_query}");
+        assert_eq!(begun(&begin), ["safe", "broken", "safe_retry"], "{begin}");
+    }
+    assert_eq!(begun("BEGIN; SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;"), ["broken"; 3]);
+    let session = "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ;";
+    assert_eq!(begun(&format!("{session} BEGIN;")), ["broken"; 3]);
     assert_eq!(begun("BEGIN ISOLATION LEVEL REPEATABLE READ;"), ["broken"; 3]);
     assert_eq!(begun("BEGIN ISOLATION LEVEL READ COMMITTED;"), ["safe"; 3]);
 }
 
 #[test]
 fn nor_does_nowait_on_a_row_that_nobody_changes() {
-    let sql = TRY_LOCK.replace(
-        "pg_try_advisory_xact_lock(7) INTO :got",
-        "is_open INTO :got FROM rooms FOR UPDATE NOWAIT",
-    );
-    let rooms = "CREATE TABLE rooms (is_open BOOLEAN); INSERT INTO rooms VALUES (TRUE);";
-    assert_eq!(
-        by_level("nowait.sql", &format!("{rooms}{sql}")),
-        ["safe_error", "broken", "safe_retry"]
-    );
+    assert_eq!(by_level("nowait.sql", NOWAIT), ["safe_error", "broken", "safe_retry"]);
 }
 
 #[test]

@@ -8,9 +8,10 @@ mod snapshot;
 mod trail;
 
 pub(crate) use checks::Check;
+use snapshot::Snapshots;
 pub(crate) use trail::{Lookup, Trail};
 
-use super::server::{Answer, Failure, Fault, Unhashed};
+use super::server::{Answer, Failure, Fault};
 use super::tree::{Action, Datum, Engine, Expr, Program, ROW_COUNT, Recipe, Refusal, Sql, Step};
 
 /// The step that a call takes next.
@@ -61,8 +62,7 @@ pub struct Call {
     autocommits: bool,
     has_committed: bool,
     redis_locks: Vec<String>,
-    /// Whether a snapshot of PostgreSQL may last for a whole transaction.
-    keeps_snapshots: Unhashed<bool>,
+    snapshots: Snapshots,
 }
 
 impl Recipe {
@@ -91,7 +91,7 @@ impl Call {
             autocommits: true,
             has_committed: false,
             redis_locks: Vec::new(),
-            keeps_snapshots: Unhashed(false),
+            snapshots: Snapshots::default(),
         }
     }
 
@@ -101,14 +101,14 @@ impl Call {
             let last = batch.len() - 1;
             if self.has_only_snapshot() {
                 *batch = vec![batch[last].clone()];
-            } else if self.snapshot_comes_first(recipe, batch) {
+            } else if self.snapshot_comes_first(batch) {
                 batch[last] = Sql::snapshot(batch[last].line());
             }
         }
         next
     }
 
-    /// Returns the next step as it is if no snapshot is taken apart.
+    /// Returns the next step as if a snapshot were never a step of its own.
     fn whole_step(&self, recipe: &Recipe) -> Next {
         let line = self.line(recipe).unwrap_or(0);
         let implied = |action, text| Sql::implied(action, text, line);
@@ -162,10 +162,11 @@ impl Call {
         let Some(sql) = batch.last() else { return };
         if self.has_only_snapshot() {
             self.phase = Phase::Running;
-        } else if matches!(answer, Answer::Rows(_)) && self.snapshot_comes_first(recipe, &batch) {
+        } else if matches!(answer, Answer::Rows(_)) && self.snapshot_comes_first(&batch) {
             self.phase = Phase::Snapshotted;
             return;
         }
+        self.snapshots = self.snapshots.after(&batch);
         let commits_next = self.autocommits && self.implies_begin(sql);
         let ends = matches!(sql.command.action, Action::Commit | Action::Rollback);
         let was_open = self.is_open || batch.iter().any(|sql| sql.keyword() == "BEGIN");

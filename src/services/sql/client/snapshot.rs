@@ -4,17 +4,71 @@
 //! and the snapshot is old. A wait shows that order by itself. For `SKIP LOCKED`, `NOWAIT` and `pg_try_advisory_…`, the
 //! snapshot is a step of its own: a query without a table, which does the same in a real session.
 
+use std::hash::{Hash, Hasher};
+
 use super::{Call, Phase};
 use crate::services::sql::tree::{
     Action, Advisory, Busy, Datum, Engine, Expr, Level, Recipe, Select, Source, Sql, Step,
 };
 
+/// The isolation of a call, as it follows from the statements that the call has sent.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Snapshots {
+    /// Whether the call tries a lock in PostgreSQL, in a race. If not, the other fields stay false.
+    are_followed: bool,
+    /// Whether the server's default level keeps one snapshot for a whole transaction.
+    server_keeps: bool,
+    /// The same for the session's level.
+    session_keeps: bool,
+    /// Whether the next query takes such a snapshot.
+    is_due: bool,
+}
+
+/// Scripts expect fingerprints, so only what differs from the start of the call adds to them.
+impl Hash for Snapshots {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        if self.session_keeps != self.server_keeps || self.is_due {
+            (self.session_keeps, self.is_due).hash(hasher);
+        }
+    }
+}
+
+impl Snapshots {
+    pub(super) fn after(mut self, sent: &[Sql]) -> Snapshots {
+        for sql in if self.are_followed { sent } else { &[] } {
+            match sql.command.action {
+                Action::SetSession(level) => self.session_keeps = keeps_snapshot(level),
+                Action::Begin { level, .. } => {
+                    self.is_due = level.map_or(self.session_keeps, keeps_snapshot);
+                }
+                Action::SetTransaction { level, .. } => {
+                    self.is_due = level.map_or(self.is_due, keeps_snapshot);
+                }
+                Action::SetLockTimeout { .. }
+                | Action::Savepoint(_)
+                | Action::Release(_)
+                | Action::RollbackTo(_) => {}
+                _ => self.is_due = false,
+            }
+        }
+        self
+    }
+}
+
+fn keeps_snapshot(level: Level) -> bool {
+    matches!(level, Level::RepeatableRead | Level::Serializable)
+}
+
 impl Recipe {
     /// Starts a call that races with others, on a server whose default is `level`.
     pub(crate) fn racing_call(&self, call: usize, level: Level) -> Call {
         let mut call = self.call(call);
-        call.keeps_snapshots.0 = self.engine() == Engine::Postgres
-            && (level != Level::ReadCommitted || self.sets_level());
+        let tries = |(_, step): &(u32, Step)| matches!(step, Step::Send(command, _) if tries_a_lock(&command.action));
+        let are_followed = self.engine() == Engine::Postgres
+            && call.program(self).is_some_and(|program| program.steps.iter().any(tries));
+        let keeps = are_followed && keeps_snapshot(level);
+        call.snapshots =
+            Snapshots { are_followed, server_keeps: keeps, session_keeps: keeps, is_due: false };
         call
     }
 }
@@ -25,22 +79,12 @@ impl Call {
         self.phase == Phase::Snapshotted
     }
 
-    /// Tells whether the snapshot for the last statement of `batch` is still to be taken apart.
-    pub(super) fn snapshot_comes_first(&self, recipe: &Recipe, batch: &[Sql]) -> bool {
-        self.keeps_snapshots.0
-            && self.phase == Phase::Running
-            && batch.last().is_some_and(|sql| tries_a_lock(&sql.command.action))
-            && (batch.iter().any(|sql| sql.keyword() == "BEGIN") || self.follows_begin(recipe))
-    }
-
-    /// Tells whether only savepoints and settings stand between a `BEGIN` and the next step.
-    fn follows_begin(&self, recipe: &Recipe) -> bool {
-        let earlier = recipe.programs[self.program].steps[..self.at].iter().rev();
-        let mut keywords = earlier.filter_map(|(_, step)| match step {
-            Step::Send(command, _) => Some(Sql::new(command, &[]).keyword()),
-            _ => None,
-        });
-        keywords.find(|keyword| !["SAVEPOINT", "SET"].contains(keyword)) == Some("BEGIN")
+    /// Tells whether the last statement of `batch` still needs its snapshot as a step of its own.
+    pub(super) fn snapshot_comes_first(&self, batch: &[Sql]) -> bool {
+        let [earlier @ .., last] = batch else { return false };
+        self.phase == Phase::Running
+            && self.snapshots.after(earlier).is_due
+            && tries_a_lock(&last.command.action)
     }
 }
 
