@@ -127,6 +127,8 @@ fn main() -> ExitCode {
                 transactions::routines::routines_run_as_in_mysql,
                 transactions::clock::times_and_modes_are_as_in_mysql,
                 transactions::mysql_session::counts_and_variables_are_as_in_mysql,
+                transactions::collations::spellings_that_a_language_compares_otherwise_are_refused,
+                transactions::collations::the_table_of_spellings_is_that_of_mysql,
                 transactions::collations::texts_are_equal_as_in_mysql,
             }
         }),

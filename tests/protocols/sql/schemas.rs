@@ -223,3 +223,48 @@ fn text_that_a_collation_might_fold_comes_with_an_assumption() {
     }
     assert!(!is_stated(MySql, "COMMENT='标签（旧）'", "张三"));
 }
+
+#[test]
+fn two_spellings_are_refused_if_their_equality_is_in_doubt() {
+    let tags = |rest: &str, a: &str, b: &str| {
+        format!(
+            "CREATE TABLE tags (name VARCHAR(9){rest};
+            -- transaction: untag(tag)
+            DELETE FROM tags WHERE name = :tag;
+            -- run: untag('{a}')
+            -- run: untag('{b}')"
+        )
+    };
+    let unused =
+        "); CREATE TABLE places (name TEXT, at POINT); INSERT INTO places VALUES ('カ', NULL)";
+    for (rest, a, b, is_refused) in [
+        (")", "か", "カ", true),
+        (")", "か", "き", false),
+        (")", "A1", "a１", true),
+        (")", "é", "e\u{301}", true),
+        (")", "ab", "a\u{ad}b", true),
+        (")", "한", "\u{1112}\u{1161}\u{11ab}", true),
+        (")", "张三（甲）", "张三（乙）", false),
+        (") COLLATE=utf8mb4_unicode_ci", "ハハ", "パパ", true),
+        (") COLLATE=utf8mb4_general_ci", "か", "カ", false),
+        (") COLLATE=utf8mb4_bin", "か", "カ", false),
+        (") COLLATE=utf8mb4_turkish_ci", "ALI", "ali", true),
+        (") COLLATE=utf8mb4_turkish_ci", "Ali", "ali", false),
+        (") COLLATE=utf8mb4_german2_ci", "Müller", "Mueller", true),
+        (") COLLATE=utf8mb4_spanish_ci", "peña", "pena", true),
+        (") CHARSET=gbk", "张三", "李四", false),
+        (" COLLATE utf8mb4_general_ci, note TEXT)", "ß", "s", true),
+        (" COLLATE utf8mb4_general_ci, note TEXT)", "é", "E", false),
+        (unused, "か", "き", false),
+    ] {
+        let text = tags(rest, a, b);
+        let refusal = format!(
+            "5: The model cannot tell whether your collation takes '{b}' and '{a}' (line 4)"
+        );
+        let found = answer(&text, MySql);
+        assert!(found.starts_with(if is_refused { &refusal } else { "safe" }), "{text}\n{found}");
+    }
+    assert_eq!(answer(&tags(")", "か", "カ"), Postgres), "safe");
+    let unlisted = read(&tags(") CHARSET=gbk", "a", "b"), MySql).unwrap();
+    assert!(format!("{unlisted:?}").contains("your collation, which is not modelled"));
+}

@@ -2,6 +2,7 @@
 
 use super::lexer::{self, Class, Lexeme, Section};
 use super::tree::{Collation, Engine, Recipe, Refusal};
+use super::{Read, spellings};
 use crate::text::Lang;
 
 fn unquoted(name: &str) -> String {
@@ -13,10 +14,11 @@ pub(super) fn named(name: &str) -> Option<Collation> {
     match unquoted(name).split('_').collect::<Vec<_>>()[..] {
         [.., "bin" | "cs"] => Some(Collation::Exact),
         [.., "as", "ci"] => None,
-        ["utf8" | "utf8mb3" | "utf8mb4", "general", "ci"] => Some(Collation::General),
+        ["ascii" | "utf8" | "utf8mb3" | "utf8mb4", "general", "ci"] => Some(Collation::General),
         [_, "unicode", "ci"] => Some(Collation::Unicode4),
         ["latin1", "swedish", "ci"] => Some(Collation::Swedish),
-        [.., "ci"] => Some(Collation::default()),
+        [_, "0900", "ai", "ci"] | [_, "unicode", "520", "ci"] => Some(Collation::Unicode9),
+        [.., "ci"] => Some(Collation::Unlisted),
         _ => None,
     }
 }
@@ -24,9 +26,10 @@ pub(super) fn named(name: &str) -> Option<Collation> {
 /// Returns the collation that a character set has without a `COLLATE`.
 pub(super) fn of_character_set(name: &str) -> Collation {
     match unquoted(name).as_str() {
-        "utf8" | "utf8mb3" => Collation::General,
+        "utf8mb4" => Collation::Unicode9,
+        "ascii" | "utf8" | "utf8mb3" => Collation::General,
         "latin1" => Collation::Swedish,
-        _ => Collation::default(),
+        _ => Collation::Unlisted,
     }
 }
 
@@ -48,31 +51,58 @@ fn may_fold(letter: char) -> bool {
     !letter.is_ascii() && !('\u{4e00}'..='\u{9fff}').contains(&letter)
 }
 
-/// Says how text is compared, if the file has such a character. Any value may reach a comparison, through a row or a variable.
-pub(super) fn state_assumption(recipe: &mut Recipe, lexemes: &[Lexeme]) {
+/// Refuses spellings whose equality is in doubt, and says how other text is compared.
+/// Any value may reach a comparison, through a row or a variable.
+pub(super) fn settle(recipe: &mut Recipe, setup: &[Lexeme], calls: &[Lexeme]) -> Read<()> {
+    let collation = recipe.schema.collation;
     let is_cased = |name: &Lexeme| name.text.to_lowercase().ends_with("_cs");
-    let name = match recipe.schema.collation {
-        Collation::Unicode9 => "utf8mb4_0900_ai_ci",
+    let name = match collation {
+        Collation::Unicode9 | Collation::Mixed | Collation::Unlisted => "utf8mb4_0900_ai_ci",
         Collation::Unicode4 => "utf8mb4_unicode_ci",
         Collation::General => "utf8mb4_general_ci",
         Collation::Swedish => "latin1_swedish_ci",
-        Collation::Exact if recipe.engine() == Engine::MySql && lexemes.iter().any(is_cased) => {
+        Collation::Exact if recipe.engine() == Engine::MySql && setup.iter().any(is_cased) => {
             "utf8mb4_bin"
         }
-        Collation::Exact => return,
+        Collation::Exact => return Ok(()),
     };
-    let Some((line, letter)) = first_foldable(lexemes) else { return };
-    let earlier =
-        |lang| recipe.assumption.iter().map(|clock| clock.say(lang) + " ").collect::<String>();
-    recipe.assumption = Some(Refusal::new(
-        "{0}Assumed: statements compare the letters of Latin-1 and emoji as {2} does, and any other character equals only itself. Your server may compare `{3}` (line {4}) otherwise, which can change the verdict. To try two values that it takes for equal, spell them the same.",
-        "{1}假设：语句按 {2} 比较 Latin-1 字母和 emoji，其他字符只与自身相等。你的服务器对 `{3}`（第 {4} 行）的比较方式可能不同，结论也可能随之改变。要测试它视为相等的两个值，请把它们写成一样的。",
-        &[&earlier(Lang::En), &earlier(Lang::Zh), name, &letter.to_string(), &line.to_string()],
-    ));
+    let kept = lexer::statements(setup).into_iter().filter(|it| !is_of_other_table(recipe, it));
+    let texts: Vec<_> = kept.chain([calls]).flat_map(texts).collect();
+    let foldable = texts
+        .iter()
+        .find_map(|(line, text)| Some((line, text.chars().find(|&letter| may_fold(letter))?)));
+    let [en, zh] = [Lang::En, Lang::Zh].map(|lang| {
+        recipe.assumption.iter().map(|clock| clock.say(lang) + " ").collect::<String>()
+    });
+    if let Some((line, letter)) = foldable {
+        recipe.assumption = Some(Refusal::new(
+            "{0}Assumed: statements compare the letters of Latin-1 and emoji as {2} does, and any other character equals only itself. Your server may compare `{3}` (line {4}) otherwise, which can change the verdict. To try two values that it takes for equal, spell them the same.",
+            "{1}假设：语句按 {2} 比较 Latin-1 字母和 emoji，其他字符只与自身相等。你的服务器对 `{3}`（第 {4} 行）的比较方式可能不同，结论也可能随之改变。要测试它视为相等的两个值，请把它们写成一样的。",
+            &[&en, &zh, name, &letter.to_string(), &line.to_string()],
+        ));
+    } else if collation == Collation::Unlisted {
+        recipe.assumption = Some(Refusal::new(
+            "{0}Assumed: your collation, which is not modelled, compares and sorts these texts as {2} does.",
+            "{1}假设：你的排序规则（模型未实现）对这些文本的比较和排序与 {2} 一致。",
+            &[&en, &zh, name],
+        ));
+    }
+    spellings::check(collation, &texts)
 }
 
-fn first_foldable(lexemes: &[Lexeme]) -> Option<(u32, char)> {
-    lexemes.iter().enumerate().find_map(|(nth, lexeme)| {
+/// Tells whether a statement creates or fills a table that was passed over.
+fn is_of_other_table(recipe: &Recipe, statement: &[Lexeme]) -> bool {
+    let is_kept = |name: String| recipe.schema.tables.iter().any(|table| table.name == name);
+    let rest = lexer::after(statement, "INSERT").or(lexer::after(statement, "CREATE TABLE"));
+    rest.is_some_and(|rest| {
+        !rest.iter().take_while(|it| !it.is("(")).filter_map(lexer::word).any(is_kept)
+    })
+}
+
+/// Lists the literal texts with their lines, except the comments on tables and columns.
+fn texts(lexemes: &[Lexeme]) -> Vec<(u32, String)> {
+    let mut found = Vec::new();
+    for (nth, lexeme) in lexemes.iter().enumerate() {
         let is_comment = match &lexemes[..nth] {
             [.., before, key, sign] if sign.is("=") => {
                 key.is("COMMENT")
@@ -80,15 +110,16 @@ fn first_foldable(lexemes: &[Lexeme]) -> Option<(u32, char)> {
             }
             earlier => earlier.last().is_some_and(|key| key.is("COMMENT")),
         };
-        let letter = match lexeme.class {
+        match lexeme.class {
             Class::Text | Class::Quoted('"') if !is_comment => {
-                lexeme.text.chars().find(|&letter| may_fold(letter))?
+                found.push((lexeme.line, lexeme.text.clone()));
             }
             Class::Directive(Section::Run) => {
-                first_foldable(&lexer::lexemes(&lexeme.text, Engine::MySql).ok()?)?.1
+                let call = lexer::lexemes(&lexeme.text, Engine::MySql).unwrap_or_default();
+                found.extend(texts(&call).into_iter().map(|(_, text)| (lexeme.line, text)));
             }
-            _ => return None,
-        };
-        Some((lexeme.line, letter))
-    })
+            _ => {}
+        }
+    }
+    found
 }

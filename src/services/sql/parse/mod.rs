@@ -28,6 +28,7 @@ mod paste;
 mod program;
 mod query;
 mod routine;
+mod spellings;
 mod tokens;
 mod typo;
 mod write;
@@ -108,7 +109,7 @@ pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
         later.take(origins.note_gaps(part.body, &mut recipe), part.head.line);
     }
     clock::settle(&mut recipe, names.timing.get(), used.iter().copied().flatten().chain(setup));
-    collation::state_assumption(&mut recipe, &lexemes);
+    later.take(collation::settle(&mut recipe, setup, &lexemes[setup.len()..]), 0);
     findings.add_unless_following(later, &used);
     findings.verdict().map(|()| recipe)
 }

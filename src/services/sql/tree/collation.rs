@@ -10,12 +10,16 @@ const PLAIN_LETTERS: &str = "aaaaaaæceeeeiiiiðnooooo×øuuuuyþßaaaaaaæceeee
 pub(crate) enum Collation {
     /// PostgreSQL's, and those of MySQL that end in `_bin` or `_cs`.
     Exact,
-    /// MySQL's default. It also stands in for the `_ci` collations that are not listed here.
+    /// MySQL's default.
     #[default]
     Unicode9,
     Unicode4,
     General,
     Swedish,
+    /// Several of the above. The default stands in for them.
+    Mixed,
+    /// Any other `_ci` collation, such as a language's. The default stands in for it.
+    Unlisted,
 }
 
 impl Collation {
@@ -23,12 +27,22 @@ impl Collation {
         self != Collation::Exact
     }
 
+    /// Returns the collation for a schema that has columns of both.
+    pub(crate) fn beside(self, other: Collation) -> Collation {
+        match (self, other) {
+            _ if self == other => self,
+            (Collation::Unlisted, _) | (_, Collation::Unlisted) => Collation::Unlisted,
+            _ => Collation::Mixed,
+        }
+    }
+
     /// Returns the one form of all texts that equal this one.
     pub(crate) fn key(self, text: &str) -> String {
-        use Collation::{Exact, General, Swedish, Unicode4, Unicode9};
+        use Collation::{Exact, General, Mixed, Swedish, Unicode4, Unicode9, Unlisted};
+        let rules = if matches!(self, Mixed | Unlisted) { Unicode9 } else { self };
         let mut key = String::with_capacity(text.len());
         for letter in text.chars() {
-            match (self, letter) {
+            match (rules, letter) {
                 (Exact, _) | (Swedish, 'ÿ') => key.push(letter),
                 (Unicode9 | Unicode4, 'ß') => key.push_str("ss"),
                 (Unicode9, 'æ' | 'Æ') => key.push_str("ae"),

@@ -302,8 +302,7 @@ impl Definitions {
         }
         if self.schema.engine == Engine::MySql {
             let all = self.collations.iter().map(|(collation, _)| *collation);
-            let common = all.reduce(|a, b| if a == b { a } else { Collation::default() });
-            self.schema.collation = common.unwrap_or_default();
+            self.schema.collation = all.reduce(Collation::beside).unwrap_or_default();
             let mut pairs = self.collations.windows(2);
             if let Some(pair) =
                 pairs.find(|pair| pair[0].0.ignores_case() != pair[1].0.ignores_case())
