@@ -53,7 +53,7 @@ async function reload(page) {
   const runs = () => performance.getEntriesByName("faultline-started").length > 0;
   const end = Date.now() + 20_000;
   while (!(await page.evaluate(runs).catch(() => false))) {
-    assert(Date.now() < end, `the program does not start: ${await page.content()}`);
+    if (Date.now() >= end) assert.fail(`the program does not start: ${await page.content()}`);
     await page.waitForTimeout(100);
   }
 }
