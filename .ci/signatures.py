@@ -1,6 +1,9 @@
 """Lists a library's public signatures from rustdoc's JSON, or checks that such a list still holds.
 
-    signatures.py write|check RUSTDOC.json LIST.txt
+    signatures.py check|release|write LIST.txt FACADE.json [INNER_CRATE.json …]
+
+`check` names each line of the list that no longer holds. `release` adds to the list what is not hidden. `write` makes
+a new list of everything, hidden or not.
 
 Two spellings of one signature give the same line: type aliases are expanded, generic parameters are named by
 position, and all bounds move to `where`. An item with several paths keeps the one that the list has for it.
@@ -10,22 +13,21 @@ A type without a public path, which a signature hands out all the same, is liste
 from __future__ import annotations
 
 import gc
-import json
 import re
 import sys
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import Any
 
-FORMAT_VERSION = 57  # of Rust 1.95
+from signatures_crates import Crates, Json
+
 HEADER = "# The public signatures of the last release. Written by `.ci/compatible --release`.\n"
 TYPES = ("struct", "enum", "union", "trait")
 # The standard library has several items of these names, so they keep their module.
 AMBIGUOUS = {"Error", "Write", "Iter", "IterMut", "IntoIter", "Entry", "Ordering"}
+NAMESPACES = {"function": "value", "constant": "value", "static": "value", "macro": "macro"}  # the rest are types
 UNCHECKED = {"Freeze", "RefUnwindSafe", "TrivialClone", "Unpin", "UnsafeUnpin", "UnwindSafe"}
 
-Json = Any
 Scope = dict[str, str]  # the text for each generic parameter, and the type that `Self` stands for
 Listing = dict[str, set[str]]  # the lines under each path
 
@@ -60,44 +62,58 @@ def mentioned(value: Json) -> Iterator[int]:
 
 
 class Library:
-    """The public interface of a crate. `lines` is what a release promises; `implied` follows from it."""
+    """The public interface of a library. `lines` is what a release promises; `implied` follows from it.
 
-    def __init__(self, file: Path, released: Listing) -> None:
-        crate = json.loads(file.read_bytes())
-        if crate["format_version"] != FORMAT_VERSION:
-            sys.exit(
-                f"{file} has format {crate['format_version']}, but .ci/signatures.py reads format {FORMAT_VERSION}. "
-                "Use the Rust of rust-toolchain.toml, or adapt the script."
-            )
-        self.items = {item["id"]: item for item in crate["index"].values() if item["crate_id"] == 0}
-        self.origins = {int(id): entry["path"] for id, entry in crate["paths"].items()}
+    With `skips_hidden`, an item counts as private if it has `#[doc(hidden)]`, or if its module has.
+    """
+
+    def __init__(self, crates: Crates, released: Listing, skips_hidden: bool = False) -> None:
+        self.items, self.origins, self.skips_hidden = crates.items, crates.origins, skips_hidden
         self.lines: Listing = defaultdict(set)
         self.implied: Listing = defaultdict(set)
         self.names: dict[int, str] = {}
-        self.pending: list[int] = []
+
+        listed = {path for path, lines in released.items() if any(line.startswith(TYPES) for line in lines)}
+        exports = list(self.exports(crates.roots[0], "", ()))
+        for path, id, is_skipped in sorted(exports, key=lambda e: (e[0] not in listed, e[0].count("::"), e[0])):
+            if self.kind(id) in TYPES and id not in self.names and (path in listed or not is_skipped):
+                pathless = f"_::{self.items[id]['name']}"
+                self.names[id] = pathless if pathless in listed and path not in listed else path
+        self.exported = {id for _, id, is_skipped in exports if not is_skipped}
+        self.pending = [id for id in self.names if id in self.exported]
+
+        skipped = {id for root in crates.roots for id in self.skipped_below(root)} - self.exported
         self.impls: dict[int, list[Json]] = defaultdict(list)
         for item in self.items.values():
             impl = item["inner"].get("impl")
-            if impl and not impl["blanket_impl"] and not impl["is_negative"]:
+            if impl and not impl["is_negative"] and not self.skips(item):
                 local = [id for id in mentioned([impl["for"], impl["trait"]]) if id in self.items]
-                if local and all(self.items[id]["visibility"] == "public" for id in local):
+                if local and all(self.items[id]["visibility"] == "public" and id not in skipped for id in local):
                     self.impls[self.unaliased(local[0])].append(impl)
 
-        listed = {path for path, lines in released.items() if any(line.startswith(TYPES) for line in lines)}
-        exports = list(self.exports(crate["root"], "", ()))
-        for path, id in sorted(exports, key=lambda pair: (pair[0] not in listed, pair[0].count("::"), pair[0])):
-            if self.kind(id) in TYPES and id not in self.names:
-                pathless = f"_::{self.items[id]['name']}"
-                self.names[id] = pathless if pathless in listed and path not in listed else path
-                self.pending.append(id)
-        for path, id in exports:
-            if self.kind(id) in (*TYPES, "variant", "foreign"):
-                if self.name(id) != path:
-                    self.lines[path].add(f"use {self.name(id)}")
-            else:
+        for path, id, is_skipped in exports:
+            if is_skipped:
+                continue
+            if self.kind(id) not in (*TYPES, "variant", "foreign"):
                 self.describe(path, self.items[id], {})
+            elif self.name(id) != path:
+                self.lines[path].add(f"use {self.name(id)}")
         while self.pending:
             self.describe_type(self.pending.pop())
+
+    def skips(self, item: Json) -> bool:
+        return self.skips_hidden and {"other": "#[doc(hidden)]"} in item["attrs"]
+
+    def skipped_below(self, id: int, is_skipped: bool = False) -> Iterator[int]:
+        """Yields the items that are hidden where they are defined."""
+        is_skipped = is_skipped or self.skips(self.items[id])
+        if is_skipped:
+            yield id
+        for child in self.items[id]["inner"].get("module", {}).get("items", []):
+            yield from self.skipped_below(child, is_skipped)
+
+    def members(self, ids: list[int]) -> list[Json]:
+        return [self.items[id] for id in ids if id in self.items and not self.skips(self.items[id])]
 
     def kind(self, id: int) -> str:
         return tagged(self.items[id]["inner"])[0] if id in self.items else "foreign"
@@ -107,23 +123,34 @@ class Library:
             return id
         return self.unaliased(next(mentioned(self.items[id]["inner"]["type_alias"]["type"]), -1))
 
-    def exports(self, module: int, prefix: str, outer: tuple[int, ...]) -> Iterator[tuple[str, int]]:
-        """Yields every public path below a module, with the id of its item."""
+    def bindings(self, module: int, outer: tuple[int, ...] = ()) -> dict[tuple[str, str], tuple[int, bool]]:
+        """Maps a module's public names, each with its namespace, to the item and to whether it is skipped."""
         if module in outer or module not in self.items:
-            return
+            return {}
         content = tagged(self.items[module]["inner"])[1]
-        for id in content.get("items", content.get("variants")):
-            item = self.items[id]
-            if item["visibility"] != "public" and self.kind(id) != "variant":
-                continue
-            use = item["inner"].get("use")
-            name, id = (use["name"], use["id"]) if use else (item["name"], id)
-            if use and use["is_glob"]:
-                yield from self.exports(id, prefix, (*outer, module))
-                continue
-            yield prefix + name, id
-            if self.kind(id) == "module":
-                yield from self.exports(id, f"{prefix}{name}::", (*outer, module))
+        globbed, public, declared = {}, {}, set()
+        for item in (self.items[id] for id in content.get("items", content.get("variants"))):
+            is_public = item["visibility"] == "public" or "variant" in item["inner"]
+            named = item["inner"].get("use", item)
+            id = named["id"]
+            if not named.get("is_glob"):
+                key = (named["name"], NAMESPACES.get(self.kind(id), "type"))
+                declared.add(key)
+                if is_public:
+                    public[key] = (id, self.skips(item) or (id in self.items and self.skips(self.items[id])))
+            elif is_public:
+                for key, (member, is_skipped) in self.bindings(id, (*outer, module)).items():
+                    globbed[key] = (member, is_skipped or self.skips(item))
+        # A module's own name shadows that of a glob, even if it is private.
+        return {key: binding for key, binding in globbed.items() if key not in declared} | public
+
+    def exports(self, module: int, prefix: str, outer: tuple[int, ...]) -> Iterator[tuple[str, int, bool]]:
+        """Yields every public path below a module, the id of its item, and whether the path is skipped."""
+        for (name, _), (id, is_skipped) in self.bindings(module).items():
+            yield prefix + name, id, is_skipped
+            if self.kind(id) == "module" and id not in (*outer, module):
+                for path, member, is_member_skipped in self.exports(id, f"{prefix}{name}::", (*outer, module)):
+                    yield path, member, is_skipped or is_member_skipped
 
     def name(self, id: int) -> str:
         if id in self.names:
@@ -297,7 +324,7 @@ class Library:
         """Lists a struct or a variant. If outsiders can build it, the line has the names of all fields."""
         kind, content = tagged(tagged(item["inner"])[1]["kind"])
         ids = content["fields"] if isinstance(content, dict) else content or []
-        fields = [self.items[id] for id in ids if self.items[id]["visibility"] in ("public", "default")]
+        fields = [field for field in self.members(ids) if field["visibility"] in ("public", "default")]
         for field in fields:
             self.lines[path].add(f"field {prefix}{field['name']}: {self.type(field['inner']['struct_field'], scope)}")
         names = [field["name"] for field in fields]
@@ -317,8 +344,9 @@ class Library:
         if kind == "struct":
             self.describe_fields(path, item, scope, start + where, "")
         elif kind == "enum":
-            is_open, names = "non_exhaustive" in item["attrs"], []
-            for variant in (self.items[id] for id in content["variants"]):
+            variants, names = self.members(content["variants"]), []
+            is_open = "non_exhaustive" in item["attrs"] or len(variants) < len(content["variants"])
+            for variant in variants:
                 name = variant["name"]
                 is_plain = variant["inner"]["variant"]["kind"] == "plain" and "non_exhaustive" not in variant["attrs"]
                 names.append(name if is_plain else f"{name}(..)")
@@ -334,13 +362,14 @@ class Library:
             if content["is_dyn_compatible"]:
                 self.lines[path].add("dyn compatible")
             required = []
-            for member in (self.items[id] for id in content["items"]):
+            for member in self.members(content["items"]):
                 self.describe(path, member, scope, f" {member['name']}")
+            for member in (self.items[id] for id in content["items"]):
                 member_kind, details = tagged(member["inner"])
                 if not details[{"function": "has_body", "assoc_const": "value", "assoc_type": "type"}[member_kind]]:
-                    required.append(member["name"])
-            if not path.startswith("_::"):  # Outsiders cannot implement what they cannot name.
-                self.lines[path].add(f"requires {braces(required)}")
+                    required.append(member)
+            if id in self.exported and not any(map(self.skips, required)):  # Else outsiders cannot implement it.
+                self.lines[path].add(f"requires {braces(member['name'] for member in required)}")
         else:
             sys.exit(f".ci/signatures.py cannot list a {kind} yet: {path}")
         for impl in self.impls[id]:
@@ -350,7 +379,7 @@ class Library:
         scope = self.declare(impl["generics"]["params"], {})
         type = scope["own type"] = self.type(impl["for"], scope)
         parameters, where = self.generics(impl["generics"], scope)
-        members = [self.items[id] for id in impl["items"] if id in self.items]
+        members = self.members(impl["items"])
         if not impl["trait"]:
             context = "" if type == path else f" in impl{parameters} {type}{where}"
             for member in members:
@@ -426,20 +455,31 @@ def breaks(released: Listing, library: Library) -> Iterator[str]:
             yield f"{path}\n  was: {line}\n  now: {after}\n  {remedy}"
 
 
-def main(command: str, rustdoc: str, listed: str) -> None:
+def promised(released: Listing, crates: Crates) -> Listing:
+    """Returns the list of a new release: what is not hidden, and all that the last release promised."""
+    library = Library(crates, released, skips_hidden=True)
+    for path, lines in released.items():
+        library.lines[path] |= lines - library.implied[path]
+    return library.lines
+
+
+def main(command: str, listed: Path, files: list[Path]) -> None:
+    crates = Crates(files)
     if command == "write":
-        Path(listed).write_text(write(Library(Path(rustdoc), {}).lines), encoding="utf-8")
+        listed.write_text(write(Library(crates, {}).lines), encoding="utf-8")
         return
-    released = read(Path(listed).read_text(encoding="utf-8"))
+    released = read(listed.read_text(encoding="utf-8"))
     if not released:
         sys.exit(f"{listed} lists nothing. Restore it with git.")
-    if messages := list(breaks(released, Library(Path(rustdoc), released))):
+    if messages := list(breaks(released, Library(crates, released))):
         sys.exit("\n".join([*messages, f"Changes that break programs written against {listed}: {len(messages)}"]))
     print(f"all {sum(map(len, released.values()))} signatures in {listed} hold")
+    if command == "release":
+        listed.write_text(write(promised(released, crates)), encoding="utf-8")
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4 or sys.argv[1] not in ("write", "check"):
+    if len(sys.argv) < 4 or sys.argv[1] not in ("check", "release", "write"):
         sys.exit(__doc__)
     gc.disable()  # It would take longer than reading the JSON.
-    main(*sys.argv[1:])
+    main(sys.argv[1], Path(sys.argv[2]), [Path(file) for file in sys.argv[3:]])

@@ -1,4 +1,4 @@
-"""Tests signatures.py. Each case is a module of one small crate, which rustdoc reads before and after the change."""
+"""Tests signatures.py. Each case is a module of a small crate, which rustdoc reads before and after the change."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from signatures import Library, breaks, read, write
+from signatures import Library, Listing, breaks, promised, read, write
+from signatures_crates import Crates
 
 # A name, the code before, a piece of it, and what replaces that piece.
 BREAKING = [
@@ -30,6 +31,7 @@ BREAKING = [
     ("renamed", "pub fn old() {}", "old", "new"),
     ("lost_path", "pub mod m { pub struct S; } pub use m::S;", "pub use m::S;", ""),
     ("lost_glob", "mod m { pub struct S; } pub use m::*;", "pub use m::*;", ""),
+    ("shadowed_glob", "mod m { pub fn f() {} } pub use m::*;", "*;", "*; fn f() {}"),
     ("namesake", "pub struct S; pub mod m { pub struct S; } pub fn f(_: S) {}", "_: S", "_: m::S"),
     ("foreign_namesake", "pub fn f(_: std::io::Error) {}", "io", "fmt"),
     ("behind_alias", "type T = u8; pub fn f(_: T) {}", "u8", "u16"),
@@ -61,6 +63,7 @@ ALLOWED = [
     ("moved_up", "pub mod m { pub struct S; } pub fn f(_: m::S) {}", "struct S; }", "use super::S; } pub struct S;"),
     ("moved_module", "pub mod z { pub enum E {} }", "pub mod z", "pub use a as z; pub mod a"),
     ("glob", "pub fn f() {}", "pub fn f() {}", "mod m { pub fn f() {} } pub use m::*;"),
+    ("glob_beside_module", "mod m { pub fn f() {} } pub use m::*;", "*;", "*; mod f {}"),
     ("new_name", "pub struct Z; pub fn f(_: Z) {}", "Z; pub fn f(_: Z)", "A; pub use A as Z; pub fn f(_: A)"),
     ("first_path", "mod m { pub struct Q; } pub fn f(_: m::Q) {}", "mod", "pub mod"),
     ("sealed", "mod m { pub trait Seal {} } pub trait T: m::Seal {}", "Seal {} }", "Seal { fn f(&self); } }"),
@@ -76,12 +79,92 @@ ALLOWED = [
     ("private_items", "pub struct S; trait Old {} impl Old for S {}", "Old", "New"),
 ]
 
+# A library's modules. `WHOLE` has them in one crate, and `SPLIT` in three.
+KERNEL = """pub mod kernel {
+    mod node {
+        #[derive(Clone)] pub struct Node(pub u8);
+        pub struct Pathless;
+        impl Pathless { pub fn count(&self) -> u8 { 0 } }
+        pub enum Fault { Crash, Pause(u8) }
+    }
+    pub use node::{Fault, Node};
+    pub type Nodes<T = Node> = Vec<T>;
+    pub trait Dated { type Date; }
+    pub fn pathless() -> node::Pathless { node::Pathless }
+    pub const LIMIT: u8 = 1;
+    #[macro_export] macro_rules! rule { ($name:ident) => {} }
+}"""
+REDIS = "pub mod redis { pub struct Key; pub fn flush() {} }"
+SQL = """
+    pub use crate::kernel::{Fault::{self, Pause}, Node};
+    pub struct Table { pub nodes: crate::kernel::Nodes, key: crate::services::redis::Key }
+    impl crate::kernel::Dated for Table { type Date = Fault; }
+    impl From<Table> for Node { fn from(_: Table) -> Node { Node(0) } }
+    pub trait Row { fn row(&self) {} }
+    impl Row for Node {}
+    impl Row for crate::kernel::Nodes<u8> {}
+    pub fn connect(_: &crate::services::redis::Key) -> std::io::Result<Table> { todo!() }
+"""
+HTML = "pub mod html { pub fn draw(_: crate::services::sql::Table) {} }"
+WHOLE = {"facade": f"{KERNEL} pub mod services {{ {REDIS} pub mod sql {{ {SQL} }} {HTML} }}"}
+SPLIT = {
+    "lower": f"{KERNEL} pub mod services {{ {REDIS} }} pub mod internal {{ pub fn helper() {{}} }}",
+    "upper": f"use lower::{{kernel, services}}; {SQL}",
+    "facade": f"""#[doc(inline)] pub use lower::{{kernel, rule}};
+        pub mod services {{ pub use lower::services::*; pub use upper as sql; {HTML} }}""",
+}
+# A crate of `SPLIT`, a piece of it, what replaces that piece, and the path that is reported.
+BREAKING_INSIDE = [
+    ("lower", "pub const LIMIT: u8 = 1;", "", "kernel::LIMIT"),
+    ("lower", "pub fn count", "fn count", "_::Pathless"),
+    ("lower", "$name:ident", "$name:expr", "rule"),
+    ("upper", "type Date = Fault", "type Date = Node", "services::sql::Table"),
+    ("upper", "impl Row for Node {}", "", "kernel::Node"),
+    ("upper", "pub fn connect", "fn connect", "services::sql::connect"),
+    ("lower", "pub fn flush() {}", "", "services::redis::flush"),
+]
 
-def document(folder: Path, modules: dict[str, str]) -> Path:
-    source = folder / "cases.rs"
-    source.write_text("\n".join(f"pub mod {name} {{ {code} }}" for name, code in modules.items()))
-    subprocess.run([Path(__file__).with_name("rustdoc-json"), "--edition=2024", source, "-o", folder], check=True)
-    return folder / "cases.json"
+RELEASED = """
+    pub struct Run { pub seed: u8, steps: u8 }
+    impl Run { fn rewind(&self) {} }
+    trait Replay {}
+    impl Replay for Run {}
+    mod json { pub struct Text; impl From<super::Run> for u8 { fn from(_: super::Run) -> u8 { 0 } } }
+    #[doc(hidden)] pub mod page { pub struct Lecture; pub fn open(_: Lecture) {} }
+"""
+OPENED = """
+    pub struct Run { pub seed: u8, #[doc(hidden)] pub steps: u8 }
+    impl Run { #[doc(hidden)] pub fn rewind(&self) {} }
+    #[doc(hidden)] impl Run { pub fn skip(&self) {} }
+    #[doc(hidden)] pub trait Replay {}
+    impl Replay for Run {}
+    #[doc(hidden)] pub mod json {
+        pub struct Text;
+        impl From<super::Run> for u8 { fn from(_: super::Run) -> u8 { 0 } }
+        impl From<Text> for super::Run { fn from(_: Text) -> Self { todo!() } }
+    }
+    #[doc(hidden)] pub use json::Text;
+    #[doc(hidden)] pub mod page {
+        pub struct LessonState;
+        pub use LessonState as Lecture;
+        pub fn open(_: LessonState) {}
+        pub fn close() {}
+    }
+    pub enum Speed { Slow, #[doc(hidden)] Instant }
+    pub trait Clock { #[doc(hidden)] fn tick(&self); }
+"""
+
+
+def modules(cases: dict[str, str]) -> dict[str, str]:
+    return {"cases": "\n".join(f"pub mod {name} {{ {code} }}" for name, code in cases.items())}
+
+
+def listing(crates: Crates) -> Listing:
+    return read(write(Library(crates, {}).lines))
+
+
+def messages(released: Listing, crates: Crates) -> list[str]:
+    return list(breaks(released, Library(crates, released)))
 
 
 class Signatures(unittest.TestCase):
@@ -90,25 +173,59 @@ class Signatures(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
+    def document(self, sources: dict[str, str]) -> Crates:
+        """Runs rustdoc on each crate. A crate may use those before it, and the last one is the facade."""
+        options = ["--edition=2024", "--crate-type=lib", f"-L{self.folder}", f"--out-dir={self.folder}"]
+        for number, (name, code) in enumerate(sources.items(), 1):
+            source = self.folder / f"{name}.rs"
+            source.write_text(code)
+            subprocess.run([Path(__file__).with_name("rustdoc-json"), source, *options], check=True)
+            if number < len(sources):
+                subprocess.run(["rustc", "--emit=metadata", "--cap-lints=allow", source, *options], check=True)
+                options.append(f"--extern={name}={self.folder}/lib{name}.rmeta")
+        return Crates([self.folder / f"{name}.json" for name in reversed(sources)])
+
     def test_exactly_the_breaking_changes_are_reported(self) -> None:
         cases = BREAKING + ALLOWED
-        before = document(self.folder, {name: code for name, code, _, _ in cases})
-        released = read(write(Library(before, {}).lines))
-        self.assertEqual(list(breaks(released, Library(before, released))), [])
+        before = self.document(modules({name: code for name, code, _, _ in cases}))
+        released = listing(before)
+        self.assertEqual(messages(released, before), [])
 
         for name, code, old, _ in cases:
             self.assertIn(old, code, name)
-        after = document(self.folder, {name: code.replace(old, new) for name, code, old, new in cases})
-        messages = list(breaks(released, Library(after, released)))
-        reported = {message.replace("_::P", "pathless").split()[0].split("::")[0] for message in messages}
+        after = self.document(modules({name: code.replace(old, new) for name, code, old, new in cases}))
+        said = messages(released, after)
+        reported = {message.replace("_::P", "pathless").split()[0].split("::")[0] for message in said}
         self.assertEqual(reported, {name for name, *_ in BREAKING})
-        self.assertIn("new_variant::E\n  was: enum { A }\n  now: enum { A, B }\n  new: B\n", "".join(messages))
+        self.assertIn("new_variant::E\n  was: enum { A }\n  now: enum { A, B }\n  new: B\n", "".join(said))
+
+    def test_several_crates_are_listed_and_checked_like_one(self) -> None:
+        released = listing(self.document(WHOLE))
+        self.assertEqual(listing(self.document(SPLIT)), released)
+
+        changed = dict(SPLIT)
+        for crate, old, new, _ in BREAKING_INSIDE:
+            changed[crate] = changed[crate].replace(old, new)
+        reported = {message.split()[0] for message in messages(released, self.document(changed))}
+        self.assertEqual(reported, {path for *_, path in BREAKING_INSIDE})
+
+    def test_a_release_keeps_old_hidden_items_and_skips_new_ones(self) -> None:
+        released = listing(self.document({"facade": RELEASED}))
+        opened = self.document({"inner": OPENED, "facade": "pub use inner::*;"})
+        self.assertEqual(messages(released, opened), [])
+
+        listed = read(write(promised(released, opened)))
+        self.assertEqual(messages(listed, opened), [])
+        self.assertEqual(listed.pop("Speed"), {"enum { .. }", "variant Slow", "impl Send", "impl Sync"})
+        self.assertEqual(listed.pop("Clock"), {"trait", "dyn compatible"})
+        self.assertEqual(listed, released)
+        self.assertIn("struct { .. }", listed["Run"])
 
     def test_an_unknown_format_is_refused(self) -> None:
         file = self.folder / "future.json"
         file.write_text('{"format_version": 999}')
         with self.assertRaisesRegex(SystemExit, "has format 999"):
-            Library(file, {})
+            Crates([file])
 
 
 if __name__ == "__main__":
