@@ -1,15 +1,15 @@
 //! How long it takes to judge 10,000 operations of 50 clients on 10 keys, without a mistake and with one:
 //! `cargo bench --bench linearizable`.
 
-#[path = "../tests/histories/mod.rs"]
+#[path = "../crates/checker/tests/checker/histories/mod.rs"]
 mod histories;
 
 use std::time::Instant;
 
-use faultline::linearizability::models::{
+use faultline_checker::linearizability::models::{
     FencedLock, FifoQueue, Kv, Mutex, Register, RegisterInput,
 };
-use faultline::linearizability::{Model, check};
+use faultline_checker::linearizability::{Model, check};
 use histories::{
     Cell, Fence, Keyed, Latch, Line, Object, Plan, Store, acquire_or_release, enqueue_or_dequeue,
     get_put_or_append, read_or_write, simulate, with_a_mistake,

@@ -58,7 +58,7 @@ mod worker {
     }
 
     pub(super) fn serve() {
-        faultline::page::view::python::connect();
+        faultline::interpreters::connect();
         let Ok(channel) = MessageChannel::new() else { return };
         let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
         let lab = Rc::new(Lab {

@@ -10,7 +10,7 @@ fn main() {
 }
 
 mod interpreter {
-    use faultline::page::view::python::{LUA, PYTHON};
+    use faultline::interpreters::{LUA, PYTHON};
     use faultline::python::{call, run};
     use faultline::services::redis::lua;
     use js_sys::{Function, Reflect, Uint8Array};

@@ -1,6 +1,6 @@
 //! The parser of SQL that people bring. The page's program and the laboratory's get a function for it.
 
-use faultline::page::view::python::{SQL, SQL_MARKERS};
+use faultline::interpreters::{SQL, SQL_MARKERS};
 use faultline::services::sql::{Engine, Marked, Recipe, read};
 use faultline::words::Lang;
 use js_sys::Reflect;

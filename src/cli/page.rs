@@ -7,6 +7,7 @@ mod first_start;
 mod room;
 mod site;
 mod site_url;
+mod source;
 mod store;
 
 use std::io;

@@ -233,7 +233,7 @@ impl Answer {
                 writeln!(out, "                   {}", self.spelled(&said.note))?;
             }
         }
-        let advice = crate::review::advice(self.lang, &self.timeline, account.law);
+        let advice = crate::judge::advice(self.lang, &self.timeline, account.law);
         let remarks = [advice, words::why::remarks(self.lang, account)].concat();
         if !remarks.is_empty() {
             writeln!(out)?;
@@ -280,7 +280,7 @@ impl Answer {
             past: account.past.clone(),
             spare: account.spare.clone(),
             thorough: account.thorough,
-            advice: crate::review::advice(self.lang, &self.timeline, account.law),
+            advice: crate::judge::advice(self.lang, &self.timeline, account.law),
         }
     }
 }

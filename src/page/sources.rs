@@ -49,7 +49,7 @@ pub(crate) mod tests {
 
     /// Reads them from the repository.
     pub(crate) fn read(entry: &Entry) -> Sources {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src/protocols");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/protocols");
         let arena = entry.arena.id;
         let text = |file| std::fs::read_to_string(format!("{folder}/{arena}/{file}")).expect(file);
         Sources { of: entry.id, texts: files(entry).map(text).collect() }

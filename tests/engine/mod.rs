@@ -1,11 +1,8 @@
-//! The kernel, the checker and everything that plays, searches or explains a run.
+//! The kernel, and everything that plays, searches or explains a run.
 
-mod checker;
-mod checker_properties;
 mod compare;
 mod explore;
 mod kernel;
-mod linearizability;
 mod link;
 mod minimise;
 mod random_runs;

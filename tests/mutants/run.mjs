@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { asked, rules } from "./rules.mjs";
 
 const COPY = "target/mutants/project";
-const PARTS = ["Cargo.toml", "Cargo.lock", "benches", "index.html", "src", "static", "tests"];
+const PARTS = ["Cargo.toml", "Cargo.lock", "Trunk.toml", "benches", "crates", "index.html", "rust-toolchain.toml", "src", "static", "tests"];
 
 const QUESTION = `
 /// Whether the rule of this name is gone.
@@ -19,7 +19,7 @@ pub fn is_removed(name: &str) -> bool {
 
 const ours = (path) => !path.includes("node_modules");
 for (const part of PARTS) cpSync(part, join(COPY, part), { recursive: true, preserveTimestamps: true, filter: ours });
-appendFileSync(join(COPY, "src/kernel/mod.rs"), QUESTION);
+appendFileSync(join(COPY, "crates/kernel/src/kernel/mod.rs"), QUESTION);
 for (const rule of rules) {
   const file = join(COPY, rule.file);
   writeFileSync(file, asked(rule, readFileSync(file, "utf8")));

@@ -135,8 +135,8 @@ test("the fixes of every lesson fit on one slide, as a clicker cannot scroll", a
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
   await page.keyboard.press("h");
   const tooHigh = [];
-  for (const file of readdirSync(`${root}/src/scripts`).filter((file) => file.endsWith(".script"))) {
-    const titles = [...readFileSync(`${root}/src/scripts/${file}`, "utf8").matchAll(/^fix\[.*?\] (.*)/gm)];
+  for (const file of readdirSync(`${root}/crates/lessons/src/scripts`).filter((file) => file.endsWith(".script"))) {
+    const titles = [...readFileSync(`${root}/crates/lessons/src/scripts/${file}`, "utf8").matchAll(/^fix\[.*?\] (.*)/gm)];
     if (titles.length === 0) continue;
     await page.evaluate((id) => (location.hash = `teach/${id}/fix`), file.replace(/^\d+-|\.script$/g, ""));
     for (const [, title] of titles) await page.getByLabel(`Hands: ${title}`, { exact: true }).waitFor();

@@ -54,7 +54,7 @@ async function copied(page, name, advice) {
 }
 
 test("Mermaid's parser accepts every lesson", async () => {
-  const folder = join(root, "src/scripts");
+  const folder = join(root, "crates/lessons/src/scripts");
   const scripts = readdirSync(folder).filter((name) => name.endsWith(".script")).map((name) => readFileSync(join(folder, name), "utf8"));
   const lessons = scripts.filter((script) => /^say/m.test(script));
   assert(lessons.length > 50);

@@ -12,7 +12,7 @@ after(() => site?.stop());
 
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844, touch: true };
-const SCRIPTS = join(root, "src/scripts");
+const SCRIPTS = join(root, "crates/lessons/src/scripts");
 /** The lessons, each with the number of its questions. */
 const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
   const id = /^\d+-(.+)\.script$/.exec(file)?.[1];

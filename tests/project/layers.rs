@@ -1,229 +1,96 @@
-//! Imports run one way, and only the page uses the browser.
+//! Imports run one way, and only the app uses the browser. Cargo enforces this between crates; here are the layers inside them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Every top-level module with the ones it may use.
-const MAY_USE: &[(&str, &[&str])] = &[
-    ("build", &[]),
-    ("text", &[]),
-    ("sorted", &[]),
-    ("kernel", &[]),
-    ("services", &["text", "sorted"]),
-    ("parallel", &[]),
-    ("linearizability", &[]),
-    ("checker", &["kernel", "parallel"]),
-    ("ledger", &["text", "kernel"]),
-    ("protocols", &["sorted", "text", "kernel", "ledger", "services", "python"]),
-    ("catalog", &["kernel", "ledger", "services", "protocols"]),
-    (
-        "engine",
-        &["sorted", "text", "kernel", "parallel", "checker", "ledger", "protocols", "catalog"],
-    ),
-    ("fields", &[]),
-    ("json", &[]),
-    ("encoding", &[]),
-    ("python", &["json"]),
-    ("figure", &["text"]),
-    ("experiments", &["text", "kernel", "protocols", "engine"]),
-    ("mutated", &[]),
-    ("scripts", &[]),
-    (
-        "lessons",
-        &[
-            "sorted",
-            "kernel",
-            "ledger",
-            "protocols",
-            "catalog",
-            "engine",
-            "scripts",
-            "words",
-            "listings",
-        ],
-    ),
-    ("words", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "figure"]),
-    (
-        "listings",
-        &["text", "kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"],
-    ),
-    ("review", &["text", "kernel", "checker", "ledger", "protocols", "catalog", "engine", "words"]),
-    (
-        "stage",
-        &[
-            "sorted",
-            "kernel",
-            "ledger",
-            "protocols",
-            "engine",
-            "scripts",
-            "lessons",
-            "words",
-            "listings",
-            "scene",
-        ],
-    ),
-    (
-        "scene",
-        &["sorted", "kernel", "ledger", "protocols", "catalog", "engine", "scripts", "words"],
-    ),
-    (
-        "lab",
-        &[
-            "scene",
-            "experiments",
-            "json",
-            "figure",
-            "kernel",
-            "linearizability",
-            "checker",
-            "ledger",
-            "protocols",
-            "catalog",
-            "engine",
-            "scripts",
-            "words",
-            "review",
-        ],
-    ),
-    (
-        "cli",
-        &[
-            "encoding",
-            "text",
-            "parallel",
-            "experiments",
-            "figure",
-            "mutated",
-            "python",
-            "kernel",
-            "checker",
-            "linearizability",
-            "ledger",
-            "services",
-            "protocols",
-            "catalog",
-            "engine",
-            "scripts",
-            "lessons",
-            "words",
-            "listings",
-            "review",
-            "page",
-        ],
-    ),
-    (
-        "page",
-        &[
-            "encoding",
-            "sorted",
-            "python",
-            "stage",
-            "scene",
-            "fields",
-            "json",
-            "mutated",
-            "kernel",
-            "ledger",
-            "protocols",
-            "catalog",
-            "engine",
-            "scripts",
-            "lessons",
-            "words",
-            "listings",
-            "review",
-            "lab",
-        ],
-    ),
+/// The source folders that have several top-level modules. A module may use only those before it.
+const LAYERS: &[(&str, &[&str])] = &[
+    ("crates/kernel/src", &["kernel", "sorted", "text", "phrase", "services"]),
+    ("crates/checker/src", &["linearizability", "parallel", "checker"]),
+    ("crates/protocols/src", &["glossary", "ledger", "protocols"]),
+    ("crates/engine/src", &["figure", "catalog", "engine", "experiments", "words", "judge"]),
+    ("crates/lessons/src", &["scripts", "listings", "lessons"]),
+    ("crates/pictures/src", &["scene", "stage"]),
+    // The app's `lab` keeps an old path to what the page draws, so it has no place in the order.
+    ("src", &["mutated", "encoding", "fields", "interpreters", "page", "cli"]),
 ];
 
-const BROWSER: [&str; 4] = ["web_sys", "gloo", "yew", "wasm_bindgen"];
+const BROWSER: [&str; 5] = ["web_sys", "js_sys", "gloo", "yew", "wasm_bindgen"];
 
-fn sources(path: &Path, found: &mut Vec<PathBuf>) {
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
+}
+
+fn read(file: &Path) -> String {
+    fs::read_to_string(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
+}
+
+/// Lists the Rust files at or below a path.
+fn sources(path: &Path) -> Vec<PathBuf> {
     if path.is_dir() {
-        for entry in fs::read_dir(path).expect("a readable folder").flatten() {
-            sources(&entry.path(), found);
-        }
-    } else if path.extension().is_some_and(|extension| extension == "rs") {
-        found.push(path.to_path_buf());
+        let entries = fs::read_dir(path).expect("a readable folder").flatten();
+        entries.flat_map(|entry| sources(&entry.path())).collect()
+    } else {
+        Vec::from_iter(path.extension().is_some_and(|it| it == "rs").then(|| path.to_owned()))
     }
 }
 
-fn modules() -> Vec<(String, Vec<PathBuf>)> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let entries = fs::read_dir(&root).expect("src is there").flatten();
-    let mut modules: Vec<_> = entries
-        .map(|entry| {
-            let name = entry.path().file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            let mut files = Vec::new();
-            sources(&entry.path(), &mut files);
-            (name, files)
-        })
-        .filter(|(name, files)| {
-            !files.is_empty() && !["lib", "main", "bin"].contains(&name.as_str())
-        })
-        .collect();
-    modules.sort();
-    modules
+/// Lists the files of a crate's library, each with its top-level module.
+fn modules(folder: &str) -> Vec<(String, PathBuf)> {
+    let with_module = |file: PathBuf| {
+        let top = file.strip_prefix(path(folder)).ok()?.iter().next()?.to_str()?;
+        let module = top.trim_end_matches(".rs").to_owned();
+        (!["lib", "main", "bin", "lab"].contains(&module.as_str())).then_some((module, file))
+    };
+    sources(&path(folder)).into_iter().filter_map(with_module).collect()
 }
 
-/// The modules that a source names as `crate::name`, except in comments.
-fn used(source: &str) -> Vec<String> {
+/// Tells whether a source names `crate::module`, except in comments.
+fn uses(source: &str, module: &str) -> bool {
     let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let code: String = code.collect::<Vec<_>>().join("\n");
-    let mut used: Vec<String> = code
-        .split("crate::")
-        .skip(1)
-        .map(|rest| rest.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect())
-        .collect();
-    used.sort();
-    used.dedup();
-    used
+    code.flat_map(|line| line.split("crate::").skip(1))
+        .any(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next() == Some(module))
 }
 
 #[test]
 fn imports_run_one_way() {
-    let known: Vec<&str> = MAY_USE.iter().map(|(name, _)| *name).collect();
-    for (module, files) in modules() {
-        let may = MAY_USE.iter().find(|(name, _)| *name == module);
-        let (_, may) = may.unwrap_or_else(|| panic!("say in this test what `{module}` may use"));
-        // `lab::html` keeps an old path to what the page draws now.
-        for file in files.into_iter().filter(|file| !file.ends_with("lab/html.rs")) {
-            let source = fs::read_to_string(&file).expect("a readable source");
-            for other in used(&source).iter().filter(|other| known.contains(&other.as_str())) {
-                assert!(
-                    *other == module || may.contains(&other.as_str()),
-                    "{} uses `{other}`, which `{module}` may not",
-                    file.display()
-                );
+    for (folder, order) in LAYERS {
+        for (module, file) in modules(folder) {
+            let place = order.iter().position(|name| *name == module);
+            let place = place.unwrap_or_else(|| panic!("give `{module}` its place in this test"));
+            let source = read(&file);
+            for later in &order[place + 1..] {
+                assert!(!uses(&source, later), "{} may not use `{later}`", file.display());
             }
         }
     }
 }
 
 #[test]
-fn the_diagram_of_the_architecture_shows_only_allowed_imports() {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("ARCHITECTURE.md");
-    let page = fs::read_to_string(page).expect("a readable page");
+fn the_diagram_of_the_architecture_shows_every_crate_and_only_real_dependencies() {
+    let page = read(&path("ARCHITECTURE.md"));
     let arrows: Vec<_> = page.lines().filter_map(|line| line.trim().split_once(" --> ")).collect();
-    assert!(!arrows.is_empty());
-    for (users, used) in arrows {
-        for user in users.split(" & ") {
-            let (_, may) = MAY_USE.iter().find(|(name, _)| *name == user).expect(user);
-            assert!(used.split(" & ").all(|other| may.contains(&other)), "{user} --> {used}");
+    for (user, used) in &arrows {
+        let folder = if *user == "app" { path("") } else { path("crates").join(user) };
+        let manifest = read(&folder.join("Cargo.toml"));
+        for used in used.split(" & ") {
+            assert!(manifest.contains(&format!("faultline-{used}.workspace")), "{user} --> {used}");
         }
+    }
+    for entry in fs::read_dir(path("crates")).expect("a readable folder").flatten() {
+        let mut used = arrows.iter().flat_map(|(_, used)| used.split(" & "));
+        assert!(used.any(|name| entry.file_name() == name), "no arrow leads to {entry:?}");
     }
 }
 
 #[test]
 fn only_the_page_knows_the_browser() {
-    for (module, files) in modules().into_iter().filter(|(module, _)| module != "page") {
-        for file in files {
-            let source = fs::read_to_string(&file).expect("a readable source");
-            for name in BROWSER {
-                assert!(!source.contains(&format!("{name}::")), "{module} names {name}");
-            }
+    let app = modules("src").into_iter();
+    let app = app.filter(|(module, _)| !["page", "interpreters"].contains(&module.as_str()));
+    for file in app.map(|(_, file)| file).chain(sources(&path("crates"))) {
+        let source = read(&file);
+        for name in BROWSER {
+            assert!(!source.contains(&format!("{name}::")), "{} names {name}", file.display());
         }
     }
 }
@@ -231,10 +98,7 @@ fn only_the_page_knows_the_browser() {
 /// Under their own harness, the compiler drops a function with this attribute without a warning.
 #[test]
 fn comparisons_have_no_test_attribute() {
-    let mut files = Vec::new();
-    sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fidelity"), &mut files);
-    for file in files {
-        let source = fs::read_to_string(&file).expect("a readable source");
-        assert!(!source.contains("#[test]"), "{}: list it in main.rs instead", file.display());
+    for file in sources(&path("tests/fidelity")) {
+        assert!(!read(&file).contains("#[test]"), "{}: list it in main.rs instead", file.display());
     }
 }

@@ -34,20 +34,21 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 
 /// The modules of an arena's protocols, from its list.
 fn modules(arena: &str) -> Vec<String> {
-    let list = read(&format!("src/protocols/{arena}/mod.rs"));
+    let list = read(&format!("crates/protocols/src/protocols/{arena}/mod.rs"));
     list.lines().filter_map(|line| Some(line.trim().split_once(" = (\"")?.0.to_owned())).collect()
 }
 
 #[test]
 fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
     let blocks = quoted();
-    let list = read("src/protocols/lock/mod.rs");
+    let list = read("crates/protocols/src/protocols/lock/mod.rs");
     assert!(list.lines().any(|line| line.trim() == blocks[0].trim()), "{}", blocks[0]);
-    assert_eq!(blocks[1..], [read("src/protocols/lock/none.rs")]);
+    assert_eq!(blocks[1..], [read("crates/protocols/src/protocols/lock/none.rs")]);
     let manual = read("docs/writing-a-protocol.md");
     let linked = |arena: &str| {
         let files = manual.split("](../").filter_map(|link| Some(link.split_once(')')?.0));
-        let mut its = files.filter(|file| file.starts_with(&format!("src/protocols/{arena}/")));
+        let mut its = files
+            .filter(|file| file.starts_with(&format!("crates/protocols/src/protocols/{arena}/")));
         its.any(|file| root().join(file).is_file())
     };
     let missing: Vec<&str> =
@@ -59,10 +60,11 @@ fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
 fn a_protocol_is_named_in_its_own_files_and_in_the_list() {
     let (mut sources, mut elsewhere) = (Vec::new(), Vec::new());
     files(&root().join("src"), &mut sources);
+    files(&root().join("crates"), &mut sources);
     for arena in ARENAS.iter().map(|arena| arena.id) {
         let modules = modules(arena);
         assert!(!modules.is_empty(), "{arena}");
-        let folder = root().join("src/protocols").join(arena);
+        let folder = root().join("crates/protocols/src/protocols").join(arena);
         for path in &sources {
             let text = fs::read_to_string(path).expect("a readable source");
             for module in &modules {

@@ -9,9 +9,9 @@ use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
 use crate::engine::Timeline;
 use crate::engine::explore::{self, Finding, Found, Happened, Leaves, Purpose, Question, Way};
+use crate::judge::Review;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
-use crate::review::Review;
 use crate::words::{Lang, survey as say};
 
 /// `explore --json` prints this.

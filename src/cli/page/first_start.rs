@@ -10,10 +10,7 @@ use std::{env, io};
 
 use xxhash_rust::xxh3::Xxh3;
 
-/// Files of the repository: their paths and contents.
-type Source<'a> = &'a [(&'a str, &'a [u8])];
-
-static SOURCE: Source = include!(concat!(env!("OUT_DIR"), "/page_source.rs"));
+use super::source::{self, SourceFile};
 
 /// Returns the folder of this version's page in the user's cache, after building the page if it is not there.
 pub(super) fn built_page() -> io::Result<PathBuf> {
@@ -21,10 +18,10 @@ pub(super) fn built_page() -> io::Result<PathBuf> {
     let cache = chosen.or_else(|| Some(env::home_dir()?.join(".cache"))).ok_or_else(|| {
         io::Error::other("there is no folder to keep the page in: set HOME or XDG_CACHE_HOME")
     })?;
-    cached_or_built(SOURCE, &cache.join("faultline/pages"))
+    cached_or_built(&source::all(), &cache.join("faultline/pages"))
 }
 
-fn cached_or_built(source: Source, cache: &Path) -> io::Result<PathBuf> {
+fn cached_or_built(source: &[SourceFile], cache: &Path) -> io::Result<PathBuf> {
     let home = cache.join(version(source));
     let (site, work) = (home.join("site"), home.join("build"));
     let is_built = || site.join("index.html").is_file();
@@ -54,7 +51,7 @@ fn cached_or_built(source: Source, cache: &Path) -> io::Result<PathBuf> {
 }
 
 /// Names a version by its source too: many commits share a version number.
-fn version(source: Source) -> String {
+fn version(source: &[SourceFile]) -> String {
     let mut hasher = Xxh3::new();
     source.hash(&mut hasher);
     format!("{}-{:016x}", env!("CARGO_PKG_VERSION"), hasher.digest())
@@ -71,11 +68,11 @@ fn lock(home: &Path) -> io::Result<File> {
     Ok(file)
 }
 
-fn unpack(source: Source, work: &Path) -> io::Result<()> {
+fn unpack(source: &[SourceFile], work: &Path) -> io::Result<()> {
     for (name, content) in source {
-        let path = work.join(name);
+        let path = work.join(&**name);
         // Untouched files let cargo resume an interrupted build.
-        if !fs::read(&path).is_ok_and(|found| found == *content) {
+        if !fs::read(&path).is_ok_and(|found| found == **content) {
             fs::create_dir_all(path.parent().unwrap_or(work))?;
             fs::write(path, content)?;
         }

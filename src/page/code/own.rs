@@ -6,12 +6,12 @@ pub use crate::engine::program::line_of;
 use crate::engine::program::{
     self, Failure, Raised, failure_in, script_of_sql, script_that_fits, script_with,
 };
+use crate::judge::cannot_tell;
 use crate::ledger::Law;
 use crate::page::run::Run;
 use crate::page::scripts::{self, Trouble};
 use crate::protocols::settings::Setting;
 use crate::protocols::wallet;
-use crate::review::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, grid};
 

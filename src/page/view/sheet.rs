@@ -155,7 +155,7 @@ fn download(file: &File) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::sheet::{self, Bar, Field, Kind, Lane, Sheet};
+    use crate::lab::sheet::{Bar, Field, Kind, Lane, Sheet};
 
     #[test]
     fn a_text_is_never_taken_for_more() {
@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     fn everything_has_its_part_and_says_what_it_does() {
-        let everything = sheet::tests::everything();
+        let everything = crate::lab::specimen::everything();
         let parts: Vec<_> = everything.blocks.iter().map(written).collect();
         assert!(parts.iter().all(|part| !part.is_empty()));
         let all = parts.concat();

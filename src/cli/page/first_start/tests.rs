@@ -11,7 +11,7 @@ impl Cache {
     /// Returns the index.html of a source that has only a recipe.
     fn page(&self, recipe: &str) -> io::Result<String> {
         let recipe = format!("mkdir -p site; exec >site/index.html; {recipe}");
-        let site = cached_or_built(&[(".ci/preview", recipe.as_bytes())], &self.0)?;
+        let site = cached_or_built(&[(".ci/preview".into(), recipe.into_bytes().into())], &self.0)?;
         fs::read_to_string(site.join("index.html"))
     }
 }
@@ -47,26 +47,27 @@ fn a_failed_build_is_not_served_and_the_next_start_resumes_it() {
 #[test]
 fn a_cache_that_cannot_be_written_is_named_with_a_remedy() {
     let cache = Cache::new("unwritable");
-    unpack(&[("file", b"")], &cache.0).unwrap();
+    unpack(&[("file".into(), b"".into())], &cache.0).unwrap();
     let error = cached_or_built(&[], &cache.0.join("file")).unwrap_err().to_string();
     assert!(error.contains("unwritable") && error.contains("XDG_CACHE_HOME"), "{error}");
 }
 
 #[test]
-fn the_carried_source_is_a_package_with_every_file_that_it_includes() {
+fn the_carried_source_is_a_workspace_with_every_file_that_it_includes() {
     let cache = Cache::new("source");
-    unpack(SOURCE, &cache.0).unwrap();
+    let source = source::all();
+    unpack(&source, &cache.0).unwrap();
     let mut cargo = Command::new(env!("CARGO"));
     let read = cargo.args(["metadata", "--no-deps"]).current_dir(&cache.0).output().unwrap();
     assert!(read.status.success(), "{}", String::from_utf8_lossy(&read.stderr));
 
-    for (name, content) in SOURCE.iter().filter(|(name, _)| !name.contains("tests")) {
+    for (name, content) in source.iter().filter(|(name, _)| !name.contains("tests")) {
         let text = String::from_utf8_lossy(content);
         let code = text.split("mod tests {").next().unwrap();
         for rest in code.split("include_str!(\"").skip(1) {
             let included = rest.split('"').next().unwrap();
-            let path = cache.0.join(name).with_file_name(included);
-            assert!(path.is_file(), "{name} includes {included}: add it to src/build.rs");
+            let path = cache.0.join(&**name).with_file_name(included);
+            assert!(path.is_file(), "{name} includes {included}: add it to src/cli/page/source.rs");
         }
     }
 }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::engine::program::gap;
+use crate::judge::cannot_tell;
 use crate::lab::Command;
 use crate::ledger::Law;
 use crate::page::code::own;
@@ -13,7 +14,6 @@ use crate::page::view::context::Shell;
 use crate::page::view::crumb::crumb;
 use crate::page::view::laws::ask;
 use crate::page::view::on_click;
-use crate::review::cannot_tell;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 

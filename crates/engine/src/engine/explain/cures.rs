@@ -1,0 +1,80 @@
+//! Finds the cure that kept a run's faults from doing harm, by playing them again with each mistake.
+
+use crate::catalog::Setup;
+use crate::engine::interference::{self, Interference, Timing};
+use crate::engine::timeline::Timeline;
+use crate::ledger::Law;
+use crate::protocols::settings::Setting;
+use crate::protocols::simulation::Event;
+
+/// A run that has broken no law so many steps after its last fault counts as harmless.
+const MOST_STEPS: usize = 600;
+
+/// Settings with which a run's faults break a law.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Harm {
+    /// One mistake; or two, if one cure hides the other.
+    pub mistakes: Vec<Setting>,
+    pub law: Law,
+}
+
+impl Harm {
+    /// Returns a key that sorts the most telling harm first: that of fewer mistakes, then the more serious law.
+    pub fn rank(&self, setup: &Setup) -> impl Ord + use<> {
+        let seriousness = setup.entry.arena.laws.iter().position(|law| *law == self.law);
+        (self.law.is_of_the_end, self.mistakes.len(), seriousness)
+    }
+}
+
+/// Lists the mistakes that a setup avoids: each alone, then each with the one whose cure hides others.
+pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
+    let switches = setup.entry.knobs.switches.iter();
+    let mistakes = |switch: &'static crate::protocols::settings::Switch| {
+        let all: Vec<_> =
+            switch.values.iter().filter(|it| it.is_mistake).map(|it| switch.at(it)).collect();
+        let is_made = all.iter().any(|it| setup.settings.get(it.name) == Some(it.value));
+        all.into_iter().filter(move |_| !is_made)
+    };
+    let single: Vec<Setting> = switches.flat_map(mistakes).collect();
+    let hiding = single.iter().filter(|it| Some(it.name) == setup.entry.arena.trials.hides);
+    let pairs = hiding.flat_map(|one| {
+        single.iter().filter(|other| other.name != one.name).map(|other| vec![*one, *other])
+    });
+    single.iter().map(|it| vec![*it]).chain(pairs).collect()
+}
+
+pub fn with_settings(setup: &Setup, settings: &[Setting]) -> Setup {
+    let mut setup = setup.clone();
+    for setting in settings {
+        // They are values of its own switches.
+        let _ = setup.settings.set(setting.name, &setting.value.to_string());
+    }
+    setup
+}
+
+/// Plays a copy of a run on. Returns it unless it breaks a law.
+pub fn unharmed_end(run: &Timeline) -> Option<Timeline> {
+    let mut run = run.clone();
+    run.play_out_within(MOST_STEPS).is_none().then_some(run)
+}
+
+/// Finds the last time that a node knew a request as a repeat, and did not carry it out again.
+pub fn recognised_repeat(run: &Timeline) -> Option<Event> {
+    run.index()
+        .events()
+        .iter()
+        .rfind(|(_, event)| event.verb.name == "recognises")
+        .map(|(_, event)| event.clone())
+}
+
+/// Returns the harm that a run's faults do under a setup with these mistakes, unless they do it without any fault.
+pub fn harm_under(run: &Timeline, setup: &Setup, mistakes: Vec<Setting>) -> Option<Harm> {
+    let setup = with_settings(setup, &mistakes);
+    let breaks = |list: &[Interference]| {
+        interference::play(run, list, setup.clone(), Timing::ByCue).0.play_out_within(MOST_STEPS)
+    };
+    let mut list = interference::list(run, run.len());
+    let law = breaks(&list)?;
+    list.retain(Interference::is_routine);
+    (breaks(&list) != Some(law)).then_some(Harm { mistakes, law })
+}

@@ -1,0 +1,100 @@
+//! When was it lost? From each step of a run that broke a law, the run is continued many times, with other latencies
+//! and without further faults. At the step that decided it, the share of bad endings jumps.
+
+use crate::engine::script::judge;
+use crate::engine::timeline::Timeline;
+use crate::kernel::Seed;
+use crate::ledger::{Law, Verdict};
+
+/// How often the run is continued from each step.
+pub const WAYS: u32 = 20;
+/// In a longer run, only some steps are tried.
+const MOST_PLACES: usize = 100;
+/// A continuation that takes longer goes round in circles.
+const MOST_STEPS: usize = 2_000;
+
+#[derive(Clone, Debug)]
+pub struct Lost {
+    pub law: Law,
+    /// The steps that are tried, and how many continuations of each end badly.
+    pub bad: Vec<(usize, u32)>,
+    tried: u32,
+}
+
+impl Lost {
+    /// `None` if the run broke no law. It must stand at its end.
+    pub fn of(run: &Timeline) -> Option<Lost> {
+        let broken = judge(run).into_iter().find(|report| report.verdict == Verdict::Broken)?;
+        let last = broken.broken_at.map_or(run.len(), |step| step as usize);
+        let stride = last.div_ceil(MOST_PLACES).max(1);
+        let bad = (0..last).step_by(stride).chain([last]).map(|step| (step, 0)).collect();
+        Some(Lost { law: broken.law, bad, tried: 0 })
+    }
+
+    /// Continues the run once more from every step. `false`: it was done often enough.
+    pub fn go_on(&mut self, run: &Timeline) -> bool {
+        if self.is_done() {
+            return false;
+        }
+        self.tried += 1;
+        let breach = self.bad.last().map(|(step, _)| *step);
+        for (step, bad) in &mut self.bad {
+            let seed = Seed::Number(self.tried.into());
+            if breach == Some(*step) || ends_badly(run, *step, seed, self.law) {
+                *bad += 1;
+            }
+        }
+        true
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.tried == WAYS
+    }
+
+    /// The step that decided it, with how many continuations end badly from before it and from after it.
+    pub fn decisive(&self) -> Option<(usize, u32, u32)> {
+        let pairs = self.bad.iter().zip(&self.bad[1..]);
+        let jumps = pairs.map(|((_, before), (step, after))| (*step, *before, *after));
+        let highest = jumps.rev().max_by_key(|(_, before, after)| after.saturating_sub(*before))?;
+        Some(highest).filter(|(_, before, after)| *after > before + self.tried / 2)
+    }
+}
+
+fn ends_badly(run: &Timeline, step: usize, seed: Seed, law: Law) -> bool {
+    let mut way = run.undisturbed(step, seed);
+    way.play_out_within(MOST_STEPS);
+    way.broken().iter().any(|(broken, _)| *broken == law)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::Script;
+
+    fn lost(script: &str) -> Option<Lost> {
+        let run = Script::parse(script).unwrap().play().timeline;
+        let mut lost = Lost::of(&run)?;
+        while lost.go_on(&run) {}
+        Some(lost)
+    }
+
+    /// Long before the second charge.
+    #[test]
+    fn the_pause_decides_that_alice_pays_twice() {
+        let script = include_str!("../../expired-lock.script");
+        let lost = lost(script).unwrap();
+        let (step, before, after) = lost.decisive().unwrap();
+        assert_eq!((before, after), (0, WAYS));
+        let run = Script::parse(script).unwrap().play().timeline;
+        assert_eq!(
+            run.record(step).unwrap().step.action,
+            crate::kernel::Action::Pause(crate::kernel::NodeId(1))
+        );
+        assert!(lost.bad.iter().all(|(at, bad)| *bad == if *at < step { 0 } else { WAYS }));
+    }
+
+    #[test]
+    fn nothing_is_lost_where_no_law_breaks() {
+        assert!(lost("run lock/redis\nat 0s submit order 42\nplay until quiet\n").is_none());
+    }
+}

@@ -1,0 +1,10 @@
+//! Explains a run by playing variations of it: why a law broke, when it was lost, and what would have saved it.
+
+pub mod compare;
+pub mod cures;
+pub mod lost;
+pub mod map;
+pub mod minimise;
+mod reduce;
+pub mod what_if;
+pub mod why;

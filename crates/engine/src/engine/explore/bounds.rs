@@ -1,0 +1,273 @@
+//! What the adversary may do, and how often.
+
+use std::fmt;
+
+use crate::catalog::Setup;
+use crate::engine::program::longest_timer;
+use crate::kernel::{NodeId, Span};
+pub use crate::protocols::fault::Fault;
+pub use crate::protocols::timeouts::Timeouts;
+
+/// How many faults of each kind.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Faults([u8; Fault::ALL.len()]);
+
+impl Faults {
+    pub const NONE: Faults = Faults([0; Fault::ALL.len()]);
+
+    #[must_use]
+    pub const fn with(mut self, fault: Fault, most: u8) -> Faults {
+        self.0[fault as usize] = most;
+        self
+    }
+
+    pub const fn of(self, fault: Fault) -> u8 {
+        self.0[fault as usize]
+    }
+
+    #[must_use]
+    pub fn at_most(self, most: u8) -> Faults {
+        Faults(self.0.map(|one| one.min(most)))
+    }
+
+    /// Adds the fault that a turn has cost, if any.
+    pub(super) fn and(self, cost: Cost) -> Faults {
+        match cost {
+            Cost::Fault(fault) => self.with(fault, self.of(fault).saturating_add(1)),
+            Cost::Nothing | Cost::Timer => self,
+        }
+    }
+
+    /// Lists the kinds of which there is at least one.
+    pub(crate) fn kinds(self) -> impl Iterator<Item = Fault> + Clone {
+        Fault::ALL.into_iter().filter(move |fault| self.of(*fault) > 0)
+    }
+
+    pub fn total(self) -> u8 {
+        self.0.iter().fold(0, |total, one| total.saturating_add(*one))
+    }
+}
+
+impl fmt::Display for Faults {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut said = false;
+        for fault in self.kinds() {
+            let (count, (one, several)) = (self.of(fault), fault.words());
+            f.write_str(if said { ", " } else { "" })?;
+            write!(f, "{count} {}", if count == 1 { one } else { several })?;
+            said = true;
+        }
+        if said { Ok(()) } else { f.write_str("no fault") }
+    }
+}
+
+/// The kind of search: with or without time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Way {
+    /// Without clocks: any message may arrive next, and any timer may end.
+    Asynchronous {
+        /// How many timers may end.
+        timers: u16,
+    },
+    /// On the ordinary schedule.
+    Timed {
+        /// How many faults of all kinds together.
+        faults: u8,
+    },
+}
+
+/// The limits of a search. Its result only holds within them.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Bounds {
+    pub way: Way,
+    pub faults: Faults,
+    /// The nodes that may crash, pause or have a wrong clock; `None`: all.
+    pub victims: Option<Vec<NodeId>>,
+    /// Runs with more messages in flight are not followed.
+    pub under_way: u16,
+    /// On the ordinary schedule, faults begin and end this soon. Later, they only end if nothing else would
+    /// happen.
+    pub within: Span,
+    /// Whether the last request may also come at any moment, with one fault at most. Otherwise all come at the start.
+    pub any_time: bool,
+}
+
+impl Bounds {
+    /// The default. Without a limit, a node that retries while nobody hears it would go on for
+    /// ever.
+    pub const UNDER_WAY: u16 = 12;
+
+    /// The default: a pause can outlast a lease of 30 seconds.
+    pub const WITHIN: Span = Span::s(60);
+
+    /// Allows at most `faults` faults of processes, links and messages, and none of clocks.
+    pub fn timed(faults: u8) -> Bounds {
+        let of_clocks = |fault| matches!(fault, Fault::Jump | Fault::Skew);
+        let allow = |allowed: Faults, fault| allowed.with(fault, faults);
+        let faults_of = Fault::ALL.into_iter().filter(|fault| !of_clocks(*fault));
+        Bounds {
+            way: Way::Timed { faults },
+            faults: faults_of.fold(Faults::NONE, allow),
+            victims: None,
+            under_way: Bounds::UNDER_WAY,
+            within: Bounds::WITHIN,
+            any_time: false,
+        }
+    }
+
+    /// Allows any order of events, at most `timers` timers to fire, and no fault.
+    pub fn asynchronous(timers: u16) -> Bounds {
+        Bounds {
+            way: Way::Asynchronous { timers },
+            faults: Faults::NONE,
+            victims: None,
+            under_way: u16::MAX,
+            within: Bounds::WITHIN,
+            any_time: false,
+        }
+    }
+
+    /// Returns a value for [`Bounds::within`] with which a fault can outlast every time-out.
+    ///
+    /// Takes a [`Setup`] or its [`Settings`]. Only a setup also counts the timers of a Python program.
+    pub fn outlasting(timeouts: &impl Timeouts) -> Span {
+        let longest = timeouts.longest_timeout();
+        (longest + longest).max(Span::s(20))
+    }
+
+    /// Allows at most `most` faults of this kind.
+    #[must_use]
+    pub fn with(mut self, fault: Fault, most: u8) -> Bounds {
+        self.faults = self.faults.with(fault, most);
+        self
+    }
+
+    /// Tells whether `node` may crash, pause or have a wrong clock.
+    pub fn may_suffer(&self, node: NodeId) -> bool {
+        self.victims.as_ref().is_none_or(|victims| victims.contains(&node))
+    }
+
+    pub(super) fn budget(&self) -> Budget {
+        let (faults, timers) = match self.way {
+            Way::Asynchronous { timers } => (self.faults.total(), timers),
+            Way::Timed { faults } => (faults, 0),
+        };
+        Budget { faults, of_kind: self.faults.at_most(faults), timers, time: self.within }
+    }
+}
+
+impl Timeouts for Setup {
+    fn longest_timeout(&self) -> Span {
+        self.settings.longest_timeout().max(longest_timer(self))
+    }
+}
+
+/// What the adversary has left. It is part of the state, since it decides what can still happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Budget {
+    /// Of all kinds together.
+    faults: u8,
+    of_kind: Faults,
+    timers: u16,
+    /// For how long faults can begin and end.
+    time: Span,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Cost {
+    /// An ordinary step, or the end of a fault.
+    Nothing,
+    Fault(Fault),
+    /// A timer that ends whenever the adversary likes.
+    Timer,
+}
+
+impl Budget {
+    #[inline]
+    pub(super) fn allows(&self, cost: Cost, times: u16) -> bool {
+        match cost {
+            Cost::Nothing => true,
+            Cost::Fault(fault) => u16::from(self.of_kind.of(fault)) >= times,
+            Cost::Timer => self.timers >= times,
+        }
+    }
+
+    /// One after the other.
+    pub(super) fn allows_both(&self, one: Cost, other: Cost) -> bool {
+        match (one, other) {
+            (Cost::Fault(_), Cost::Fault(_)) if self.faults < 2 => false,
+            _ if one == other => self.allows(one, 2),
+            _ => self.allows(one, 1) && self.allows(other, 1),
+        }
+    }
+
+    #[inline]
+    pub(super) fn is_over(&self) -> bool {
+        self.time.is_zero()
+    }
+
+    #[inline]
+    pub(super) fn time(&self) -> Span {
+        self.time
+    }
+
+    #[inline]
+    pub(super) fn has_faults(&self) -> bool {
+        self.faults > 0
+    }
+
+    /// Returns the faults that are left, in all and by kind, for a fingerprint.
+    #[inline]
+    pub(super) fn faults(&self) -> (u8, u64) {
+        (self.faults, u64::from_le_bytes(self.of_kind.0))
+    }
+
+    /// Time passes. What is left of it makes no difference to an adversary who has nothing left to do.
+    pub(super) fn elapse(self, by: Span, has_open_fault: impl FnOnce() -> bool) -> Budget {
+        let time = self.time.minus(by);
+        if time.is_zero() || (self.faults == 0 && !has_open_fault()) {
+            return Budget { faults: 0, of_kind: Faults::NONE, time: Span::ZERO, ..self };
+        }
+        Budget { time, ..self }
+    }
+
+    /// Keeps no more of one kind than of all together, so that budgets that buy the same are equal.
+    #[inline]
+    pub(super) fn spend(self, cost: Cost) -> Option<Budget> {
+        if !self.allows(cost, 1) {
+            return None;
+        }
+        Some(match cost {
+            Cost::Nothing => self,
+            Cost::Timer => Budget { timers: self.timers - 1, ..self },
+            Cost::Fault(fault) => {
+                let faults = self.faults.saturating_sub(1);
+                let of_kind = self.of_kind.with(fault, self.of_kind.of(fault) - 1);
+                Budget { faults, of_kind: of_kind.at_most(faults), ..self }
+            }
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn faults_are_said_as_one_would() {
+        assert_eq!(Faults::NONE.to_string(), "no fault");
+        let faults = Faults::NONE.with(Fault::Drop, 1).with(Fault::Crash, 2);
+        assert_eq!(faults.to_string(), "2 crashes, 1 drop");
+    }
+
+    #[test]
+    fn a_budget_pays_for_a_kind_and_for_all_together() {
+        let budget = Bounds::timed(2).with(Fault::Crash, 1).budget();
+        let (crash, pause) = (Cost::Fault(Fault::Crash), Cost::Fault(Fault::Pause));
+        let after = budget.spend(crash).expect("one crash");
+        assert_eq!(after.spend(crash), None);
+        let empty = after.spend(pause).expect("one more fault");
+        assert!(Fault::ALL.iter().all(|fault| empty.spend(Cost::Fault(*fault)).is_none()));
+        assert_eq!(Some(empty), budget.spend(pause).and_then(|budget| budget.spend(crash)));
+    }
+}

@@ -1,0 +1,319 @@
+//! Searches everything that can happen to a world, within bounds.
+//!
+//! There are two ways ([`Way`]). [`asynchronous`] ignores time: any message may arrive next, any
+//! timer may end. What holds there holds whatever the network and the clocks do. [`timed`] keeps
+//! the ordinary schedule and adds faults: none, then one, then two. So it finds a run with the
+//! fewest faults, and of those a shortest one where that is cheap. That is the run to show a person.
+//!
+//! Runs with many faults at once are beyond both, and are tried at random (`random`).
+//!
+//! All use the least value of every random draw ([`Seed::Least`]). A world alone then decides what
+//! follows, and equal worlds merge. The run found is an ordinary script with `seed least`.
+//!
+//! # Sleep sets
+//! Of two independent events, sleep sets try only one order. Without time this halves the steps:
+//! 46,380 instead of 102,893 for the Redis lock with four timers. But it runs on one thread, and
+//! may find another run of the same length, so the caller chooses ([`Question::sleep_sets`]). With
+//! time there is only one order anyway.
+//!
+//! # Which laws
+//! No protocol keeps every law under every fault. If the user names no law, two questions are asked
+//! ([`Question::in_turn`]): what must never happen, and what must happen in the end. The
+//! command line and the page ask them, and what follows from their answers, by a `Survey`.
+//!
+//! # Symmetry
+//! None is used. Workers look interchangeable, but the gateway asks them in a fixed order.
+
+mod adversary;
+mod any_order;
+pub mod asynchronous;
+mod bounds;
+mod happened;
+mod inquiry;
+mod left_out;
+mod loss;
+mod moment;
+mod nearest;
+mod packed;
+mod random;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod refinement;
+mod rounds;
+mod route;
+mod run;
+mod seen;
+mod survey;
+mod sweep;
+pub mod timed;
+mod workloads;
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
+pub use bounds::{Bounds, Fault, Faults, Timeouts, Way};
+pub use happened::Happened;
+pub use inquiry::{Team, leaves_others, tries_any_time};
+pub use left_out::LeftOut;
+#[doc(hidden)]
+pub use loss::for_good;
+pub use random::RandomRuns;
+pub use run::{after_script, at_the_start};
+pub(crate) use survey::Part;
+#[doc(hidden)]
+pub use survey::{Chosen, Finding, Leaves, Purpose, Survey};
+#[doc(hidden)]
+pub use workloads::Mistake;
+
+use std::fmt;
+
+use super::timeline::Timeline;
+use crate::checker::{self, Statistics, Why};
+use crate::kernel::{Seed, Step};
+use crate::ledger::Law;
+use crate::protocols::event::Verb;
+use any_order::AnyOrder;
+use moment::Moment;
+use rounds::Rounds;
+
+/// The input of a search: which laws to check, under which faults.
+#[derive(Clone, Debug)]
+pub struct Question {
+    pub bounds: Bounds,
+    /// An asynchronous search skips those that rest on clocks.
+    pub laws: Vec<Law>,
+    /// Where the search gives up. A timed search counts anew for each number of faults.
+    pub limits: checker::Bounds,
+    pub threads: usize,
+    /// Whether an asynchronous search uses [`checker::Strategy::SleepSets`]: fewer steps, one
+    /// thread.
+    pub sleep_sets: bool,
+}
+
+impl Question {
+    /// Asks whether any of `laws` can break within `bounds`, on one thread and without limits.
+    pub fn new(bounds: Bounds, laws: &[Law]) -> Question {
+        let limits = checker::Bounds::NONE;
+        Question { bounds, laws: laws.to_vec(), limits, threads: 1, sleep_sets: false }
+    }
+
+    /// Adds the law that a gap in a program's simulation breaks. Without it, every other law would seem to hold.
+    fn minding_gaps(&self, from: &Timeline) -> Question {
+        let (law, mut question) = (Law::EVERY_LINE_IS_SIMULATED, self.clone());
+        if from.world().laws().contains(&law) && !self.laws.contains(&law) {
+            question.laws.push(law);
+        }
+        question
+    }
+}
+
+/// The size of a search so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// Of the runs now being searched; in an asynchronous search, of all.
+    pub faults: u8,
+    /// Whether the last request comes at any moment now.
+    pub any_time: bool,
+    /// For this number of faults.
+    pub statistics: Statistics,
+}
+
+/// The result of a search, with its statistics.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    pub outcome: Outcome,
+    /// If it is unfinished: with up to so many faults, every run was searched, and no law breaks.
+    pub proved: Option<u8>,
+    pub progress: Progress,
+    /// In the runs with the most faults.
+    pub happened: Happened,
+}
+
+/// The verdict of a search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// Within the bounds, no law can be broken.
+    Holds,
+    /// This run breaks a law.
+    Broken(Found),
+    /// The search stopped before it could tell.
+    Unfinished(Why),
+}
+
+/// A counterexample. [`Found::script`] turns it into a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Found {
+    /// The laws that break in its last step.
+    pub laws: Vec<Law>,
+    pub faults: Faults,
+    /// From where the search began.
+    pub steps: Vec<Step>,
+}
+
+/// The runs that a timed search did not follow to their end, and the limits that cut them off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CutOff {
+    /// Runs with more than [`CutOff::under_way`] messages in flight.
+    pub crowded: u64,
+    pub under_way: u16,
+    /// Runs that neither ended nor repeated themselves within [`CutOff::longest`] steps of the adversary's last choice.
+    pub endless: u64,
+    pub longest: u32,
+}
+
+impl CutOff {
+    /// The first limit on the length of a run.
+    const LONGEST: u32 = 2_000;
+
+    /// Counts the runs of both kinds.
+    pub fn runs(&self) -> u64 {
+        self.crowded + self.endless
+    }
+}
+
+/// The input of a timed search with a fixed number of faults, or of random runs.
+#[derive(Clone)]
+struct Task {
+    start: Moment,
+    bounds: Bounds,
+    laws: Vec<Law>,
+    /// The events to count.
+    verbs: &'static [&'static Verb],
+    /// Whether [`Bounds::under_way`] is only a first guess.
+    raises_limits: bool,
+}
+
+impl Task {
+    fn new(from: &Timeline, Question { bounds, laws, .. }: &Question) -> Task {
+        debug_assert_eq!(from.setup().seed, Seed::Least, "what is found could not be played");
+        let start = Moment { world: from.world().world().clone(), budget: bounds.budget() };
+        let verbs = from.setup().entry.arena.verbs;
+        Task { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
+    }
+
+    /// Returns zeroes for [`timed::count`].
+    fn no_counts(&self) -> Vec<u64> {
+        vec![0; self.verbs.len() + 1]
+    }
+}
+
+/// The result of a slice of work.
+enum Status {
+    Going,
+    Done,
+    Broken(route::Route),
+}
+
+/// A search in progress.
+pub struct Exploration(Kind);
+
+enum Kind {
+    Timed(Box<Rounds>),
+    AnyOrder(Box<AnyOrder>),
+}
+
+impl Exploration {
+    /// Lets a timed search follow runs beyond [`Bounds::under_way`] while that is cheap.
+    #[must_use]
+    pub fn raising_limits(mut self) -> Exploration {
+        if let Kind::Timed(rounds) = &mut self.0 {
+            rounds.raise_limits();
+        }
+        self
+    }
+
+    /// Lets a timed search give up after so much work, in steps that are looked up.
+    fn limit_work(&mut self, most: u64) {
+        if let Kind::Timed(rounds) = &mut self.0 {
+            rounds.limit_work(most);
+        }
+    }
+
+    /// Searches on for a moment. Returns whether there is more to do.
+    pub fn go_on(&mut self) -> bool {
+        match &mut self.0 {
+            Kind::Timed(it) => it.go_on(),
+            Kind::AnyOrder(it) => it.go_on(),
+        }
+    }
+
+    /// Searches to the end, and returns the answer.
+    pub fn finish(mut self) -> Answer {
+        while self.go_on() {}
+        self.answer()
+    }
+
+    /// Reports how far the search has come.
+    pub fn progress(&self) -> Progress {
+        match &self.0 {
+            Kind::Timed(it) => it.progress(),
+            Kind::AnyOrder(it) => it.progress(),
+        }
+    }
+
+    /// Returns the answer so far, which may be [`Outcome::Unfinished`].
+    pub fn answer(&self) -> Answer {
+        match &self.0 {
+            Kind::Timed(it) => it.answer(),
+            Kind::AnyOrder(it) => it.answer(),
+        }
+    }
+
+    /// Counts the runs that [`Outcome::Holds`] says nothing about.
+    pub fn cut_off(&self) -> CutOff {
+        match &self.0 {
+            Kind::Timed(it) => it.cut_off(),
+            Kind::AnyOrder(it) => it.cut_off(),
+        }
+    }
+}
+
+/// Searches from the current step of a timeline that [`at_the_start`] or [`after_script`] made.
+pub fn explore(from: &Timeline, question: &Question) -> Exploration {
+    explore_past_gaps(from, &question.minding_gaps(from))
+}
+
+fn explore_past_gaps(from: &Timeline, question: &Question) -> Exploration {
+    Exploration(match question.bounds.way {
+        Way::Timed { faults } => Kind::Timed(Box::new(Rounds::new(from, question, faults))),
+        Way::Asynchronous { .. } => Kind::AnyOrder(Box::new(AnyOrder::new(from, question))),
+    })
+}
+
+/// For example `at most 2 faults (1 crash, 2 drops)`.
+impl fmt::Display for Bounds {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.way {
+            Way::Asynchronous { timers } => {
+                write!(f, "any order of messages, at most {timers} timers ending at any time")?;
+                write!(f, ", {}", AtMost(self.faults))?;
+            }
+            Way::Timed { faults: 0 } => f.write_str("no fault")?,
+            Way::Timed { faults } => {
+                let word = if faults == 1 { "fault" } else { "faults" };
+                write!(f, "at most {faults} {word} ({})", self.faults)?;
+            }
+        }
+        if self.under_way < u16::MAX {
+            write!(f, ", at most {} messages under way", self.under_way)?;
+        }
+        if matches!(self.way, Way::Timed { faults: 1.. }) {
+            write!(f, ", within {}", self.within)?;
+        }
+        if self.any_time {
+            f.write_str(", the last request at any moment")?;
+            f.write_str(if self.way > (Way::Timed { faults: 1 }) { " under 1 fault" } else { "" })?;
+        }
+        Ok(())
+    }
+}
+
+/// `at most 1 crash`, or `no fault`.
+struct AtMost(Faults);
+
+impl fmt::Display for AtMost {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(if self.0 == Faults::NONE { "" } else { "at most " })?;
+        self.0.fmt(f)
+    }
+}

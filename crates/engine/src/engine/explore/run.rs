@@ -1,0 +1,91 @@
+//! Leads a run to where a search begins, and turns what it found back into a run.
+
+use super::loss::for_good;
+use super::{Found, Way};
+use crate::catalog::Setup;
+use crate::engine::director::{Choice, Director};
+use crate::engine::instruction::Instruction;
+use crate::engine::minimise::minimise;
+use crate::engine::script::{Expectation, Halt, Lined, Script};
+use crate::engine::timeline::{MoveError, Timeline};
+use crate::kernel::{Action, Seed, Span, Step};
+use crate::ledger::{Law, Verdict};
+use crate::protocols::actor::score;
+
+/// Starts a run to search from. In a timed search, the first request has been submitted.
+pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {
+    let setup = Setup { seed: Seed::Least, ..setup.clone() };
+    let mut timeline = Timeline::new(setup, Vec::new());
+    ask(&mut timeline, way);
+    timeline
+}
+
+/// The end of a script, played with the least value of every random draw. Rules that are still
+/// waiting are dropped: from here on the adversary decides.
+pub fn after_script(script: &Script, way: Way) -> Result<Timeline, Halt> {
+    let setup = Setup { seed: Seed::Least, ..script.setup.clone() };
+    let performance = Script { setup: setup.clone(), ..script.clone() }.play();
+    if let Some(halt) = performance.error {
+        return Err(halt);
+    }
+    let mut timeline = Timeline::new(setup, Vec::new());
+    for entry in performance.timeline.branch().log() {
+        let followed = follow(&mut timeline, entry.step);
+        debug_assert!(followed.is_ok(), "what happened once can happen again: {followed:?}");
+    }
+    ask(&mut timeline, way);
+    Ok(timeline)
+}
+
+fn ask(timeline: &mut Timeline, way: Way) {
+    let open = timeline.world().commands().into_iter().find(|command| !command.given);
+    if let (Some(command), Way::Timed { .. }) = (open, way) {
+        // A node that is down or paused is not asked.
+        let _ = timeline.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None);
+    }
+}
+
+/// Lets the director take the step if it would choose the same.
+fn follow(timeline: &mut Timeline, step: Step) -> Result<(), MoveError> {
+    let natural = Director::default().choose(timeline.world(), Span::ZERO);
+    if natural == Some(Choice::Natural(step)) {
+        timeline.step().map_err(MoveError::Play)
+    } else {
+        timeline.give(step.wait, &Instruction::Do(step.action), None).map_err(MoveError::Refused)
+    }
+}
+
+impl Found {
+    /// Writes the run as a script that expects the broken laws. `from` is where the search began.
+    pub fn script(&self, from: &Timeline, title: &str) -> Result<Script, MoveError> {
+        let mut timeline = Timeline::new(from.setup().clone(), from.rules().to_vec());
+        for one in &from.moves(from.position()) {
+            timeline.make(one)?;
+        }
+        for step in &self.steps {
+            follow(&mut timeline, *step)?;
+        }
+        let broken = |law: &_| Expectation::Law(*law, Verdict::Broken);
+        let expectations = self.laws.iter().map(broken);
+        let expectations = expectations.map(|what| Lined { line: 0, what }).collect();
+        let script = Script { expectations, ..Script::of(&timeline, title) };
+        Ok(script.with_line_numbers())
+    }
+
+    /// Writes the run as a script without what the breach of `law` does not need.
+    #[doc(hidden)]
+    pub fn small_script(
+        &self,
+        from: &Timeline,
+        law: Law,
+        title: &str,
+    ) -> Result<Script, MoveError> {
+        let script = self.script(from, title)?;
+        // A smaller run breaks a law of the same name, but may only block the money that this one loses.
+        let is_as_bad = |small: &Script| {
+            for_good(law).is_none()
+                || law.is_broken(&score(small.play().timeline.world().world()), || true)
+        };
+        Ok(minimise(&script, law).map(|small| small.script).filter(is_as_bad).unwrap_or(script))
+    }
+}

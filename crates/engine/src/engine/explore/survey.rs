@@ -1,0 +1,368 @@
+//! The searches behind one answer for a person: the questions that were asked, and those that follow from their answers.
+//!
+//! - If a law breaks, the other laws are searched as far as is cheap, so that the answer can say what is still safe.
+//! - If none breaks although a listed mistake is set, the search takes the [workload](super::workloads) that shows it.
+//! - A law about the end is asked only while others can go on. So each of the remaining nodes then crashes alone,
+//!   and the answer can say whose crash blocks, or [loses money](super::loss). That breaks no promise of the protocol.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use super::loss::for_good;
+use super::workloads::Mistake;
+use super::workloads::search_for;
+use super::{
+    Answer, Bounds, CutOff, Exploration, Fault, Faults, Found, Outcome, Progress, Question, Team,
+    Way, explore, explore_past_gaps,
+};
+use crate::catalog::Setup;
+use crate::checker::Why;
+use crate::engine::timeline::Timeline;
+use crate::kernel::NodeId;
+use crate::ledger::{Claimed, Fact, Law, Score, settled};
+use crate::protocols::Role;
+use crate::text::Text;
+
+/// The most states of a search that nobody asked for: with time, and without.
+const CHEAP: [u32; 2] = [1_000_000, 30_000];
+/// The most work of a timed search once a law is broken, in steps that are looked up: a few seconds. States alone are no
+/// measure, since those of a broken protocol may grow without end.
+const AFTER_A_BREACH: u64 = 20_000_000;
+
+/// The parts of a question that the user has chosen. A survey keeps to them, and chooses the others.
+#[derive(Clone, Debug, Default)]
+pub struct Chosen {
+    pub laws: bool,
+    /// The number of faults, their kinds, or the nodes that suffer them.
+    pub faults: bool,
+    pub under_way: bool,
+    /// The search begins after a script.
+    pub start: bool,
+    /// Settings that were named, even if with their defaults.
+    pub settings: Vec<String>,
+}
+
+impl Chosen {
+    /// Tells whether the user has named a setting, or changed it in `setup`.
+    pub(crate) fn has(&self, setup: &Setup, setting: &str) -> bool {
+        self.settings.iter().any(|it| it == setting)
+            || setup.settings.changed().iter().any(|it| it.name == setting)
+    }
+}
+
+/// The reason for a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Asked,
+    /// Another law is broken already.
+    Rest,
+    /// A search under the workload that shows this mistake.
+    Mistake(Mistake),
+    /// The question again in a harsher world. `after` names what has happened there before the search begins.
+    World {
+        after: Option<Text>,
+    },
+    /// A law is broken already. Is one fault of this kind enough, too?
+    Alone(Fault),
+    /// This node crashes alone.
+    Outage {
+        node: NodeId,
+        leaves: Leaves,
+    },
+}
+
+/// The harm that the search of an outage looks for. The worst is searched first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Leaves {
+    MoneyLost,
+    BankInDoubt,
+    PaymentOpen,
+}
+
+/// One search of a survey.
+#[derive(Clone)]
+pub struct Part {
+    pub purpose: Purpose,
+    pub question: Question,
+    pub from: Rc<Timeline>,
+}
+
+impl Part {
+    /// Bounds a search that nobody asked for.
+    pub(crate) fn limit_to_cheap(&mut self) {
+        let Question { bounds, limits, .. } = &mut self.question;
+        let most = CHEAP[usize::from(matches!(bounds.way, Way::Asynchronous { .. }))];
+        limits.states = limits.states.min(most);
+    }
+}
+
+/// A part with its answer.
+pub struct Finding {
+    pub part: Part,
+    pub(crate) answer: Answer,
+    pub cut_off: CutOff,
+    /// Whether its run only happens in the simulation, and so is no breach.
+    pub(crate) is_artefact: bool,
+}
+
+impl Finding {
+    pub fn found(&self) -> Option<&Found> {
+        if let Outcome::Broken(found) = &self.answer.outcome { Some(found) } else { None }
+    }
+
+    /// Tells whether it has found an outage that loses money for good.
+    pub(crate) fn is_loss(&self) -> bool {
+        matches!(self.part.purpose, Purpose::Outage { leaves: Leaves::MoneyLost, .. })
+            && self.found().is_some()
+    }
+
+    /// Tells whether the verdict of the survey depends on it.
+    pub(crate) fn decides(&self) -> bool {
+        matches!(self.part.purpose, Purpose::Asked | Purpose::Mistake(_) | Purpose::World { .. })
+    }
+}
+
+pub struct Survey {
+    pub from: Rc<Timeline>,
+    /// The user's question, with all its laws together.
+    pub question: Question,
+    /// The searches that have ended, in order.
+    pub findings: Vec<Finding>,
+    /// The parts that have not begun.
+    pub planned: VecDeque<Part>,
+    pub(crate) chosen: Chosen,
+    /// Whether further searches go on where something is not simulated, since that has been found already.
+    pub(crate) passes_gaps: bool,
+    current: Option<(Part, Exploration)>,
+    is_stopped: bool,
+}
+
+impl Survey {
+    pub fn new(from: Timeline, question: Question, chosen: &Chosen) -> Survey {
+        let from = Rc::new(from);
+        let asked = if chosen.laws {
+            vec![question.clone()]
+        } else {
+            question.clone().in_turn(&Team::of(&from))
+        };
+        let part = |question| Part { purpose: Purpose::Asked, question, from: Rc::clone(&from) };
+        let mut planned: VecDeque<Part> = asked.into_iter().map(part).collect();
+        let outages = planned.back().filter(|_| !chosen.laws).map(|it| outages(it, &question));
+        for mistake in Mistake::all_in(from.setup()) {
+            let search =
+                mistake.workload.and_then(|it| search_for(it, from.setup(), &question, chosen));
+            if let Some((from, question)) = search {
+                planned.push_back(Part {
+                    purpose: Purpose::Mistake(mistake),
+                    question,
+                    from: from.into(),
+                });
+            }
+        }
+        planned.extend(outages.into_iter().flatten());
+        let mut survey = Survey {
+            from,
+            question,
+            findings: Vec::new(),
+            planned,
+            current: None,
+            passes_gaps: false,
+            chosen: chosen.clone(),
+            is_stopped: false,
+        };
+        survey.begin_next();
+        survey
+    }
+
+    /// Lets each node that a question about the end spares crash alone, too.
+    pub fn with_outages(mut self) -> Survey {
+        if let Some((asked, _)) =
+            self.current.as_ref().filter(|it| it.0.question.laws[0].is_of_the_end)
+        {
+            let bounds = Bounds { victims: None, ..asked.question.bounds.clone() };
+            let all = Question { bounds: bounds.with(Fault::Crash, 1), ..asked.question.clone() };
+            self.planned.extend(outages(asked, &all));
+        }
+        self
+    }
+
+    /// Begins the next planned search, unless one is running.
+    pub(crate) fn begin_next(&mut self) {
+        if self.is_searching() {
+            return;
+        }
+        let explore = if self.passes_gaps { explore_past_gaps } else { explore };
+        self.current = self.planned.pop_front().map(|part| {
+            let mut search = explore(&part.from, &part.question);
+            if matches!(part.purpose, Purpose::Rest | Purpose::Alone(_)) {
+                search.limit_work(AFTER_A_BREACH);
+            }
+            (part, if self.chosen.under_way { search } else { search.raising_limits() })
+        });
+    }
+
+    pub(crate) fn is_searching(&self) -> bool {
+        self.current.is_some()
+    }
+
+    /// Searches on for a moment. If that ends a search, returns its finding for [`Survey::add`].
+    pub(crate) fn search_on(&mut self) -> Option<Finding> {
+        let (_, search) = self.current.as_mut()?;
+        if search.go_on() { None } else { self.end_current() }
+    }
+
+    /// Ends the running search with what is known so far, and returns its finding for [`Survey::add`].
+    pub(crate) fn interrupt(&mut self) -> Option<Finding> {
+        self.is_stopped |= self.is_searching();
+        self.end_current()
+    }
+
+    fn end_current(&mut self) -> Option<Finding> {
+        let (part, search) = self.current.take()?;
+        Some(Finding {
+            part,
+            answer: search.answer(),
+            cut_off: search.cut_off(),
+            is_artefact: false,
+        })
+    }
+
+    /// Keeps a finding, and plans the searches that follow from it.
+    pub(crate) fn add(&mut self, finding: Finding) {
+        if let Some(found) = finding.found() {
+            self.plan_after(&finding.part, found);
+        }
+        self.findings.push(finding);
+    }
+
+    fn plan_after(&mut self, broken: &Part, found: &Found) {
+        match broken.purpose {
+            Purpose::Outage { node, .. } => {
+                self.planned.retain(|part| !matches!(part.purpose, Purpose::Outage { node: other, .. } if other == node));
+            }
+            Purpose::Mistake(_) | Purpose::World { .. } => self.planned.clear(),
+            Purpose::Alone(_) => {}
+            Purpose::Asked | Purpose::Rest => {
+                let mut rest = broken.clone();
+                rest.question.laws.retain(|law| !found.laws.contains(law));
+                self.planned.push_front(rest);
+                self.planned.retain(|it| match it.purpose {
+                    Purpose::Asked | Purpose::Rest => !it.question.laws.is_empty(),
+                    Purpose::Alone(_) => found.faults.total() > 0,
+                    _ => false,
+                });
+                for part in &mut self.planned {
+                    if part.purpose == Purpose::Asked {
+                        part.purpose = Purpose::Rest;
+                    }
+                    part.limit_to_cheap();
+                }
+            }
+        }
+    }
+
+    /// Returns the progress and the bounds of the search that is running.
+    pub fn progress(&self) -> Option<(Progress, &Bounds)> {
+        self.current.as_ref().map(|(part, search)| (search.progress(), &part.question.bounds))
+    }
+
+    /// Combines the answers that decide. `None`: no search has ended yet.
+    pub(crate) fn answer(&self) -> Option<Answer> {
+        let deciding = self.findings.iter().filter(|it| it.decides());
+        let mut answer = Answer::of_all(deciding.map(|it| it.answer.clone()).collect())?;
+        if self.is_stopped && answer.outcome == Outcome::Holds {
+            answer.outcome = Outcome::Unfinished(Why::Stopped);
+        }
+        Some(answer)
+    }
+
+    /// Lists the findings that break a law, the first found first. One whose law also breaks without faults is left out.
+    pub fn breaches(&self) -> impl Iterator<Item = (&Finding, &Found)> {
+        let all = self.findings.iter().filter_map(|it| Some((it, it.found()?)));
+        let real = all.filter(|(it, _)| {
+            !it.is_artefact
+                && !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_))
+        });
+        real.clone().filter(move |(_, found)| {
+            let needs_none = |it: &Found| it.laws == found.laws && it.faults == Faults::NONE;
+            found.faults == Faults::NONE || !real.clone().any(|it| needs_none(it.1))
+        })
+    }
+
+    /// Returns the breach of the most serious law, and that law.
+    pub fn worst_breach(&self) -> Option<(&Finding, Law)> {
+        self.question.laws.iter().find_map(|law| {
+            let (finding, _) = self.breaches().find(|(_, found)| found.laws.contains(law))?;
+            Some((finding, *law))
+        })
+    }
+
+    /// Lists the nodes that crashed alone, each with its last finding.
+    pub(crate) fn outages(&self) -> impl Iterator<Item = (NodeId, &Finding)> {
+        let certain = self.findings.iter().filter(|it| !it.is_artefact);
+        certain.filter_map(|it| match it.part.purpose {
+            Purpose::Outage { node, leaves }
+                if leaves == Leaves::PaymentOpen || it.found().is_some() =>
+            {
+                Some((node, it))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the crash of any node that loses money for good.
+    pub fn loss(&self) -> Option<(NodeId, &Finding)> {
+        self.outages().find(|(_, finding)| finding.is_loss())
+    }
+
+    /// Returns the crash of a server that blocks. Without its bank or its customers no protocol gets anywhere.
+    pub fn blocking(&self) -> Option<(NodeId, &Finding)> {
+        let servers = self.from.world().nodes_as(Role::Server);
+        self.outages()
+            .find(|(node, it)| it.found().is_some() && !it.is_loss() && servers.contains(node))
+    }
+}
+
+/// Plans one crash of each node that may crash in `all`, but is spared in `end`.
+fn outages(end: &Part, all: &Question) -> Vec<Part> {
+    let crashes = |bounds: &Bounds, node| {
+        bounds.way > (Way::Timed { faults: 0 })
+            && bounds.faults.of(Fault::Crash) > 0
+            && bounds.may_suffer(node)
+    };
+    let [law] = end.question.laws[..] else { return Vec::new() };
+    let world = end.from.world().world();
+    let spared =
+        |node: &NodeId| crashes(&all.bounds, *node) && !crashes(&end.question.bounds, *node);
+    let mut parts = Vec::new();
+    for node in world.node_ids().filter(spared) {
+        let is_server = world.protocol().members[node.index()].role == Role::Server;
+        let searches = [
+            for_good(law).map(|narrow| (Leaves::MoneyLost, narrow)),
+            is_server.then_some((Leaves::BankInDoubt, Law { facts: settled_or_sure, ..law })),
+            Some((Leaves::PaymentOpen, law)),
+        ];
+        for (leaves, law) in searches.into_iter().flatten() {
+            let mut question = all.clone();
+            question.laws = vec![law];
+            question.bounds = Bounds {
+                way: Way::Timed { faults: 1 },
+                faults: Faults::NONE.with(Fault::Crash, 1),
+                victims: Some(vec![node]),
+                any_time: false,
+                ..question.bounds
+            };
+            let purpose = Purpose::Outage { node, leaves };
+            let mut part = Part { purpose, question, from: Rc::clone(&end.from) };
+            part.limit_to_cheap();
+            parts.push(part);
+        }
+    }
+    parts
+}
+
+/// Judges as [`settled`] does, but only while a bank is in doubt.
+fn settled_or_sure(score: &Score, over: bool) -> Vec<Fact> {
+    let is_in_doubt = Claimed::InDoubt.among(&score.claims).next().is_some();
+    if is_in_doubt { settled(score, over) } else { Vec::new() }
+}

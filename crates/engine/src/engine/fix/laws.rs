@@ -1,0 +1,107 @@
+//! The laws that a fix must keep, and what else it must do so that keeping them means something.
+
+use super::Doubt;
+use crate::catalog::Setup;
+use crate::engine::grid::{Gap, Verdict};
+use crate::engine::is_precursor;
+use crate::engine::program::gap;
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, Span};
+use crate::ledger::{Law, Payment, Settlement};
+use crate::protocols::program::Language;
+use crate::protocols::{cache, wallet};
+
+/// The cache's law without waiting for the end of the run, by which every old balance would have expired.
+const BEFORE_EXPIRY: Law = Law {
+    facts: |score, over| (Law::THE_CACHE_CATCHES_UP.facts)(score, over || !score.under_way),
+    ..Law::THE_CACHE_CATCHES_UP
+};
+
+/// Returns the form of a lesson's law that judges this setup.
+pub(super) fn fitted(law: Law, setup: &Setup) -> Law {
+    if setup.settings.program_in(Language::Sql).is_some()
+        && law != Law::EVERY_STATEMENT_IS_SIMULATED
+    {
+        Law::NO_NEVER_QUERY_FINDS_A_ROW
+    } else if is_hidden_by_expiry(law, setup) {
+        BEFORE_EXPIRY
+    } else {
+        law
+    }
+}
+
+pub(super) fn is_hidden_by_expiry(law: Law, setup: &Setup) -> bool {
+    law == BEFORE_EXPIRY && setup.settings.count_of(&cache::EXPTIME) > 0
+}
+
+/// Lists the goal, and then every other law whose breach harms a customer.
+pub(super) fn judged(goal: Law, setup: &Setup) -> Vec<Law> {
+    let (goal, world) = (fitted(goal, setup), setup.open());
+    let others = world.laws().iter().filter(|law| **law != goal && !is_precursor(**law));
+    [goal].into_iter().chain(others.map(|law| fitted(*law, setup))).collect()
+}
+
+/// Finds the step at which a run, played to its end, breaks a law that is [`fitted`] to it.
+pub(super) fn broken_at(run: &Timeline, law: Law) -> Option<usize> {
+    if is_hidden_by_expiry(law, run.setup()) {
+        let mut run = run.clone();
+        return (0..=run.len()).find(|step| {
+            run.seek(*step);
+            law.is_broken(&run.world().score(), || run.is_over())
+        });
+    }
+    run.broken().into_iter().find(|(broken, _)| *broken == law).map(|(_, step)| step as usize)
+}
+
+/// Finds the first thing in a run that is not simulated.
+pub(super) fn not_simulated(run: &Timeline) -> Option<Doubt> {
+    let refused = wallet::refusal(run.world().world());
+    let refused =
+        refused.map(|refusal| Doubt::Sql(Verdict::CannotTell(Gap::Refused(refusal.clone()))));
+    let score = run.world().score();
+    let is_broken =
+        |law: &Law| run.index().broken_at(*law).is_some() || law.is_broken(&score, || false);
+    let has_gap = run.world().laws().iter().filter(|law| is_of_gaps(**law)).any(is_broken);
+    has_gap.then(|| gap(run).map(Doubt::Python).or(refused).unwrap_or(Doubt::NotSimulated))
+}
+
+pub(super) fn is_of_gaps(law: Law) -> bool {
+    [Law::EVERY_LINE_IS_SIMULATED, Law::EVERY_STATEMENT_IS_SIMULATED].contains(&law)
+}
+
+/// Tells of each payment whether it has gone through.
+pub(super) fn paid(run: &Timeline) -> Vec<bool> {
+    let is_paid =
+        |payment: &Payment| payment.times() > 0 && payment.settlement != Settlement::Declined;
+    run.world().books().payments.iter().map(is_paid).collect()
+}
+
+/// Plays every request of a setup without faults, each when the one before it is done.
+pub(super) fn one_by_one(setup: &Setup) -> Timeline {
+    let mut run = Timeline::new(setup.clone(), Vec::new());
+    for command in run.world().commands() {
+        if run.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None).is_ok() {
+            run.play_out();
+        }
+    }
+    run
+}
+
+/// Tells whether somebody's SQL has made its own test easier: by other calls, other `never` queries, or more money.
+pub(super) fn changes_the_test(lesson: &Setup, fix: &Setup) -> bool {
+    if fix.settings.program_in(Language::Sql).is_none() {
+        return false;
+    }
+    let kept = test_of(fix);
+    !test_of(lesson).iter().all(|section| kept.contains(section))
+        || !paid(&one_by_one(fix)).starts_with(&paid(&one_by_one(lesson)))
+}
+
+/// Lists the calls and `never` queries of a setup's SQL, without blanks.
+fn test_of(setup: &Setup) -> Vec<String> {
+    let sections = wallet::text_of(setup.entry.id, &setup.settings).split("\n--");
+    sections
+        .map(|section| section.split_whitespace().collect::<String>())
+        .filter(|section| section.starts_with("run:") || section.starts_with("never:"))
+        .collect()
+}

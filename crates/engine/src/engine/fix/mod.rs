@@ -1,0 +1,25 @@
+//! Judges a proposed fix: plays the lesson's faults under it, and then lets the search attack it.
+//!
+//! Exactly the chosen setup is searched. A `Survey` would switch other cures off, and warn of listed mistakes.
+//! `docs/search.md` lists the ways in which a wrong fix could pass, and what prevents each.
+
+mod faults;
+mod laws;
+mod plan;
+mod ruling;
+mod trial;
+
+pub(crate) use faults::fault_of;
+pub(crate) use plan::allowed;
+pub(crate) use ruling::{Breach, Conclusion, Doubt};
+pub use ruling::{Grade, Ruling};
+pub use trial::Trial;
+
+use super::{Script, Timeline, interference, replay};
+use crate::catalog::Setup;
+
+/// Plays the faults of a lesson under another setup, to the end. A run that has none is cut off.
+pub fn same_run(lesson: &Script, setup: &Setup) -> Timeline {
+    let told = lesson.play().timeline;
+    replay::played_out(&told, &interference::list(&told, told.len()), setup.clone()).0
+}

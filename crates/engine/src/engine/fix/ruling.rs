@@ -1,0 +1,119 @@
+//! The result of a fix's trial.
+
+use serde::{Deserialize, Serialize};
+
+use crate::checker::Why;
+use crate::engine::explore::{Bounds, Faults};
+use crate::engine::program::Raised;
+use crate::engine::{Script, grid};
+use crate::ledger::Law;
+use crate::protocols::settings::Setting;
+
+/// The four answers about a fix, or none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Grade {
+    /// The fix fails on the lesson's own run.
+    Fails,
+    /// The fix survives that run, but the search breaks it.
+    Broken,
+    /// The fix stands the attack, but another lesson's problem remains.
+    Remains,
+    Holds,
+    Undecided,
+}
+
+impl Grade {
+    /// Returns its word in scripts and in JSON.
+    pub fn name(self) -> &'static str {
+        ["fails", "broken", "remains", "holds", "undecided"][self as usize]
+    }
+
+    /// Tells whether the fix reaches the lesson's goal.
+    pub fn works(self) -> bool {
+        matches!(self, Grade::Remains | Grade::Holds)
+    }
+}
+
+/// A conclusion about a fix, with the searches that it has stood.
+#[derive(Clone, Debug)]
+pub struct Ruling {
+    pub(crate) conclusion: Conclusion,
+    pub(crate) goal: Law,
+    /// Whether one of the lesson's faults waits for something that the fix never does.
+    pub(crate) misses_a_fault: bool,
+    /// The fix's nodes.
+    pub(crate) names: Vec<String>,
+    /// The bounds for what must never happen.
+    pub(crate) bounds: Bounds,
+    /// The bounds for what must happen in the end, one for each search.
+    pub(crate) end_bounds: Vec<Bounds>,
+    /// The settings in which the search differs from the fix.
+    pub(crate) workload: Vec<Setting>,
+    /// The steps of the lesson's run that come before the search.
+    pub(crate) opening: usize,
+    pub states: u64,
+    /// The runs that a limit has cut off.
+    pub(crate) cut_off: u64,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Conclusion {
+    Fails(Breach),
+    NeverEnds,
+    PaysNobody,
+    Broken(Breach),
+    Remains { breach: Breach, lesson: String },
+    Holds,
+    Undecided(Doubt),
+}
+
+/// A run that breaks a law.
+#[derive(Clone, Debug)]
+pub struct Breach {
+    pub law: Law,
+    pub(crate) faults: Faults,
+    /// The run, up to its damage.
+    pub script: Script,
+    /// Whether the run's own laws overlook the damage, as an expiry will remove it.
+    pub expires: bool,
+}
+
+/// The reason why a trial has no answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Doubt {
+    Unfinished(Why),
+    /// A line of Python cannot be read, or is not simulated.
+    Python(Raised),
+    /// The same for SQL.
+    Sql(grid::Verdict),
+    /// The same, where no line is to blame.
+    NotSimulated,
+    /// Somebody's SQL has other calls, `never` queries or funds than the lesson.
+    OtherTest,
+}
+
+impl Ruling {
+    pub fn grade(&self) -> Grade {
+        match self.conclusion {
+            Conclusion::Fails(_) | Conclusion::NeverEnds | Conclusion::PaysNobody => Grade::Fails,
+            Conclusion::Broken(_) => Grade::Broken,
+            Conclusion::Remains { .. } => Grade::Remains,
+            Conclusion::Holds => Grade::Holds,
+            Conclusion::Undecided(_) => Grade::Undecided,
+        }
+    }
+
+    pub fn breach(&self) -> Option<&Breach> {
+        match &self.conclusion {
+            Conclusion::Fails(breach)
+            | Conclusion::Broken(breach)
+            | Conclusion::Remains { breach, .. } => Some(breach),
+            _ => None,
+        }
+    }
+
+    /// Names the lesson about what remains.
+    pub fn lesson(&self) -> Option<&str> {
+        if let Conclusion::Remains { lesson, .. } = &self.conclusion { Some(lesson) } else { None }
+    }
+}

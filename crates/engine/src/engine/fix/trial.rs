@@ -1,0 +1,204 @@
+//! Takes a fix through the lesson's run and the planned searches, up to the first breach.
+
+use std::collections::VecDeque;
+
+use super::plan::{Case, Search};
+use super::{Breach, Conclusion, Doubt, Ruling, faults, laws, same_run};
+use crate::catalog::Setup;
+use crate::checker::Why;
+use crate::engine::explore::{Exploration, Found, Outcome, explore};
+use crate::engine::program::{cannot_begin, with_clock_for};
+use crate::engine::script::FixIt;
+use crate::engine::{Script, Timeline};
+use crate::ledger::Law;
+use crate::protocols::program::Language;
+
+/// The judging of one fix, in slices of work.
+pub struct Trial {
+    case: Case,
+    /// The lesson's faults under the fix.
+    run: Timeline,
+    /// The searches that have not ended. The trial is over when there are none.
+    searches: VecDeque<Search>,
+    /// The first of them, once it has begun.
+    exploration: Option<Exploration>,
+    /// The answer if no further search finds anything.
+    ruling: Ruling,
+}
+
+impl Trial {
+    /// Plays the lesson's run under `setup`, and plans the attack. `harder` allows one more fault, of any kind and node.
+    pub fn new(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
+        let mut trial = Trial::unjudged(lesson, fix_it, setup, harder);
+        if let Some(conclusion) = trial.judge_run() {
+            trial.conclude(conclusion);
+        }
+        trial
+    }
+
+    /// Plans the attack, whatever becomes of the lesson's run.
+    pub fn unjudged(lesson: &Script, fix_it: &FixIt, setup: &Setup, harder: bool) -> Trial {
+        let case = Case::new(lesson, fix_it, setup, harder);
+        let run = same_run(lesson, setup);
+        let ruling = Ruling {
+            conclusion: Conclusion::Holds,
+            goal: fix_it.goal.law,
+            misses_a_fault: faults::count(&run).total() < faults::count(&case.told).total(),
+            names: case.from.world().names(),
+            bounds: case.bounds.clone(),
+            end_bounds: case.end_bounds(),
+            workload: case.workload(case.from.setup()),
+            opening: case.opening(),
+            states: 0,
+            cut_off: 0,
+        };
+        Trial { searches: case.searches().into(), case, run, exploration: None, ruling }
+    }
+
+    /// Judges what needs no search.
+    fn judge_run(&mut self) -> Option<Conclusion> {
+        let Trial { case, run, ruling, .. } = self;
+        let unread = case
+            .setup
+            .settings
+            .program_in(Language::Python)
+            .and_then(|program| cannot_begin(program));
+        let unread = unread.map(Doubt::Python);
+        if let Some(doubt) = unread.or_else(|| laws::not_simulated(run)) {
+            return Some(Conclusion::Undecided(doubt));
+        }
+        if let Some(breach) = case.laws.iter().find_map(|law| Breach::in_run(run, *law)) {
+            return Some(Conclusion::Fails(breach));
+        }
+        if !run.is_quiet() {
+            return Some(Conclusion::NeverEnds);
+        }
+        // The lesson's payment may be one that ought to be declined.
+        let pays = |run: &Timeline| laws::paid(run).contains(&true);
+        if !pays(run) && !pays(&laws::one_by_one(case.from.setup())) {
+            return Some(Conclusion::PaysNobody);
+        }
+        if laws::changes_the_test(&case.lesson.setup, &case.setup) {
+            return Some(Conclusion::Undecided(Doubt::OtherTest));
+        }
+        for remains in case.fix_it.remains.iter().rev() {
+            if let Some(breach) = Breach::in_run(run, laws::fitted(remains.law, &case.setup)) {
+                ruling.conclusion = Conclusion::Remains { breach, lesson: remains.lesson.clone() };
+            }
+        }
+        None
+    }
+
+    /// Searches on for a moment. Returns whether there is more to do.
+    pub fn go_on(&mut self) -> bool {
+        let Some(search) = self.searches.pop_front() else { return false };
+        let begin = || {
+            let exploration = explore(&search.from, &search.question);
+            if search.is_preview { exploration } else { exploration.raising_limits() }
+        };
+        let mut exploration = self.exploration.take().unwrap_or_else(begin);
+        if exploration.go_on() {
+            self.searches.push_front(search);
+            self.exploration = Some(exploration);
+        } else if let Some(conclusion) = self.judge_search(search, &exploration) {
+            self.conclude(conclusion);
+        }
+        !self.searches.is_empty()
+    }
+
+    fn judge_search(&mut self, search: Search, exploration: &Exploration) -> Option<Conclusion> {
+        let (answer, cut_off) = (exploration.answer(), exploration.cut_off());
+        self.ruling.states += answer.progress.statistics.distinct;
+        let Search { from, question, remains, is_preview } = search;
+        let found = match answer.outcome {
+            Outcome::Broken(found) => Breach::found(&found, &from),
+            Outcome::Unfinished(why) => Err(Doubt::Unfinished(why)),
+            Outcome::Holds if is_preview || cut_off.runs() == 0 => return None,
+            // A run that does not end may well leave its payment open.
+            Outcome::Holds
+                if cut_off.endless > 0
+                    && question.laws[0] == self.ruling.goal
+                    && question.laws[0].is_of_the_end =>
+            {
+                Err(Doubt::Unfinished(Why::Depth))
+            }
+            // The limits cut off the longest faults, and only those would outlast a longer time-out.
+            Outcome::Holds => {
+                self.ruling.cut_off += cut_off.runs();
+                let run = faults::prolonged(
+                    &same_run(&self.case.lesson, from.setup()),
+                    &question.bounds,
+                )?;
+                let mut never = question.laws.iter().filter(|law| !law.is_of_the_end);
+                let breach = never.find_map(|law| Breach::in_run(&run, *law))?;
+                laws::not_simulated(&run).map_or(Ok(breach), Err)
+            }
+        };
+        self.ruling.workload = self.case.workload(from.setup());
+        Some(match (found, remains) {
+            (Err(doubt), _) => Conclusion::Undecided(doubt),
+            (Ok(breach), None) => Conclusion::Broken(breach),
+            (Ok(breach), Some(lesson)) => Conclusion::Remains { breach, lesson },
+        })
+    }
+
+    /// Ends the trial, or begins anew if a program has only lacked a clock.
+    fn conclude(&mut self, conclusion: Conclusion) {
+        let Case { lesson, fix_it, setup, harder, .. } = &self.case;
+        if let Conclusion::Undecided(Doubt::Python(gap)) = &conclusion
+            && let Some(timed) = with_clock_for(gap, setup)
+        {
+            *self = Trial::new(lesson, fix_it, &timed, *harder);
+        } else {
+            self.ruling.conclusion = conclusion;
+            self.searches.clear();
+        }
+    }
+
+    /// Counts the states searched so far.
+    pub fn states(&self) -> u64 {
+        let running = self.exploration.as_ref().map(|search| search.progress().statistics.distinct);
+        self.ruling.states + running.unwrap_or(0)
+    }
+
+    /// Returns the answer, which is undecided while there is more to do.
+    pub fn ruling(mut self) -> Ruling {
+        if !self.searches.is_empty() {
+            self.conclude(Conclusion::Undecided(Doubt::Unfinished(Why::Stopped)));
+        }
+        Ruling { states: self.states(), ..self.ruling }
+    }
+
+    /// Searches to the end, and returns the answer.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn finish(mut self) -> Ruling {
+        while self.go_on() {}
+        self.ruling()
+    }
+}
+
+impl Breach {
+    /// Cuts a run off where it breaks a law, if it does.
+    fn in_run(run: &Timeline, law: Law) -> Option<Breach> {
+        laws::broken_at(run, law).map(|step| Breach::at(run.clone(), step, law))
+    }
+
+    fn at(mut run: Timeline, step: usize, law: Law) -> Breach {
+        run.seek(step);
+        let expires = laws::is_hidden_by_expiry(law, run.setup());
+        Breach { law, faults: faults::count(&run), script: Script::of(&run, ""), expires }
+    }
+
+    /// Makes a search's run as small as it can be.
+    fn found(found: &Found, from: &Timeline) -> Result<Breach, Doubt> {
+        let law = found.laws[0];
+        let script =
+            found.small_script(from, law, "").map_err(|_| Doubt::Unfinished(Why::OutsideBounds))?;
+        let run = script.play().timeline;
+        if let Some(doubt) = laws::not_simulated(&run) {
+            return Err(doubt);
+        }
+        let step = laws::broken_at(&run, law).unwrap_or(run.len());
+        Ok(Breach::at(run, step, law))
+    }
+}

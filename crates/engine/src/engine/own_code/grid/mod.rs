@@ -1,0 +1,265 @@
+//! The verdict on some SQL for each engine and isolation level, over every order of its statements.
+
+mod frontier;
+mod limits;
+mod refusals;
+mod search;
+
+use crate::catalog::Setup;
+use crate::engine::instruction::{Instruction, Rule, Trigger, Until};
+use crate::engine::timeline::Timeline;
+use crate::kernel::{Action, Span};
+use crate::ledger::Law;
+use crate::protocols::settings::Switch;
+use crate::protocols::wallet::coverage::{Coverage, Warning};
+use crate::protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
+
+pub use limits::{Limit, Limits};
+pub use refusals::refusals;
+pub use search::Search;
+
+/// The answer for one cell, from the best to the worst.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    Safe,
+    /// Safe, but a call can end with another error, such as a duplicate key.
+    Error,
+    /// Safe, but a call can end with a serialization failure.
+    Retry,
+    /// Safe, but a call can end in a deadlock.
+    Deadlock,
+    Unfinished,
+    CannotTell(Gap),
+    /// These `never` queries can find a row. If there are none, the serial check is a law, and fails.
+    Broken(Vec<String>),
+}
+
+/// The reason why a cell has no verdict.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Gap {
+    Refused(Refusal),
+    /// No order changes a row, so no `never` query could find anything.
+    NothingWritten,
+    /// There is one call, which has nothing to race with.
+    OneCall,
+    /// A call waits for a lock that nobody releases.
+    Waits,
+}
+
+impl Verdict {
+    fn rank(&self) -> u8 {
+        match self {
+            Verdict::Safe => 0,
+            Verdict::Error => 1,
+            Verdict::Retry => 2,
+            Verdict::Deadlock => 3,
+            Verdict::Unfinished => 4,
+            Verdict::CannotTell(_) => 5,
+            Verdict::Broken(_) => 6,
+        }
+    }
+
+    pub fn is_broken(&self) -> bool {
+        matches!(self, Verdict::Broken(_))
+    }
+
+    /// Returns the law that the run of a broken cell breaks.
+    pub fn broken_law(&self) -> Option<Law> {
+        match self {
+            Verdict::Broken(names) if names.is_empty() => {
+                Some(Law::A_SERIAL_ORDER_GIVES_THE_RESULT)
+            }
+            Verdict::Broken(_) => Some(Law::NO_NEVER_QUERY_FINDS_A_ROW),
+            _ => None,
+        }
+    }
+
+    pub fn is_safe(&self) -> bool {
+        self.rank() <= Verdict::Deadlock.rank()
+    }
+}
+
+/// Lists the cells of the grid, row by row. A setting in `fixed` keeps its value.
+pub fn cells(setup: Setup, fixed: &[String], limits: Limits) -> Vec<Cell> {
+    let rows = refusals::engines(setup, fixed).into_iter();
+    let setups = rows.flat_map(|row| varied(row, &ISOLATION, fixed));
+    setups.map(|setup| Cell::new(setup, fixed, limits)).collect()
+}
+
+/// Returns the row of the engine that has all its verdicts and that of the other, if the other cannot tell at any level.
+pub fn answered_and_not(cells: &[Cell]) -> Option<(&[Cell], &[Cell])> {
+    let engine = |cell: &Cell| cell.worst().setup.settings.choice_of(&wallet::ENGINE);
+    let (first, second) =
+        cells.split_at(cells.iter().position(|cell| engine(cell) != engine(&cells[0]))?);
+    [(first, second), (second, first)].into_iter().find(|(answered, other)| {
+        answered.iter().all(|cell| cell.verdict().is_safe() || cell.verdict().is_broken())
+            && other.iter().all(|cell| matches!(cell.verdict(), Verdict::CannotTell(_)))
+    })
+}
+
+/// Lists a setup with each value of a switch, or as it is if the switch is `fixed`.
+fn varied(setup: Setup, switch: &Switch, fixed: &[String]) -> Vec<Setup> {
+    if fixed.iter().any(|name| name == switch.name) {
+        return vec![setup];
+    }
+    let with = |value| {
+        let mut setup = setup.clone();
+        setup.settings.set(switch.name, value).ok().map(|()| setup)
+    };
+    switch.values.iter().filter_map(|value| with(value.name)).collect()
+}
+
+/// Makes the serial check a law of somebody's own SQL, if it is not one yet.
+fn with_serial_check(mut setup: Setup) -> Setup {
+    if !setup.open().laws().contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT) {
+        // A built-in recipe has no such setting.
+        let _ = setup.settings.set(wallet::SERIAL_CHECK.name, "always");
+    }
+    setup
+}
+
+/// Starts a run whose requests all come at once, and takes their steps.
+pub fn all_at_once(setup: Setup) -> Timeline {
+    let rule = |nth| {
+        let instruction = Instruction::Do(Action::Command(nth));
+        Rule {
+            trigger: Trigger::At(Span::ZERO),
+            instruction,
+            lasts: None,
+            line: u32::from(nth) + 1,
+        }
+    };
+    let commands = setup.open().commands().len() as u16;
+    let mut run = Timeline::new(setup, (0..commands).map(rule).collect());
+    // A rule is always a step.
+    let _ = run.play(Until::Steps(commands.into()));
+    run
+}
+
+/// One engine at one level.
+pub struct Cell {
+    /// One search, or one for each way in which MySQL counts rows.
+    pub searches: Vec<Search>,
+    pub(crate) coverage: Coverage,
+    /// Whether a transaction chooses its own isolation level.
+    pub(crate) sets_level: bool,
+    /// Sentences about the parts of the setup that were left out.
+    pub(crate) passed_over: Vec<Refusal>,
+    /// The sentence that says what is assumed about the clock.
+    pub(crate) assumption: Option<Refusal>,
+}
+
+impl Cell {
+    fn new(setup: Setup, fixed: &[String], limits: Limits) -> Cell {
+        let recipe = wallet::recipe_of(setup.entry.id, &setup.settings);
+        let tries_both = setup.settings.offers(ROW_COUNT.name)
+            && recipe.as_ref().is_some_and(|recipe| recipe.depends_on_found_rows());
+        let unobserved = recipe
+            .as_ref()
+            .map_or_else(Vec::new, |recipe| ids::unobserved(setup.open().world(), recipe));
+        let setups = if tries_both { varied(setup, &ROW_COUNT, fixed) } else { vec![setup] };
+        Cell {
+            searches: setups
+                .into_iter()
+                .map(|setup| Search::new(setup, limits, unobserved.clone()))
+                .collect(),
+            sets_level: recipe.as_ref().is_some_and(|recipe| recipe.sets_level()),
+            assumption: recipe.as_ref().and_then(|recipe| recipe.assumption.clone()),
+            passed_over: recipe.iter().flat_map(|recipe| recipe.passed_over.clone()).collect(),
+            coverage: Coverage::new(recipe),
+        }
+    }
+
+    /// Returns the first search with the worst verdict, which is that of the cell.
+    pub fn worst(&self) -> &Search {
+        let worst = self.searches.iter().rev().max_by_key(|search| search.verdict.rank());
+        worst.expect("a cell has a search")
+    }
+
+    pub fn verdict(&self) -> &Verdict {
+        &self.worst().verdict
+    }
+
+    /// Returns the search that found a result of no serial order, if that stands beside a verdict which is not “broken”.
+    pub fn beside(&self) -> Option<&Search> {
+        let found = self.searches.iter().find(|search| search.has_anomaly());
+        if self.verdict().is_broken() { None } else { found }
+    }
+
+    /// Plays the run that shows the most: the one [beside](Cell::beside) a safe verdict, or else that of the verdict.
+    pub fn run(&self) -> Timeline {
+        let beside = if self.verdict().is_safe() { self.beside() } else { None };
+        beside.and_then(Search::anomalous_run).unwrap_or_else(|| self.worst().run())
+    }
+
+    /// Tells whether MySQL's two ways to count rows are known to give different verdicts.
+    pub fn depends_on_driver(&self) -> bool {
+        let [changed, matched] = &self.searches[..] else { return false };
+        let verdicts = [&changed.verdict, &matched.verdict];
+        verdicts[0].rank() != verdicts[1].rank() && !verdicts.contains(&&Verdict::Unfinished)
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn states(&self) -> usize {
+        self.searches.iter().map(Search::states).sum()
+    }
+
+    /// Tells whether every order was followed to its end.
+    pub fn is_exhaustive(&self) -> bool {
+        self.searches.iter().all(Search::is_exhaustive)
+    }
+
+    pub fn warnings(&self) -> Vec<Warning> {
+        self.coverage.warnings(self.is_exhaustive())
+    }
+
+    /// Lists the lines with a check that no order turns, if the cell is safe.
+    pub fn one_way_checks(&self) -> Vec<u32> {
+        if self.verdict().is_safe() { self.coverage.one_way_checks() } else { Vec::new() }
+    }
+
+    /// Tells whether a part of the SQL may have gone untested.
+    pub fn is_in_doubt(&self) -> bool {
+        self.warnings().iter().any(Warning::casts_doubt)
+    }
+
+    /// Tells whether the SQL seems to lack what the application decides or computes.
+    pub(crate) fn lacks_logic(&self) -> bool {
+        self.warnings()
+            .iter()
+            .any(|warning| matches!(warning, Warning::UnusedRead(_) | Warning::LoggedValue(_)))
+    }
+
+    /// Searches on from one state. Returns whether there was one.
+    pub fn go_on(&mut self) -> bool {
+        for search in &mut self.searches {
+            let columns = search.unobserved.len();
+            if search.go_on(&mut self.coverage) {
+                if search.unobserved.len() < columns {
+                    let unobserved = search.unobserved.clone();
+                    self.restart(&unobserved);
+                }
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Begins again, after a gap lock has shown that the order of some other ids matters.
+    fn restart(&mut self, unobserved: &[ids::UnobservedIds]) {
+        self.coverage.clear();
+        for search in &mut self.searches {
+            *search = Search::new(search.setup.clone(), search.limits, unobserved.to_vec());
+        }
+    }
+
+    /// Returns the limit that has left the cell without a verdict.
+    pub fn limit_reached(&self) -> Option<Limit> {
+        if *self.verdict() == Verdict::Unfinished { self.worst().reached } else { None }
+    }
+
+    /// Ends the searches with what is known so far.
+    pub fn stop(&mut self) {
+        self.searches.iter_mut().for_each(Search::stop);
+    }
+}

@@ -1,0 +1,35 @@
+//! The refusals of SQL that no engine reads, or not the chosen one.
+
+use crate::catalog::Setup;
+use crate::protocols::wallet::{self, ENGINE, Refusal};
+use crate::text::Lang;
+
+fn refusal(setup: &Setup) -> Option<Refusal> {
+    wallet::refusal(setup.open().world()).cloned()
+}
+
+/// Lists a setup for each engine that an answer is about: the `fixed` one, that of a dump, or else both.
+pub(super) fn engines(setup: Setup, fixed: &[String]) -> Vec<Setup> {
+    let mut setups = super::varied(setup, &ENGINE, fixed);
+    let is_foreign = |setup: &Setup| refusal(setup).is_some_and(|why| why.is_for_other_engine);
+    if let Some(other) = setups.iter().position(is_foreign).filter(|_| setups.len() > 1) {
+        setups.remove(other);
+    }
+    setups
+}
+
+/// Lists the refusals by line, each with its engine's name unless the engines agree on it.
+pub fn refusals(setup: Setup, fixed: &[String]) -> Vec<(Refusal, Option<&'static str>)> {
+    let (setups, mut all) = (engines(setup, fixed), Vec::<(Refusal, _)>::new());
+    for (setup, engine) in setups.iter().zip(ENGINE.values) {
+        for why in refusal(setup).map(Refusal::each).unwrap_or_default() {
+            if let Some((_, name)) = all.iter_mut().find(|(known, _)| *known == why) {
+                *name = None;
+            } else {
+                let place = all.iter().take_while(|(known, _)| known.line <= why.line).count();
+                all.insert(place, (why, (setups.len() > 1).then_some(engine.title.say(Lang::En))));
+            }
+        }
+    }
+    all
+}

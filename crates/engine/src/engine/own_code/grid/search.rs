@@ -1,0 +1,255 @@
+//! Tries every order of the statements under one setup.
+//!
+//! A move is one statement with all its messages, or the database's choice of whom to wake or to end. No time passes, and
+//! there are no faults. The search is breadth-first, so each run that it shows is a shortest one.
+
+use std::collections::HashSet;
+
+use super::frontier::{Frontier, Move, RunId};
+use super::{Gap, Limit, Limits, Verdict, all_at_once, with_serial_check};
+use crate::catalog::Setup;
+use crate::engine::timeline::Timeline;
+use crate::engine::turns::choose;
+use crate::kernel::{Action, Fingerprint, Rng, Step};
+use crate::ledger::{Law, Settlement};
+use crate::protocols::actor::{World, score};
+use crate::protocols::event::Happening;
+use crate::protocols::wallet::coverage::{Coverage, uncommitted};
+use crate::protocols::wallet::ids::{self, UnobservedIds};
+use crate::protocols::wallet::{self, event};
+use crate::protocols::wording::{Timed, is_choice};
+
+/// The memory for a state's fingerprint, link and place in the queue, at the moment when their tables grow.
+const STATE_BYTES: u64 = 96;
+/// The most memory for worlds that could be played again instead.
+const MOST_KEPT_BYTES: u64 = 128 << 20;
+
+pub struct Search {
+    pub setup: Setup,
+    pub verdict: Verdict,
+    /// The laws that decide the verdict.
+    pub(crate) laws: &'static [Law],
+    /// The first run with a result that no serial order gives.
+    anomaly: Option<RunId>,
+    calls: u8,
+    frontier: Frontier,
+    seen: HashSet<Fingerprint>,
+    states: usize,
+    /// The ids that each call draws from its own series. The search is void once it has removed one.
+    pub(super) unobserved: Vec<UnobservedIds>,
+    /// The last move of the run that shows the verdict.
+    shown: RunId,
+    /// Whether some order commits a change.
+    has_written: bool,
+    /// Whether a limit, a stop or a refusal has ended some order early.
+    is_cut_short: bool,
+    pub(super) limits: Limits,
+    /// The limit that has ended the search.
+    pub reached: Option<Limit>,
+}
+
+impl Search {
+    pub(super) fn new(setup: Setup, limits: Limits, unobserved: Vec<UnobservedIds>) -> Search {
+        let mut start = with_serial_check(setup.clone()).open().world().clone();
+        let calls = start.protocol().commands.len() as u8;
+        for nth in 0..calls.into() {
+            // Every node is up.
+            let _ = start.apply(&Step::now(Action::Command(nth)), &mut Rng::Least);
+        }
+        if !unobserved.is_empty() {
+            start = ids::numbered_by_call(&start, &unobserved);
+        }
+        Search {
+            laws: setup.open().laws(),
+            anomaly: None,
+            setup,
+            verdict: Verdict::Safe,
+            frontier: Frontier::new(start, MOST_KEPT_BYTES.min(limits.bytes / 4)),
+            calls,
+            seen: HashSet::new(),
+            states: 1,
+            unobserved,
+            shown: None,
+            has_written: false,
+            is_cut_short: false,
+            limits,
+            reached: None,
+        }
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(super) fn states(&self) -> usize {
+        self.states
+    }
+
+    pub(super) fn is_exhaustive(&self) -> bool {
+        self.frontier.is_empty() && !self.is_cut_short
+    }
+
+    /// Searches on from one state. Returns whether there was one.
+    pub(super) fn go_on(&mut self, coverage: &mut Coverage) -> bool {
+        let replay = |world: &World, action| make(world, action, &mut |_| {}).0;
+        let Some((last, world)) = self.frontier.pop(replay) else { return false };
+        self.has_written |= wallet::writers(&world).next().is_some();
+        for name in wallet::found(&world) {
+            self.note(Verdict::Broken(vec![name.clone()]), last);
+        }
+        if let Some(refusal) = wallet::refusal(&world) {
+            self.note(Verdict::CannotTell(Gap::Refused(refusal.clone())), last);
+            self.is_cut_short = true;
+        } else {
+            self.expand(&world, last, coverage);
+        }
+        if self.frontier.is_empty() && !self.has_written {
+            self.note(Verdict::CannotTell(Gap::NothingWritten), self.shown);
+        } else if self.frontier.is_empty() && self.calls < 2 {
+            self.note(Verdict::CannotTell(Gap::OneCall), self.shown);
+        } else if !self.frontier.is_empty() {
+            let bytes = self.states as u64 * STATE_BYTES + self.frontier.bytes();
+            self.reached = self.limits.reached(self.states, bytes);
+        }
+        if self.frontier.is_empty() || self.reached.is_some() {
+            self.stop();
+        }
+        true
+    }
+
+    /// Ends the search with what is known so far, and frees all but the runs that it shows.
+    pub(super) fn stop(&mut self) {
+        if !self.frontier.is_empty() {
+            self.note(Verdict::Unfinished, None);
+            self.is_cut_short = true;
+        }
+        self.seen = HashSet::new();
+        self.frontier.keep_only(self.anomaly.iter_mut().chain([&mut self.shown]));
+    }
+
+    fn expand(&mut self, world: &World, last: RunId, coverage: &mut Coverage) {
+        let choices = choices(world);
+        if choices.is_empty() {
+            coverage.record_end(world);
+            self.compare_with_serial_orders(world, last);
+            let payments = score(world).books.payments;
+            if payments.iter().any(|it| it.settlement == Settlement::Open) {
+                self.note(Verdict::CannotTell(Gap::Waits), last);
+            } else if self.verdict == Verdict::Safe {
+                self.shown = self.shown.or(last);
+            }
+        }
+        for (action, node, timer) in choices {
+            let alone = self.frontier.moves(last).all(|(_, mover, _)| *mover == node);
+            let (next, trouble) =
+                make(world, action, &mut |now| coverage.record_message(world, now, alone));
+            self.unobserved.retain(|column| !ids::are_observed(&next, column));
+            // Two branches can write the same rows, and each must be followed to its commit.
+            let writes: Vec<_> = uncommitted(&next).collect();
+            let (key, length) = Fingerprint::with_length(&(&next, writes));
+            let is_new = self.seen.insert(key);
+            if is_new || trouble.rank() > self.verdict.rank() {
+                let run = self.frontier.extend(last, (action, node, timer));
+                self.note(trouble, run);
+                if is_new {
+                    self.states += 1;
+                    self.frontier.push(run, next, world_bytes(length));
+                }
+            }
+        }
+    }
+
+    fn compare_with_serial_orders(&mut self, end: &World, last: RunId) {
+        if self.anomaly.is_none() && wallet::anomaly(end).is_some() {
+            self.anomaly = Some(last);
+            if self.laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT) {
+                self.note(Verdict::Broken(Vec::new()), last);
+            }
+        }
+    }
+
+    /// Tells whether a run has a result that no serial order gives, even if that does not decide the verdict.
+    pub(super) fn has_anomaly(&self) -> bool {
+        self.anomaly.is_some()
+    }
+
+    /// Plays the shortest run with such a result. The serial check is one of its laws.
+    pub fn anomalous_run(&self) -> Option<Timeline> {
+        let last = self.anomaly?;
+        Some(self.play(with_serial_check(self.setup.clone()), last))
+    }
+
+    /// Takes a verdict if it is worse than the one so far.
+    fn note(&mut self, verdict: Verdict, after: RunId) {
+        match (&mut self.verdict, verdict) {
+            (Verdict::Broken(known), Verdict::Broken(mut new)) => {
+                if known.is_empty() {
+                    self.shown = after;
+                }
+                new.retain(|name| !known.contains(name));
+                known.append(&mut new);
+            }
+            (known, verdict) if verdict.rank() > known.rank() => {
+                (*known, self.shown) = (verdict, after)
+            }
+            _ => {}
+        }
+    }
+
+    /// Plays the shortest run that shows the verdict. If the cell is safe without any error, that is a whole run.
+    pub fn run(&self) -> Timeline {
+        self.play(self.setup.clone(), self.shown)
+    }
+
+    fn play(&self, setup: Setup, last: RunId) -> Timeline {
+        let moves: Vec<&Move> = self.frontier.moves(last).collect();
+        let mut run = all_at_once(setup);
+        for (_, node, timer) in moves.into_iter().rev() {
+            let made = choose(&mut run, *node, timer.clone());
+            debug_assert!(made.is_ok(), "what the search did can be played: {made:?}");
+        }
+        run
+    }
+}
+
+/// Estimates a world's memory from the length of its encoding. Rows that it shares with others count in full.
+fn world_bytes(length: usize) -> u64 {
+    4096 + 2 * length as u64
+}
+
+/// Ends a timer, and delivers all that follows from it. Returns the next world, and the worst error on the way.
+fn make(
+    before: &World,
+    mut action: Action,
+    after_step: &mut dyn FnMut(&World),
+) -> (World, Verdict) {
+    let (mut world, mut worst) = (before.clone(), Verdict::Safe);
+    while let Ok(outcome) = world.apply(&Step::now(action), &mut Rng::Least) {
+        for happening in &outcome.events {
+            let verdict = match happening {
+                Happening::Event(it) if *it.verb == event::DEADLOCKS => Verdict::Deadlock,
+                Happening::Event(it) if *it.verb == event::CONFLICTS => Verdict::Retry,
+                Happening::Event(it) if *it.verb == event::FAILS => Verdict::Error,
+                _ => continue,
+            };
+            worst = std::cmp::max_by_key(worst, verdict, Verdict::rank);
+        }
+        after_step(&world);
+        let Some((at, _)) = world.network().flights().next() else { break };
+        action = Action::Deliver(at);
+    }
+    (world, worst)
+}
+
+/// Lists the timers that a scheduler may end, each with its node and its name.
+fn choices(world: &World) -> Vec<Move> {
+    let mut all = Vec::new();
+    for (node, state) in world.nodes() {
+        for (timer, it) in
+            (0..).zip(state.life.process().into_iter().flat_map(|it| it.timers.keys()))
+        {
+            let name = it.words().name;
+            if is_choice(&name) {
+                all.push((Action::Fire { node, timer }, node, name));
+            }
+        }
+    }
+    all
+}

@@ -1,0 +1,219 @@
+//! Runs a program that somebody brought, once and without faults. One that pays nobody breaks no law about charges,
+//! whatever happens: that would look like a proof.
+
+use std::fmt;
+
+use super::grid::all_at_once;
+use crate::catalog::{self, Setup};
+use crate::engine::instruction::{Move, Until};
+use crate::engine::script::{Script, judge};
+use crate::engine::timeline::Timeline;
+use crate::kernel::{Span, TimerChange};
+use crate::ledger::{Law, Verdict};
+use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
+use crate::protocols::program::{Language, NOT_PAID, Program};
+use crate::protocols::settings::Setting;
+use crate::protocols::wallet::{self, ENGINE};
+
+const UNDISTURBED: &str = "run lock/python\n\nat 0s submit order 42\n\nplay until quiet\n";
+
+/// The script of a program that comes alone.
+pub fn script_of(program: &str) -> String {
+    format!("{UNDISTURBED}\nprogram\n{program}")
+}
+
+/// Writes the script of a program that comes alone, if it needs other settings than the defaults: a clock, or a bank that
+/// finds an unpaid payment. Banks differ in that, and a program is written for one of them.
+#[doc(hidden)]
+pub fn script_that_fits(setup: &Setup) -> Option<String> {
+    let program = setup.settings.program_in(Language::Python)?;
+    let gap = fails_undisturbed(setup)?.raised;
+    let mut fitting =
+        gap.and_then(|gap| with_clock_for(&gap, setup)).unwrap_or_else(|| setup.clone());
+    let mut other_bank = fitting.clone();
+    other_bank.settings.set(UNPAID.name, "200").ok()?;
+    if program.may_use_http()
+        && fails_undisturbed(&fitting).is_some()
+        && fails_undisturbed(&other_bank).is_none()
+    {
+        fitting = other_bank;
+    }
+    (fitting != *setup).then(|| script_with(program.text(), &fitting.settings.changed()))
+}
+
+/// Writes the script of a program that comes with settings.
+#[doc(hidden)]
+pub fn script_with(program: &str, settings: &[Setting]) -> String {
+    let lines = settings
+        .iter()
+        .fold(String::from("\n"), |lines, setting| format!("{lines}set {setting}\n"));
+    script_of(program).replacen('\n', &lines, 1)
+}
+
+/// Gives the workers a clock, if this gap is only the lack of one.
+pub(crate) fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
+    let mut timed = setup.clone();
+    timed.settings.set(TIME_OF_DAY.name, "on").ok()?;
+    (gap.error == HIDDEN_CLOCK && timed != *setup).then_some(timed)
+}
+
+/// Writes the script of SQL that comes alone: its calls begin together, in the first engine that reads it.
+#[doc(hidden)]
+pub fn script_of_sql(sql: &str) -> Script {
+    let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
+    let with = |engine: &str| {
+        let mut setup = Setup::of(own);
+        setup
+            .settings
+            .bring(Program::of(&sql.trim_start_matches('\u{feff}').replace("\r\n", "\n")));
+        setup.settings.set(ENGINE.name, engine).expect("it has this switch");
+        setup
+    };
+    let mut setups = ENGINE.values.iter().map(|it| with(it.name));
+    let read = setups.find(|it| wallet::refusal(it.open().world()).is_none());
+    let run = all_at_once(read.unwrap_or_else(|| with(ENGINE.values[0].name)));
+    Script::new(run.setup().clone(), run.rules().to_vec(), vec![Move::Play(Until::Quiet)])
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    pub law: Law,
+    /// The first thing that went wrong in the program: what comes later may only follow from it.
+    pub raised: Option<Raised>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Raised {
+    /// Of the program, from 1.
+    pub line: u32,
+    /// `KeyError: 'token'`
+    pub error: String,
+}
+
+impl fmt::Display for Raised {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.line > 0 {
+            write!(f, "line {}: ", self.line)?;
+        }
+        f.write_str(&self.error)
+    }
+}
+
+/// Plays one order without faults.
+fn undisturbed(setup: &Setup) -> Option<Timeline> {
+    setup.settings.program_in(Language::Python)?;
+    Some(Script::parse_in(UNDISTURBED, setup).ok()?.play().timeline)
+}
+
+pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
+    failure_in(&undisturbed(setup)?)
+}
+
+/// Judges the run of one order without faults, at its end.
+#[doc(hidden)]
+pub fn failure_in(run: &Timeline) -> Option<Failure> {
+    if let Some(gap) = gap(run) {
+        return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
+    }
+    let broken = judge(run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
+    let charged = first_step_that(run, "charges");
+    let first = |step| {
+        let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(run, step));
+        exception(run, step).or(denied)
+    };
+    let raised = (1..=run.len()).find_map(first);
+    // To charge twice without a fault is a verdict, which the search gives.
+    let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
+    let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
+    (!is_verdict).then_some(Failure { law: broken.law, raised })
+}
+
+fn first_step_that(run: &Timeline, verb: &str) -> Option<usize> {
+    (1..=run.len()).find(|step| {
+        run.record(*step).is_some_and(|it| it.events.iter().any(|event| event.verb.name == verb))
+    })
+}
+
+/// Returns the line from which a worker went on in a step.
+pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
+    run.record(step)?.rule?.strip_prefix("line ")?.parse().ok()
+}
+
+/// Finds a program that has an order charged, and says that it is not paid.
+fn denial(run: &Timeline, step: usize) -> Option<Raised> {
+    let record = run.record(step)?;
+    record.sent.iter().find(|sent| sent.text == NOT_PAID)?;
+    let line = line_of(run, step)?;
+    let error =
+        "from here, pay(order) returns False, though the bank has charged: the gateway asks again";
+    Some(Raised { line, error: error.into() })
+}
+
+/// Finds a charge in which the bank reads another order than `pay` was given.
+fn other_order(run: &Timeline) -> Option<Raised> {
+    let number = |step: usize, verb: &str, name: &str| {
+        run.record(step)?.events.iter().find(|it| it.verb.name == verb)?.number(name)
+    };
+    let step = first_step_that(run, "charges")?;
+    let given = number(first_step_that(run, "submits")?, "submits", "order")?;
+    let read = number(step, "charges", "order").filter(|it| *it != given)?;
+    let line = number(run.index().arrival(step)?.sent as usize, "calls-bank", "line")? as u32;
+    let error = format!(
+        "the bank reads order {read} here, but pay got order {given}. Send that number in decimal digits"
+    );
+    Some(Raised { line, error })
+}
+
+/// Finds the line at which a program is still waiting when the gateway gives up.
+fn too_late(run: &Timeline) -> Option<Raised> {
+    let later = first_step_that(run, "gives-up")?..=run.len();
+    let mut records = later.clone().filter_map(|it| run.record(it));
+    records.find(|it| it.sent.iter().any(|it| it.text.starts_with("200 paid")))?;
+    let line = later.into_iter().find_map(|it| line_of(run, it))?;
+    let error = "pay still waits here when the gateway gives up. Wait less";
+    Some(Raised { line, error: error.into() })
+}
+
+/// For how long a program sleeps or keeps its lock: its settings do not say.
+pub fn longest_timer(setup: &Setup) -> Span {
+    let Some(run) = undisturbed(setup) else { return Span::ZERO };
+    let records = (1..=run.len()).filter_map(|step| run.record(step));
+    let longest = records.filter_map(|record| {
+        let set = record.timers.iter().map(|(_, change)| match change {
+            TimerChange::Set(after) => *after,
+            TimerChange::Cancelled => Span::ZERO,
+        });
+        set.max()
+    });
+    longest.max().unwrap_or_default()
+}
+
+/// The last that left the program.
+pub fn last_exception(run: &Timeline) -> Option<Raised> {
+    (1..=run.len()).rev().find_map(|step| exception(run, step))
+}
+
+/// The one that left the program in a step.
+pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
+    told(run, step, "raises")
+}
+
+/// Returns the first thing in a run that is not simulated. What follows it says nothing about the real program.
+#[doc(hidden)]
+pub fn gap(run: &Timeline) -> Option<Raised> {
+    told(run, run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize, "cannot-tell")
+}
+
+/// Reads what a step with this event tells the gateway: `500 line 12: KeyError: 'token'`.
+fn told(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
+    let record = run.record(step)?;
+    let line = record.events.iter().find(|event| event.verb.name == verb)?.number("line")?;
+    let after = format!(" line {line}: ");
+    let (_, error) = record.sent.iter().rev().find_map(|sent| sent.text.split_once(&after))?;
+    Some(Raised { line: line as u32, error: error.into() })
+}
+
+/// Why a program cannot even begin.
+pub fn cannot_begin(program: &Program) -> Option<Raised> {
+    program.trouble().map(|(line, error)| Raised { line, error })
+}

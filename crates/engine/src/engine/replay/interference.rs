@@ -1,0 +1,201 @@
+//! Everything that was done to a run, as a list that can be edited and played again under any setup.
+
+use std::ops::Range;
+
+use super::Lapse;
+use super::cue;
+use super::renumber::Renumbering;
+use crate::catalog::Setup;
+use crate::engine::branch::By;
+use crate::engine::instruction::{Instruction, Rule, Trigger};
+use crate::engine::partition::{LinkChange, gesture};
+use crate::engine::timeline::Timeline;
+use crate::kernel::{Action, NodeId, Refusal, Span};
+
+/// The number of faults and requests up to which cues are looked for. More would take long.
+const MOST_CUED: usize = 200;
+
+/// A fault, a repair or a request. The cuts of one gesture are one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Interference {
+    pub source: Source,
+    /// Never empty.
+    pub instructions: Vec<Instruction>,
+    /// After this long it is undone.
+    pub lasts: Option<Span>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// Rules of the script, and the line of the first.
+    Rule(Trigger, u32),
+    /// Steps of the run, and the wait before the first.
+    Hand(Range<usize>, Span),
+}
+
+impl Interference {
+    pub fn action(&self) -> Option<Action> {
+        match self.instructions[0] {
+            Instruction::Do(action) => Some(action),
+            Instruction::Fire { .. } => None,
+        }
+    }
+
+    /// Tells whether it belongs to the work that the script gives the protocol, or only lets time pass.
+    pub fn is_routine(&self) -> bool {
+        matches!(
+            (&self.source, self.action()),
+            (Source::Rule(..), Some(Action::Command(_))) | (_, Some(Action::Elapse))
+        )
+    }
+
+    /// Tells whether it undoes a fault.
+    pub fn is_repair(&self) -> bool {
+        self.instructions[0].is_harmless()
+            && !matches!(self.action(), Some(Action::Command(_) | Action::Elapse))
+    }
+
+    /// Returns its length if it can have another: a delay, or a fault that can end. The inner `None` is for good.
+    pub fn length(&self) -> Option<Option<Span>> {
+        match self.action() {
+            _ if self.is_repair() => None,
+            Some(Action::Delay(_, by)) => Some(Some(by)),
+            _ => self.instructions[0].inverse().map(|_| self.lasts),
+        }
+    }
+
+    /// Tells whether a later entry of the run's list ends this fault.
+    pub fn is_repaired_by(&self, later: &[Interference]) -> bool {
+        let is_given = |repair| later.iter().any(|entry| entry.instructions.contains(&repair));
+        self.instructions.iter().all(|fault| fault.inverse().is_some_and(is_given))
+    }
+
+    /// Takes the cuts of a gesture apart.
+    pub(in crate::engine) fn split(self) -> impl Iterator<Item = Interference> {
+        let Interference { source, instructions, lasts } = self;
+        instructions.into_iter().enumerate().map(move |(nth, instruction)| {
+            let source = match &source {
+                Source::Hand(steps, wait) => Source::Hand(
+                    steps.start + nth..steps.start + nth + 1,
+                    if nth == 0 { *wait } else { Span::ZERO },
+                ),
+                rule => rule.clone(),
+            };
+            Interference { source, instructions: vec![instruction], lasts }
+        })
+    }
+
+    pub fn set_length(&mut self, length: Option<Span>) {
+        for instruction in &mut self.instructions {
+            match instruction {
+                Instruction::Do(Action::Delay(_, by)) => *by = length.unwrap_or(*by),
+                fault => self.lasts = length.filter(|_| fault.inverse().is_some()),
+            }
+        }
+    }
+}
+
+/// Lists the rules of a run, then its steps by hand up to `last`.
+pub fn list(run: &Timeline, last: usize) -> Vec<Interference> {
+    let change = |rule: &Rule| Some((LinkChange::of(&rule.instruction)?, rule.trigger, rule.lasts));
+    let ruled =
+        run.rules().chunk_by(|one, next| change(one).is_some() && change(one) == change(next));
+    let ruled = ruled.map(|rules| Interference {
+        source: Source::Rule(rules[0].trigger, rules[0].line),
+        instructions: rules.iter().map(|rule| rule.instruction.clone()).collect(),
+        lasts: rules[0].lasts,
+    });
+    let log = &run.branch().log()[..last];
+    let by_hand = (1..).zip(log).filter_map(|(step, entry)| {
+        let By::Hand { lasts } = entry.by else { return None };
+        let steps = Some(gesture(log, step)).filter(|steps| steps.start == step)?;
+        let instruction = |step: usize| match log[step - 1].step.action {
+            Action::Fire { .. } => run.instruction(step, &log[step - 1]),
+            action => Instruction::Do(action),
+        };
+        let instructions = steps.clone().map(instruction).collect();
+        Some(Interference { source: Source::Hand(steps, entry.step.wait), instructions, lasts })
+    });
+    ruled.chain(by_hand).collect()
+}
+
+/// The way in which steps by hand find their moments in another run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Timing {
+    /// At the same times.
+    ByClock,
+    /// After the same events: a pause that followed the grant of a lock follows it again, though that takes longer now.
+    ByCue,
+}
+
+/// Plays interferences with `old` under a setup, up to the last of them. Also returns those that do not fit.
+pub(crate) fn play(
+    old: &Timeline,
+    list: &[Interference],
+    setup: Setup,
+    timing: Timing,
+) -> (Timeline, Vec<Lapse>) {
+    let mut numbers = Renumbering::between(old.world(), &setup.open());
+    if timing == Timing::ByCue {
+        numbers.match_servers(old.world(), &setup.open());
+    }
+    // A wait by hand is a step, and the steps after it keep their latencies only if it stays.
+    let keeps_waits = std::ptr::eq(setup.entry, old.setup().entry);
+    let (mut rules, mut lapses) = (Vec::new(), Vec::new());
+    let missing = |step| Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) };
+    for one in list {
+        let Source::Rule(trigger, line) = one.source else { continue };
+        // In another arena, what a rule waits for may never happen.
+        let verbs = setup.entry.arena.verbs;
+        let starts =
+            !matches!(trigger, Trigger::When(it) if verbs.iter().all(|verb| verb.name != it.verb));
+        for instruction in one.instructions.iter().cloned() {
+            match numbers.rule(&Rule { trigger, instruction, lasts: one.lasts, line }) {
+                Some(rule) if starts => rules.push(rule),
+                _ if one.is_routine() => {}
+                _ => lapses.push(missing(0)),
+            }
+        }
+    }
+    let mut new = Timeline::new(setup, rules);
+    let mut since = 0;
+    for one in list.iter().filter(|it| keeps_waits || !it.is_routine()) {
+        let Source::Hand(steps, wait) = &one.source else { continue };
+        let step = cue::Step { old, number: steps.start, wait: *wait };
+        let is_cued = timing == Timing::ByCue && list.len() <= MOST_CUED;
+        let cued = (is_cued && wait.is_zero() && !one.is_repair())
+            .then(|| step.find_cue(&mut new, since, &one.instructions[0], &numbers));
+        let (mut wait, message) = cued.flatten().unwrap_or_else(|| {
+            let time = if is_cued { new.now() } else { old.index().time(since) };
+            (step.wait_for(&mut new, (since, time)), None)
+        });
+        since = steps.end - 1;
+        let mut given = Vec::new();
+        for instruction in &one.instructions {
+            let instruction = numbers.instruction(instruction).ok_or(missing(steps.start).why);
+            given.push(instruction.and_then(|it| new.give(wait, &it.about(message), one.lasts)));
+            wait = if given.contains(&Ok(())) { Span::ZERO } else { wait };
+        }
+        // A wall stands without the nodes that are gone, and a repair of nothing is no news.
+        if let Some(Err(why)) = given.first().filter(|_| !given.contains(&Ok(())))
+            && !one.is_repair()
+            && !one.is_routine()
+        {
+            lapses.push(Lapse { step: steps.start, why: *why });
+        }
+    }
+    (new, lapses)
+}
+
+/// Plays a run up to its current step under a setup that only has more work to offer.
+pub fn retrace(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
+    let list = list(old, old.position());
+    let (mut new, lapses) = play(old, &list, setup, Timing::ByClock);
+    let since = match list.last().map(|it| &it.source) {
+        Some(Source::Hand(steps, _)) => steps.end - 1,
+        _ => 0,
+    };
+    let next = cue::Step { old, number: old.position() + 1, wait: Span::ZERO };
+    next.wait_for(&mut new, (since, old.index().time(since)));
+    (new, lapses)
+}

@@ -1,0 +1,121 @@
+//! Plays the same faults under another setup.
+
+mod cue;
+#[doc(hidden)]
+pub mod interference;
+pub(super) mod renumber;
+pub mod rerun;
+
+use self::cue::play_up_to;
+use self::interference::{Interference, Timing};
+use super::timeline::Timeline;
+use crate::catalog::Setup;
+use crate::kernel::Refusal;
+
+/// The last stretch ends here: a run that goes on for longer goes round in circles.
+const MOST_STEPS_AT_ONCE: u32 = 5_000;
+
+/// An instruction by hand that the new run refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lapse {
+    pub step: usize,
+    pub why: Refusal,
+}
+
+/// Runs another setup with the rules of `old`, and with what was done by hand at the same times.
+pub fn replay(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
+    let list = interference::list(old, old.len());
+    let list: Vec<_> = list.into_iter().flat_map(Interference::split).collect();
+    let (mut new, lapses) = interference::play(old, &list, setup, Timing::ByClock);
+    play_up_to(&mut new, old.index().time(old.len()), MOST_STEPS_AT_ONCE);
+    new.seek(new.index().first_after(old.now()) - 1);
+    (new, lapses)
+}
+
+/// Plays interferences with `old` under a setup, and on to the end.
+#[doc(hidden)]
+pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
+    let (mut new, lapses) = interference::play(old, list, setup, Timing::ByCue);
+    new.play_out();
+    (new, lapses)
+}
+
+/// Plays a run again after somebody has changed its faults or its setup. Whoever was looking at a result gets the new
+/// result. Otherwise the new run stands at the same time, with its result ahead. Only one that nobody has touched or
+/// played to an end is left unfinished.
+#[doc(hidden)]
+pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
+    if old.looks_decided() {
+        let (mut new, lapses) = played_out(old, list, setup);
+        new.seek(new.telling_step());
+        return (new, lapses);
+    }
+    let (mut new, lapses) = interference::play(old, list, setup, Timing::ByCue);
+    play_up_to(&mut new, old.index().time(old.len()), MOST_STEPS_AT_ONCE);
+    if new.looks_decided()
+        || old.position() < old.len()
+        || !list.iter().all(Interference::is_routine)
+    {
+        new.play_out();
+    }
+    new.seek(new.index().first_after(old.now()) - 1);
+    (new, lapses)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalog;
+    use crate::engine::{Anchor, Instruction, Rule, Trigger, Until};
+    use crate::kernel::{Action, NodeId, Span};
+
+    fn run() -> Timeline {
+        let submit = Rule {
+            trigger: Trigger::At(Span::ZERO),
+            instruction: Instruction::Do(Action::Command(0)),
+            lasts: None,
+            line: 1,
+        };
+        Timeline::new(
+            Setup::of(catalog::find("lock", "none").expect("it is in the catalog")),
+            vec![submit],
+        )
+    }
+
+    #[test]
+    fn the_same_setup_replayed_is_the_same_run() {
+        let mut old = run();
+        let acquires = Anchor { node: NodeId(1), verb: "acquires", nth: 1 };
+        old.play(Until::Happens(acquires)).unwrap();
+        old.give(Span::ZERO, &Instruction::Do(Action::Pause(NodeId(1))), Some(Span::s(40)))
+            .unwrap();
+        old.play(Until::Quiet).unwrap();
+        let (new, lapses) = replay(&old, old.setup().clone());
+        assert_eq!(lapses, []);
+        assert_eq!(new.fingerprint(), old.fingerprint());
+    }
+
+    #[test]
+    fn what_no_longer_applies_is_told() {
+        let mut old = run();
+        old.play(Until::Steps(4)).unwrap();
+        old.give(Span::ZERO, &Instruction::Do(Action::Pause(NodeId(4))), None).unwrap_err();
+        old.give(Span::ZERO, &Instruction::Do(Action::Pause(NodeId(2))), None).unwrap();
+        let (_, lapses) = replay(&old, old.setup().clone());
+        assert_eq!(lapses, []);
+    }
+
+    #[test]
+    fn in_another_arena_no_rule_waits_for_what_never_happens() {
+        let rule = Rule {
+            trigger: Trigger::When(Anchor { node: NodeId(1), verb: "acquires", nth: 1 }),
+            instruction: Instruction::Do(Action::Pause(NodeId(1))),
+            lasts: None,
+            line: 1,
+        };
+        let old = Timeline::new(run().setup().clone(), vec![rule]);
+        let queue = catalog::find("queue", "redis-list").expect("it is in the catalog");
+        let (new, _) = replay(&old, old.setup().under(queue));
+        assert_eq!(new.rules(), []);
+    }
+}

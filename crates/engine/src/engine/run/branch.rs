@@ -1,0 +1,248 @@
+//! One course of a run: its steps, with a copy of the world and of what is planned every `STRIDE` steps.
+//!
+//! Any world in between is rebuilt by replaying at most that many steps on a copy, which shares
+//! what did not change. Records are rebuilt when somebody looks at them, and the last few stretches
+//! stay cached.
+
+use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use litemap::LiteMap;
+
+use super::director::Director;
+use super::index::{Index, UnderWay};
+use super::instruction::Instruction;
+use crate::kernel::{Refusal, Seed, Span, Step};
+use crate::protocols::simulation::{Simulation, StepRecord};
+
+/// 100,000 steps keep some 1,500 worlds, and a seek replays at most 63 steps. `make bench` prints
+/// what that costs in time and memory.
+const STRIDE: usize = 64;
+
+const KEPT_STRETCHES: usize = 8;
+const KEPT_SINGLES: usize = 512;
+
+/// An index into [`Timeline::branches`](crate::engine::Timeline::branches).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct BranchId(pub usize);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum By {
+    Director,
+    /// A rule, by its line in the script; 0 for the end of a fault that has a duration.
+    Rule(u32),
+    Hand {
+        /// After this long it is undone.
+        lasts: Option<Span>,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entry {
+    pub step: Step,
+    pub by: By,
+}
+
+/// The records that follow a kept world, as far as somebody has asked for them.
+#[derive(Clone)]
+struct Stretch {
+    /// The index of that world.
+    number: usize,
+    records: Vec<Rc<StepRecord>>,
+    /// The world after them.
+    world: Simulation,
+}
+
+#[derive(Clone)]
+struct Kept {
+    world: Rc<Simulation>,
+    under_way: Rc<UnderWay>,
+    director: Rc<Director>,
+}
+
+impl Kept {
+    fn of(world: &Simulation, index: &Index, director: &Director) -> Kept {
+        Kept {
+            world: Rc::new(world.clone()),
+            under_way: Rc::new(index.under_way().clone()),
+            director: Rc::new(director.clone()),
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct Branch {
+    /// Empty unless a person named it.
+    pub name: String,
+    /// The branch and the step at which this one left it.
+    pub parent: Option<(BranchId, usize)>,
+    seed: Seed,
+    log: Vec<Entry>,
+    /// After steps 0, `STRIDE`, 2·`STRIDE` and so on.
+    kept: Vec<Kept>,
+    index: Index,
+    /// At the end.
+    director: Director,
+    records: RefCell<VecDeque<Rc<Stretch>>>,
+    /// Two generations, the newer first. A record that is still asked for outlives its generation.
+    singles: RefCell<[LiteMap<usize, Rc<StepRecord>>; 2]>,
+}
+
+impl Branch {
+    pub(super) fn new(seed: Seed, world: &Simulation, director: Director) -> Branch {
+        let index = Index::new(world);
+        Branch {
+            name: String::new(),
+            parent: None,
+            seed,
+            log: Vec::new(),
+            kept: vec![Kept::of(world, &index, &director)],
+            index,
+            director,
+            records: RefCell::default(),
+            singles: RefCell::default(),
+        }
+    }
+
+    /// A branch that leaves this one, whose number is `id`, after `step`.
+    pub(super) fn fork(&self, id: BranchId, step: usize) -> Branch {
+        Branch {
+            name: String::new(),
+            parent: Some((id, step)),
+            seed: self.seed,
+            log: self.log[..step].to_vec(),
+            kept: self.kept[..=step / STRIDE].to_vec(),
+            index: self.index.until(step, self.under_way(step), self.world(step).score()),
+            director: self.director(step).into_owned(),
+            records: RefCell::default(),
+            singles: RefCell::default(),
+        }
+    }
+
+    pub fn len(&self) -> usize {
+        self.log.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.log.is_empty()
+    }
+
+    pub fn index(&self) -> &Index {
+        &self.index
+    }
+
+    pub fn log(&self) -> &[Entry] {
+        &self.log
+    }
+
+    /// The last step, up to `step`, after which a world is kept.
+    pub(super) fn kept_before(step: usize) -> usize {
+        step / STRIDE * STRIDE
+    }
+
+    pub(super) fn fork_kept(&self, step: usize) -> Simulation {
+        self.kept[step / STRIDE].world.as_ref().clone()
+    }
+
+    /// Takes the world from the moment after step `from` to the one after step `to`.
+    #[doc(hidden)]
+    pub fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
+        for number in from..to {
+            let rng = &mut self.seed.rng(number as u64);
+            let applied = world.advance(&self.log[number].step, rng);
+            debug_assert!(applied.is_ok(), "a step that was taken can be taken again");
+        }
+    }
+
+    pub fn world(&self, step: usize) -> Simulation {
+        let step = step.min(self.len());
+        let kept = Branch::kept_before(step);
+        let mut world = self.fork_kept(kept);
+        self.replay(&mut world, kept, step);
+        world
+    }
+
+    pub(super) fn push(&mut self, entry: Entry, record: &StepRecord, world: &Simulation) {
+        let now = self.index.time(self.len()) + entry.step.wait;
+        self.director.follow(&entry, record.events.iter(), now);
+        self.director.slow.follow(record);
+        self.log.push(entry);
+        self.index.push(entry.by, record, world, &self.director);
+        if self.log.len().is_multiple_of(STRIDE) {
+            self.kept.push(Kept::of(world, &self.index, &self.director));
+        }
+    }
+
+    /// What was still to come after `step`.
+    pub(super) fn director(&self, step: usize) -> Cow<'_, Director> {
+        if step == self.len() {
+            return Cow::Borrowed(&self.director);
+        }
+        let mut director = Director::clone(&self.kept[step / STRIDE].director);
+        for number in Branch::kept_before(step) + 1..=step {
+            let events = self.index.events_between(number, number).iter();
+            let events = events.map(|(_, event)| event);
+            director.follow(&self.log[number - 1], events, self.index.time(number));
+            if director.slow.is_concerned_by(self.log[number - 1].step.action) {
+                self.record(number).iter().for_each(|record| director.slow.follow(record));
+            }
+        }
+        Cow::Owned(director)
+    }
+
+    pub(super) fn misfired(&mut self, line: u32, instruction: Instruction, why: Refusal) {
+        self.index.misfired(line, instruction, why);
+    }
+
+    /// Indices into [`Index::messages`].
+    pub fn under_way(&self, step: usize) -> UnderWay {
+        let number = step.min(self.len()) / STRIDE;
+        let mut under_way = UnderWay::clone(&self.kept[number].under_way);
+        for record in self.stretch(number, step).records.iter().take(step - number * STRIDE) {
+            under_way.go_on(record);
+        }
+        under_way
+    }
+
+    /// Steps count from 1.
+    pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        let at = step.checked_sub(1).filter(|at| *at < self.len())?;
+        self.stretch(at / STRIDE, step).records.get(at % STRIDE).cloned()
+    }
+
+    /// Returns a record and caches it by itself: a picture of the whole run needs, in every frame, a few steps from
+    /// more stretches than are kept.
+    #[doc(hidden)]
+    pub fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        let [newer, older] = &mut *self.singles.borrow_mut();
+        if !newer.contains_key(&step) {
+            let record = older.get(&step).cloned().or_else(|| self.record(step))?;
+            if newer.len() >= KEPT_SINGLES {
+                *older = std::mem::take(newer);
+            }
+            newer.insert(step, record);
+        }
+        newer.get(&step).cloned()
+    }
+
+    /// Rebuilds the records from the `number`-th kept world up to `step` at least.
+    fn stretch(&self, number: usize, step: usize) -> Rc<Stretch> {
+        let first = number * STRIDE;
+        let mut cache = self.records.borrow_mut();
+        let known = cache.iter().position(|stretch| stretch.number == number);
+        let mut stretch = known.and_then(|at| cache.remove(at)).unwrap_or_else(|| {
+            Rc::new(Stretch { number, records: Vec::new(), world: self.fork_kept(first) })
+        });
+        for at in first + stretch.records.len()..step.min(self.len()) {
+            let Stretch { records, world, .. } = Rc::make_mut(&mut stretch);
+            let rng = &mut self.seed.rng(at as u64);
+            let Ok(record) = world.apply(&self.log[at].step, rng) else { break };
+            records.push(Rc::new(record));
+        }
+        cache.push_front(Rc::clone(&stretch));
+        cache.truncate(KEPT_STRETCHES);
+        stretch
+    }
+}

@@ -1,0 +1,440 @@
+//! What a timeline remembers of every step, so that drawing it needs no replay: times, events,
+//! messages, and every change of holdings and health.
+
+use litemap::LiteMap;
+
+use super::branch::By;
+use super::director::Director;
+use super::instruction::Instruction;
+use super::news::News;
+use super::repeats::FreshSteps;
+use crate::kernel::{Action, Fate, InFlight, NodeId, Refusal, Span};
+use crate::ledger::{Booked, Books, Claim, Law, PaymentId, Score};
+use crate::protocols::simulation::{Event, Health, Simulation, StepRecord};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MessageLine {
+    pub from: NodeId,
+    pub to: NodeId,
+    /// The step that sent or duplicated it, from 1.
+    pub sent: u32,
+    /// Its place among the sends of that step; `None` for a duplicate.
+    pub nth_send: Option<u16>,
+    /// The step at which it left the network, and its fate.
+    pub ended: Option<(u32, Fate)>,
+}
+
+/// A rule whose instruction was refused when its time came.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Misfire {
+    pub step: u32,
+    /// The line in the script; 0 if none.
+    pub line: u32,
+    pub instruction: Instruction,
+    pub why: Refusal,
+}
+
+/// What a node has booked for a payment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Posting {
+    pub at: NodeId,
+    pub payment: PaymentId,
+    /// 0 if it is only promised.
+    pub times: u32,
+}
+
+/// Steps count from 1. A step's wait belongs to it, and a value kept "since" a step holds from the
+/// moment after it.
+#[derive(Clone, Debug)]
+pub struct Index {
+    times: Vec<Span>,
+    nodes: Vec<Option<NodeId>>,
+    events: Vec<(u32, Event)>,
+    /// In the order of sending.
+    messages: Vec<MessageLine>,
+    /// Messages that left the network: the step, and the index in `messages`. In the order of
+    /// leaving.
+    arrivals: Vec<(u32, u32)>,
+    under_way: UnderWay,
+    claims: Vec<(u32, Vec<Claim>)>,
+    postings: Vec<(u32, Vec<Posting>)>,
+    healths: Vec<(u32, Vec<Health>)>,
+    /// The steps at which laws broke. A law breaks again only after a recovery.
+    breaks: Vec<(Law, u32)>,
+    /// The steps at which all was settled that had broken a law about the end, as when a node has come back.
+    recoveries: Vec<(Law, u32)>,
+    misfires: Vec<Misfire>,
+    /// The steps that matter to somebody who looks at the whole run.
+    news: Vec<(u32, News)>,
+    fresh: FreshSteps,
+    /// At the last step.
+    score: Score,
+}
+
+impl Index {
+    pub fn new(world: &Simulation) -> Index {
+        let score = world.score();
+        Index {
+            times: Vec::new(),
+            nodes: Vec::new(),
+            events: Vec::new(),
+            messages: Vec::new(),
+            arrivals: Vec::new(),
+            under_way: UnderWay::default(),
+            claims: vec![(0, score.claims.clone())],
+            postings: vec![(0, postings(&score.books))],
+            healths: vec![(0, healths(world))],
+            breaks: Vec::new(),
+            recoveries: Vec::new(),
+            misfires: Vec::new(),
+            news: Vec::new(),
+            fresh: FreshSteps::default(),
+            score,
+        }
+    }
+
+    pub fn len(&self) -> usize {
+        self.times.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.times.is_empty()
+    }
+
+    /// Since the start of the run.
+    pub fn time(&self, step: usize) -> Span {
+        step.checked_sub(1).and_then(|at| self.times.get(at)).copied().unwrap_or(Span::ZERO)
+    }
+
+    pub fn node(&self, step: usize) -> Option<NodeId> {
+        step.checked_sub(1).and_then(|at| self.nodes.get(at)).copied().flatten()
+    }
+
+    pub fn events(&self) -> &[(u32, Event)] {
+        &self.events
+    }
+
+    /// Both ends are included.
+    pub fn events_between(&self, first: usize, last: usize) -> &[(u32, Event)] {
+        between(&self.events, first, last, |(step, _)| *step)
+    }
+
+    pub fn messages(&self) -> &[MessageLine] {
+        &self.messages
+    }
+
+    /// Indices of the messages sent or duplicated in the steps `first..=last`.
+    pub fn sent_between(&self, first: usize, last: usize) -> std::ops::Range<usize> {
+        let start = self.messages.partition_point(|line| (line.sent as usize) < first);
+        let end = self.messages.partition_point(|line| line.sent as usize <= last);
+        start..end.max(start)
+    }
+
+    /// The messages that left the network in the steps `first..=last`: the step, and the index in
+    /// [`Index::messages`].
+    pub fn arrivals_between(&self, first: usize, last: usize) -> &[(u32, u32)] {
+        between(&self.arrivals, first, last, |(step, _)| *step)
+    }
+
+    /// Returns the message that arrived or was lost in a step.
+    #[doc(hidden)]
+    pub fn arrival(&self, step: usize) -> Option<&MessageLine> {
+        self.messages.get(self.arrivals_between(step, step).first()?.1 as usize)
+    }
+
+    /// Lists the step that sent the message of `step`. For a reply, also the arrivals of earlier replies to the same
+    /// round of requests: the last vote decides only with the others.
+    #[doc(hidden)]
+    pub fn causes(&self, step: usize) -> Vec<usize> {
+        let Some(line) = self.arrival(step) else { return Vec::new() };
+        let sent_in = |step: u32| &self.messages[self.sent_between(step as usize, step as usize)];
+        let handled = |line: &MessageLine| line.ended.filter(|(_, fate)| *fate == Fate::Handled);
+        let request = self.arrival(line.sent as usize).filter(|request| request.from == line.to);
+        let round = request.map_or(&[][..], |request| sent_in(request.sent));
+        let replies = round.iter().filter_map(handled).flat_map(|(step, _)| sent_in(step));
+        let heard = replies.filter(|reply| reply.to == line.to).filter_map(handled);
+        let earlier = heard.map(|(at, _)| at as usize).filter(|at| *at < step);
+        earlier.chain([line.sent as usize]).collect()
+    }
+
+    #[doc(hidden)]
+    pub fn is_news(&self, step: usize) -> bool {
+        self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
+    }
+
+    /// Counts the repeats in a row that end with a step: heartbeats, polls and retries like earlier ones.
+    #[doc(hidden)]
+    pub fn repeats(&self, step: usize) -> usize {
+        self.fresh.repeats(step)
+    }
+
+    /// Tells whether a step is news, or sends a message whose arrival is.
+    #[doc(hidden)]
+    pub fn makes_news(&self, step: usize) -> bool {
+        let sent = &self.messages[self.sent_between(step, step)];
+        let mut arrivals = sent.iter().filter_map(|line| line.ended);
+        self.is_news(step) || arrivals.any(|(at, _)| self.is_news(at as usize))
+    }
+
+    #[doc(hidden)]
+    pub fn is_paused(&self, node: NodeId, step: usize) -> bool {
+        since(&self.healths, step).get(node.index()) == Some(&Health::Paused)
+    }
+
+    /// Returns the first step that happens later than `time`.
+    #[doc(hidden)]
+    pub fn first_after(&self, time: Span) -> usize {
+        self.times.partition_point(|at| *at <= time) + 1
+    }
+
+    /// Tells whether a node ever acts, is written to, or claims something.
+    #[doc(hidden)]
+    pub fn takes_part(&self, node: NodeId) -> bool {
+        self.nodes.contains(&Some(node))
+            || self.messages.iter().any(|line| line.to == node)
+            || self.claims(0).iter().any(|claim| claim.lane == node)
+    }
+
+    pub fn under_way(&self) -> &UnderWay {
+        &self.under_way
+    }
+
+    pub fn claims(&self, step: usize) -> &Vec<Claim> {
+        since(&self.claims, step)
+    }
+
+    pub fn claim_changes(&self) -> &[(u32, Vec<Claim>)] {
+        &self.claims
+    }
+
+    pub fn posting_changes(&self) -> &[(u32, Vec<Posting>)] {
+        &self.postings
+    }
+
+    pub fn health_changes(&self) -> &[(u32, Vec<Health>)] {
+        &self.healths
+    }
+
+    pub fn broken_at(&self, law: Law) -> Option<u32> {
+        self.breaks.iter().find(|(known, _)| *known == law).map(|(_, step)| *step)
+    }
+
+    pub fn breaks(&self) -> &[(Law, u32)] {
+        &self.breaks
+    }
+
+    /// Lists the breaks up to `step` from which the run has not recovered by then.
+    #[doc(hidden)]
+    pub fn standing_breaks(&self, step: usize) -> impl Iterator<Item = &(Law, u32)> {
+        self.breaks.iter().filter(move |(law, broken)| {
+            let since = *broken as usize..=step;
+            let mends =
+                |(mended, at): &(Law, u32)| mended == law && since.contains(&(*at as usize));
+            !since.is_empty() && !self.recoveries.iter().any(mends)
+        })
+    }
+
+    pub fn misfires(&self) -> &[Misfire] {
+        &self.misfires
+    }
+
+    /// The steps that matter to somebody who looks at the whole run, in their order.
+    pub fn news(&self) -> &[(u32, News)] {
+        &self.news
+    }
+
+    pub(super) fn misfired(&mut self, line: u32, instruction: Instruction, why: Refusal) {
+        let step = self.len() as u32;
+        self.misfires.push(Misfire { step, line, instruction, why });
+    }
+
+    pub(super) fn push(
+        &mut self,
+        by: By,
+        record: &StepRecord,
+        world: &Simulation,
+        director: &Director,
+    ) {
+        self.times.push(self.time(self.len()) + record.step.wait);
+        self.nodes.push(record.node);
+        let step = self.len() as u32;
+        self.events.extend(record.events.iter().cloned().map(|event| (step, event)));
+        self.follow_messages(step, record);
+        let score = world.score();
+        for law in world.laws() {
+            // A node that is away may still settle what is open. But what it has not promised by now, nobody will do.
+            let is_at_rest = || !law.is_of_the_end && world.world().is_at_rest();
+            let is_over = || {
+                director.is_idle()
+                    && (world.world().is_over() || is_at_rest())
+                    && director.leaves_alone(world)
+            };
+            let was_broken = self.standing_breaks(self.len()).any(|(broken, _)| broken == law);
+            if !was_broken && law.is_broken(&score, is_over) {
+                self.breaks.push((world.as_broken(*law), step));
+            } else if was_broken && law.is_of_the_end && !law.is_broken(&score, || true) {
+                self.recoveries.push((*law, step));
+            }
+        }
+        let broke = self.breaks.last().is_some_and(|(_, at)| *at == step);
+        let news = if broke { Some(News::Broken) } else { News::of(record, &self.score, &score) };
+        // That a wire is slow is news, but not each of its delays.
+        let is_routine = by == By::Director && record.moved.is_some();
+        let news = news.filter(|_| broke || !is_routine);
+        self.fresh.push(step, record, by != By::Director, news.is_some());
+        self.news.extend(news.map(|news| (step, news)));
+        push_changed(&mut self.claims, step, &score.claims);
+        push_changed(&mut self.postings, step, &postings(&score.books));
+        self.score = score;
+        push_changed(&mut self.healths, step, &healths(world));
+    }
+
+    /// The index as it was after `step`, when these messages were `under_way`.
+    pub(super) fn until(&self, step: usize, under_way: UnderWay, score: Score) -> Index {
+        let keep = |since: &u32| *since as usize <= step;
+        let mut index = Index {
+            times: self.times[..step].to_vec(),
+            nodes: self.nodes[..step].to_vec(),
+            events: self.events.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            messages: self.messages.iter().filter(|line| keep(&line.sent)).copied().collect(),
+            arrivals: self.arrivals.iter().filter(|(at, _)| keep(at)).copied().collect(),
+            under_way,
+            claims: self.claims.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            postings: self.postings.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            healths: self.healths.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            breaks: self.breaks.iter().filter(|(_, at)| keep(at)).copied().collect(),
+            recoveries: self.recoveries.iter().filter(|(_, at)| keep(at)).copied().collect(),
+            misfires: self.misfires.iter().filter(|one| keep(&one.step)).cloned().collect(),
+            news: self.news.iter().filter(|(at, _)| keep(at)).copied().collect(),
+            fresh: self.fresh.until(step),
+            score,
+        };
+        for message in &mut index.messages {
+            message.ended = message.ended.filter(|(at, _)| keep(at));
+        }
+        index
+    }
+
+    fn follow_messages(&mut self, step: u32, record: &StepRecord) {
+        let (messages, arrivals) = (&mut self.messages, &mut self.arrivals);
+        self.under_way.follow(record, |news| match news {
+            MessageNews::Ended(number, fate) => {
+                arrivals.push((step, number));
+                if let Some(message) = messages.get_mut(number as usize) {
+                    message.ended = Some((step, fate));
+                }
+            }
+            MessageNews::Began(at, nth_send) => {
+                let (from, to) = (at.from, at.to);
+                messages.push(MessageLine { from, to, sent: step, nth_send, ended: None });
+            }
+        });
+    }
+}
+
+/// Which message is where: for each link, the indices of its messages in order. Worlds give
+/// messages no numbers, so this follows them from record to record.
+#[derive(Clone, Debug, Default)]
+pub struct UnderWay {
+    links: LiteMap<(NodeId, NodeId), Vec<u32>>,
+    begun: u32,
+}
+
+enum MessageNews {
+    Ended(u32, Fate),
+    /// The next number goes to the message at this place; the second is its place among the step's
+    /// sends.
+    Began(InFlight, Option<u16>),
+}
+
+impl UnderWay {
+    /// The index, in [`Index::messages`], of the message at a place.
+    pub fn number(&self, at: InFlight) -> Option<u32> {
+        self.links.get(&(at.from, at.to))?.get(usize::from(at.nth)).copied()
+    }
+
+    pub fn len(&self) -> usize {
+        self.links.values().map(Vec::len).sum()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    pub(super) fn go_on(&mut self, record: &StepRecord) {
+        self.follow(record, |_| {});
+    }
+
+    fn follow(&mut self, record: &StepRecord, mut tell: impl FnMut(MessageNews)) {
+        if let Some(arrived) = &record.arrived
+            && let Some(number) = self.take(arrived.at)
+        {
+            tell(MessageNews::Ended(number, arrived.fate));
+        }
+        if let Some((from, to)) = record.moved {
+            if matches!(record.step.action, Action::Duplicate(_)) {
+                self.begin(to);
+                tell(MessageNews::Began(to, None));
+            } else if let Some(number) = self.take(from) {
+                self.insert(to, number);
+            }
+        }
+        for (nth, sent) in (0..).zip(&record.sent) {
+            self.begin(sent.at);
+            tell(MessageNews::Began(sent.at, Some(nth)));
+        }
+    }
+
+    fn begin(&mut self, at: InFlight) {
+        self.insert(at, self.begun);
+        self.begun += 1;
+    }
+
+    fn insert(&mut self, at: InFlight, number: u32) {
+        let queue = self.links.entry((at.from, at.to)).or_default();
+        queue.insert(usize::from(at.nth).min(queue.len()), number);
+    }
+
+    fn take(&mut self, at: InFlight) -> Option<u32> {
+        let queue = self.links.get_mut(&(at.from, at.to))?;
+        let nth = usize::from(at.nth);
+        (nth < queue.len()).then(|| queue.remove(nth))
+    }
+}
+
+/// The value at `step`. The first change is at 0.
+fn since<T>(changes: &[(u32, T)], step: usize) -> &T {
+    let after = changes.partition_point(|(since, _)| *since as usize <= step);
+    &changes[after.max(1) - 1].1
+}
+
+fn between<T>(all: &[T], first: usize, last: usize, step: impl Fn(&T) -> u32) -> &[T] {
+    let start = all.partition_point(|one| (step(one) as usize) < first);
+    let end = all.partition_point(|one| step(one) as usize <= last);
+    all.get(start..end).unwrap_or(&[])
+}
+
+fn push_changed<T: Clone + PartialEq>(changes: &mut Vec<(u32, T)>, step: u32, value: &T) {
+    if changes.last().is_none_or(|(_, last)| last != value) {
+        changes.push((step, value.clone()));
+    }
+}
+
+fn postings(books: &Books) -> Vec<Posting> {
+    let mut postings: Vec<Posting> = Vec::new();
+    for payment in &books.payments {
+        for booking in payment.bookings.iter().filter(|it| it.state != Booked::Refused) {
+            let (at, payment, times) =
+                (booking.at, payment.id, u32::from(booking.state == Booked::Done));
+            match postings.iter_mut().find(|known| (known.at, known.payment) == (at, payment)) {
+                Some(known) => known.times += times,
+                None => postings.push(Posting { at, payment, times }),
+            }
+        }
+    }
+    postings
+}
+
+fn healths(world: &Simulation) -> Vec<Health> {
+    (0..).map_while(|id| world.health(NodeId(id))).collect()
+}

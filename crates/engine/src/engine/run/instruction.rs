@@ -1,0 +1,166 @@
+//! What a person or a script can tell a run to do, independent of any world.
+//!
+//! Actions mean the same in every protocol, so scripts and links can be moved to another one.
+
+use super::slow::Slow;
+use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
+use crate::protocols::simulation::{Event, Simulation};
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Instruction {
+    Do(Action),
+    /// Ends a timer, named as in scripts.
+    Fire {
+        node: NodeId,
+        timer: String,
+    },
+}
+
+impl Instruction {
+    pub fn resolve(&self, world: &Simulation) -> Result<Action, Refusal> {
+        match self {
+            Instruction::Do(action) => Ok(*action),
+            Instruction::Fire { node, timer } => {
+                let view = world.node(*node).ok_or(Refusal::NoSuchNode(*node))?;
+                let found = view.timers.into_iter().find(|view| view.name == *timer);
+                found.map(|view| view.fire).ok_or(Refusal::NoSuchTimer(*node))
+            }
+        }
+    }
+
+    /// What undoes this: after `pause worker-a 40s`, a `resume` 40 seconds later.
+    pub fn inverse(&self) -> Option<Instruction> {
+        let Instruction::Do(action) = self else { return None };
+        let inverse = match *action {
+            Action::Crash { node, .. } | Action::CrashSending { node, .. } => Action::Restart(node),
+            Action::Pause(node) => Action::Resume(node),
+            Action::Skew(node, _) => Action::Skew(node, crate::kernel::Rate::TRUE),
+            Action::Cut(from, to) => Action::Heal(from, to),
+            other => Slow { by: Span::ZERO, ..Slow::of(other)? }.action(),
+        };
+        Some(Instruction::Do(inverse))
+    }
+
+    /// Tells whether a learner's fault or turn differs from this one only in details.
+    #[doc(hidden)]
+    pub fn is_met_by(&self, made: Action) -> bool {
+        use Action::{Crash, CrashSending, Delay, Drop, Duplicate, Fire};
+        let Instruction::Do(asked) = *self else { return false };
+        match (asked, made) {
+            (
+                Crash { node: one, .. } | CrashSending { node: one, .. },
+                Crash { node: other, .. },
+            )
+            | (Fire { node: one, .. }, Fire { node: other, .. }) => one == other,
+            (Drop(one), Drop(other))
+            | (Duplicate(one), Duplicate(other))
+            | (Delay(one, _), Delay(other, _)) => (one.from, one.to) == (other.from, other.to),
+            _ => asked == made && !self.is_harmless(),
+        }
+    }
+
+    pub(crate) fn slow(&self) -> Option<Slow> {
+        let Instruction::Do(action) = self else { return None };
+        Slow::of(*action)
+    }
+
+    /// Whether it is work for the protocol, or ends a fault.
+    pub fn is_harmless(&self) -> bool {
+        match self {
+            Instruction::Do(Action::Skew(_, rate)) => *rate == crate::kernel::Rate::TRUE,
+            Instruction::Do(Action::Delay(at, by)) => at.is_every() && by.is_zero(),
+            Instruction::Do(action) => matches!(
+                action,
+                Action::Command(_)
+                    | Action::Elapse
+                    | Action::Restart(_)
+                    | Action::Resume(_)
+                    | Action::Heal(..)
+            ),
+            Instruction::Fire { .. } => false,
+        }
+    }
+
+    /// Points an instruction at another message, if there is one.
+    pub(in crate::engine) fn about(self, message: Option<InFlight>) -> Instruction {
+        let (Instruction::Do(action), Some(at)) = (&self, message) else { return self };
+        Instruction::Do(match *action {
+            Action::Deliver(_) => Action::Deliver(at),
+            Action::Drop(_) => Action::Drop(at),
+            Action::Duplicate(_) => Action::Duplicate(at),
+            Action::Delay(_, by) => Action::Delay(at, by),
+            other => other,
+        })
+    }
+
+    pub fn message(&self) -> Option<InFlight> {
+        match self {
+            Instruction::Do(
+                Action::Deliver(at)
+                | Action::Drop(at)
+                | Action::Duplicate(at)
+                | Action::Delay(at, _),
+            ) if !at.is_every() => Some(*at),
+            _ => None,
+        }
+    }
+}
+
+/// An event that a script refers to: `worker-a acquires #2`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Anchor {
+    pub node: NodeId,
+    pub verb: &'static str,
+    /// Counted from 1.
+    pub nth: u32,
+}
+
+impl Anchor {
+    pub fn is(&self, event: &Event) -> bool {
+        event.node == self.node && event.verb.name == self.verb
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Trigger {
+    /// Time since the start of the run.
+    At(Span),
+    /// Right after the step with this event.
+    When(Anchor),
+}
+
+/// An instruction that runs once, when its trigger fires.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Rule {
+    pub trigger: Trigger,
+    pub instruction: Instruction,
+    /// After this long it is undone.
+    pub lasts: Option<Span>,
+    /// The line in the script, from 1; 0 if none.
+    pub line: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Until {
+    Steps(u32),
+    /// This long from now.
+    For(Span),
+    /// Time since the start of the run.
+    Time(Span),
+    /// Counted from the start of the run.
+    Happens(Anchor),
+    /// Until nothing more happens by itself.
+    Quiet,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Move {
+    Play(Until),
+    /// By hand, after a wait.
+    Give {
+        wait: Span,
+        instruction: Instruction,
+        /// After this long it is undone.
+        lasts: Option<Span>,
+    },
+}

@@ -1,0 +1,404 @@
+//! A run that can be played forwards and backwards, and that branches where it is changed.
+
+use std::rc::Rc;
+
+use super::branch::{Branch, BranchId, By, Entry};
+use super::director::{Choice, Director};
+use super::index::{Index, UnderWay};
+use super::instruction::{Instruction, Move, Rule, Until};
+use super::slow::Slow;
+use crate::catalog::Setup;
+use crate::kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
+use crate::protocols::simulation::{Simulation, StepRecord};
+
+/// The most steps of a branch.
+pub const MOST_STEPS: usize = 200_000;
+
+/// A `play until quiet` that takes more steps has no end. A browser plays so many in half a second.
+pub const MOST_UNTIL_QUIET: u32 = 10_000;
+
+/// The most messages in flight before the director stops. A node that retries for ever while nobody
+/// hears it fills the network, and every step and every kept world pays for that.
+pub const MOST_UNDER_WAY: usize = 4_096;
+
+#[derive(Clone)]
+pub struct Timeline {
+    setup: Setup,
+    rules: Vec<Rule>,
+    branches: Vec<Branch>,
+    current: BranchId,
+    /// Steps of the current branch up to here.
+    position: usize,
+    world: Simulation,
+    most_steps: usize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlayError {
+    /// Nothing is left that would happen by itself.
+    StandsStill,
+    TooLong,
+    NeverQuiet,
+    TooManyMessages,
+}
+
+impl Timeline {
+    pub fn new(setup: Setup, rules: Vec<Rule>) -> Timeline {
+        let world = setup.open();
+        let trunk = Branch::new(setup.seed, &world, Director::new(&rules));
+        let (branches, current) = (vec![trunk], BranchId(0));
+        Timeline { setup, rules, branches, current, position: 0, world, most_steps: MOST_STEPS }
+    }
+
+    /// A run that goes on from the moment after `step`, with other latencies and without further faults.
+    pub fn undisturbed(&self, step: usize, seed: Seed) -> Timeline {
+        let world = self.branch().world(step);
+        let director = self.branch().director(step).into_owned();
+        let trunk = Branch::new(seed, &world, director.undisturbed(self.index().time(step)));
+        Timeline {
+            setup: Setup { seed, ..self.setup.clone() },
+            rules: Vec::new(),
+            branches: vec![trunk],
+            current: BranchId(0),
+            position: 0,
+            world,
+            most_steps: MOST_STEPS,
+        }
+    }
+
+    /// Playing stops at this length.
+    pub fn limit(&mut self, steps: usize) {
+        self.most_steps = steps.min(MOST_STEPS);
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    pub fn rules(&self) -> &[Rule] {
+        &self.rules
+    }
+
+    pub fn world(&self) -> &Simulation {
+        &self.world
+    }
+
+    /// Whether the current step matters to somebody who looks at the whole run.
+    pub fn is_at_news(&self) -> bool {
+        let here = self.position() as u32;
+        self.index().news().binary_search_by_key(&here, |(step, _)| *step).is_ok()
+    }
+
+    pub fn position(&self) -> usize {
+        self.position
+    }
+
+    pub fn len(&self) -> usize {
+        self.branch().len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Time since the start of the run.
+    pub fn now(&self) -> Span {
+        self.index().time(self.position)
+    }
+
+    pub fn branch(&self) -> &Branch {
+        &self.branches[self.current.0]
+    }
+
+    pub fn current(&self) -> BranchId {
+        self.current
+    }
+
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    pub fn index(&self) -> &Index {
+        self.branch().index()
+    }
+
+    pub fn fingerprint(&self) -> Fingerprint {
+        self.world.fingerprint()
+    }
+
+    pub fn is_quiet(&self) -> bool {
+        self.stays(|| self.world.world().is_quiet())
+    }
+
+    /// Tells whether something is so, and no rule or slow wire will change it.
+    fn stays(&self, is_so: impl FnOnce() -> bool) -> bool {
+        let director = self.branch().director(self.position);
+        director.is_idle() && is_so() && director.leaves_alone(&self.world)
+    }
+
+    #[doc(hidden)]
+    pub fn slow_wires(&self) -> Vec<Slow> {
+        self.branch().director(self.position).slow.wires.clone()
+    }
+
+    /// Tells whether no rule is planned, and no fault waits for its end.
+    #[doc(hidden)]
+    pub fn is_undisturbed_from_here(&self) -> bool {
+        self.branch().director(self.position).is_idle()
+    }
+
+    /// Only then does an open order stay open.
+    pub fn is_over(&self) -> bool {
+        self.stays(|| self.world.world().is_over())
+    }
+
+    pub fn next_in(&self) -> Option<Span> {
+        let director = self.branch().director(self.position);
+        if director.slow.next_delay(&self.world).is_some() {
+            return Some(Span::ZERO);
+        }
+        let planned = director.next_planned().map(|time| time.minus(self.now()));
+        planned.into_iter().chain(self.world.horizon()).min()
+    }
+
+    /// Tells whether a link has just healed by itself, and the next one heals at the same moment.
+    #[doc(hidden)]
+    pub fn is_mending(&self) -> bool {
+        let heals = |action| matches!(action, Action::Heal(..));
+        self.position == self.len()
+            && self
+                .branch()
+                .log()
+                .last()
+                .is_some_and(|it| it.by == By::Rule(0) && heals(it.step.action))
+            && matches!(
+                self.branch().director(self.position).choose(&self.world, self.now()),
+                Some(Choice::Planned { wait, instruction: Instruction::Do(action), line: 0 }) if wait.is_zero() && heals(action)
+            )
+    }
+
+    pub fn name_branch(&mut self, id: BranchId, name: String) {
+        if let Some(branch) = self.branches.get_mut(id.0) {
+            branch.name = name;
+        }
+    }
+
+    /// Goes to another branch, to the same step if it has that many.
+    pub fn switch(&mut self, id: BranchId) {
+        if id != self.current && id.0 < self.branches.len() {
+            let position = self.position;
+            self.current = id;
+            self.find(position.min(self.len()), false);
+        }
+    }
+
+    /// Goes to the moment after `step`, or to the end.
+    pub fn seek(&mut self, step: usize) {
+        let step = step.min(self.len());
+        if step != self.position {
+            self.find(step, step > self.position);
+        }
+    }
+
+    /// Moves the world to the moment after `step`: onward from here, or from the nearest kept
+    /// world.
+    fn find(&mut self, step: usize, onward: bool) {
+        let branch = &self.branches[self.current.0];
+        let kept = Branch::kept_before(step);
+        if !(onward && self.position >= kept) {
+            self.world = branch.fork_kept(kept);
+            self.position = kept;
+        }
+        branch.replay(&mut self.world, self.position, step);
+        self.position = step;
+    }
+
+    /// Indices into [`Index::messages`].
+    pub fn under_way(&self, step: usize) -> UnderWay {
+        self.branch().under_way(step)
+    }
+
+    /// Steps count from 1.
+    pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        self.branch().record(step)
+    }
+
+    /// Takes one step: along the branch, or at its tip what the director chooses.
+    pub fn step(&mut self) -> Result<(), PlayError> {
+        if self.position < self.len() {
+            self.seek(self.position + 1);
+            return Ok(());
+        }
+        if self.len() >= self.most_steps {
+            return Err(PlayError::TooLong);
+        }
+        if self.index().under_way().len() >= MOST_UNDER_WAY {
+            return Err(PlayError::TooManyMessages);
+        }
+        let choice = self.branch().director(self.position).choose(&self.world, self.now());
+        let taken = match choice.ok_or(PlayError::StandsStill)? {
+            Choice::Natural(step) => self.take(step, By::Director),
+            Choice::Planned { wait, instruction, line } => {
+                let action = instruction.resolve(&self.world);
+                let given =
+                    action.and_then(|it| self.take(Step { wait, action: it }, By::Rule(line)));
+                given.or_else(|why| self.misfire(wait, line, instruction, why))
+            }
+        };
+        debug_assert!(taken.is_ok(), "what is due can happen: {taken:?}");
+        taken.map_err(|_| PlayError::StandsStill)
+    }
+
+    /// The time of a rule that cannot run still passes. That is a step too, so that steps alone can
+    /// rebuild a run.
+    fn misfire(
+        &mut self,
+        wait: Span,
+        line: u32,
+        instruction: Instruction,
+        why: Refusal,
+    ) -> Result<(), Refusal> {
+        self.take(Step { wait, action: Action::Elapse }, By::Rule(line))?;
+        self.branches[self.current.0].misfired(line, instruction, why);
+        Ok(())
+    }
+
+    /// Carries out an instruction by hand, after a wait. In the past that forks a branch. If it is
+    /// refused, nothing changes.
+    pub fn give(
+        &mut self,
+        wait: Span,
+        instruction: &Instruction,
+        lasts: Option<Span>,
+    ) -> Result<(), Refusal> {
+        let action = instruction.resolve(&self.world)?;
+        let step = Step { wait, action };
+        self.world.clone().advance(&step, &mut Rng::Least)?;
+        let planned = self.branch().director(self.position).next_planned();
+        if let Some(planned) = planned.map(|time| time.minus(self.now()))
+            && wait > planned
+        {
+            return Err(Refusal::DueBefore(planned));
+        }
+        if self.position < self.len() {
+            self.fork();
+        }
+        self.take(step, By::Hand { lasts })
+    }
+
+    /// Plays until an aim is reached. Fails if the world stops before, unless the aim is
+    /// [`Until::Quiet`].
+    pub fn play(&mut self, until: Until) -> Result<(), PlayError> {
+        let end = match until {
+            Until::For(span) => Some(self.now() + span),
+            Until::Time(time) => Some(time),
+            _ => None,
+        };
+        let (mut steps, mut counted, mut seen) = (0, 0, 0);
+        loop {
+            let reached = match until {
+                Until::Steps(most) => steps >= most,
+                Until::Happens(anchor) => {
+                    let events = self.index().events_between(counted + 1, self.position);
+                    seen += events.iter().filter(|(_, event)| anchor.is(event)).count();
+                    counted = self.position;
+                    seen >= anchor.nth as usize
+                }
+                Until::For(_) | Until::Time(_) => {
+                    let next = self.next_in().map(|wait| self.now() + wait);
+                    end.zip(next).is_none_or(|(end, next)| next > end)
+                }
+                Until::Quiet => self.position == self.len() && self.is_quiet(),
+            };
+            if reached {
+                return end.map_or(Ok(()), |end| self.wait_until(end));
+            }
+            if until == Until::Quiet && steps >= MOST_UNTIL_QUIET {
+                return Err(PlayError::NeverQuiet);
+            }
+            self.step()?;
+            steps += 1;
+        }
+    }
+
+    /// Lets the rest of the time until `end` pass.
+    fn wait_until(&mut self, end: Span) -> Result<(), PlayError> {
+        let wait = end.minus(self.now());
+        if wait.is_zero() || self.position < self.len() {
+            return Ok(());
+        }
+        let step = Step { wait, action: Action::Elapse };
+        self.take(step, By::Hand { lasts: None }).map_err(|_| PlayError::StandsStill)
+    }
+
+    /// The moves that lead from the start to `step`. Steps of the director are counted, those of a
+    /// person named.
+    pub fn moves(&self, step: usize) -> Vec<Move> {
+        self.moves_but(step, &[])
+    }
+
+    /// The same, but some steps (from 1) are replaced by other actions.
+    pub fn moves_but(&self, step: usize, instead: &[(u32, Action)]) -> Vec<Move> {
+        let mut moves = Vec::new();
+        let entries = self.branch().log().iter().take(step);
+        for (number, entry) in (1..).zip(entries) {
+            let other = instead.iter().find(|(at, _)| *at as usize == number);
+            if let Some((_, action)) = other {
+                let (wait, instruction) = (entry.step.wait, Instruction::Do(*action));
+                moves.push(Move::Give { wait, instruction, lasts: None });
+                continue;
+            }
+            match (entry.by, moves.last_mut()) {
+                (By::Hand { lasts }, _) => {
+                    let instruction = self.instruction(number, entry);
+                    moves.push(Move::Give { wait: entry.step.wait, instruction, lasts });
+                }
+                (_, Some(Move::Play(Until::Steps(steps)))) => *steps += 1,
+                _ => moves.push(Move::Play(Until::Steps(1))),
+            }
+        }
+        moves
+    }
+
+    /// What a step did, with a timer's name instead of its number.
+    pub(in crate::engine) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
+        let fired = self.record(step).and_then(|record| record.fired.clone());
+        match (entry.step.action, fired) {
+            (Action::Fire { node, .. }, Some(timer)) => {
+                Instruction::Fire { node, timer: timer.name }
+            }
+            (action, _) => Instruction::Do(action),
+        }
+    }
+
+    pub fn make(&mut self, one: &Move) -> Result<(), MoveError> {
+        match one {
+            Move::Play(until) => self.play(*until).map_err(MoveError::Play),
+            Move::Give { wait, instruction, lasts } => {
+                self.give(*wait, instruction, *lasts).map_err(MoveError::Refused)
+            }
+        }
+    }
+
+    fn take(&mut self, step: Step, by: By) -> Result<(), Refusal> {
+        let rng = &mut self.setup.seed.rng(self.position as u64);
+        let record = self.world.apply(&step, rng)?;
+        let branch = &mut self.branches[self.current.0];
+        branch.push(Entry { step, by }, &record, &self.world);
+        self.position += 1;
+        Ok(())
+    }
+
+    /// Forks a branch at this point and switches to it.
+    pub fn fork(&mut self) {
+        let fork = self.branch().fork(self.current, self.position);
+        self.branches.push(fork);
+        self.current = BranchId(self.branches.len() - 1);
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveError {
+    Play(PlayError),
+    Refused(Refusal),
+}

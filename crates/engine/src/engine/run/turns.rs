@@ -1,0 +1,43 @@
+//! Scheduling by hand: who runs the next statement, in a protocol whose nodes [interleave](crate::protocols::actor::System::interleaving).
+
+use super::instruction::Instruction;
+use super::timeline::Timeline;
+use crate::kernel::{Action, NodeId, Refusal, Span};
+use crate::protocols::simulation::{Health, Simulation};
+use crate::protocols::wording::next_statement;
+
+/// More steps than any statement and its consequences take.
+const MOST_STEPS: usize = 64;
+
+/// Tells whether a node waits for the moment of its next statement.
+pub fn has_turn(world: &Simulation, node: NodeId) -> bool {
+    let name = next_statement().name;
+    world.health(node) == Some(Health::Up) && world.timers(node).iter().any(|it| it.name == name)
+}
+
+/// Ends a timer now, and delivers all messages that follow from it, before any other timer ends.
+pub(crate) fn choose(run: &mut Timeline, node: NodeId, timer: String) -> Result<(), Refusal> {
+    run.give(Span::ZERO, &Instruction::Fire { node, timer }, None)?;
+    for _ in 0..MOST_STEPS {
+        let world = run.world().world();
+        let is_delivery = |action: &Action| matches!(action, Action::Deliver(_));
+        let Some(first) = world.due_within(Span::s(1)).into_iter().find(is_delivery) else { break };
+        let comes_next = world.ordinary_step().is_some_and(|it| is_delivery(&it.action));
+        if !comes_next || run.step().is_err() {
+            run.give(Span::ZERO, &Instruction::Do(first), None)?;
+        }
+    }
+    Ok(())
+}
+
+/// Lets a node run its next statement. If everybody then waits, the run plays on until somebody can.
+pub fn take_turn(run: &mut Timeline, node: NodeId) -> Result<(), Refusal> {
+    choose(run, node, next_statement().name)?;
+    for _ in 0..MOST_STEPS {
+        let world = run.world();
+        if world.world().node_ids().any(|it| has_turn(world, it)) || run.step().is_err() {
+            break;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,43 @@
+//! The parts of a script that only follow from its damage. With a cure they never come, and that is no error.
+
+use super::Script;
+use crate::engine::instruction::{Move, Until};
+use crate::engine::undone::Undone;
+
+impl Script {
+    /// Takes out of a changed script what waits in vain for the damage that `written` does: a lesson's last stop,
+    /// and faults that came only once a law had broken. Any other fault that never comes is still missed.
+    #[doc(hidden)]
+    pub fn without_aftermath_of(mut self, written: &Script) -> Script {
+        let mut played = self.play();
+        if let Some(halt) = played.error.as_ref().filter(|_| !written.task.parts.is_empty())
+            && self.moves[halt.number..].iter().all(|step| matches!(step.what, Move::Play(_)))
+            && matches!(self.moves[halt.number].what, Move::Play(Until::Happens(_)))
+        {
+            self.moves.truncate(halt.number + 1);
+            self.moves[halt.number].what = Move::Play(Until::Quiet);
+            played = self.play();
+        }
+        let missed = played.timeline.undone();
+        if !missed.is_empty() {
+            let late = written.faults_after_the_damage();
+            self.rules.retain(|rule| {
+                let is_missed =
+                    missed.iter().any(|fault| fault.line == rule.line && fault.refused.is_none());
+                !(is_missed && late.iter().any(|fault| fault.instruction == rule.instruction))
+            });
+        }
+        self
+    }
+
+    /// Lists the faults that are still to come when the first law breaks, and that do come.
+    fn faults_after_the_damage(&self) -> Vec<Undone> {
+        let mut run = self.play().timeline;
+        let never = run.undone();
+        let Some(broken) = run.index().breaks().iter().map(|(_, step)| *step).min() else {
+            return Vec::new();
+        };
+        run.seek((broken as usize).saturating_sub(1));
+        run.undone().into_iter().filter(|fault| !never.contains(fault)).collect()
+    }
+}

@@ -1,0 +1,164 @@
+//! Scripts: runs as text that a person can read and edit. Scenario files, links, golden tests and
+//! counterexamples all use it.
+//!
+//! `docs/scripts.md` describes the language. Begin with [`Script::parse`] and [`Script::play`].
+//!
+//! A run is saved as a script: its setup, rules that wait for their moment, and moves. The editor and the session hold
+//! the same text. A script that no longer fits its protocol opens in the editor, with the reason.
+
+#[cfg(not(target_arch = "wasm32"))]
+mod aftermath;
+mod cure;
+mod error;
+mod expectation;
+#[doc(hidden)]
+pub mod fix_it;
+mod names;
+mod parse;
+mod perform;
+mod phrase;
+mod print;
+mod program;
+mod sequel;
+mod spelling;
+mod task;
+mod view;
+mod vocabulary;
+mod words;
+
+pub use cure::{Change, Cure};
+pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
+#[doc(hidden)]
+pub use fix_it::{Fix, FixIt, FixableScript};
+#[doc(hidden)]
+pub use names::PartNames;
+pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
+pub use spelling::words;
+pub use task::{About, Choice, Part, Question, Task};
+pub use view::View;
+pub use vocabulary::{Vocabulary, nearest};
+
+use std::str::FromStr;
+
+use super::instruction::{Move, Rule};
+use super::timeline::Timeline;
+use crate::catalog::{Entry, Setup};
+use crate::kernel::NodeId;
+use crate::ledger::{Cents, Law, PaymentId, Verdict};
+use crate::text::Said;
+
+pub const MOST_BYTES: usize = 256 * 1024;
+
+pub const MOST_LINES: usize = 10_000;
+
+/// Something and its line in the script. Comparisons ignore the line.
+#[derive(Clone, Debug)]
+pub struct Lined<T> {
+    /// Counted from 1; 0 if it is in no line.
+    pub line: u32,
+    pub what: T,
+}
+
+impl<T: PartialEq> PartialEq for Lined<T> {
+    fn eq(&self, other: &Self) -> bool {
+        self.what == other.what
+    }
+}
+
+impl<T: Eq> Eq for Lined<T> {}
+
+/// An `expect` line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Expectation {
+    Law(Law, Verdict),
+    /// `None`: at least once.
+    Happens {
+        node: NodeId,
+        verb: &'static str,
+        times: Option<u32>,
+    },
+    Charged(PaymentId, u32),
+    Balance(String, Cents),
+    /// The first 64 bits.
+    Fingerprint(u64),
+}
+
+/// A run as text: a setup, faults, moves and expectations.
+///
+/// `Display` prints it without comments, blank lines, the names of parts, Fix it and further runs.
+/// Comparisons ignore line numbers.
+#[derive(Clone, Debug)]
+pub struct Script {
+    /// One line; may be empty.
+    pub title: Said,
+    pub task: Task,
+    pub setup: Setup,
+    pub rules: Vec<Rule>,
+    pub moves: Vec<Lined<Move>>,
+    pub expectations: Vec<Lined<Expectation>>,
+}
+
+impl PartialEq for Script {
+    fn eq(&self, other: &Script) -> bool {
+        let same = |(one, other): (&Rule, &Rule)| {
+            (one.trigger, &one.instruction, one.lasts)
+                == (other.trigger, &other.instruction, other.lasts)
+        };
+        self.title == other.title
+            && self.task == other.task
+            && self.setup == other.setup
+            && self.rules.len() == other.rules.len()
+            && self.rules.iter().zip(&other.rules).all(same)
+            && self.moves == other.moves
+            && self.expectations == other.expectations
+    }
+}
+
+impl Eq for Script {}
+
+impl Script {
+    /// Reads a script for a built-in protocol. Reports up to a hundred mistakes at once.
+    pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
+        Script::parse_with(text, &[])
+    }
+
+    /// Reads a script whose `run` line may also name one of your `own` protocols. They take
+    /// precedence over built-in ones of the same name. `cure run` knows only the built-in ones.
+    pub fn parse_with(text: &str, own: &[&'static Entry]) -> Result<Script, ScriptErrors> {
+        parse::parse(text, None, own).map(|(read, _)| read.script)
+    }
+
+    /// Reads a script for another setup than it names: the same faults with another setting or
+    /// protocol. The script's own `run`, `set` and `seed` must still be valid.
+    pub fn parse_in(text: &str, setup: &Setup) -> Result<Script, ScriptErrors> {
+        parse::parse(text, Some(setup), &[setup.entry]).map(|(read, _)| read.script)
+    }
+
+    /// The script that leads to the current step of a timeline. It expects nothing.
+    pub fn of(timeline: &Timeline, title: &str) -> Script {
+        let (setup, rules) = (timeline.setup().clone(), timeline.rules().to_vec());
+        let mut script = Script::new(setup, rules, timeline.moves(timeline.position()));
+        script.title = title.split_whitespace().collect::<Vec<_>>().join(" ").as_str().into();
+        script.with_line_numbers()
+    }
+
+    /// Numbers the lines, by printing the script and reading it back.
+    pub(crate) fn with_line_numbers(self) -> Script {
+        Script::parse_with(&self.to_string(), &[self.setup.entry]).unwrap_or(self)
+    }
+
+    /// Makes a script without texts or expectations.
+    pub fn new(setup: Setup, rules: Vec<Rule>, moves: Vec<Move>) -> Script {
+        let moves = moves.into_iter().map(|what| Lined { line: 0, what }).collect();
+        let (title, task, expectations) = (Said::default(), Task::default(), Vec::new());
+        Script { title, task, setup, rules, moves, expectations }
+    }
+}
+
+impl FromStr for Script {
+    type Err = ScriptErrors;
+
+    fn from_str(text: &str) -> Result<Script, ScriptErrors> {
+        Script::parse(text)
+    }
+}

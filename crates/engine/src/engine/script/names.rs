@@ -1,0 +1,148 @@
+//! The names in `say[lease]`, `ask[holder]` and `choice[nobody]`. Addresses, sessions and votes use them, so a lesson
+//! can gain parts and reorder its choices.
+//!
+//! Names change nothing about the run, so a [`Script`](super::Script) does not hold them. They are read from its text.
+
+use super::error::{ErrorKind, ScriptError, Want};
+use super::words::{Line, Words};
+use super::{Part, sequel};
+
+/// The names of a part, its question, and its written choices. Whatever has no name goes by its number, from 1.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PartNames {
+    pub part: String,
+    pub question: String,
+    pub choices: Vec<String>,
+}
+
+impl PartNames {
+    /// Names each of the `parts` that were read from `text`.
+    pub fn of_script(text: &str, parts: &[Part]) -> Vec<PartNames> {
+        let runs = sequel::split(text);
+        // The nth `say` is that of the nth part with a text, and likewise for questions and choices.
+        let [mut says, mut asks, mut choices] =
+            [Kind::Part, Kind::Question, Kind::Choice].map(|kind| {
+                let of_kind = runs
+                    .iter()
+                    .flat_map(|run| &run.lines)
+                    .map(Line::words)
+                    .filter(move |line| Kind::of(line.peek_text()) == Some(kind));
+                of_kind.map(|line| line.name())
+            });
+        let or_number = |name: Option<Option<&str>>, number: usize| {
+            name.flatten().map_or_else(|| number.to_string(), str::to_owned)
+        };
+        let named = |(number, part): (usize, &Part)| {
+            let written = part.question.as_ref().map_or(0, |question| question.choices.len());
+            PartNames {
+                part: or_number(if part.text.is_empty() { None } else { says.next() }, number),
+                question: or_number(
+                    if part.question.is_none() { None } else { asks.next() },
+                    number,
+                ),
+                choices: (1..=written).map(|number| or_number(choices.next(), number)).collect(),
+            }
+        };
+        (1..).zip(parts).map(named).collect()
+    }
+}
+
+/// The thing that a line's name is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Part,
+    Question,
+    Choice,
+    Fix,
+}
+
+impl Kind {
+    pub(super) fn of(first_word: &str) -> Option<Kind> {
+        match first_word {
+            "say" => Some(Kind::Part),
+            "ask" => Some(Kind::Question),
+            "choice" | "right" => Some(Kind::Choice),
+            "fix" => Some(Kind::Fix),
+            _ => None,
+        }
+    }
+}
+
+/// The names that earlier lines have taken, each with its line.
+#[derive(Default)]
+pub(super) struct Taken<'t>(Vec<(Kind, &'t str, u32)>);
+
+impl<'t> Taken<'t> {
+    /// Takes the line's name, if it has one. The name must be free, fit into an address, and be no number.
+    pub(super) fn take(&mut self, line: &Words<'t>) -> Result<(), ScriptError> {
+        let kind = Kind::of(line.peek_text());
+        if kind == Some(Kind::Question) {
+            self.0.retain(|(kind, ..)| *kind != Kind::Choice);
+        }
+        let Some((kind, name)) = kind.zip(line.name()) else { return Ok(()) };
+        let is_plain = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
+        if !is_plain || !name.starts_with(char::is_alphabetic) {
+            return Err(
+                line.fail(ErrorKind::Expected { want: Want::Title, found: format!("[{name}]") })
+            );
+        }
+        if let Some(&(.., first)) = self.0.iter().find(|taken| (taken.0, taken.1) == (kind, name)) {
+            return Err(line.fail(ErrorKind::Repeated { what: format!("[{name}]"), first }));
+        }
+        self.0.push((kind, name, line.line));
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::Script;
+
+    fn names(lines: &str) -> Result<Vec<String>, String> {
+        let text = format!("run lock/none\n{lines}");
+        let script = Script::parse(&text).map_err(|errors| errors.to_string())?;
+        let told = |names: &PartNames| {
+            format!("{}/{}/{}", names.part, names.question, names.choices.join(","))
+        };
+        Ok(PartNames::of_script(&text, &script.task.parts).iter().map(told).collect())
+    }
+
+    #[test]
+    fn whatever_has_no_name_goes_by_its_number() {
+        let lines = "ask[times] charges\nsay One.\nSay【Lease】二。\nask Why?\nchoice Because\nright[luck] Luck";
+        assert_eq!(names(lines).unwrap(), ["1/times/", "2/2/", "lease/3/1,luck"]);
+    }
+
+    #[test]
+    fn names_change_no_text_and_brackets_in_a_text_are_no_name() {
+        let read = |lines: &str| Script::parse(&format!("run lock/none\n{lines}")).unwrap();
+        assert_eq!(
+            read("say[a]\n  One.\nzh 一。\nask[b] balance alice How much?\nsay[c]: [Two]"),
+            read("say\n  One.\nzh 一。\nask balance alice How much?\nsay [Two]")
+        );
+        assert_eq!(names("say [aside] One.\nsay:[aside] Two.").unwrap(), ["1/1/", "2/2/"]);
+    }
+
+    #[test]
+    fn a_name_is_given_once_but_each_question_has_its_own_choices() {
+        assert_eq!(
+            names("say[lease] One.\nsay[lease] Two.").unwrap_err(),
+            "line 3, columns 1-10: line 2 already has the name [lease]; choose another"
+        );
+        assert!(names("ask[paid] charges\nask[paid] total").is_err());
+        assert!(names("ask Paid?\nchoice[yes] Yes\nright[yes] Twice").is_err());
+        assert!(
+            names("say[paid] So.\nask[paid] Paid?\nchoice[yes] Yes\nask Shipped?\nright[yes] Yes")
+                .is_ok()
+        );
+    }
+
+    #[test]
+    fn a_name_fits_into_an_address_and_is_no_number() {
+        for name in ["", "3", "two words", "a/b", "租约"] {
+            let refusal = names(&format!("say[{name}] One.")).unwrap_err();
+            assert!(refusal.contains(&format!("[{name}] is not a valid name")), "{refusal}");
+        }
+    }
+}

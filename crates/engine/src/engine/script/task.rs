@@ -1,0 +1,295 @@
+//! What a script tells and asks whoever opens it.
+
+use super::cure::Cure;
+use super::error::{ErrorKind, Name, ScriptError, Want};
+use super::phrase::Phrase;
+use super::vocabulary::{Vocabulary, unknown};
+use super::{Lined, Script};
+use crate::engine::instruction::{Move, Until};
+use crate::ledger::{Claimed, Law};
+use crate::protocols::Role;
+use crate::protocols::simulation::Simulation;
+use crate::text::Said;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Task {
+    /// What a list of lessons says of it.
+    pub teaser: Said,
+    /// What to do, in lines.
+    pub text: Vec<Said>,
+    /// Others may try to break this law, with faults of their own.
+    pub challenge: Option<Law>,
+    /// Others are to cure it: the page does not say which settings are mistakes.
+    pub is_to_be_cured: bool,
+    pub parts: Vec<Part>,
+    pub cure: Option<Cure>,
+}
+
+/// The run has come to a moment; the text says what it means, and a question asks what comes next.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Part {
+    /// Whether it belongs to the cured run, or in a lesson to a `then run`.
+    pub cured: bool,
+    /// How many moves of its run come before it.
+    pub after: usize,
+    pub text: Said,
+    /// The sentence for the projector; may be empty.
+    pub slide: Said,
+    /// The fault that comes next, as a task for the learner's own hand; may be empty.
+    pub exercise: Said,
+    /// For whoever speaks.
+    pub notes: Vec<Said>,
+    pub question: Option<Question>,
+}
+
+/// A question, which the next part answers.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Question {
+    /// `None`: the author has written the choices.
+    pub about: Option<About>,
+    /// In the author's words; may be empty.
+    pub text: Said,
+    pub choices: Vec<Choice>,
+    /// What one must know to answer; may be empty.
+    pub premise: Said,
+    /// The moment that it is about. `None`: that of the next part, or the end.
+    pub moment: Option<Lined<Until>>,
+    /// The reason for the answer; may be empty.
+    pub reason: Said,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    pub text: Said,
+    pub is_right: bool,
+}
+
+/// What a learner predicts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum About {
+    /// Who the lock service has on record.
+    OnRecord,
+    /// Who believes they hold the lock.
+    Believers,
+    BelieverCount,
+    Charges,
+    Balance(&'static str),
+    /// How many workers the lock service notifies.
+    Told,
+    /// Which banks wait for a decision: in doubt, or with money set aside.
+    Waits(Claimed),
+    /// Which replicas take themselves for the leader.
+    Leaders,
+    /// Which banks have done their part of the transfer.
+    Done,
+    /// What all accounts hold together.
+    Total,
+    /// The balance that the cache has.
+    Cached,
+    /// How often the database was asked for a balance.
+    Reads,
+    /// How often replicas have begun a round of Paxos.
+    Proposals,
+}
+
+/// As scripts write them, except balances.
+const NAMED: [(&str, About); 13] = [
+    ("charges", About::Charges),
+    ("believers", About::Believers),
+    ("holder", About::OnRecord),
+    ("in-doubt", About::Waits(Claimed::InDoubt)),
+    ("reserved", About::Waits(Claimed::Reserved)),
+    ("done", About::Done),
+    ("total", About::Total),
+    ("leaders", About::Leaders),
+    ("cached", About::Cached),
+    ("believer-count", About::BelieverCount),
+    ("notified", About::Told),
+    ("reads", About::Reads),
+    ("proposals", About::Proposals),
+];
+
+/// What can be asked about a run: `balance alice` and the like come last.
+pub(super) fn questions(world: &Simulation, verbs: &[&str]) -> Vec<(String, About)> {
+    let claims = world.score().claims;
+    let makes_sense = |about: &About| match about {
+        About::Believers | About::OnRecord | About::BelieverCount | About::Told => {
+            verbs.contains(&"acquires")
+        }
+        About::Reads => verbs.contains(&"reads"),
+        About::Proposals => verbs.contains(&"proposes"),
+        About::Waits(_) | About::Done => world.nodes_as(Role::Bank).len() > 1,
+        About::Leaders => !world.nodes_as(Role::Replica).is_empty(),
+        About::Cached => claims.iter().any(|it| matches!(it.kind, Claimed::Shows(_))),
+        _ => true,
+    };
+    let named = NAMED.into_iter().filter(|(_, about)| makes_sense(about));
+    let named = named.map(|(name, about)| (name.to_owned(), about));
+    let accounts = world.books().accounts.into_iter();
+    let balances = accounts.map(|it| (format!("balance {}", it.owner), About::Balance(it.owner)));
+    named.chain(balances).collect()
+}
+
+/// The first words of the lines that [`tell`] reads.
+pub(super) const TELLING: [&str; 10] =
+    ["say", "slide", "try", "note", "ask", "choice", "right", "given", "judged", "because"];
+
+/// The lines that may stand between a question and its choices.
+pub(super) const OF_A_QUESTION: &[&str] = TELLING.split_at(7).1;
+
+/// Reads a line that tells or asks something. `next` is the first word of the next line that is not [`OF_A_QUESTION`].
+pub(super) fn tell(
+    phrase: Phrase<'_, '_>,
+    next: &str,
+    script: &mut Script,
+) -> Result<(), ScriptError> {
+    let first = phrase.words.peek_text();
+    let said = phrase.words.said(phrase.words.tail());
+    if said.is_empty() && first != "ask" {
+        return Err(phrase
+            .words
+            .fail(ErrorKind::Expected { want: Want::Title, found: String::new() }));
+    }
+    match first {
+        "say" => script.part(|it| it.text.is_empty() && it.question.is_none()).text = said,
+        "note" => script.part(|_| true).notes.push(said),
+        "ask" => {
+            let question = question_line(phrase, ["choice", "right"].contains(&next))?;
+            script.part(|it| it.question.is_none()).question = Some(question);
+        }
+        "slide" => script.part(|it| it.slide.is_empty()).slide = said,
+        "try" => script.part(|it| it.exercise.is_empty()).exercise = said,
+        _ => {
+            let asked = script.task.parts.last_mut().and_then(|it| it.question.as_mut());
+            let asked = asked.filter(|it| it.about.is_none() || OF_A_QUESTION.contains(&first));
+            let asked =
+                asked.ok_or_else(|| phrase.words.fail(ErrorKind::Follows { line: "ask" }))?;
+            match first {
+                "given" => asked.premise = said,
+                "because" => asked.reason = said,
+                "judged" => asked.moment = Some(moment_line(phrase)?),
+                _ => asked.choices.push(Choice { text: said, is_right: first == "right" }),
+            }
+        }
+    }
+    Ok(())
+}
+
+impl Script {
+    /// Under another setup the run may never come to the moments that its texts are about. Without them, the moves
+    /// that only led from one to the next are one.
+    pub(super) fn forget_lesson(&mut self) {
+        if self.task.parts.iter().all(|part| part.text.is_empty()) {
+            return;
+        }
+        self.task.parts.clear();
+        let mut leads_on = false;
+        let mut moves = std::mem::take(&mut self.moves);
+        moves.reverse();
+        moves.retain(|one| {
+            let is_on_the_way = leads_on && matches!(one.what, Move::Play(_));
+            leads_on = is_on_the_way || one.what == Move::Play(Until::Quiet);
+            !is_on_the_way
+        });
+        moves.reverse();
+        self.moves = moves;
+    }
+
+    /// The part at this place that is free for something, or a new one.
+    fn part(&mut self, is_free: impl Fn(&Part) -> bool) -> &mut Part {
+        let (cured, after) = match &self.task.cure {
+            Some(cure) => (true, cure.moves.len()),
+            None => (false, self.moves.len()),
+        };
+        let parts = &mut self.task.parts;
+        let is_here = |it: &Part| (it.cured, it.after) == (cured, after) && is_free(it);
+        if !parts.last().is_some_and(is_here) {
+            parts.push(Part { cured, after, ..Part::default() });
+        }
+        let last = parts.len() - 1;
+        &mut parts[last]
+    }
+}
+
+/// Reads `ask charges How often does Alice pay?`, or `ask What would you do?` where choices follow.
+fn question_line(mut phrase: Phrase<'_, '_>, has_choices: bool) -> Result<Question, ScriptError> {
+    let whole = phrase.words.tail();
+    phrase.words.take();
+    let first = phrase.words.word(Want::Question)?.text;
+    if has_choices {
+        return Ok(Question { text: phrase.words.said(whole), ..Question::default() });
+    }
+    let mut name = first.to_owned();
+    if first == "balance" {
+        name = format!("balance {}", phrase.words.word(Want::Account)?.text);
+    }
+    let known = &phrase.vocabulary.questions;
+    let about = known.iter().find(|(known, _)| *known == name).map(|(_, about)| *about);
+    let about = about.ok_or_else(|| {
+        let known = known.iter().map(|(name, _)| name.clone());
+        phrase.words.fail_back(unknown(Name::Question, &name, known))
+    })?;
+    let text = phrase.words.said(phrase.words.raw_rest());
+    Ok(Question { about: Some(about), text, ..Question::default() })
+}
+
+/// Reads `judged when bank charges #2`, `judged at 60s` or `judged at the end`.
+fn moment_line(mut phrase: Phrase<'_, '_>) -> Result<Lined<Until>, ScriptError> {
+    let line = phrase.words.line;
+    phrase.words.take();
+    let what = if !phrase.words.take_if("at") {
+        phrase.words.take_if("when");
+        Until::Happens(phrase.anchor()?)
+    } else if phrase.words.take_if("the") | phrase.words.take_if("end") {
+        Until::Quiet
+    } else {
+        Until::Time(phrase.span()?)
+    };
+    phrase.words.end()?;
+    Ok(Lined { line, what })
+}
+
+impl Vocabulary {
+    /// Writes the line that names a question's moment.
+    #[doc(hidden)]
+    pub fn judged(&self, moment: Until) -> String {
+        match moment {
+            Until::Happens(anchor) => format!("judged when {}", self.anchor(&anchor)),
+            Until::Time(time) => format!("judged at {time}"),
+            _ => "judged at the end".into(),
+        }
+    }
+}
+
+/// The lines from which it can be read again.
+pub(super) fn lines(part: &Part, words: &Vocabulary) -> Vec<String> {
+    let if_any = |word, text: &Said| if text.is_empty() { Vec::new() } else { said(word, text) };
+    let mut lines = if_any("say", &part.text);
+    lines.extend(if_any("slide", &part.slide));
+    lines.extend(if_any("try", &part.exercise));
+    lines.extend(part.notes.iter().flat_map(|note| said("note", note)));
+    if let Some(question) = &part.question {
+        let name = words.questions.iter().find(|(_, about)| Some(*about) == question.about);
+        lines.extend(said(
+            &name.map_or("ask".into(), |(name, _)| format!("ask {name}")),
+            &question.text,
+        ));
+        for choice in &question.choices {
+            lines.extend(said(if choice.is_right { "right" } else { "choice" }, &choice.text));
+        }
+        lines.extend(if_any("given", &question.premise));
+        lines.extend(question.moment.as_ref().map(|it| words.judged(it.what)));
+        lines.extend(if_any("because", &question.reason));
+    }
+    lines
+}
+
+/// A text after its first word, and its translations.
+pub(super) fn said(word: &str, text: &Said) -> Vec<String> {
+    let line = |word: &str, text: &str| {
+        let text = text.trim().replace('\n', "\n\n    ");
+        format!("{word} {text}").trim_end().to_owned()
+    };
+    let translated = text.translated.iter().map(|(lang, text)| line(lang.short(), text));
+    std::iter::once(line(word, &text.own)).chain(translated).collect()
+}

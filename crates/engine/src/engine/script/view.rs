@@ -1,0 +1,50 @@
+//! The line `view timeline`: the picture that a script is best watched in.
+
+use serde::{Deserialize, Serialize};
+
+use super::error::{Name, ScriptError};
+use super::sequel;
+use super::vocabulary::unknown;
+use super::words::{Line, Words};
+
+/// The picture that leads on the page. Under the stage alone, the timeline is a strip.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum View {
+    Stage,
+    Both,
+    Timeline,
+}
+
+impl View {
+    #[doc(hidden)]
+    pub const ALL: [View; 3] = [View::Stage, View::Both, View::Timeline];
+
+    /// Returns its name in scripts and style sheets.
+    #[doc(hidden)]
+    pub const fn name(self) -> &'static str {
+        match self {
+            View::Stage => "stage",
+            View::Both => "both",
+            View::Timeline => "timeline",
+        }
+    }
+
+    /// Finds the choice in a script's text. It changes nothing about the run, so a [`Script`](super::Script) does not hold it.
+    #[doc(hidden)]
+    pub fn of_script(text: &str) -> Option<View> {
+        let lines = sequel::split(text).swap_remove(0).lines;
+        View::read(lines.iter().map(Line::words).rfind(|line| line.peek_text() == "view")?).ok()
+    }
+
+    pub(super) fn read(mut line: Words<'_>) -> Result<View, ScriptError> {
+        line.take();
+        let word = line.peek_text();
+        let view = View::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(word));
+        let known = View::ALL.into_iter().map(|it| format!("view {}", it.name()));
+        let view = view
+            .ok_or_else(|| line.fail(unknown(Name::Instruction, &format!("view {word}"), known)))?;
+        line.take();
+        line.end().map(|()| view)
+    }
+}

@@ -1,0 +1,241 @@
+//! The answer of a review in words: what to change in a program, or what was tried and what was not.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::advice::{advice, cannot_tell, takes};
+use super::diagnosis::diagnose;
+use super::doubt::Doubt;
+use super::{Review, worlds};
+use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, Survey};
+use crate::engine::program::Raised;
+use crate::ledger::Law;
+use crate::protocols::program::settings::KEY_LIFE;
+use crate::protocols::program::{Coverage, Program};
+use crate::words::explore::{kind, quoted, sep};
+use crate::words::survey::{self as say, Row, Standing};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+/// The most values of a setting that are listed between its first and its last.
+const MOST_LISTED: usize = 8;
+
+const SEMICOLON: Text = Text::new("; ", "；");
+
+const NO_PROOF: Text = Text::new(
+    "This is no proof. Not tried: more faults, {}many orders, rare numbers or dates.",
+    "这不是证明。未尝试：更多故障、{}大量订单、少见的数字或日期。",
+);
+
+/// The faults that defeat any key. They are tried only if the user lets the bank forget its keys.
+const OUTLASTING: Text = Text::new("delays that outlast a key, ", "超过幂等键有效期的延迟、");
+
+impl Review {
+    /// Gives the answer in one line. `shown` is the breach whose run comes with it.
+    pub fn headline(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> String {
+        if self.program().is_none() {
+            return say::headline(lang, &self.survey, shown);
+        }
+        if let Some((_, gap)) = self.gap() {
+            return cannot_tell(lang, gap);
+        }
+        if let Some(Doubt { line, why }) = self.doubt {
+            return cannot_tell(lang, &Raised { line, error: why.say(lang).to_owned() });
+        }
+        let verdict = match shown {
+            Some((finding, law)) => say::broken(lang, finding, law),
+            None => say::unbroken(lang, &self.survey, nothing_found),
+        };
+        say::with_cut_off(lang, &self.survey, verdict)
+    }
+
+    /// Lists the standing of each law. After a gap, nothing is known of any but the law about gaps.
+    pub fn rows(&self, lang: Lang) -> Vec<Row<'_>> {
+        let mut rows = say::rows(lang, &self.survey);
+        let Some((finding, gap)) = self.first_gap() else { return rows };
+        let of_laws = rows.iter_mut().take(self.survey.question.laws.len());
+        for row in of_laws.filter(|row| row.standing != Standing::Broken) {
+            *row = if row.law == Law::EVERY_LINE_IS_SIMULATED {
+                let words = Text::new("line {}, {}", "第 {} 行，{}");
+                let faults =
+                    fill(words.say(lang), &[gap.line.to_string(), say::with(lang, finding)]);
+                Row { law: row.law, standing: Standing::Broken, faults, shown_by: Some(finding) }
+            } else {
+                Row::undecided(row.law)
+            };
+        }
+        rows
+    }
+
+    /// Says what the breach of `law` takes and what cures it, and which other single faults break the law too.
+    pub fn remedy(&self, lang: Lang, finding: &Finding, law: Law) -> Vec<String> {
+        let Some(case) = self.case_of(finding) else { return Vec::new() };
+        let (mut enough, mut harmless): (Vec<String>, Vec<Fault>) = Default::default();
+        for other in self.survey.findings.iter().filter(|other| other.part.question.laws == [law]) {
+            let Purpose::Alone(fault) = other.part.purpose else { continue };
+            if let Some(run) =
+                self.case_of(other).filter(|case| case.gap.is_none()).map(|case| &case.run)
+            {
+                enough.extend(diagnose(run, law).map(|found| takes(lang, run, &found)));
+            } else if other.answer.outcome == Outcome::Holds && self.first_gap().is_none() {
+                harmless.push(fault);
+            }
+        }
+        // On its way to Redis, a message is late by a cut.
+        if !harmless.contains(&Fault::Cut) {
+            harmless.retain(|fault| *fault != Fault::Delay);
+        }
+        let mut notes = advice(lang, &case.run, law);
+        if !enough.is_empty() {
+            let words =
+                Text::new("Each of these is enough, too: {}.", "以下任一故障也足以触发：{}。");
+            notes.push(fill(words.say(lang), &[enough.join(SEMICOLON.say(lang))]));
+        }
+        let words = Text::new(
+            "Within the bounds, one fault of these kinds is not enough: {}.",
+            "在搜索范围内，只出一次以下故障不会触发：{}。",
+        );
+        notes.extend(listed(lang, words, harmless.into_iter().map(|fault| kind(lang, fault))));
+        notes
+    }
+
+    /// Quotes the line that a gap or a doubt is about.
+    pub fn doubted_line(&self, lang: Lang) -> Option<String> {
+        let line = self.gap().map(|(_, gap)| gap.line).or(self.doubt.map(|doubt| doubt.line))?;
+        let text = self.program()?.line(line);
+        let words = Text::new("Line {}: {}", "第 {} 行：{}").say(lang);
+        (!text.is_empty()).then(|| fill(words, &[&line.to_string(), text]))
+    }
+
+    /// Says in a few lines what a program that passes was put to, and what it was not. Empty for any other answer.
+    pub fn scope(&self, lang: Lang) -> Vec<String> {
+        let Some(program) = self.program().filter(|_| self.passes_program()) else {
+            return Vec::new();
+        };
+        let faults = self.survey.question.bounds.faults.kinds().map(|fault| kind(lang, fault));
+        let worlds = worlds::themes(&self.survey).into_iter().map(|theme| theme.say(lang));
+        let mut lines =
+            Vec::from_iter(listed(lang, Text::new("Tried: {}.", "已尝试：{}。"), faults));
+        lines.extend(listed(lang, Text::new("Partly tried: {}.", "只试了部分情形：{}。"), worlds));
+        if let Some(met) = &self.coverage {
+            lines.extend(never_ran(lang, met));
+            let words = Text::new(
+                "Environment variables that kept their defaults: {}.",
+                "只用了默认值的环境变量：{}。",
+            );
+            lines.extend(listed(lang, words, &met.unset));
+        }
+        lines.extend(listed(lang, Text::new("It ran in {}.", "运行于 {}。"), program.versions()));
+        let forgets = self.survey.from.setup().settings.choice_of(&KEY_LIFE) == "one-day";
+        lines.push(fill(NO_PROOF.say(lang), &[if forgets { "" } else { OUTLASTING.say(lang) }]));
+        lines
+    }
+
+    /// Lists the details: the engine of a program, its exceptions, and the bounds.
+    pub fn notes(&self, lang: Lang) -> Vec<String> {
+        let mut notes =
+            self.program().map_or_else(Vec::new, |program| self.notes_on(lang, program));
+        notes.extend(say::notes(lang, &self.survey));
+        notes
+    }
+
+    fn notes_on(&self, lang: Lang, program: &Program) -> Vec<String> {
+        let engine = Text::new(
+            "It ran in {}. Threads switch only when they wait, in one order.",
+            "运行于 {}。线程只在等待时切换，且只有一种顺序。",
+        );
+        let mut notes = Vec::from_iter(listed(lang, engine, program.versions()));
+        if self.passes_program() {
+            notes.extend(self.coverage.as_ref().and_then(|met| exceptions(lang, met)));
+        } else if self.doubt.is_none() {
+            let later = Text::new(
+                "Resets, errors 5xx and a second order are tried in full only once every law holds.",
+                "连接重置、5xx 错误和第二个订单，要等所有不变量都成立之后才会全部尝试。",
+            );
+            notes.push(later.say(lang).to_owned());
+        }
+        notes
+    }
+
+    /// Lists the settings of the other worlds that a program has passed, and the counts of its searches.
+    pub fn counts(&self, lang: Lang) -> Vec<String> {
+        let mut counts = say::counts(lang, &self.survey);
+        if self.passes_program() {
+            counts.splice(..0, other_settings(lang, &self.survey));
+        }
+        counts
+    }
+}
+
+/// Puts a list into a sentence. `None` if the list is empty.
+fn listed(
+    lang: Lang,
+    words: Text,
+    parts: impl IntoIterator<Item = impl AsRef<str>>,
+) -> Option<String> {
+    let parts: Vec<String> = parts.into_iter().map(|part| part.as_ref().to_owned()).collect();
+    (!parts.is_empty()).then(|| fill(words.say(lang), &[parts.join(sep(lang))]))
+}
+
+/// `No double charge found, and no false “paid”, under 1 fault`, as far as these laws were asked.
+fn nothing_found(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+    let (asked, under) = (&survey.question.laws, say::under(lang, survey, bounds));
+    if !asked.contains(&Law::AN_ORDER_IS_CHARGED_ONCE) {
+        let titles: Vec<String> =
+            asked.iter().map(|law| quoted(lang, law.title.say(lang))).collect();
+        let words = Text::new("No breach of {0} found {1}", "{1}没有发现违反{0}的情况");
+        return fill(words.say(lang), &[titles.join(sep(lang)), under]);
+    }
+    let words = if asked.contains(&Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES) {
+        Text::new(
+            "No double charge found, and no false “paid”, {}",
+            "{}没有发现重复扣款，也没有误报“已付款”",
+        )
+    } else {
+        Text::new("No double charge found {}", "{}没有发现重复扣款")
+    };
+    fill(words.say(lang), &[under])
+}
+
+/// `Line 7 never ran.`, `Lines 5–6, 9 never ran.`
+fn never_ran(lang: Lang, met: &Coverage) -> Option<String> {
+    let stretches = met.never_ran();
+    let words = match stretches[..] {
+        [(first, last)] if first == last => Text::new("Line {} never ran.", "第 {} 行从未执行。"),
+        _ => Text::new("Lines {} never ran.", "第 {} 行从未执行。"),
+    };
+    let stretch = |(first, last): (u32, u32)| {
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    };
+    listed(lang, words, stretches.into_iter().map(stretch))
+}
+
+fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
+    let raised = met.raised.iter().map(|(class, lines)| {
+        let lines: Vec<String> = lines.iter().map(u32::to_string).collect();
+        let words = if lines.len() == 1 {
+            Text::new("{} (line {})", "{}（第 {} 行）")
+        } else {
+            Text::new("{} (lines {})", "{}（第 {} 行）")
+        };
+        fill(words.say(lang), &[class, &lines.join(sep(lang))])
+    });
+    listed(lang, Text::new("Exceptions that left pay: {}.", "从 pay 抛出的异常：{}。"), raised)
+}
+
+fn other_settings(lang: Lang, survey: &Survey) -> Option<String> {
+    let mut values: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    for setting in worlds::settings_tried(survey) {
+        values.entry(setting.name).or_default().insert(setting.value.to_string());
+    }
+    let settings = values.into_iter().map(|(name, values)| match &Vec::from_iter(values)[..] {
+        [first, between @ .., last] if between.len() > MOST_LISTED => {
+            format!("{name}={first}…{last}")
+        }
+        all => format!("{name}={}", all.join("/")),
+    });
+    let words = Text::new(
+        "Also tried, one at a time: {}. Each met only some faults. After a decline, a refusal with 4xx or a long outage, only a false “paid” counted; with other clocks or forgotten keys, only a double charge.",
+        "还分别尝试了：{}。每项只尝试了部分故障。扣款被拒、4xx 拒绝或长时间中断时，只检查是否误报“已付款”；时钟不同或幂等键过期时，只检查是否重复扣款。",
+    );
+    listed(lang, words, settings)
+}

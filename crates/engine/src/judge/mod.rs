@@ -1,0 +1,241 @@
+//! Judges somebody's own Python: the searches that only a program gets, and the answer that follows from them.
+//!
+//! A program that survives is searched in [other worlds](worlds). One that does not is searched under each kind of fault
+//! alone, so that the answer can say what it takes. A run that meets a gap, or rests on an [exaggeration], is no breach.
+//!
+//! The answer is a test result, not a proof: no reading of a program's text can tell what else may matter, so a pass
+//! names what was not tried. No rule here is for a single program.
+//!
+//! A `Review` owns a `Survey`, judges each of its findings, and plans further searches. So the search itself knows
+//! nothing of Python.
+
+mod advice;
+mod answer;
+mod diagnosis;
+mod doubt;
+mod exaggeration;
+mod worlds;
+
+use std::ptr;
+
+pub use advice::{advice, cannot_tell};
+
+use crate::checker::Why;
+use crate::engine::Timeline;
+use crate::engine::explore::{
+    Answer, Bounds, Faults, Finding, Found, Outcome, Part, Purpose, Question, Survey, Way,
+    at_the_start,
+};
+use crate::engine::program::{Raised, gap, with_clock_for};
+use crate::ledger::Law;
+use crate::protocols::program::settings::ORDERS;
+use crate::protocols::program::{Coverage, Language, Program};
+use doubt::Doubt;
+
+/// A survey, with further searches if it is of a Python program. Any other survey passes through unchanged.
+pub struct Review {
+    pub survey: Survey,
+    /// The runs of the program that break a law, in the order of the survey's findings.
+    cases: Vec<Case>,
+    /// The record of the program in all runs, unless the search begins after a script.
+    coverage: Option<Coverage>,
+    /// The reason why the searches give no verdict, although they have met no gap.
+    doubt: Option<Doubt>,
+    has_worlds: bool,
+}
+
+/// A run of the program that breaks a law.
+struct Case {
+    /// The position of its finding in the survey.
+    finding: usize,
+    run: Timeline,
+    /// The first thing in the run that is not simulated.
+    gap: Option<Raised>,
+    /// The reason why the run may not happen to the real program.
+    doubt: Option<Doubt>,
+}
+
+impl Review {
+    pub fn of(survey: Survey) -> Review {
+        if let Some(program) = program_of(&survey.from) {
+            program.forget_coverage();
+        }
+        Review { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
+    }
+
+    /// Searches on for a moment. Returns whether there is more to do.
+    pub fn go_on(&mut self) -> bool {
+        if let Some(finding) = self.survey.search_on() {
+            self.add(finding);
+            self.start_again_with_a_clock();
+            self.survey.begin_next();
+        }
+        self.survey.is_searching()
+    }
+
+    /// Ends the review with what is known so far.
+    pub fn stop(&mut self) {
+        if let Some(finding) = self.survey.interrupt() {
+            self.add(finding);
+        }
+    }
+
+    /// Combines the answers that decide. `None`: no search has ended yet.
+    pub fn answer(&self) -> Option<Answer> {
+        let mut answer = self.survey.answer()?;
+        if self.cannot_tell() {
+            (answer.outcome, answer.proved) = (Outcome::Unfinished(Why::OutsideBounds), None);
+        }
+        Some(answer)
+    }
+
+    /// Tells whether a gap or a doubt leaves the review without a verdict.
+    pub fn cannot_tell(&self) -> bool {
+        self.gap().is_some() || self.doubt.is_some()
+    }
+
+    /// Tells whether it is of a program in which every search has ended and found nothing.
+    pub fn passes_program(&self) -> bool {
+        self.program().is_some()
+            && self.answer().is_some_and(|answer| answer.outcome == Outcome::Holds)
+    }
+
+    /// Returns the gap that leaves the review without a verdict. A breach in a run without one is a verdict.
+    pub fn gap(&self) -> Option<(&Finding, &Raised)> {
+        self.first_gap().filter(|_| !self.has_breach())
+    }
+
+    fn first_gap(&self) -> Option<(&Finding, &Raised)> {
+        let findings = &self.survey.findings;
+        self.cases.iter().find_map(|case| Some((&findings[case.finding], case.gap.as_ref()?)))
+    }
+
+    fn has_breach(&self) -> bool {
+        self.survey.breaches().next().is_some()
+    }
+
+    fn program(&self) -> Option<&Program> {
+        program_of(&self.survey.from)
+    }
+
+    fn case_of(&self, finding: &Finding) -> Option<&Case> {
+        self.cases.iter().find(|case| ptr::eq(&self.survey.findings[case.finding], finding))
+    }
+
+    /// Judges a search that has ended, and plans those that follow from it.
+    fn add(&mut self, mut finding: Finding) {
+        if self.program().is_none() {
+            return self.survey.add(finding);
+        }
+        // A run that does not end may well leave its order open.
+        let is_of_the_end = finding.part.question.laws.iter().any(|law| law.is_of_the_end);
+        if is_of_the_end && finding.cut_off.endless > 0 && finding.answer.outcome == Outcome::Holds
+        {
+            finding.answer.outcome = Outcome::Unfinished(Why::Depth);
+        }
+        let case = self.judge(&finding);
+        finding.is_artefact =
+            case.as_ref().is_some_and(|case| case.gap.is_some() || case.doubt.is_some());
+        let is_first_breach = case.is_some() && !finding.is_artefact && !self.has_breach();
+        let further = finding.found().filter(|_| is_first_breach).map(|found| {
+            (without_faults(&finding.part, found), each_fault_alone(&finding.part, found))
+        });
+        self.survey.add(finding);
+        self.cases.extend(case);
+        self.survey.passes_gaps = self.first_gap().is_some();
+        if let Some((faultless, alone)) = further {
+            if let Some(part) = faultless {
+                self.survey.planned.push_front(part);
+            }
+            self.survey.planned.extend(alone);
+        }
+        if !self.survey.chosen.start {
+            self.coverage = self.program().map(Program::coverage);
+        }
+        self.plan_other_worlds();
+        self.doubt = self.find_doubt();
+    }
+
+    /// Plays the run that a search has found, to see whether the real program could do that.
+    fn judge(&self, finding: &Finding) -> Option<Case> {
+        let (found, Part { from, purpose, .. }) = (finding.found()?, &finding.part);
+        let script = found.small_script(from, found.laws[0], "").ok()?;
+        let run = script.play().timeline;
+        let (gap, mut doubt) = (gap(&run), None);
+        if found.laws == [Law::EVERY_ORDER_IS_SETTLED]
+            && (finding.decides() || *purpose == Purpose::Rest)
+        {
+            let is_chosen = |name: &str| self.survey.chosen.has(self.survey.from.setup(), name);
+            doubt = exaggeration::doubt(&script, is_chosen);
+        }
+        if doubt.is_none() && gap.is_none() && self.program()?.coverage().repeats_draws {
+            doubt = exaggeration::doubt_draws(&script, found.laws[0]);
+        }
+        Some(Case { finding: self.survey.findings.len(), run, gap, doubt })
+    }
+
+    /// Begins anew if the program has read the time of day in runs that had no clock.
+    fn start_again_with_a_clock(&mut self) {
+        let Survey { from, question, chosen, .. } = &self.survey;
+        let setup = self.gap().and_then(|(_, gap)| with_clock_for(gap, from.setup()));
+        if let Some(setup) = setup.filter(|_| !chosen.start) {
+            let from = at_the_start(&setup, question.bounds.way);
+            *self = Review::of(Survey::new(from, question.clone(), chosen));
+        }
+    }
+
+    /// Plans the other worlds of a program that has survived every question that was asked.
+    fn plan_other_worlds(&mut self) {
+        let Survey { from, question, findings, planned, chosen, .. } = &mut self.survey;
+        let is_next = !self.has_worlds
+            && matches!(question.bounds.way, Way::Timed { .. })
+            && planned.iter().all(|part| part.purpose != Purpose::Asked)
+            && findings.iter().all(|finding| finding.answer.outcome == Outcome::Holds);
+        let (Some(met), true) = (&self.coverage, is_next) else { return };
+        let asked = findings.iter().filter(|finding| finding.part.purpose == Purpose::Asked);
+        let asked: Vec<Question> = asked.map(|finding| finding.part.question.clone()).collect();
+        for part in worlds::others(from, &asked, met, chosen).into_iter().rev() {
+            planned.push_front(part);
+        }
+        self.has_worlds = true;
+    }
+
+    fn find_doubt(&self) -> Option<Doubt> {
+        if let Some(doubt) = self.cases.iter().find_map(|case| case.doubt) {
+            return (!self.has_breach()).then_some(doubt);
+        }
+        if !self.survey.planned.is_empty() || self.survey.answer()?.outcome != Outcome::Holds {
+            return None;
+        }
+        doubt::find(self.program()?, self.coverage.as_ref()?)
+    }
+}
+
+fn program_of(run: &Timeline) -> Option<&Program> {
+    run.setup().settings.program_in(Language::Python).map(|program| &**program)
+}
+
+/// Plans a search in which another order only comes later, which a fault may have done no more than to cause.
+fn without_faults(broken: &Part, found: &Found) -> Option<Part> {
+    let has_orders = broken.from.setup().settings.count_of(&ORDERS) > 1;
+    let mut part = Part { purpose: Purpose::Rest, ..broken.clone() };
+    part.question.laws = found.laws.clone();
+    part.question.bounds = Bounds { any_time: true, ..worlds::faultless(&broken.question.bounds) };
+    (has_orders && broken.purpose == Purpose::Asked && found.faults.total() > 0).then_some(part)
+}
+
+/// Plans a search for each other kind of fault, if one fault has broken a law.
+fn each_fault_alone(broken: &Part, found: &Found) -> Vec<Part> {
+    let Bounds { way, faults, .. } = broken.question.bounds;
+    let is_wanted = found.faults.total() == 1 && matches!(way, Way::Timed { .. });
+    let kinds = faults.kinds().filter(|kind| is_wanted && found.faults.of(*kind) == 0);
+    let alone = |fault| {
+        let mut part = Part { purpose: Purpose::Alone(fault), ..broken.clone() };
+        let Question { laws, bounds, .. } = &mut part.question;
+        (*laws, bounds.way, bounds.faults) =
+            (vec![found.laws[0]], Way::Timed { faults: 1 }, Faults::NONE.with(fault, 1));
+        part.limit_to_cheap();
+        part
+    };
+    kinds.map(alone).collect()
+}

@@ -1,0 +1,58 @@
+//! A result of SQL that no serial order gives, in words.
+
+use crate::protocols::actor::World;
+use crate::protocols::wallet;
+use crate::protocols::wallet::Anomaly;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+/// The most rows in one sentence.
+const MOST_LISTED: usize = 4;
+
+const ORDER: Text = Text::new("The closest serial order is {}.", "最接近的串行顺序是 {}。");
+const WRITERS: Text =
+    Text::new("In that order, {} would write nothing.", "按这个顺序，{} 不会写入任何数据。");
+const EXTRA: Text = Text::new("Only this run leaves {}.", "只有本次运行留下了 {}。");
+const MISSING: Text = Text::new("Only the serial order leaves {}.", "只有串行执行会留下 {}。");
+
+/// Says what differs, a sentence at a time.
+pub(crate) fn sentences(lang: Lang, anomaly: &Anomaly) -> Vec<String> {
+    let (and, mut said) = (Text::new(" and ", " 和 ").say(lang), Vec::new());
+    for (text, items, between) in [
+        (ORDER, &anomaly.order, " → "),
+        (WRITERS, &anomaly.extra_writers, and),
+        (EXTRA, &anomaly.extra_rows, and),
+        (MISSING, &anomaly.missing_rows, and),
+    ] {
+        let mut listed = items[..items.len().min(MOST_LISTED)].join(between);
+        if items.len() > MOST_LISTED {
+            listed += Text::new(", among others", " 等").say(lang);
+        }
+        if !items.is_empty() {
+            said.push(fill(text.say(lang), &[listed]));
+        }
+    }
+    said
+}
+
+/// Says the first difference, as a clause for a caption.
+pub(crate) fn briefly(lang: Lang, world: &World) -> Option<String> {
+    let Anomaly { extra_writers, extra_rows, missing_rows, .. } = wallet::anomaly(world)?;
+    let (text, what) = match (extra_writers.first(), missing_rows.first()) {
+        (Some(call), _) => (
+            Text::new(
+                "in the closest serial order, {} writes nothing",
+                "按最接近的串行顺序，{} 不会写入",
+            ),
+            call,
+        ),
+        (_, Some(row)) => (Text::new("a serial order leaves {}", "串行执行会留下 {}"), row),
+        _ => (Text::new("{} is one row too many", "多出了一行 {}"), extra_rows.first()?),
+    };
+    Some(fill(text.say(lang), &[what]))
+}
+
+/// Says what differs in a world, if it breaks the serial check.
+pub fn in_world(lang: Lang, world: &World) -> Option<String> {
+    Some(sentences(lang, &wallet::anomaly(world)?).join(Text::new(" ", "").say(lang)))
+}

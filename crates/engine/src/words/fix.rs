@@ -1,0 +1,424 @@
+//! Words for Fix it: the goal, the attack, and the answer about a fix.
+
+use super::explore::{faults, quoted, reason, sep, with_commas};
+use super::narrate::{list, setting, span, suggestion};
+use super::survey::counted_runs;
+use super::text::fill;
+use super::{Lang, Text, grid};
+use crate::checker::Why;
+use crate::engine::explore::{Bounds, Fault, Faults, Way};
+use crate::engine::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
+use crate::engine::interference;
+use crate::engine::script::fix_it::{AllowedFaults, FixIt};
+use crate::engine::script::fix_it::{Expected, Fix};
+use crate::kernel::Action;
+use crate::ledger::Law;
+use crate::protocols::wallet;
+
+pub const UNDECIDED: Text = Text::new("Not decided.", "尚无结论。");
+pub const UNREADABLE: Text = Text::new(
+    "The lesson or the fix could not be read. Please reload the page.",
+    "无法读取课程或修复方案，请重新加载页面。",
+);
+
+fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> String {
+    fill(Text::new(en, zh).say(lang), values)
+}
+
+fn joined(lang: Lang, sentences: &[String]) -> String {
+    sentences.join(Text::new(" ", "").say(lang))
+}
+
+/// States the goal in the author's words, or else as its law: `Alice pays once.`
+pub fn goal(lang: Lang, fix_it: &FixIt) -> String {
+    match fix_it.goal.text.say(lang) {
+        "" => say(lang, "{}.", "{}。", &[fix_it.goal.law.title.say(lang)]),
+        text => text.to_owned(),
+    }
+}
+
+/// Tells what the author expects of a fix, and why. It is for the speaker and the hand-out, where no search runs.
+pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
+    let answer = match fix.expected {
+        None => Text::new("", ""),
+        Some(Expected::Fails) => Text::new("Fails on the same run. ", "同样的运行就出错。"),
+        Some(Expected::Broken) => Text::new("The search breaks it. ", "会被搜索攻破。"),
+        Some(Expected::Remains) if fix_it.goal.law.costs_only_time() => Text::new(
+            "Cures this, though some faults may still mean waiting. Another problem remains. ",
+            "本课的问题解决了，但有些故障下仍可能要等待，而且还有隐患。",
+        ),
+        Some(Expected::Holds) if fix_it.goal.law.costs_only_time() => Text::new(
+            "Cures this, though some faults may still mean waiting. ",
+            "本课的问题解决了，但有些故障下仍可能要等待。",
+        ),
+        Some(Expected::Remains) => {
+            Text::new("Cures this, but a problem remains. ", "本课的问题解决了，但还有隐患。")
+        }
+        Some(Expected::Holds) => Text::new("Stands the attack. ", "经受住了攻击。"),
+    };
+    [answer.say(lang), fix.because.say(lang)].concat()
+}
+
+/// States the faults allowed: `The search may use 1 fault (crash, pause).`
+pub fn attack(lang: Lang, fix_it: &FixIt, harder: bool) -> String {
+    let allowed = allowed(fix_it, harder);
+    let mut said = vec![match allowed.most {
+        0 => say(
+            lang,
+            "The search uses no faults, only the order of events.",
+            "搜索不注入故障，只改变事件的顺序。",
+            &[],
+        ),
+        _ => say(lang, "The search may use {}.", "搜索最多注入 {}。", &[&budget(lang, &allowed)]),
+    }];
+    if !allowed.victims.is_empty() {
+        said.push(say(lang, "New machines can fail, too.", "新增的机器也可能出故障。", &[]));
+    }
+    if fix_it.attack.blocking {
+        said.push(say(
+            lang,
+            "Nobody may wait for a crashed machine.",
+            "不能因为等待崩溃的机器而阻塞。",
+            &[],
+        ));
+    }
+    said.extend(fix_it.attack.after.map(|steps| opening(lang, steps as usize)));
+    joined(lang, &said)
+}
+
+fn opening(lang: Lang, steps: usize) -> String {
+    say(
+        lang,
+        "The search begins after step {} of the lesson’s run.",
+        "搜索从本课运行的第 {} 步之后开始。",
+        &[&steps.to_string()],
+    )
+}
+
+/// Counts and names faults: `1 fault (crash or pause of worker-a; lost message)`.
+fn budget(lang: Lang, AllowedFaults { most, kinds, victims }: &AllowedFaults) -> String {
+    let named = |of_nodes: bool| {
+        let kinds = kinds.iter().filter(|kind| kind.is_of_a_node() == of_nodes);
+        kinds.map(|kind| noun(*kind).say(lang)).collect::<Vec<_>>()
+    };
+    let (of_nodes, mut all) = (named(true), named(false));
+    let of_victims;
+    if victims.is_empty() || of_nodes.is_empty() {
+        all = [of_nodes, all].concat();
+    } else {
+        let [kinds, victims] = [
+            of_nodes.join(Text::new(" or ", "或").say(lang)),
+            victims.join(Text::new(" or ", " 或 ").say(lang)),
+        ];
+        of_victims = say(lang, "{0} of {1}", "{1} {0}", &[&kinds, &victims]);
+        all.push(&of_victims);
+    }
+    if all.len() == Fault::ALL.len() {
+        all =
+            vec![Text::new("any kind, wrong clocks included", "任意类型，包括时钟不准").say(lang)];
+    }
+    let en = if *most == 1 { "{} fault ({})" } else { "{} faults ({})" };
+    say(lang, en, "{} 个故障（{}）", &[&most.to_string(), &all.join(sep(lang))])
+}
+
+const fn noun(fault: Fault) -> Text {
+    match fault {
+        Fault::Crash => Text::new("crash", "崩溃"),
+        Fault::Pause => Text::new("pause", "暂停"),
+        Fault::Cut => Text::new("cut link", "断链"),
+        Fault::Drop => Text::new("lost message", "消息丢失"),
+        Fault::Duplicate => Text::new("duplicate", "消息重复"),
+        Fault::Delay => Text::new("delay", "消息延迟"),
+        Fault::Jump => Text::new("clock jump", "时钟跳变"),
+        Fault::Skew => Text::new("clock drift", "时钟漂移"),
+    }
+}
+
+/// Names the faults of a search: `with up to 1 fault (crash)`.
+fn under(lang: Lang, ruling: &Ruling, bounds: &Bounds) -> String {
+    match bounds.way {
+        Way::Timed { faults: most @ 1.. } => {
+            let victims =
+                bounds.victims.iter().flatten().map(|node| ruling.names[node.index()].clone());
+            let allowed = AllowedFaults {
+                most,
+                kinds: bounds.faults.kinds().collect(),
+                victims: victims.collect(),
+            };
+            let (budget, crashes) = (budget(lang, &allowed), bounds.faults.of(Fault::Crash));
+            if (1..most).contains(&crashes) {
+                let (en, zh) =
+                    ("with up to {}, at most {} of them a crash", "最多 {}且崩溃不超过 {} 次");
+                say(lang, en, zh, &[&budget, &crashes.to_string()])
+            } else {
+                say(lang, "with up to {}", "最多 {}", &[&budget])
+            }
+        }
+        _ => say(lang, "without faults", "没有故障", &[]),
+    }
+}
+
+pub fn progress(lang: Lang, states: u64) -> String {
+    say(
+        lang,
+        "Attacking: {} states so far.",
+        "正在攻击：已搜索 {} 个状态。",
+        &[&with_commas(states)],
+    )
+}
+
+/// Gives the answer in a few words: `The search breaks it: order charged twice.`
+pub fn headline(lang: Lang, ruling: &Ruling) -> String {
+    let words = match ruling.conclusion {
+        Conclusion::Fails(_) => Text::new("Fails on the same run: {}.", "同样的运行就出错：{}。"),
+        Conclusion::NeverEnds => {
+            Text::new("Fails: the same run never ends.", "同样的运行停不下来。")
+        }
+        Conclusion::PaysNobody => Text::new("Fails: nobody is paid.", "一笔付款都没有成功。"),
+        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "被搜索攻破：{}。"),
+        Conclusion::Remains { .. } if is_goal_spared(ruling) => Text::new(
+            "Cures this {}, but a problem remains.",
+            "{}时，本课的问题解决了，但还有隐患。",
+        ),
+        Conclusion::Holds if is_goal_spared(ruling) => {
+            Text::new("The money is safe. The goal holds {}.", "资金安全。{}时，目标成立。")
+        }
+        Conclusion::Remains { .. } => {
+            Text::new("Cures this, but a problem remains.", "本课的问题解决了，但还有隐患。")
+        }
+        Conclusion::Holds => Text::new("It holds.", "经受住了攻击。"),
+        Conclusion::Undecided(_) => UNDECIDED,
+    };
+    let detail = match ruling.breach().filter(|_| !ruling.grade().works()) {
+        Some(breach) => breach.law.breach.say(lang),
+        None => &settled_under(lang, ruling),
+    };
+    words.say(lang).replace("{}", detail)
+}
+
+/// Says what broke and by which faults, or what holds under which.
+pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
+    let mut said = vec![match &ruling.conclusion {
+        Conclusion::Fails(breach) if breach.faults == Faults::NONE => {
+            say(lang, "No fault is needed.", "不需要任何故障。", &[])
+        }
+        Conclusion::Fails(_) => {
+            say(lang, "The lesson’s fault is enough.", "本课的故障就足以触发。", &[])
+        }
+        Conclusion::NeverEnds => say(
+            lang,
+            "The machines are still busy after thousands of steps.",
+            "几千步之后，各台机器仍在忙个不停。",
+            &[],
+        ),
+        Conclusion::PaysNobody => say(
+            lang,
+            "No law breaks, but no payment goes through, even without faults.",
+            "没有违反不变量，但即使没有故障，付款也不会成功。",
+            &[],
+        ),
+        Conclusion::Broken(breach) if breach.faults == Faults::NONE => say(
+            lang,
+            "The lesson’s run passes, but another one fails, without any fault.",
+            "本课的运行能通过，但另一种运行不需要故障就会出错。",
+            &[],
+        ),
+        Conclusion::Broken(breach) => say(
+            lang,
+            "The lesson’s run passes. Another run breaks it: {}.",
+            "本课的运行能通过，但换一种运行就会出错：{}。",
+            &[&cause(lang, breach)],
+        ),
+        Conclusion::Remains { breach, .. } => say(
+            lang,
+            "Beyond this lesson’s goal or faults: {} ({}).",
+            "在本课的目标或故障范围之外，仍可能出现：{}（{}）。",
+            &[breach.law.breach.say(lang), &cause(lang, breach)],
+        ),
+        Conclusion::Holds if is_goal_spared(ruling) => say(
+            lang,
+            "Further faults may last for ever, so only the money was checked under the whole attack.",
+            "其余故障可能永不恢复，所以在全部攻击下只检查了资金安全。",
+            &[],
+        ),
+        Conclusion::Holds => held(lang, ruling),
+        Conclusion::Undecided(doubt) => undecided(lang, doubt),
+    }];
+    if let Some(breach) =
+        ruling.breach().filter(|breach| breach.law == Law::NO_NEVER_QUERY_FINDS_A_ROW)
+    {
+        let run = breach.script.play().timeline;
+        let names = list(lang, &wallet::found(run.world().world()).cloned().collect::<Vec<_>>());
+        said.push(say(lang, "The tables show: {}.", "表里出现了：{}。", &[&names]));
+    }
+    if ruling.breach().is_some_and(|breach| breach.expires) {
+        said.push(say(
+            lang,
+            "The old balance stays until it expires, so only the end of the run looks right.",
+            "旧余额会一直留到缓存过期，所以只是运行结束时看起来正常。",
+            &[],
+        ));
+    }
+    let is_searched = ruling.grade().works() || matches!(ruling.conclusion, Conclusion::Broken(_));
+    if is_searched && !ruling.workload.is_empty() {
+        let settings: Vec<String> =
+            ruling.workload.iter().map(|changed| quoted(lang, &setting(lang, changed))).collect();
+        said.push(say(
+            lang,
+            "The search also set {}.",
+            "搜索时另外设置了{}。",
+            &[&settings.join(sep(lang))],
+        ));
+    }
+    joined(lang, &said)
+}
+
+/// Tells whether the goal is searched under only a part of the attack.
+fn is_goal_spared(ruling: &Ruling) -> bool {
+    let named = |bounds: &Bounds| under(Lang::En, ruling, bounds);
+    ruling.goal.costs_only_time()
+        && ruling.end_bounds.iter().all(|bounds| named(bounds) != named(&ruling.bounds))
+}
+
+/// Names the faults of a breach's run: `pause worker-a for 61 s`.
+fn cause(lang: Lang, breach: &Breach) -> String {
+    let mut run = breach.script.play().timeline;
+    let mut made = interference::list(&run, run.len());
+    // A message that is delivered by hand cuts its delay short, so the delay's length would be untrue.
+    let is_hurried = made.iter().any(|one| matches!(one.action(), Some(Action::Deliver(_))));
+    made.retain(|one| one.action().and_then(fault_of).is_some());
+    // No envelope is under way at the start, so none is taken for the one that a fault has hit.
+    run.seek(0);
+    match made.len() {
+        _ if breach.faults == Faults::NONE => say(lang, "without any fault", "不需要任何故障", &[]),
+        1..=2 => {
+            let names = run.world().names();
+            let each = made.iter().map(|fault| match fault.action() {
+                Some(Action::Delay(at, _)) if is_hurried => {
+                    let ends = [at.from, at.to].map(|node| names[node.index()].as_str());
+                    say(lang, "delay a message from {} to {}", "延迟 {} 发给 {} 的一条消息", &ends)
+                }
+                _ => suggestion(lang, &run, fault),
+            });
+            each.collect::<Vec<_>>().join(Text::new("; ", "；").say(lang))
+        }
+        _ => faults(lang, breach.faults),
+    }
+}
+
+/// Says under which faults the goal is reached.
+fn held(lang: Lang, ruling: &Ruling) -> String {
+    if ruling.goal.costs_only_time() {
+        return settled(lang, ruling);
+    }
+    let (goal, under) =
+        (quoted(lang, ruling.goal.title.say(lang)), under(lang, ruling, &ruling.bounds));
+    let words = if ruling.goal.is_of_the_end {
+        Text::new("No payment is lost for good {1}.", "{1}时，没有付款会永久丢失。")
+    } else {
+        Text::new("{0} holds {1}.", "{1}时，{0}始终成立。")
+    };
+    fill(words.say(lang), &[goal, under])
+}
+
+fn settled(lang: Lang, ruling: &Ruling) -> String {
+    say(
+        lang,
+        "Every payment is settled {}.",
+        "{}时，每笔付款都有结果。",
+        &[&settled_under(lang, ruling)],
+    )
+}
+
+/// Names the faults under which payments had to finish.
+fn settled_under(lang: Lang, ruling: &Ruling) -> String {
+    let each: Vec<String> =
+        ruling.end_bounds.iter().map(|bounds| under(lang, ruling, bounds)).collect();
+    each.join(Text::new(", or ", "或").say(lang))
+}
+
+fn undecided(lang: Lang, doubt: &Doubt) -> String {
+    match doubt {
+        Doubt::Unfinished(Why::Memory) => say(
+            lang,
+            "The search stopped at its memory limit. Try a fix with fewer steps or less data.",
+            "搜索达到内存上限，已停止。请换一个步骤或数据更少的修复方案。",
+            &[],
+        ),
+        Doubt::Unfinished(why) => {
+            say(lang, "The search did not finish: {}.", "没有搜完：{}。", &[reason(*why).say(lang)])
+        }
+        Doubt::Python(gap) if gap.line > 0 => say(
+            lang,
+            "Line {} cannot be simulated: {}",
+            "第 {} 行无法模拟：{}",
+            &[&gap.line.to_string(), &gap.error],
+        ),
+        Doubt::Python(gap) => {
+            say(lang, "The program cannot be simulated: {}", "程序无法模拟：{}", &[&gap.error])
+        }
+        Doubt::Sql(verdict) => grid::reason(lang, verdict).unwrap_or_default(),
+        Doubt::NotSimulated => {
+            say(lang, "A part of the program is not simulated.", "程序有一部分无法模拟。", &[])
+        }
+        Doubt::OtherTest => say(
+            lang,
+            "Keep the lesson’s “run” and “never” lines. Called one at a time, your SQL must pay and decline as the lesson’s does.",
+            "请保留本课的 run 和 never 部分。逐个调用时，你的 SQL 付款和拒绝的结果必须与本课一致。",
+            &[],
+        ),
+    }
+}
+
+/// Gives the small print: how far the search went, and what it left out. Empty if there was no search.
+pub fn bounds(lang: Lang, ruling: &Ruling) -> String {
+    let mut said = Vec::new();
+    if ruling.grade().works() {
+        said.push(match ruling.conclusion {
+            Conclusion::Holds => say(
+                lang,
+                "No law on money breaks under this attack.",
+                "在这次攻击下，资金方面的不变量都成立。",
+                &[],
+            ),
+            _ => held(lang, ruling),
+        });
+        if !ruling.goal.costs_only_time() && !ruling.end_bounds.is_empty() {
+            said.push(settled(lang, ruling));
+        }
+        said.push(say(
+            lang,
+            "{} states searched.",
+            "共搜索 {} 个状态。",
+            &[&with_commas(ruling.states)],
+        ));
+        if ruling.bounds.faults != Faults::NONE {
+            said.push(say(
+                lang,
+                "Faults begin within {}.",
+                "故障发生在前 {}内。",
+                &[&span(lang, ruling.bounds.within)],
+            ));
+        }
+        if ruling.cut_off > 0 {
+            said.push(say(
+                lang,
+                "Limits cut off {}.",
+                "有 {}因达到上限而没有搜完。",
+                &[&counted_runs(lang, ruling.cut_off)],
+            ));
+        }
+        said.extend((ruling.opening > 0).then(|| opening(lang, ruling.opening)));
+    } else if !matches!(ruling.conclusion, Conclusion::Broken(_)) {
+        return String::new();
+    }
+    if ruling.misses_a_fault {
+        said.push(say(
+            lang,
+            "With this fix, the moment for the lesson’s fault never comes.",
+            "这样修改后，本课故障的触发时机不再出现。",
+            &[],
+        ));
+    }
+    joined(lang, &said)
+}

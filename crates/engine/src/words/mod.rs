@@ -1,0 +1,54 @@
+//! What a person reads: the page's labels, sentences about steps, events and laws, in every language.
+
+#[doc(hidden)]
+pub mod anomaly;
+pub mod compare;
+mod compat;
+pub mod diagram;
+pub mod experiment;
+pub mod explore;
+#[doc(hidden)]
+pub mod fix;
+#[doc(hidden)]
+pub mod gesture;
+#[doc(hidden)]
+pub mod grid;
+pub mod narrate;
+pub mod report;
+#[doc(hidden)]
+pub mod stage;
+#[doc(hidden)]
+pub mod survey;
+#[doc(hidden)]
+pub mod terms;
+#[doc(hidden)]
+pub mod transcript;
+pub mod trials;
+pub mod ui;
+pub mod what_if;
+pub mod why;
+
+pub use faultline_kernel::text::{self, Lang, Text};
+pub use ui::Ui;
+
+/// Where a Chinese character and a Latin letter or a digit stand side by side without a blank, which the
+/// house style wants between them; `None`: nowhere.
+#[doc(hidden)]
+pub fn unspaced(text: &str) -> Option<String> {
+    let is_chinese = |one: char| ('\u{4e00}'..='\u{9fff}').contains(&one);
+    let is_latin = |one: char| one.is_ascii_alphanumeric();
+    let pairs = text.chars().zip(text.chars().skip(1));
+    let mut glued = pairs.filter(|(one, next)| {
+        (is_chinese(*one) && is_latin(*next)) || (is_latin(*one) && is_chinese(*next))
+    });
+    glued.next().map(|(one, next)| format!("{one}{next}"))
+}
+
+pub fn not_modelled(lang: Lang) -> Vec<&'static str> {
+    terms::limits().map(|limit| limit.say(lang)).collect()
+}
+
+/// Terms, each with its explanation.
+pub fn glossary(lang: Lang) -> Vec<(&'static str, &'static str)> {
+    terms::all().iter().map(|term| (term.name.say(lang), term.meaning.say(lang))).collect()
+}

@@ -1,0 +1,255 @@
+//! Instructions as phrases: what a person or a script wants done.
+
+use super::labels::phrase;
+use super::units::{factor, list, name, ordinal, quoted, span};
+use crate::engine::interference::{Interference, Source};
+use crate::engine::partition::Partition;
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+use crate::protocols::gateway::asks_again;
+use crate::protocols::wording::Phrase;
+use crate::protocols::wording::next_statement;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+/// `pause worker-a for 40 s`
+pub fn instruction_phrase(
+    lang: Lang,
+    names: &[String],
+    instruction: &Instruction,
+    lasts: Option<Span>,
+) -> String {
+    let phrase = match instruction {
+        Instruction::Do(action) => {
+            action_phrase(lang, names, action, &|at| message_phrase(lang, names, at))
+        }
+        Instruction::Fire { node, timer } if *timer == next_statement().name => fill(
+            Text::new("{} runs a statement", "{} 执行一条语句").say(lang),
+            &[name(names, *node)],
+        ),
+        Instruction::Fire { node, timer } => {
+            let text = Text::new("fire {}’s timer {} now", "让 {} 的定时器{}立即触发");
+            fill(text.say(lang), &[name(names, *node), quoted(timer)])
+        }
+    };
+    lasting(lang, phrase, lasts)
+}
+
+fn lasting(lang: Lang, phrase: String, lasts: Option<Span>) -> String {
+    match lasts {
+        None => phrase,
+        Some(lasts) => {
+            fill(Text::new("{} for {}", "{}，持续 {}").say(lang), &[phrase, span(lang, lasts)])
+        }
+    }
+}
+
+/// `replica-a | replica-b, replica-c`
+pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
+    let group = |nodes: &Vec<_>| {
+        nodes
+            .iter()
+            .map(|it| name(names, *it))
+            .collect::<Vec<_>>()
+            .join(Text::new(", ", "、").say(lang))
+    };
+    partition.0.each_ref().map(group).join(" | ")
+}
+
+/// Says what was done to a run, without its length. A message goes by the words on its envelope.
+pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
+    let (names, first) = (run.world().names(), &it.instructions[0]);
+    let (text, values) =
+        match (first, Partition::made_by(&it.instructions, &run.world().machines())) {
+            (_, Some(partition)) if it.is_repair() => {
+                (Text::new("reconnect {}", "重新连通 {}"), vec![groups(lang, &names, &partition)])
+            }
+            (_, Some(partition)) => {
+                (Text::new("partition {}", "分区 {}"), vec![groups(lang, &names, &partition)])
+            }
+            _ if changed_link(first).is_some() => {
+                let links = it.instructions.iter().filter_map(changed_link);
+                let wire = |(from, to)| match links.clone().any(|it| it == (to, from)) {
+                    true => (from < to)
+                        .then(|| format!("{} ↔ {}", name(&names, from), name(&names, to))),
+                    false => Some(format!("{} → {}", name(&names, from), name(&names, to))),
+                };
+                let text = match (first.slow(), it.is_repair()) {
+                    (None, true) => Text::new("mend {}", "接通 {}"),
+                    (None, false) => Text::new("cut {}", "切断 {}"),
+                    (Some(_), true) => Text::new("speed up {}", "恢复速度 {}"),
+                    (Some(_), false) => Text::new("slow {}", "减速 {}"),
+                };
+                (text, vec![list(lang, &links.clone().filter_map(wire).collect::<Vec<_>>())])
+            }
+            (Instruction::Fire { node, timer }, _) if asks_again(timer) => {
+                (Text::new("{} asks again", "{} 再次请求"), vec![name(&names, *node)])
+            }
+            (Instruction::Do(Action::Command(nth)), _) => (
+                Text::new("request: {}", "请求：{}"),
+                vec![phrase(lang, &run.world().command_label(*nth))],
+            ),
+            (
+                Instruction::Do(
+                    action @ (Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _)),
+                ),
+                _,
+            ) => {
+                let text = match action {
+                    Action::Drop(_) => Text::new("lose {}{} → {}", "丢弃 {}{} → {}"),
+                    Action::Duplicate(_) => Text::new("duplicate {}{} → {}", "复制 {}{} → {}"),
+                    _ => Text::new("delay {}{} → {}", "延迟 {}{} → {}"),
+                };
+                let short = envelope(run, it, *at).map(|it| quoted(&phrase(lang, &it)) + " ");
+                (text, vec![short.unwrap_or_default(), name(&names, at.from), name(&names, at.to)])
+            }
+            _ => return instruction_phrase(lang, &names, first, None),
+        };
+    fill(text.say(lang), &values)
+}
+
+fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
+    match *instruction {
+        Instruction::Do(Action::Cut(from, to) | Action::Heal(from, to)) => Some((from, to)),
+        _ => instruction.slow().map(|slow| (slow.from, slow.to)),
+    }
+}
+
+/// Says a fault that the learner could make, with its length. An envelope that is under way goes by its words.
+pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
+    let (names, first) = (run.world().names(), &fault.instructions[0]);
+    let message = |at: InFlight| {
+        if at.is_every() {
+            return message_phrase(lang, &names, at);
+        }
+        let flight = run.world().flights().into_iter().find(|flight| flight.at == at);
+        let short = flight.map(|flight| quoted(&phrase(lang, &flight.short)));
+        let short = short.unwrap_or_else(|| Text::new("a message", "消息").say(lang).into());
+        let [from, to] = [at.from, at.to].map(|node| name(&names, node));
+        match lang {
+            Lang::En => format!("{short} from {from} to {to}"),
+            Lang::Zh => format!("从 {from} 发往 {to} 的{short}"),
+        }
+    };
+    let what = match first {
+        Instruction::Do(Action::Cut(..)) | Instruction::Fire { .. } => {
+            interference(lang, run, fault)
+        }
+        Instruction::Do(action) => action_phrase(lang, &names, action, &message),
+    };
+    if matches!(fault.action(), Some(Action::Crash { .. })) && fault.lasts == Some(Span::ZERO) {
+        return fill(Text::new("{}, and restart it at once", "{}并立即重启").say(lang), &[what]);
+    }
+    lasting(lang, what, fault.lasts)
+}
+
+fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
+    let Source::Hand(steps, _) = &it.source else { return None };
+    let line = run.index().messages().get(run.under_way(steps.start - 1).number(at)? as usize)?;
+    Some(
+        run.branch()
+            .cached_record(line.sent as usize)?
+            .sent
+            .get(usize::from(line.nth_send?))?
+            .short
+            .clone(),
+    )
+}
+
+/// Names a message by its place: `message 1 from worker-a to bank`.
+pub(crate) fn message_phrase(lang: Lang, names: &[String], at: InFlight) -> String {
+    let node = |id| name(names, id);
+    match lang {
+        Lang::En if at.is_every() => {
+            format!("every message from {} to {}", node(at.from), node(at.to))
+        }
+        Lang::Zh if at.is_every() => {
+            format!("从 {} 发往 {} 的每条消息", node(at.from), node(at.to))
+        }
+        Lang::En => {
+            format!("message {} from {} to {}", ordinal(at.nth), node(at.from), node(at.to))
+        }
+        Lang::Zh => {
+            format!("从 {} 发往 {} 的第 {} 条消息", node(at.from), node(at.to), ordinal(at.nth))
+        }
+    }
+}
+
+fn action_phrase(
+    lang: Lang,
+    names: &[String],
+    action: &Action,
+    message: &dyn Fn(InFlight) -> String,
+) -> String {
+    let node = |id| name(names, id);
+    let time = |by| span(lang, by);
+    let (text, values) = match *action {
+        Action::Elapse => (Text::new("let time pass", "让时间流逝"), vec![]),
+        Action::Deliver(at) => (Text::new("deliver {} now", "立即送达{}"), vec![message(at)]),
+        Action::Drop(at) => (Text::new("drop {}", "丢弃{}"), vec![message(at)]),
+        Action::Duplicate(at) => (Text::new("duplicate {}", "重复发送{}"), vec![message(at)]),
+        Action::Delay(at, by) => {
+            (Text::new("delay {} by {}", "把{}延迟 {}"), vec![message(at), time(by)])
+        }
+        Action::Fire { node: id, timer } => (
+            Text::new("fire {}’s timer number {} now", "让 {} 的第 {} 个定时器立即触发"),
+            vec![node(id), ordinal(timer)],
+        ),
+        Action::Command(nth) => (
+            Text::new("send the customer’s request {}", "发出顾客的第 {} 个请求"),
+            vec![ordinal(nth)],
+        ),
+        Action::Crash { node: id, keep: 0 } => {
+            (Text::new("crash {}", "让 {} 崩溃"), vec![node(id)])
+        }
+        Action::Crash { node: id, keep } => (
+            Text::new(
+                "crash {}, keeping {} of its unsynced writes",
+                "让 {} 崩溃，保留 {} 次未落盘的写入",
+            ),
+            vec![node(id), keep.to_string()],
+        ),
+        Action::CrashSending { node: id, sends: 0 } => (
+            Text::new(
+                "crash {} before it sends its next message",
+                "让 {} 在发出下一条消息之前崩溃",
+            ),
+            vec![node(id)],
+        ),
+        Action::CrashSending { node: id, sends } => (
+            Text::new(
+                "crash {} after it has sent {} more of its messages",
+                "让 {} 再发出 {} 条消息后崩溃",
+            ),
+            vec![node(id), sends.to_string()],
+        ),
+        Action::Restart(id) => (Text::new("restart {}", "重启 {}"), vec![node(id)]),
+        Action::Pause(id) => (Text::new("pause {}", "让 {} 暂停"), vec![node(id)]),
+        Action::Resume(id) => (Text::new("resume {}", "恢复 {}"), vec![node(id)]),
+        Action::Jump(id, Jump::Forward(by)) => (
+            Text::new("set {}’s clock forward by {}", "把 {} 的时钟拨快 {}"),
+            vec![node(id), time(by)],
+        ),
+        Action::Jump(id, Jump::Back(by)) => (
+            Text::new("set {}’s clock back by {}", "把 {} 的时钟拨慢 {}"),
+            vec![node(id), time(by)],
+        ),
+        Action::Skew(id, Rate::TRUE) => (
+            Text::new("let {}’s clock run at normal speed", "让 {} 的时钟恢复正常速度"),
+            vec![node(id)],
+        ),
+        Action::Skew(id, rate) => (
+            Text::new("let {}’s clock run at {} times normal speed", "让 {} 的时钟以 {} 倍速运行"),
+            vec![node(id), factor(rate)],
+        ),
+        Action::Cut(from, to) => (
+            Text::new("cut the link from {} to {}", "切断从 {} 到 {} 的链路"),
+            vec![node(from), node(to)],
+        ),
+        Action::Heal(from, to) => (
+            Text::new("restore the link from {} to {}", "恢复从 {} 到 {} 的链路"),
+            vec![node(from), node(to)],
+        ),
+    };
+    fill(text.say(lang), &values)
+}

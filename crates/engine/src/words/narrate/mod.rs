@@ -1,0 +1,47 @@
+//! Sentences about what happens, from the records alone: steps, events, laws, refusals, settings.
+//!
+//! Nothing here knows a lesson. Names that are not known are said as they are, so that a protocol
+//! that comes later can be told before anybody has written words for it.
+
+mod caption;
+#[cfg(test)]
+mod coverage;
+mod events;
+mod faults;
+mod instructions;
+mod labels;
+mod laws;
+mod mermaid;
+mod money;
+mod protocols;
+mod refusals;
+mod scripts;
+mod settings;
+mod steps;
+#[cfg(test)]
+mod tests;
+mod units;
+
+#[doc(hidden)]
+pub use caption::caption;
+pub use events::event_sentence;
+pub use instructions::instruction_phrase;
+pub(crate) use instructions::message_phrase;
+#[doc(hidden)]
+pub use instructions::{groups, interference, suggestion};
+pub use labels::phrase;
+pub use laws::verdict_word;
+#[doc(hidden)]
+pub use mermaid::mermaid;
+pub(crate) use money::headline_of_calls;
+pub use money::{
+    account_name, drift, headline, news, payment_name, payment_outcome, settlement_word, times,
+};
+#[doc(hidden)]
+pub use money::{has_balances, news_of_run, request_name};
+pub use protocols::protocol_title;
+pub use refusals::{misfire_sentence, refusal};
+pub use scripts::{halt, link_error, script_error, unmet};
+pub use settings::{setting, setting_error, value};
+pub use steps::step_sentence;
+pub use units::{list, span};

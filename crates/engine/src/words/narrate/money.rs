@@ -1,0 +1,142 @@
+//! The ledger in words.
+
+use crate::catalog::Arena;
+use crate::engine::Timeline;
+use crate::ledger::{Books, Cents, Law, Payment, PaymentId, Settlement};
+use crate::protocols::Outcome;
+use crate::protocols::agree::event::SEES;
+use crate::protocols::simulation::call_name;
+use crate::words::{Lang, Text};
+
+/// `Order 42 charged twice`, and the money that was created or lost. Nothing is said of a payment that nobody has
+/// asked for, unless there is no other.
+pub fn headline(lang: Lang, arena: &Arena, books: &Books) -> String {
+    headline_of_calls(lang, arena, &[], books)
+}
+
+/// Writes the [`headline`] with the requests' own names, if they have any.
+pub(crate) fn headline_of_calls(
+    lang: Lang,
+    arena: &Arena,
+    calls: &[String],
+    books: &Books,
+) -> String {
+    let is_begun = |payment: &Payment| {
+        payment.settlement != Settlement::NotSubmitted || !payment.bookings.is_empty()
+    };
+    let is_any = books.payments.iter().any(is_begun);
+    let told = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
+    let payments = told.map(|payment| {
+        let (outcome, _) = payment_outcome(lang, arena, payment);
+        format!("{} {outcome}", request_name(lang, arena, calls, payment.id))
+    });
+    let parts: Vec<String> = payments.chain(drift(lang, books.drift())).collect();
+    parts.join(Text::new("; ", "；").say(lang))
+}
+
+/// The headline, and whether it is bad news. If the payments look fine, it names the law that was broken: `Payment 1
+/// done; old balance in the cache`.
+pub fn news(
+    lang: Lang,
+    arena: &Arena,
+    books: &Books,
+    broken: impl IntoIterator<Item = Law>,
+) -> (String, bool) {
+    news_of_calls(lang, arena, &[], books, &mut broken.into_iter())
+}
+
+/// Tells the [`news`] of a run at its current step.
+pub fn news_of_run(
+    lang: Lang,
+    run: &Timeline,
+    broken: impl IntoIterator<Item = Law>,
+) -> (String, bool) {
+    let (arena, world) = (run.setup().entry.arena, run.world());
+    news_of_calls(lang, arena, world.calls(), &world.books(), &mut broken.into_iter())
+}
+
+fn news_of_calls(
+    lang: Lang,
+    arena: &Arena,
+    calls: &[String],
+    books: &Books,
+    broken: &mut dyn Iterator<Item = Law>,
+) -> (String, bool) {
+    let told = headline_of_calls(lang, arena, calls, books);
+    let looks_bad = books.payments.iter().any(|payment| (arena.outcome)(payment).is_bad);
+    if looks_bad || books.drift() != Cents(0) {
+        return (told, true);
+    }
+    // Two leases by themselves cost nobody money, so any other law comes first.
+    let law = broken.min_by_key(|law| *law == Law::AT_MOST_ONE_HOLDER);
+    match law.map(|law| law.breach.say(lang)) {
+        Some(breach) => (format!("{told}{}{breach}", Text::new("; ", "；").say(lang)), true),
+        None => (told, false),
+    }
+}
+
+/// `Order 42`
+pub fn payment_name(lang: Lang, arena: &Arena, payment: &Payment) -> String {
+    request_name(lang, arena, &[], payment.id)
+}
+
+/// Names a request: `redeem(7)` if it is among `calls`, else `Order 42`.
+pub fn request_name(lang: Lang, arena: &Arena, calls: &[String], id: PaymentId) -> String {
+    let numbered = || arena.payment.say(lang).replace("{id}", &id.to_string());
+    call_name(calls, id).cloned().unwrap_or_else(numbered)
+}
+
+/// Whose account it is, as the scoreboard has it.
+pub fn account_name(lang: Lang, arena: &Arena, owner: &str) -> String {
+    arena.account.say(lang).replace("{owner}", owner)
+}
+
+/// Tells whether the books' balances mean anything yet. One that stands for a phone's screen needs a first answer.
+pub fn has_balances(run: &Timeline) -> bool {
+    let mut events = run.index().events().iter();
+    run.world().score().reads.is_empty()
+        || events
+            .any(|(step, event)| *step as usize <= run.position() && event.verb.name == SEES.name)
+}
+
+/// `charged twice`, and whether that is bad.
+pub fn payment_outcome(lang: Lang, arena: &Arena, payment: &Payment) -> (String, bool) {
+    let Outcome { text, is_bad } = (arena.outcome)(payment);
+    (text.say(lang).replace("{times}", &payment.times().to_string()), is_bad)
+}
+
+/// `once`, `twice`, `3 times`
+pub fn times(lang: Lang, times: u32) -> String {
+    match (lang, times) {
+        (Lang::En, 0) => "not at all".into(),
+        (Lang::En, 1) => "once".into(),
+        (Lang::En, 2) => "twice".into(),
+        (Lang::En, _) => format!("{times} times"),
+        (Lang::Zh, 0) => "零次".into(),
+        (Lang::Zh, 1) => "一次".into(),
+        (Lang::Zh, 2) => "两次".into(),
+        (Lang::Zh, _) => format!(" {times} 次"),
+    }
+}
+
+pub fn drift(lang: Lang, drift: Cents) -> Option<String> {
+    let amount = Cents(drift.0.saturating_abs());
+    match (lang, drift.0) {
+        (_, 0) => None,
+        (Lang::En, 1..) => Some(format!("{amount} came out of nowhere")),
+        (Lang::En, _) => Some(format!("{amount} vanished")),
+        (Lang::Zh, 1..) => Some(format!("凭空多出 {amount}")),
+        (Lang::Zh, _) => Some(format!("凭空消失 {amount}")),
+    }
+}
+
+pub fn settlement_word(lang: Lang, settlement: Settlement) -> &'static str {
+    match settlement {
+        Settlement::NotSubmitted => Text::new("not submitted", "未提交"),
+        Settlement::Open => Text::new("open", "待支付"),
+        Settlement::Acknowledged => Text::new("done, customer told", "已完成，已通知顾客"),
+        Settlement::Declined => Text::new("declined, customer told", "已拒绝，已通知顾客"),
+        Settlement::GivenUp => Text::new("given up, a person must look", "已放弃，需人工处理"),
+    }
+    .say(lang)
+}

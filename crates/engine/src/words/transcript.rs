@@ -1,0 +1,24 @@
+//! The answer about SQL that goes into a code review.
+
+use crate::engine::Timeline;
+use crate::protocols::wallet;
+use crate::protocols::wallet::transcript::{Told, Transcript};
+use crate::words::{Lang, Text, anomaly};
+
+const NOT_SERIAL: Text =
+    Text::new("No serial order gives this result.", "任何串行顺序都得不到这个结果。");
+
+/// Tells a run up to the first row that a `never` query finds, or else to its end. `None` if it is not one of SQL.
+pub fn tell(lang: Lang, run: &Timeline) -> Option<Told> {
+    let (setup, start) = (run.setup(), run.branch().world(0));
+    let steps = (0..).zip(run.branch().log()).map(|(nth, entry)| (entry.step, setup.seed.rng(nth)));
+    let transcript = Transcript::of(setup.entry, &setup.settings, start.world().clone(), steps)?;
+    let mut told = transcript.tell(lang);
+    if told.findings.is_empty()
+        && let Some(found) = wallet::anomaly(run.world().world())
+    {
+        told.conclude(NOT_SERIAL.say(lang), &anomaly::sentences(lang, &found));
+    }
+    transcript.spell_uuids(lang, &mut told);
+    Some(told)
+}

@@ -1,0 +1,141 @@
+//! What comes of other values of a number, in words.
+
+use super::narrate::{instruction_phrase, message_phrase, news, span};
+use super::text::{fill, labelled};
+use super::{Lang, Text};
+use crate::catalog::Arena;
+use crate::engine::lost::WAYS;
+use crate::engine::map::Map;
+use crate::engine::what_if::{Dial, Ending, Stretch, Sweep};
+use crate::engine::{Instruction, Timeline};
+use crate::figure::{self, Kind};
+use crate::kernel::{Action, Span};
+use crate::ledger::Law;
+
+/// The remark on a run that breaks no law, but in which somebody still waits.
+#[doc(hidden)]
+pub const UNSETTLED: Text = Text::new("not settled yet", "尚无最终结果");
+pub const WHEN_LOST: Text = Text::new("When was it lost?", "从哪一步起无法挽回？");
+pub const NOT_AT_ONCE: Text = Text::new(
+    "It was lost little by little, in no single step.",
+    "不是哪一步决定的，而是逐步走向这个结果。",
+);
+
+pub fn of_each_step(lang: Lang) -> String {
+    let text = Text::new(
+        "Step by step: how many of {} ways to go on from there end badly.",
+        "逐步统计：从每一步继续 {} 次，有多少次会出事。",
+    );
+    fill(text.say(lang), &[&WAYS.to_string()])
+}
+
+/// `Before it, 0 of 20 ways to go on end like this; after it, 20.`
+pub fn decided(lang: Lang, law: Law, before: u32, after: u32) -> String {
+    let text = Text::new(
+        "This step decided it: {}. Going on from the step before, with no further fault, {} of {} runs end like this; from \
+         here, {}.",
+        "这一步决定了结果：{}。不再出新的故障时，从前一步继续，{}/{} 次会这样；从这一步继续，{} 次。",
+    );
+    let [before, after, ways] = [before, after, WAYS].map(|count| count.to_string());
+    fill(text.say(lang), &[law.breach.say(lang), &before, &ways, &after])
+}
+
+/// `Lease: 30 s`, `How long to pause worker-a: 40 s`
+pub fn title(lang: Lang, names: &[String], which: &Dial, at: u64) -> String {
+    labelled(lang, &dial(lang, names, which), &value(lang, which, at))
+}
+
+pub fn dial(lang: Lang, names: &[String], dial: &Dial) -> String {
+    match dial {
+        Dial::Setting(quantity) => quantity.title.say(lang).to_owned(),
+        Dial::Fault(_, Instruction::Do(Action::Delay(at, _))) => {
+            let how_long = Text::new("How long to delay {}", "把{}延迟多久").say(lang);
+            fill(how_long, &[message_phrase(lang, names, *at)])
+        }
+        Dial::Fault(_, fault) => {
+            let how_long = Text::new("How long to {}", "{}：持续多久").say(lang);
+            fill(how_long, &[instruction_phrase(lang, names, fault, None)])
+        }
+    }
+}
+
+pub fn value(lang: Lang, dial: &Dial, value: u64) -> String {
+    if dial.is_time() { span(lang, Span::us(value)) } else { value.to_string() }
+}
+
+/// `up to 29.9 s`
+pub fn range(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
+    let say = |at| value(lang, &sweep.dial, at);
+    let (from, to) = (say(stretch.from), say(stretch.to));
+    let (text, values) = match (stretch.from <= sweep.least, stretch.to >= sweep.most) {
+        (true, true) => return tried(lang, sweep),
+        _ if from == to => return from,
+        (true, false) => (Text::new("up to {}", "不超过 {}"), vec![to]),
+        (false, _) => (Text::new("{} to {}", "{} 到 {}"), vec![from, to]),
+    };
+    fill(text.say(lang), &values)
+}
+
+/// Names every value that was tried: `Tried 2, 3, 4`.
+#[doc(hidden)]
+pub fn tried(lang: Lang, sweep: &Sweep) -> String {
+    let mut values: Vec<String> = sweep.tried().map(|at| value(lang, &sweep.dial, at)).collect();
+    values.dedup();
+    fill(
+        Text::new("Tried {}", "试过 {}").say(lang),
+        &[values.join(Text::new(", ", "、").say(lang))],
+    )
+}
+
+/// `Order 42 charged twice`
+pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
+    let told = news(lang, arena, &ending.books, ending.broken.iter().copied()).0;
+    let late = Text::new("{}; old balance until it expires", "{}；过期之前一直是旧余额");
+    if ending.expired_late { fill(late.say(lang), &[&told]) } else { told }
+}
+
+/// Tells the ending of a stretch, and what sets it apart from others whose payments end alike.
+#[doc(hidden)]
+pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
+    let (told, broken) = (ending(lang, sweep.arena, stretch.ending), &stretch.ending.broken);
+    let mut alike = sweep.stretches();
+    alike.retain(|other| ending(lang, sweep.arena, other.ending) == told);
+    let own =
+        broken.iter().filter(|law| alike.iter().any(|other| !other.ending.broken.contains(law)));
+    let waits = broken.is_empty() && sweep.unsettled.contains(&stretch.from);
+    let more = own.map(|law| law.breach).chain(waits.then_some(UNSETTLED));
+    more.fold(told, |told, more| told + Text::new("; ", "；").say(lang) + more.say(lang))
+}
+
+/// The map of two numbers.
+pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map) -> figure::Map {
+    let names = run.world().names();
+    let mut kinds: Vec<Kind> = Vec::new();
+    let mut kind = |of: &Ending| {
+        let name = ending(lang, run.setup().entry.arena, of);
+        let kind = Kind { name, is_good: of.broken.is_empty() };
+        let known = kinds.iter().position(|known| *known == kind);
+        known.unwrap_or_else(|| {
+            kinds.push(kind);
+            kinds.len() - 1
+        })
+    };
+    let cells = map.endings.iter().map(|row| row.iter().map(&mut kind).collect()).collect();
+    let [x, y] = dials.map(|it| {
+        let seconds = Text::new("{}, in seconds", "{}（秒）").say(lang);
+        let title = dial(lang, &names, it);
+        if it.is_time() { fill(seconds, &[title]) } else { title }
+    });
+    let numbers = |dial: &Dial, values: &[u64]| {
+        values.iter().map(|value| dial.number(*value)).collect::<Vec<f64>>()
+    };
+    figure::Map {
+        title: title.to_owned(),
+        x,
+        y,
+        columns: numbers(dials[0], &map.x),
+        rows: numbers(dials[1], &map.y),
+        cells,
+        kinds,
+    }
+}

@@ -1,0 +1,63 @@
+//! What a step did: enough to draw and explain it without knowing the protocol.
+
+use super::network::InFlight;
+use super::node::NodeId;
+use super::protocol::{Protocol, Rule, TimerChange};
+use super::time::Span;
+use super::world::NodeOf;
+
+#[derive(Clone, Debug)]
+pub struct Sent<M> {
+    /// Its position at the end of the step.
+    pub at: InFlight,
+    pub latency: Span,
+    pub message: M,
+}
+
+/// What became of a message that left the network.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    Handled,
+    Dropped,
+    /// The receiver had crashed.
+    NobodyThere,
+    /// The link was cut.
+    AtACut,
+}
+
+#[derive(Clone, Debug)]
+pub struct Outcome<P: Protocol> {
+    /// The node that the step was about, as it was before.
+    pub before: Option<(NodeId, NodeOf<P>)>,
+    pub rule: Option<Rule>,
+    /// The message that left the network, and what became of it.
+    pub arrived: Option<(InFlight, P::Message, Fate)>,
+    pub fired: Option<P::Timer>,
+    /// A message that was delayed or duplicated: its old and its new position.
+    pub moved: Option<(InFlight, InFlight)>,
+    pub sent: Vec<Sent<P::Message>>,
+    /// What the node could not send any more, as it crashed in the middle of the step.
+    pub unsent: Vec<(NodeId, P::Message)>,
+    pub timers: Vec<(P::Timer, TimerChange)>,
+    pub events: Vec<P::Event>,
+    /// The timers from before the step whose time left the node has read, in that order.
+    #[doc(hidden)]
+    pub read: Vec<P::Timer>,
+}
+
+impl<P: Protocol> Outcome<P> {
+    pub(super) fn nothing() -> Self {
+        Outcome {
+            before: None,
+            rule: None,
+            arrived: None,
+            fired: None,
+            moved: None,
+            sent: Vec::new(),
+            unsent: Vec::new(),
+            timers: Vec::new(),
+            events: Vec::new(),
+            read: Vec::new(),
+        }
+    }
+}

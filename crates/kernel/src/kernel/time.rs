@@ -1,0 +1,378 @@
+//! Time as remaining duration.
+//!
+//! A world does not know what time it is, only how long each thing still takes. So two worlds that
+//! behave alike from here on are equal, whenever they occur. The time since the start of a run belongs
+//! to the run's history.
+
+use std::fmt;
+use std::str::FromStr;
+
+/// A length of simulated time in whole microseconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Span(u64);
+
+impl Span {
+    pub const ZERO: Span = Span(0);
+
+    /// The longest span in a script or a link: 1,000 hours. Sums of two stay far from overflow, even
+    /// after scaling by a clock's rate.
+    pub const LONGEST: Span = Span::s(3_600_000);
+
+    pub const fn us(us: u64) -> Span {
+        Span(us)
+    }
+
+    pub const fn ms(ms: u64) -> Span {
+        Span(ms * 1_000)
+    }
+
+    pub const fn s(s: u64) -> Span {
+        Span(s * 1_000_000)
+    }
+
+    pub const fn as_us(self) -> u64 {
+        self.0
+    }
+
+    /// Rounded up: a lease with 0.2 ms to go is not over.
+    pub const fn as_ms(self) -> u64 {
+        self.0.div_ceil(1_000)
+    }
+
+    pub fn as_s(self) -> f64 {
+        self.0 as f64 / 1e6
+    }
+
+    pub const fn is_zero(self) -> bool {
+        self.0 == 0
+    }
+
+    /// Zero if `other` is longer.
+    pub const fn minus(self, other: Span) -> Span {
+        Span(self.0.saturating_sub(other.0))
+    }
+}
+
+impl std::ops::Add for Span {
+    type Output = Span;
+
+    fn add(self, other: Span) -> Span {
+        Span(self.0.saturating_add(other.0))
+    }
+}
+
+/// Prints the shortest exact form: `40s`, `1500ms`, `250us`.
+impl fmt::Display for Span {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.0 {
+            us if us % 1_000_000 == 0 => write!(f, "{}s", us / 1_000_000),
+            us if us % 1_000 == 0 => write!(f, "{}ms", us / 1_000),
+            us => write!(f, "{us}us"),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SpanError {
+    /// No number at the start, or no unit after it.
+    Shape,
+    /// The unit is none of `us`, `ms`, `s`, `m`, `h`.
+    Unit,
+    Negative,
+    TooLong,
+}
+
+impl fmt::Display for SpanError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            SpanError::Shape => "a time is a number and a unit, such as 40s, 250ms or 1.5s",
+            SpanError::Unit => "the units of time are us, ms, s, m and h",
+            SpanError::Negative => "a time cannot be negative: leave out the '-'",
+            SpanError::TooLong => "a time can be at most 1000 hours (3600000s)",
+        })
+    }
+}
+
+impl std::error::Error for SpanError {}
+
+/// Reads `40s`, `1.5s`, `250ms`, `10us`, `2m`, `24h`.
+impl FromStr for Span {
+    type Err = SpanError;
+
+    fn from_str(text: &str) -> Result<Span, SpanError> {
+        if text.starts_with('-') {
+            return Err(SpanError::Negative);
+        }
+        let unit_at =
+            text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(SpanError::Shape)?;
+        let (number, unit) = text.split_at(unit_at);
+        let scale: u64 = match unit {
+            "us" => 1,
+            "ms" => 1_000,
+            "s" => 1_000_000,
+            "m" => 60_000_000,
+            "h" => 3_600_000_000,
+            _ => return Err(SpanError::Unit),
+        };
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
+        if whole.is_empty() || fraction.is_empty() || fraction.contains('.') || fraction.len() > 6 {
+            return Err(SpanError::Shape);
+        }
+        let whole: u64 = whole.parse().map_err(|_| SpanError::TooLong)?;
+        let digits = 10u64.pow(fraction.len() as u32);
+        let fraction: u64 = fraction.parse().map_err(|_| SpanError::Shape)?;
+        if !(fraction * scale).is_multiple_of(digits) {
+            return Err(SpanError::Shape);
+        }
+        whole
+            .checked_mul(scale)
+            .map(|us| Span(us.saturating_add(fraction * scale / digits)))
+            .filter(|span| *span <= Span::LONGEST)
+            .ok_or(SpanError::TooLong)
+    }
+}
+
+/// How fast a node's clock runs, in thousandths of true time: 2000 is twice as fast.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Rate(u16);
+
+impl Rate {
+    pub const TRUE: Rate = Rate(1000);
+
+    /// From 100 (ten times too slow) to 10,000 (ten times too fast).
+    pub const fn permille(permille: u16) -> Option<Rate> {
+        match permille {
+            100..=10_000 => Some(Rate(permille)),
+            _ => None,
+        }
+    }
+
+    pub const fn as_permille(self) -> u16 {
+        self.0
+    }
+}
+
+/// What is left of a timer, by the clock of the node that set it.
+///
+/// In nanoseconds, so that true microseconds times a [`Rate`] is exact: the timer ends at the same
+/// moment, however the wait is cut into pieces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Countdown(u64);
+
+impl Countdown {
+    /// `span` is by the node's own clock.
+    pub const fn of(span: Span) -> Countdown {
+        Countdown(span.0 * 1_000)
+    }
+
+    #[doc(hidden)]
+    pub const fn as_ns(self) -> u64 {
+        self.0
+    }
+
+    /// By the node's own clock, rounded up to microseconds.
+    pub const fn local(self) -> Span {
+        Span(self.0.div_ceil(1_000))
+    }
+
+    /// In true time, if the clock keeps its rate.
+    pub const fn due_in(self, rate: Rate) -> Span {
+        Span(self.0.div_ceil(rate.0 as u64))
+    }
+
+    /// `by` is true time. Saturates: repeated delays can make a message take longer than any countdown.
+    pub const fn elapse(self, by: Span, rate: Rate) -> Countdown {
+        Countdown(self.0.saturating_sub(by.0.saturating_mul(rate.0 as u64)))
+    }
+
+    /// The clock is set: the deadline comes nearer, or recedes.
+    pub const fn jump(self, jump: Jump) -> Countdown {
+        match jump {
+            Jump::Forward(by) => Countdown(self.0.saturating_sub(by.0 * 1_000)),
+            Jump::Back(by) => Countdown(self.0.saturating_add(by.0 * 1_000)),
+        }
+    }
+}
+
+/// A change of a node's time of day.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Jump {
+    Forward(Span),
+    Back(Span),
+}
+
+/// How far a node's time of day is ahead of the true one, in nanoseconds. A node keeps it on its disk if others can
+/// notice, since it tells them the time. It changes when the clock is set, and while the clock runs fast or slow.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Offset(i64);
+
+impl Offset {
+    /// When a deadline comes that is so far away by this clock.
+    pub const fn until(self, span: Span) -> Span {
+        Span(span.0.saturating_add_signed(self.0 / 1_000))
+    }
+
+    fn behind(self) -> Span {
+        Span((self.0 / 1_000).min(0).unsigned_abs())
+    }
+}
+
+/// A time of day that one node writes down, and that others compare with their own clocks.
+///
+/// It counts down in true time, until the slowest clock that has seen it finds it over. From then on it is over by
+/// every clock, so that the world comes to rest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
+pub struct Deadline {
+    /// By the slowest clock.
+    pub left: Countdown,
+    /// How far that clock is behind.
+    behind: Span,
+}
+
+impl Deadline {
+    pub fn after(span: Span, clock: Offset) -> Deadline {
+        let behind = clock.behind();
+        Deadline { left: Countdown::of(clock.until(span + behind)), behind }
+    }
+
+    /// Returns what is left by a clock, and keeps the deadline until it is over by that one, too.
+    pub fn read(&mut self, clock: Offset) -> Span {
+        if !self.left.local().is_zero() && clock.behind() > self.behind {
+            self.left = self.left.jump(Jump::Back(clock.behind().minus(self.behind)));
+            self.behind = clock.behind();
+        }
+        self.left.local().minus(clock.until(self.behind))
+    }
+}
+
+/// What may contain dates: the content of a disk, or a message.
+///
+/// A world holds no dates, so each is kept as the time left until then. The world counts it down: on a
+/// disk by its node's clock, even while no process runs; in a message by true time.
+pub trait Dated {
+    /// Data without dates is never copied to update them.
+    fn is_dated(&self) -> bool {
+        false
+    }
+
+    fn each_date(&mut self, _change: &mut dyn FnMut(&mut Countdown)) {}
+
+    /// The node's time of day is set, which moves the dates on its disk.
+    fn set_clock(&mut self, jump: Jump) {
+        self.each_date(&mut |left| *left = left.jump(jump));
+    }
+
+    /// Lets true time pass on a disk whose node's clock has this rate.
+    fn pass_time(&mut self, by: Span, rate: Rate) {
+        self.each_date(&mut |left| *left = left.elapse(by, rate));
+    }
+
+    /// Tells whether time changes the data if the clock's rate is wrong, although it has no dates.
+    fn drifts(&self) -> bool {
+        false
+    }
+}
+
+impl Dated for Offset {
+    fn set_clock(&mut self, jump: Jump) {
+        self.0 = match jump {
+            Jump::Forward(by) => self.0.saturating_add_unsigned(by.0.saturating_mul(1_000)),
+            Jump::Back(by) => self.0.saturating_sub_unsigned(by.0.saturating_mul(1_000)),
+        };
+    }
+
+    fn pass_time(&mut self, by: Span, rate: Rate) {
+        let by = i64::try_from(by.0).unwrap_or(i64::MAX);
+        self.0 = self.0.saturating_add(by.saturating_mul(i64::from(rate.0) - 1_000));
+    }
+
+    fn drifts(&self) -> bool {
+        true
+    }
+}
+
+impl Dated for () {}
+
+impl Dated for u8 {}
+
+impl Dated for u32 {}
+
+/// A value without dates that a disk holds in an `Option` or a map. Other crates cannot implement [`Dated`] for those.
+#[doc(hidden)]
+pub trait Undated {}
+
+impl<T: Undated> Dated for Option<T> {}
+
+impl<K, V: Undated> Dated for litemap::LiteMap<K, V> {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_span_reads_what_it_prints() {
+        for span in [Span::ZERO, Span::us(7), Span::ms(1500), Span::s(40), Span::LONGEST] {
+            assert_eq!(span.to_string().parse(), Ok(span));
+        }
+        assert_eq!("1.5s".parse(), Ok(Span::ms(1500)));
+        assert_eq!("2m".parse(), Ok(Span::s(120)));
+    }
+
+    #[test]
+    fn a_bad_span_says_why() {
+        for (text, why) in [
+            ("", SpanError::Shape),
+            ("12", SpanError::Shape),
+            ("s", SpanError::Shape),
+            ("1.5us", SpanError::Shape),
+            ("1..5s", SpanError::Shape),
+            ("3d", SpanError::Unit),
+            ("1001h", SpanError::TooLong),
+            ("-3s", SpanError::Negative),
+            ("99999999999999999999s", SpanError::TooLong),
+            ("3600001s", SpanError::TooLong),
+        ] {
+            assert_eq!(text.parse::<Span>(), Err(why), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_wait_in_pieces_is_the_same_wait() {
+        let rate = Rate::permille(1_337).unwrap();
+        let whole = Countdown::of(Span::s(1)).elapse(Span::us(1_001), rate);
+        let pieces = (0..1_001).fold(Countdown::of(Span::s(1)), |c, _| c.elapse(Span::us(1), rate));
+        assert_eq!(whole, pieces);
+    }
+
+    #[test]
+    fn a_deadline_by_a_clock_that_is_ahead_comes_later() {
+        let mut clock = Offset::default();
+        clock.set_clock(Jump::Forward(Span::s(3)));
+        assert_eq!(clock.until(Span::s(10)), Span::s(13));
+        clock.set_clock(Jump::Back(Span::s(5)));
+        assert_eq!([10, 1].map(|s| clock.until(Span::s(s))), [Span::s(8), Span::ZERO]);
+    }
+
+    #[test]
+    fn a_fast_clock_gets_ahead() {
+        let mut clock = Offset::default();
+        clock.pass_time(Span::s(30), Rate::permille(2_000).unwrap());
+        assert_eq!(clock.until(Span::ZERO), Span::s(30));
+    }
+
+    #[test]
+    fn an_error_that_two_clocks_share_cancels() {
+        let clock = |s: i64| Offset(s * 1_000_000_000);
+        let left = |writer, reader| Deadline::after(Span::s(30), clock(writer)).read(clock(reader));
+        assert_eq!([-60, 0, 60].map(|both| left(both, both)), [Span::s(30); 3]);
+        assert_eq!([left(-60, 0), left(0, 60)], [Span::ZERO; 2]);
+        assert_eq!([left(0, -60), left(60, 0), left(-60, -120)], [Span::s(90); 3]);
+    }
+
+    #[test]
+    fn a_fast_clock_is_due_early() {
+        let double = Rate::permille(2_000).unwrap();
+        assert_eq!(Countdown::of(Span::s(10)).due_in(double), Span::s(5));
+    }
+}

@@ -1,0 +1,422 @@
+//! The world: a value that changes in one place, [`World::apply`].
+
+mod may;
+mod rest;
+
+#[doc(hidden)]
+pub use rest::LONGEST_ROUND;
+
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use super::action::{Action, Refusal, Step};
+use super::fingerprint::Fingerprint;
+use super::network::{Flight, InFlight, Network};
+use super::node::{Clock, Disk, Life, Node, NodeId, Process, Timers};
+use super::outcome::{Fate, Outcome, Sent};
+use super::protocol::{Context, Effects, Input, MidStep, Protocol, Rule};
+use super::rng::Rng;
+use super::size::row;
+use super::time::{Rate, Span};
+
+pub type NodeOf<P> = Node<<P as Protocol>::Memory, <P as Protocol>::Disk, <P as Protocol>::Timer>;
+
+/// What changes. Equality and hash are derived, so that no part can be left out by mistake.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct State<M, D, T: Ord, G> {
+    nodes: Vec<Node<M, D, T>>,
+    network: Network<G>,
+    /// Each command can be given once.
+    given: Vec<bool>,
+}
+
+type StateOf<P> = State<
+    <P as Protocol>::Memory,
+    <P as Protocol>::Disk,
+    <P as Protocol>::Timer,
+    <P as Protocol>::Message,
+>;
+
+pub struct World<P: Protocol> {
+    protocol: Arc<P>,
+    state: StateOf<P>,
+}
+
+impl<P: Protocol> Clone for World<P> {
+    fn clone(&self) -> Self {
+        World { protocol: Arc::clone(&self.protocol), state: self.state.clone() }
+    }
+}
+
+impl<P: Protocol> PartialEq for World<P> {
+    fn eq(&self, other: &Self) -> bool {
+        self.state == other.state && self.protocol == other.protocol
+    }
+}
+
+impl<P: Protocol> Eq for World<P> {}
+
+impl<P: Protocol> Hash for World<P> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.state.hash(hasher);
+    }
+}
+
+impl<P: Protocol> std::fmt::Debug for World<P> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.state.fmt(f)
+    }
+}
+
+impl<P: Protocol> World<P> {
+    /// Starts every node, in order.
+    pub fn new(protocol: P) -> World<P> {
+        let nodes = protocol.nodes().len();
+        let commands = protocol.commands().len();
+        let state =
+            State { nodes: Vec::new(), network: Network::new(), given: vec![false; commands] };
+        let mut world = World { protocol: Arc::new(protocol), state };
+        for id in (0..nodes).filter_map(|n| u8::try_from(n).ok()).map(NodeId) {
+            let disk = Disk::new(world.protocol.new_disk(id));
+            world.state.nodes.push(Node { life: Life::Down, disk, rate: Rate::TRUE });
+        }
+        for id in world.node_ids() {
+            // A first start that sent a message or an event would have no step to belong to.
+            let _ = world.boot(id, &mut Rng::Least);
+        }
+        world
+    }
+
+    /// Assembles another world of the same protocol. The messages of a link come in their order, and `open` lists
+    /// the commands that were not given.
+    #[doc(hidden)]
+    pub fn with_parts(
+        &self,
+        nodes: Vec<NodeOf<P>>,
+        flights: impl Iterator<Item = (NodeId, NodeId, Flight<P::Message>)>,
+        cuts: &[(NodeId, NodeId)],
+        open: &[u16],
+    ) -> World<P> {
+        let mut network = Network::new();
+        for (from, to, flight) in flights {
+            network.send(from, to, flight, self.protocol.link(from, to).delivery);
+        }
+        for (from, to) in cuts {
+            network.cut(*from, *to);
+        }
+        let given = (0..).take(self.state.given.len()).map(|nth| !open.contains(&nth)).collect();
+        World { protocol: Arc::clone(&self.protocol), state: State { nodes, network, given } }
+    }
+
+    pub fn protocol(&self) -> &P {
+        &self.protocol
+    }
+
+    pub fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        let count = u8::try_from(self.state.nodes.len()).unwrap_or(u8::MAX);
+        (0..count).map(NodeId)
+    }
+
+    pub fn node(&self, id: NodeId) -> Option<&NodeOf<P>> {
+        self.state.nodes.get(id.index())
+    }
+
+    /// `None` while the node is down.
+    pub fn memory(&self, id: NodeId) -> Option<&P::Memory> {
+        self.node(id)?.life.process().map(|process| &process.memory)
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &NodeOf<P>)> {
+        (0..).map(NodeId).zip(&self.state.nodes)
+    }
+
+    pub fn network(&self) -> &Network<P::Message> {
+        &self.state.network
+    }
+
+    pub fn was_given(&self, nth: u16) -> bool {
+        self.state.given.get(usize::from(nth)).copied().unwrap_or(false)
+    }
+
+    /// Estimated memory. What is shared with other worlds counts in part.
+    pub fn bytes(&self) -> usize {
+        let State { nodes, network, given } = &self.state;
+        size_of::<Self>()
+            + row::<NodeOf<P>>(nodes.len())
+            + row::<bool>(given.len())
+            + nodes.iter().map(Node::bytes).sum::<usize>()
+            + network.bytes()
+    }
+
+    pub fn fingerprint(&self) -> Fingerprint {
+        Fingerprint::of(self)
+    }
+
+    /// Returns the step that comes by itself: the first of those that are due next.
+    #[doc(hidden)]
+    pub fn ordinary_step(&self) -> Option<Step> {
+        let wait = self.horizon()?;
+        Some(Step { wait, action: *self.due_within(wait).first()? })
+    }
+
+    /// How long until a message can be handled or lost; `None` if it has to wait for something else.
+    fn arrives_in(&self, at: InFlight, flight: &Flight<P::Message>) -> Option<Span> {
+        self.may_deliver(at).ok().map(|()| flight.remaining)
+    }
+
+    /// How long until the next message arrives or the next timer ends; `None` if nothing will happen by
+    /// itself. No step waits longer.
+    pub fn horizon(&self) -> Option<Span> {
+        let messages =
+            self.state.network.flights().filter_map(|(at, flight)| self.arrives_in(at, flight));
+        let timers = self.state.nodes.iter().filter_map(Node::next_timer);
+        messages.chain(timers).min()
+    }
+
+    /// What is due within `span`. Messages come before timers: a process that wakes up finds its
+    /// sockets readable before it checks for time-outs.
+    pub fn due_within(&self, span: Span) -> Vec<Action> {
+        let flights = self.state.network.flights();
+        let mut due: Vec<Action> = flights
+            .filter(|(at, flight)| self.arrives_in(*at, flight).is_some_and(|left| left <= span))
+            .map(|(at, _)| Action::Deliver(at))
+            .collect();
+        for (id, node) in self.nodes() {
+            if let Life::Up(process) = &node.life {
+                let timers = (0..).zip(process.timers.values());
+                due.extend(
+                    timers
+                        .filter(|(_, left)| left.due_in(node.rate) <= span)
+                        .map(|(timer, _)| Action::Fire { node: id, timer }),
+                );
+            }
+        }
+        due
+    }
+
+    /// The only way a world changes. A refusal leaves it unchanged.
+    pub fn apply(&mut self, step: &Step, rng: &mut Rng) -> Result<Outcome<P>, Refusal> {
+        if let Some(horizon) = self.horizon()
+            && step.wait > horizon
+        {
+            return Err(Refusal::DueBefore(horizon));
+        }
+        self.may(&step.action)?;
+        self.elapse(step.wait);
+        Ok(self.perform(&step.action, rng))
+    }
+
+    fn elapse(&mut self, by: Span) {
+        if by.is_zero() {
+            return;
+        }
+        self.state.network.elapse(by);
+        for node in &mut self.state.nodes {
+            node.elapse(by);
+        }
+    }
+
+    fn perform(&mut self, action: &Action, rng: &mut Rng) -> Outcome<P> {
+        let mut outcome = Outcome::nothing();
+        match *action {
+            Action::Elapse => {}
+            Action::Deliver(at) => return self.deliver(at, rng),
+            Action::Drop(at) => {
+                let flight = self.state.network.take(at);
+                outcome.arrived = flight.map(|flight| (at, flight.message, Fate::Dropped));
+            }
+            Action::Duplicate(at) => {
+                let delivery = self.protocol.link(at.from, at.to).delivery;
+                if let Some(copy) = self.state.network.get(at).cloned() {
+                    let to = self.state.network.send(at.from, at.to, copy, delivery);
+                    outcome.moved = Some((at, to));
+                }
+            }
+            Action::Delay(at, by) => {
+                let delivery = self.protocol.link(at.from, at.to).delivery;
+                let to = self.state.network.delay(at, by, delivery);
+                outcome.moved = to.map(|to| (at, to));
+            }
+            Action::Fire { node, timer } => return self.fire(node, timer, rng),
+            Action::Command(nth) => {
+                let (node, command) = self.protocol.commands().swap_remove(usize::from(nth));
+                self.state.given[usize::from(nth)] = true;
+                return self.handle(node, Input::Command(command), rng);
+            }
+            Action::Crash { node, keep } => {
+                self.remember(node, &mut outcome);
+                let node = &mut self.state.nodes[node.index()];
+                node.life = Life::Down;
+                node.disk.lose_power(usize::from(keep));
+            }
+            Action::CrashSending { node, sends } => {
+                self.remember(node, &mut outcome);
+                self.change_life(node, |life| match life {
+                    Life::Up(process) => {
+                        Life::Up(Process { crashes_after: Some(sends), ..process })
+                    }
+                    other => other,
+                });
+            }
+            Action::Restart(node) => return self.boot(node, rng),
+            Action::Pause(node) => {
+                self.remember(node, &mut outcome);
+                self.change_life(node, |life| match life {
+                    Life::Up(process) => Life::Paused(process),
+                    other => other,
+                });
+            }
+            Action::Resume(node) => {
+                self.remember(node, &mut outcome);
+                self.change_life(node, |life| match life {
+                    Life::Paused(process) => Life::Up(process),
+                    other => other,
+                });
+            }
+            Action::Jump(node, jump) => {
+                self.remember(node, &mut outcome);
+                let protocol = &self.protocol;
+                self.state.nodes[node.index()]
+                    .jump(jump, |timer| protocol.clock(node, timer) == Clock::Wall);
+            }
+            Action::Skew(node, rate) => {
+                self.remember(node, &mut outcome);
+                self.state.nodes[node.index()].rate = rate;
+            }
+            Action::Cut(from, to) => {
+                self.state.network.cut(from, to);
+            }
+            Action::Heal(from, to) => {
+                self.state.network.heal(from, to);
+            }
+        }
+        outcome
+    }
+
+    fn remember(&self, id: NodeId, outcome: &mut Outcome<P>) {
+        outcome.before = self.node(id).map(|node| (id, node.clone()));
+    }
+
+    fn change_life(
+        &mut self,
+        id: NodeId,
+        change: impl FnOnce(Life<P::Memory, P::Timer>) -> Life<P::Memory, P::Timer>,
+    ) {
+        let life = &mut self.state.nodes[id.index()].life;
+        *life = change(std::mem::replace(life, Life::Down));
+    }
+
+    fn deliver(&mut self, at: InFlight, rng: &mut Rng) -> Outcome<P> {
+        let Some(flight) = self.state.network.take(at) else { return Outcome::nothing() };
+        let message = flight.message;
+        let fate = if self.state.network.is_cut(at.from, at.to) {
+            Fate::AtACut
+        } else if self.state.nodes[at.to.index()].life.is_up() {
+            Fate::Handled
+        } else {
+            Fate::NobodyThere
+        };
+        let mut outcome = match fate {
+            Fate::Handled => {
+                let input = Input::Message { from: at.from, message: message.clone() };
+                self.handle(at.to, input, rng)
+            }
+            _ => Outcome::nothing(),
+        };
+        outcome.arrived = Some((at, message, fate));
+        outcome
+    }
+
+    fn fire(&mut self, id: NodeId, timer: u16, rng: &mut Rng) -> Outcome<P> {
+        let before = self.state.nodes[id.index()].clone();
+        let Life::Up(process) = &mut self.state.nodes[id.index()].life else {
+            return Outcome::nothing();
+        };
+        let Some(timer) = process.timers.keys().nth(usize::from(timer)).cloned() else {
+            return Outcome::nothing();
+        };
+        process.timers.remove(&timer);
+        let mut outcome = self.handle(id, Input::Timer(timer.clone()), rng);
+        outcome.before = Some((id, before));
+        outcome.fired = Some(timer);
+        outcome
+    }
+
+    fn handle(&mut self, id: NodeId, input: Input<P>, rng: &mut Rng) -> Outcome<P> {
+        let protocol = Arc::clone(&self.protocol);
+        let mut outcome = Outcome::nothing();
+        self.remember(id, &mut outcome);
+        let node = &mut self.state.nodes[id.index()];
+        let Life::Up(Process { memory, timers, crashes_after }) = &mut node.life else {
+            return outcome;
+        };
+        let crash = crashes_after.take();
+        let mut cx = Context {
+            node: id,
+            disk: &mut node.disk,
+            timers,
+            rng,
+            effects: Effects::default(),
+            crash: crash.map(|sends| MidStep { sends: usize::from(sends), left: None }),
+        };
+        let rule = protocol.handle(memory, input, &mut cx);
+        let (mut effects, crash) = (cx.effects, cx.crash);
+        outcome.rule = Some(rule);
+        if let Some(MidStep { sends, left }) = crash {
+            match left {
+                None => *crashes_after = u16::try_from(sends - effects.sends.len()).ok(),
+                Some((disk, events)) => {
+                    node.life = Life::Down;
+                    node.disk = disk;
+                    node.disk.lose_power(0);
+                    effects.events.truncate(events);
+                    effects.timers.clear();
+                    outcome.unsent = effects.sends.split_off(sends);
+                }
+            }
+        }
+        self.put_into_effect(id, effects, &mut outcome, rng);
+        outcome
+    }
+
+    fn boot(&mut self, id: NodeId, rng: &mut Rng) -> Outcome<P> {
+        let protocol = Arc::clone(&self.protocol);
+        let mut outcome = Outcome::nothing();
+        self.remember(id, &mut outcome);
+        let node = &mut self.state.nodes[id.index()];
+        let mut timers = Timers::new();
+        let mut cx = Context {
+            node: id,
+            disk: &mut node.disk,
+            timers: &mut timers,
+            rng,
+            effects: Effects::default(),
+            crash: None,
+        };
+        let memory = protocol.boot(&mut cx);
+        let effects = cx.effects;
+        node.life = Life::Up(Process { memory, timers, crashes_after: None });
+        outcome.rule = Some(Rule("boot"));
+        self.put_into_effect(id, effects, &mut outcome, rng);
+        outcome
+    }
+
+    fn put_into_effect(
+        &mut self,
+        from: NodeId,
+        effects: Effects<P>,
+        outcome: &mut Outcome<P>,
+        rng: &mut Rng,
+    ) {
+        for (to, message) in effects.sends {
+            let link = self.protocol.link(from, to);
+            let latency = rng.span(link.latency);
+            let flight = Flight { remaining: latency, message: message.clone() };
+            let at = self.state.network.send(from, to, flight, link.delivery);
+            outcome.sent.push(Sent { at, latency, message });
+        }
+        outcome.timers = effects.timers.into_iter().collect();
+        outcome.events = effects.events;
+        outcome.read = effects.read.into_inner().unwrap_or_default();
+    }
+}

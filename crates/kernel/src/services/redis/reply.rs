@@ -1,0 +1,164 @@
+//! Replies.
+
+use std::fmt;
+
+use super::bytes::Bytes;
+
+/// The five types of RESP2.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Reply {
+    /// A short fixed word, such as `OK`.
+    Status(Bytes),
+    /// The first word is the error's code, mostly `ERR`.
+    Error(Bytes),
+    Integer(i64),
+    /// `None` is nil.
+    Bulk(Option<Bytes>),
+    Array(Vec<Reply>),
+    /// Nil in place of an array.
+    NoArray,
+}
+
+impl Reply {
+    pub const NIL: Self = Self::Bulk(None);
+
+    pub fn ok() -> Self {
+        Self::Status("OK".into())
+    }
+
+    pub fn bulk(value: impl Into<Bytes>) -> Self {
+        Self::Bulk(Some(value.into()))
+    }
+
+    /// An error with code `ERR`.
+    pub fn error(text: impl AsRef<[u8]>) -> Self {
+        Self::Error([b"ERR ", &one_line(text.as_ref())[..]].concat().into())
+    }
+
+    /// The value, if it is a byte string.
+    pub fn as_bulk(&self) -> Option<&Bytes> {
+        if let Self::Bulk(value) = self { value.as_ref() } else { None }
+    }
+
+    pub fn is_error(&self) -> bool {
+        matches!(self, Self::Error(_))
+    }
+
+    /// Says what is not modelled, or which limit of ours was reached, if this reply or one inside it is such a refusal.
+    /// A script that meets one ends with it, whatever it catches.
+    #[doc(hidden)]
+    pub fn gap(&self) -> Option<String> {
+        match self {
+            // Only our own errors have our name in them.
+            Self::Error(text) => {
+                let text = String::from_utf8_lossy(text.strip_prefix(b"ERR ")?);
+                text.contains("Faultline").then(|| format!("in Redis, {text}"))
+            }
+            Self::Array(items) => items.iter().find_map(Self::gap),
+            _ => None,
+        }
+    }
+
+    pub(super) fn count(count: usize) -> Self {
+        Self::Integer(i64::try_from(count).unwrap_or(i64::MAX))
+    }
+
+    pub(super) fn wrong_type() -> Self {
+        Self::Error("WRONGTYPE Operation against a key holding the wrong kind of value".into())
+    }
+
+    pub(super) fn syntax_error() -> Self {
+        Self::error("syntax error")
+    }
+
+    pub(super) fn not_an_integer() -> Self {
+        Self::error("value is not an integer or out of range")
+    }
+
+    pub(super) fn invalid_expire_time(command: &str) -> Self {
+        Self::error(format!("invalid expire time in '{command}' command"))
+    }
+
+    pub(super) fn wrong_arity(command: &str) -> Self {
+        Self::error(format!("wrong number of arguments for '{command}' command"))
+    }
+
+    /// For a client that tries to write to a replica.
+    pub(super) fn read_only() -> Self {
+        Self::Error("READONLY You can't write against a read only replica.".into())
+    }
+
+    /// A gap: something real that this model lacks.
+    pub(super) fn not_modelled(what: &str) -> Self {
+        Self::error(format!("'{what}' is not modelled by Faultline"))
+    }
+
+    /// A gap: `what` exceeds a limit that Redis does not have.
+    pub(super) fn too_much(what: &str) -> Self {
+        Self::error(format!("{what}, which is more than Faultline allows"))
+    }
+
+    fn write_indented(&self, f: &mut fmt::Formatter<'_>, indent: usize) -> fmt::Result {
+        match self {
+            Self::Status(text) => f.write_str(&String::from_utf8_lossy(text)),
+            Self::Error(text) => write!(f, "(error) {}", String::from_utf8_lossy(text)),
+            Self::Integer(number) => write!(f, "(integer) {number}"),
+            Self::Bulk(None) | Self::NoArray => f.write_str("(nil)"),
+            Self::Bulk(Some(value)) => value.write_quoted(f),
+            Self::Array(items) if items.is_empty() => f.write_str("(empty array)"),
+            Self::Array(items) => write_items(f, items, indent),
+        }
+    }
+}
+
+/// Line breaks would end a reply on the wire. As in Redis, they are trimmed at the ends and become spaces elsewhere.
+pub(super) fn one_line(text: &[u8]) -> Bytes {
+    let is_break = |byte: &u8| matches!(byte, b'\r' | b'\n');
+    let start = text.iter().position(|byte| !is_break(byte)).unwrap_or(text.len());
+    let end = text.iter().rposition(|byte| !is_break(byte)).map_or(start, |last| last + 1);
+    let line = text[start..end].iter().map(|byte| if is_break(byte) { b' ' } else { *byte });
+    line.collect::<Vec<u8>>().into()
+}
+
+fn write_items(f: &mut fmt::Formatter<'_>, items: &[Reply], indent: usize) -> fmt::Result {
+    let width = items.len().to_string().len();
+    for (index, item) in items.iter().enumerate() {
+        if index > 0 {
+            write!(f, "\n{:indent$}", "")?;
+        }
+        write!(f, "{:>width$}) ", index + 1)?;
+        item.write_indented(f, indent + width + 2)?;
+    }
+    Ok(())
+}
+
+/// As redis-cli prints it: `OK`, `(nil)`, `(integer) 1`, `"value"`, `(error) ERR ...`.
+impl fmt::Display for Reply {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write_indented(f, 0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn replies_print_as_redis_cli_shows_them() {
+        assert_eq!(Reply::ok().to_string(), "OK");
+        assert_eq!(Reply::NIL.to_string(), "(nil)");
+        assert_eq!(Reply::Integer(1).to_string(), "(integer) 1");
+        assert_eq!(Reply::bulk("a \"b\"").to_string(), r#""a \"b\"""#);
+        assert_eq!(Reply::syntax_error().to_string(), "(error) ERR syntax error");
+        let nested =
+            Reply::Array(vec![Reply::Integer(7), Reply::Array(vec![Reply::ok(), Reply::NIL])]);
+        assert_eq!(nested.to_string(), "1) (integer) 7\n2) 1) OK\n   2) (nil)");
+        assert_eq!(Reply::Array(Vec::new()).to_string(), "(empty array)");
+    }
+
+    #[test]
+    fn errors_never_contain_a_line_break() {
+        assert_eq!(Reply::error("\r\na\r\nb\n"), Reply::Error("ERR a  b".into()));
+        assert_eq!(Reply::error("\r\n"), Reply::Error("ERR ".into()));
+    }
+}

@@ -1,0 +1,201 @@
+//! The messages between the page and the laboratory.
+
+use serde::{Deserialize, Serialize};
+
+#[allow(deprecated)]
+pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
+use super::sheet::{Place, Sheet};
+use crate::engine::Script;
+use crate::json;
+use crate::protocols::program::Language;
+use crate::words::Lang;
+
+/// A job to begin, or an order to the current one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Command {
+    /// Repeat the current sheet, with the language and the values of this ask.
+    #[default]
+    Refresh,
+    /// Pause the job, or resume it.
+    Pause,
+    /// Stop the job and report what it has found.
+    Stop,
+    /// Drop the job.
+    Leave,
+    /// Check the run's calls and answers against a model.
+    History,
+    /// Vary the run's numbers.
+    WhatIf,
+    /// List the experiments.
+    Experiments,
+    /// Measure the experiment of this name.
+    Experiment(String),
+    /// Judge every protocol of the run's arena.
+    Table,
+    /// Explain why the law of this name broke.
+    Why(String),
+    /// Lay the run beside another one.
+    Compare,
+    /// Ask for the bounds of a search.
+    Form(Goal),
+    /// Search within the bounds of the form.
+    Search(Goal),
+    /// Search for one fault that breaks any law.
+    BreakAny,
+    /// Try random runs with many faults, drawn from this seed.
+    Random(u32),
+    /// Find the fewest faults that break the law of this name.
+    Par(String),
+    /// Try every order of the run's SQL, for each engine and isolation level.
+    Grid,
+    /// A command that this version does not have.
+    #[serde(other)]
+    Unknown,
+}
+
+/// The result that a search hopes for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Goal {
+    Break,
+    Prove,
+}
+
+impl Command {
+    /// Tells whether it replaces the current job.
+    pub fn begins_job(&self) -> bool {
+        !matches!(self, Command::Refresh | Command::Pause | Command::Stop | Command::Leave)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Shown {
+    /// As the page shows it.
+    pub title: String,
+    /// All its steps.
+    pub script: String,
+    /// Where it stands in them.
+    pub step: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ask {
+    /// Answers carry the same number.
+    pub number: u32,
+    pub lang: Lang,
+    pub command: Command,
+    /// Fields that changed since the last ask: name and value.
+    pub values: Vec<(String, String)>,
+    /// Empty for commands about the current job.
+    pub runs: Vec<Shown>,
+}
+
+/// An ask on its way to the worker.
+#[derive(Serialize, Deserialize)]
+struct Envelope<A> {
+    /// Whether static/lab.js has to load the interpreter first.
+    needs_python: bool,
+    /// The same for the parser of SQL.
+    #[serde(default)]
+    needs_sql: bool,
+    ask: A,
+}
+
+impl Ask {
+    pub fn write(&self) -> String {
+        let scripts: Vec<_> =
+            self.runs.iter().filter_map(|run| Script::parse(&run.script).ok()).collect();
+        let needs =
+            |language| scripts.iter().any(|it| it.setup.settings.program_in(language).is_some());
+        let (needs_python, needs_sql) = (needs(Language::Python), needs(Language::Sql));
+        json::write(&Envelope { needs_python, needs_sql, ask: self })
+    }
+
+    pub fn read(text: &str) -> Option<Ask> {
+        json::read(text).map(|Envelope { ask, .. }| ask)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Answer {
+    pub number: u32,
+    /// Where the page should go at once.
+    pub visit: Option<Place>,
+    /// The fewest faults that win a challenge.
+    pub par: Option<u32>,
+    pub sheet: Sheet,
+}
+
+impl Answer {
+    pub fn write(&self) -> String {
+        json::write(self)
+    }
+
+    pub fn read(text: &str) -> Option<Answer> {
+        json::read(text)
+    }
+}
+
+/// An [`Answer`] as the laboratory sends it, with a field that the public type cannot gain. Each reads the other's text.
+#[derive(Serialize, Deserialize)]
+#[doc(hidden)]
+pub struct Report {
+    pub number: u32,
+    pub visit: Option<Place>,
+    pub par: Option<u32>,
+    pub sheet: Sheet,
+    /// Whether the job has ended or was stopped.
+    #[serde(default)]
+    pub is_done: bool,
+}
+
+impl Report {
+    pub(crate) fn write(&self) -> String {
+        json::write(self)
+    }
+
+    pub fn read(text: &str) -> Option<Report> {
+        json::read(text)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_asked_arrives() {
+        let run = Shown { title: "1: 锁".into(), script: "run lock/none\n".into(), step: 7 };
+        let ask = Ask {
+            number: 3,
+            lang: Lang::Zh,
+            command: Command::Why("an_order_is_charged_once".into()),
+            values: vec![("faults".into(), "2".into())],
+            runs: vec![run.clone(), run],
+        };
+        assert_eq!(Ask::read(&ask.write()), Some(ask));
+    }
+
+    #[test]
+    fn only_a_run_with_a_program_needs_python() {
+        let own = crate::engine::program::script_of("def pay(order):\n    pass\n");
+        for (script, needs_python) in [(own, true), ("run lock/none\n".into(), false)] {
+            let runs = vec![Shown { title: "\nprogram\n".into(), script, step: 0 }];
+            let ask =
+                Ask { number: 1, lang: Lang::En, command: Command::History, values: vec![], runs };
+            let sent: serde_json::Value = json::read(&ask.write()).unwrap();
+            assert_eq!(sent["needs_python"], needs_python);
+        }
+    }
+
+    #[test]
+    fn what_is_answered_arrives() {
+        let place = Place { run: 1, step: 30 };
+        let sheet = crate::specimen::everything();
+        let answer = Answer { number: 4, visit: Some(place), par: Some(1), sheet };
+        let text = answer.write();
+        assert_eq!(Answer::read(&text), Some(answer));
+        for cut in (0..text.len()).filter(|at| text.is_char_boundary(*at)) {
+            assert_eq!(Answer::read(&text[..cut]), None, "cut at {cut}");
+        }
+    }
+}

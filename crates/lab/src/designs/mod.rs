@@ -1,0 +1,126 @@
+//! A chapter's table: its designs under four faults, and when to use each.
+//!
+//! The tables are defined, played and worded here, in the worker. The page only draws the sheet.
+
+mod tables;
+#[cfg(test)]
+mod tests;
+mod words;
+mod worst;
+
+use super::ask::Command;
+use super::runner::{Job, Working};
+use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use crate::kernel::{Action, InFlight};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+use worst::{Cell, Harm};
+
+/// The beginning of a table's name among the experiments.
+const PREFIX: &str = "designs/";
+
+struct Table {
+    /// The chapter's id.
+    chapter: &'static str,
+    /// The request and what its time measures, in words.
+    gloss: Text,
+    /// The settings and rules that make the request, as a script has them.
+    request: &'static str,
+    /// The events that end the request: a verb, with or without its node.
+    ends: &'static [&'static str],
+    /// A run's outcome if it does no harm.
+    right: Text,
+    /// The same if the request is declined, where that is worth telling apart.
+    declined: Option<Text>,
+    /// The words around the time of such a run.
+    time: Text,
+    designs: &'static [Design],
+    faults: [Fault; 4],
+}
+
+struct Design {
+    title: Text,
+    /// The `run` and `set` lines of a script.
+    setup: &'static str,
+    advice: Text,
+}
+
+struct Fault {
+    title: Text,
+    /// Further settings or rules, for the whole run.
+    given: &'static str,
+    strike: Strike,
+}
+
+/// The part of a fault whose worst moment is looked for.
+enum Strike {
+    Nothing,
+    /// Instructions for one instant, one a line. A design skips those about a machine that it lacks.
+    AtAnyStep(&'static str),
+    AnyMessage(fn(InFlight) -> Action),
+}
+
+static NO_FAULT: Fault =
+    Fault {
+        title: Text::new("Without faults", "没有故障"), given: "", strike: Strike::Nothing
+    };
+
+impl Table {
+    fn columns(&self) -> Vec<&Fault> {
+        self.faults.iter().chain([&NO_FAULT]).collect()
+    }
+}
+
+/// Returns the command that computes a chapter's table.
+pub fn command(chapter: &str) -> Command {
+    Command::Experiment([PREFIX, chapter].concat())
+}
+
+/// The job that fills a table, one cell at a time.
+pub(super) struct Designs {
+    table: &'static Table,
+    /// Row by row. `None`: the fault cannot happen to that design.
+    cells: Vec<Option<Cell>>,
+}
+
+impl Designs {
+    pub(super) fn asked_by(asked: &Command) -> Option<Designs> {
+        let table = tables::ALL.into_iter().find(|table| command(table.chapter) == *asked)?;
+        Some(Designs { table, cells: Vec::new() })
+    }
+}
+
+impl Job for Designs {
+    fn work(&mut self) -> bool {
+        let columns = self.table.columns();
+        let (row, column) = (self.cells.len() / columns.len(), self.cells.len() % columns.len());
+        let Some(design) = self.table.designs.get(row) else { return true };
+        let above = self.cells.iter().skip(column).step_by(columns.len()).flatten();
+        let harmed = above.rev().find(|cell| cell.harm != Harm::None);
+        let preferred = harmed.map(|cell| cell.struck_after);
+        self.cells.push(worst::find(self.table, design, columns[column], preferred));
+        false
+    }
+
+    fn sheet(&self, lang: Lang, _: &Working) -> Sheet {
+        let (table, columns) = (self.table, self.table.columns());
+        let gloss = fill(words::GLOSS.say(lang), &[table.gloss.say(lang)]);
+        let mut sheet = Sheet::default().saying(Tone::Plain, gloss);
+        let (mut cells, mut lines) = (self.cells.iter(), Vec::new());
+        for design in table.designs {
+            let item = |fault: &&Fault| {
+                let Some(Some(cell)) = cells.next() else {
+                    return Item { text: "…".into(), ..Item::default() };
+                };
+                let place = Place { run: sheet.runs.len() as u32, step: cell.step as u32 };
+                sheet.runs.push(words::script(table, design, fault, cell));
+                Item { place: Some(place), ..words::item(lang, table, fault, cell) }
+            };
+            let [text, note] = [design.title, design.advice].map(|text| text.say(lang).into());
+            let head = Item { text, note, ..Item::default() };
+            lines.push(Line { head, cells: columns.iter().map(item).collect() });
+        }
+        let heads = columns.iter().map(|fault| words::head(lang, fault)).collect();
+        sheet.with(Block::Table(heads, lines)).saying(Tone::Quiet, words::SMALL_PRINT.say(lang))
+    }
+}

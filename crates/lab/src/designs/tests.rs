@@ -1,0 +1,73 @@
+//! After a change, read the new `golden.txt` cell by cell: `UPDATE_GOLDEN=1 cargo test --lib designs` writes it.
+
+use std::sync::LazyLock;
+
+use super::*;
+use crate::engine::instruction::Move;
+use crate::runner::replay;
+
+static FILLED: LazyLock<[Designs; 7]> = LazyLock::new(|| {
+    tables::ALL.map(|table| {
+        let mut job = Designs::asked_by(&command(table.chapter)).unwrap();
+        while !job.work() {}
+        job
+    })
+});
+
+fn cells() -> Vec<(&'static Table, &'static Design, &'static Fault, &'static Cell)> {
+    let mut all = Vec::new();
+    for Designs { table, cells } in &*FILLED {
+        for (design, row) in table.designs.iter().zip(cells.chunks(table.columns().len())) {
+            for (fault, cell) in table.columns().into_iter().zip(row) {
+                let missing = || panic!("no run: {}, {}", design.title.en, fault.title.en);
+                all.push((*table, design, fault, cell.as_ref().unwrap_or_else(missing)));
+            }
+        }
+    }
+    all
+}
+
+#[test]
+fn the_tables_are_as_they_were_last_read() {
+    let mut text = String::new();
+    for (table, design, fault, cell) in cells() {
+        if fault.title == table.faults[0].title {
+            text += &format!("{}: {}\n", table.chapter, design.title.en);
+        }
+        let Item { at, text: outcome, note, .. } = words::item(Lang::En, table, fault, cell);
+        let (fault, step) = (fault.title.en, cell.struck_after);
+        text += format!("  {fault:56} step {step:2}  {at:1} {outcome} {note}").trim_end();
+        text.push('\n');
+    }
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/src/designs/golden.txt");
+    if std::env::var_os("UPDATE_GOLDEN").is_some() {
+        std::fs::write(file, &text).unwrap();
+    }
+    assert!(std::fs::read_to_string(file).unwrap() == text, "the tables are now:\n{text}");
+}
+
+#[test]
+fn each_cell_opens_a_run_that_has_its_fault_and_ends_as_the_cell_says() {
+    for (table, design, fault, cell) in cells() {
+        let script = words::script(table, design, fault, cell);
+        let run = replay(&script).expect(&script);
+        let replayed = Cell::of(table, &run, cell.struck_after).unwrap();
+        let said = |cell| words::item(Lang::En, table, fault, cell);
+        assert_eq!((said(&replayed), replayed.step), (said(cell), cell.step), "{script}");
+        let is_struck = run.moves(run.len()).iter().any(|made| matches!(made, Move::Give { .. }));
+        assert_eq!(is_struck, !matches!(fault.strike, Strike::Nothing), "{script}");
+        assert_eq!(run.index().misfires(), [], "{script}");
+    }
+}
+
+#[test]
+fn playing_on_neither_spoils_a_tick_nor_ends_a_blockage() {
+    for (table, _, _, cell) in cells() {
+        let mut run = cell.script.play().timeline;
+        run.play_out_within(1_000);
+        assert_eq!(Cell::of(table, &run, 0).unwrap().harm, cell.harm, "{}", cell.script);
+        if cell.harm == Harm::None {
+            assert_eq!(run.first_damage(run.len()), None, "{}", cell.script);
+        }
+    }
+}

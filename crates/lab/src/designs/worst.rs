@@ -1,0 +1,166 @@
+//! Tries a fault at every step of a request, and keeps the run that ends worst.
+
+use super::{Design, Fault, Strike, Table};
+use crate::engine::instruction::Move;
+use crate::engine::is_precursor;
+use crate::engine::{Instruction, Script, Timeline, Until};
+use crate::kernel::Span;
+use crate::ledger::{Claimed, Law, Payment, Settlement};
+
+/// The length at which a run counts as endless. Those that end take less than half of it.
+const MOST_STEPS: usize = 600;
+/// The steps after a request's end that still belong to it: an acknowledgement, a lock's release.
+const CLEAN_UP: usize = 4;
+
+/// The harm that a run does, the least first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Harm {
+    None,
+    Unfinished,
+    /// So many banks keep a reservation for ever.
+    Reserved(usize),
+    /// So many banks keep an account locked for ever.
+    Locked(usize),
+    HalfDone,
+    /// A law is broken, but no customer has noticed yet.
+    Precursor,
+    Damage,
+}
+
+/// A run and its outcome.
+pub(super) struct Cell {
+    pub(super) harm: Harm,
+    pub(super) broken: Option<Law>,
+    pub(super) payment: Payment,
+    /// Whether the request was declined, in a table that tells that apart.
+    pub(super) is_declined: bool,
+    /// The time from the request to its end.
+    pub(super) time: Span,
+    /// The messages that are sent in that time.
+    pub(super) messages: usize,
+    /// The step that shows the outcome.
+    pub(super) step: usize,
+    pub(super) struck_after: usize,
+    pub(super) script: Script,
+}
+
+/// Finds a design's worst run under a fault. Among equal runs, that with the fault after the `preferred` step wins.
+pub(super) fn find(
+    table: &Table,
+    design: &Design,
+    fault: &Fault,
+    preferred: Option<usize>,
+) -> Option<Cell> {
+    let lines = [design.setup, fault.given, table.request].map(str::lines);
+    let is_rule = |line: &&str| line.starts_with("at ") || line.starts_with("when ");
+    let (rules, setup): (Vec<_>, Vec<_>) = lines.into_iter().flatten().partition(is_rule);
+    let text = [setup, rules].concat().join("\n");
+    let script = Script::parse(&text).ok()?;
+    let unstruck = play(&script, 0, &[])?;
+    let rank = |cell: &Cell| {
+        (cell.harm, cell.is_declined, cell.time, Some(cell.struck_after) == preferred)
+    };
+    let mut worst: Option<Cell> = None;
+    for (step, moves) in strikes(table, &fault.strike, &text, &unstruck)? {
+        // There may be no message to duplicate at this step.
+        let Some(run) = play(&script, step, &moves) else { continue };
+        let cell = Cell::of(table, &run, step)?;
+        if cell.harm == Harm::Damage {
+            return Some(cell);
+        }
+        if worst.as_ref().is_none_or(|worst| rank(&cell) > rank(worst)) {
+            worst = Some(cell);
+        }
+    }
+    worst
+}
+
+/// Lists the ways to make a fault in a script's run: after which step, and by which moves.
+fn strikes(
+    table: &Table,
+    strike: &Strike,
+    script: &str,
+    run: &Timeline,
+) -> Option<Vec<(usize, Vec<Move>)>> {
+    let last = last_event(run, table.ends).map_or(run.len(), |end| run.len().min(end + CLEAN_UP));
+    let steps = last_event(run, &["submits"])?..=last;
+    Some(match strike {
+        Strike::Nothing => vec![(0, Vec::new())],
+        Strike::AtAnyStep(lines) => {
+            let read = |line| Script::parse(&format!("{script}\n{line}")).ok();
+            let moves = lines.lines().filter_map(read).flat_map(|script| script.moves);
+            let moves: Vec<Move> = moves.map(|line| line.what).collect();
+            steps.map(|step| (step, moves.clone())).collect()
+        }
+        Strike::AnyMessage(action) => {
+            let mut strikes = Vec::new();
+            for step in steps {
+                for sent in &run.record(step)?.sent {
+                    let (wait, instruction) = (Span::ZERO, Instruction::Do(action(sent.at)));
+                    strikes.push((step, vec![Move::Give { wait, instruction, lasts: None }]));
+                }
+            }
+            strikes
+        }
+    })
+}
+
+/// Plays a script to its end, with `moves` after a step. `None` if one of them is refused.
+fn play(script: &Script, step: usize, moves: &[Move]) -> Option<Timeline> {
+    let mut run = script.timeline();
+    run.limit(MOST_STEPS);
+    run.play(Until::Steps(step as u32)).ok()?;
+    moves.iter().try_for_each(|fault| run.make(fault)).ok()?;
+    // An endless run is judged as it stands.
+    let _ = run.play(Until::Quiet);
+    Some(run)
+}
+
+/// Finds the last step with one of these events, each a verb with or without its node.
+fn last_event(run: &Timeline, events: &[&str]) -> Option<usize> {
+    let names = run.world().names();
+    let (step, _) = run.index().events().iter().rfind(|(_, event)| {
+        let (node, verb) = (names[event.node.index()].as_str(), event.verb.name);
+        events.iter().any(|wanted| *wanted == verb || wanted.split_once(' ') == Some((node, verb)))
+    })?;
+    Some(*step as usize)
+}
+
+impl Cell {
+    /// Judges a run that stands at its end.
+    pub(super) fn of(table: &Table, run: &Timeline, struck_after: usize) -> Option<Cell> {
+        let (index, arena, breaches) = (run.index(), run.setup().entry.arena, run.broken());
+        let harmful = breaches.iter().filter(|(law, _)| arena.trials.laws.contains(law));
+        let broken = harmful.min_by_key(|(law, _)| is_precursor(*law));
+        let end = last_event(run, table.ends)
+            .filter(|_| !breaches.iter().any(|(law, _)| law.is_of_the_end));
+        let payment = run.world().books().payments.first()?.clone();
+        let count =
+            |kind| index.claims(run.len()).iter().filter(|claim| claim.kind == kind).count();
+        let harm = match (broken, count(Claimed::InDoubt), count(Claimed::Reserved)) {
+            (Some((law, _)), ..) if is_precursor(*law) => Harm::Precursor,
+            (Some(_), ..) => Harm::Damage,
+            _ if end.is_some() => Harm::None,
+            (_, banks @ 1.., _) => Harm::Locked(banks),
+            (_, _, banks @ 1..) => Harm::Reserved(banks),
+            _ if payment.times() == 1 && (arena.outcome)(&payment).is_bad => Harm::HalfDone,
+            _ => Harm::Unfinished,
+        };
+        // The node that ends the request has begun it, if one is named.
+        let node = table.ends.first()?.split_once(' ').map(|(node, _)| format!("{node} submits"));
+        let start = last_event(run, &[node.as_deref().unwrap_or("submits")])?;
+        let end = end.unwrap_or(start);
+        Some(Cell {
+            harm,
+            broken: broken.map(|(law, _)| *law),
+            time: index.time(end).minus(index.time(start)),
+            messages: index.sent_between(start, end - 1).len(),
+            // A payment may be repeated again after the law has broken.
+            step: broken.filter(|_| payment.times() < 2).map_or(run.len(), |(_, at)| *at as usize),
+            is_declined: table.declined.is_some() && payment.settlement == Settlement::Declined,
+            payment,
+            struck_after,
+            script: Script::of(run, ""),
+        })
+    }
+}

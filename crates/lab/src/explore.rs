@@ -1,0 +1,308 @@
+//! The search as a job.
+
+mod form;
+mod random;
+
+pub use form::{Form, asks_for_nothing};
+use form::{Suffers, first_law, is_allowed, law_of};
+pub(super) use random::Random;
+
+use super::ask::{Ask, Command, Goal};
+use super::filled::Filled;
+use super::runner::{Job, Working};
+use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
+use crate::checker;
+use crate::engine::explore::{
+    Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, Survey, Way,
+    after_script, at_the_start, tries_any_time,
+};
+use crate::engine::{Script, Timeline};
+use crate::judge::Review;
+use crate::ledger::Law;
+use crate::words::explore::{progress, round};
+use crate::words::survey::{self as say, Row, Standing};
+use crate::words::{Lang, Text};
+
+/// The memory that browsers give a page without asking.
+const MOST_BYTES: u64 = 512 << 20;
+/// The most faults tried for a challenge's par.
+const MOST_PAR: u8 = 3;
+
+/// Leads to the form.
+const OTHER: Text = Text::new("Other bounds", "调整范围");
+const HOLDS: Text = Text::new("It holds", "成立");
+const BREAKS: Text = Text::new("It breaks", "发现反例");
+const OPENED: Text = Text::new(
+    "The run opens at the step that breaks the law.",
+    "这次运行打开后，停在违反不变量的那一步。",
+);
+const SEARCHING: Text = Text::new("Searching …", "正在搜索……");
+const PAUSED: Text = Text::new("Search paused", "搜索已暂停");
+const PAUSE: Text = Text::new("Pause or resume", "暂停或继续");
+const STOP: Text = Text::new("Stop here", "停止搜索");
+const WHY: Text = Text::new("Why?", "为什么？");
+/// After this many milliseconds, the sheet explains how to finish sooner.
+const LONG_MS: f64 = 20_000.0;
+
+pub struct Search {
+    /// The command behind “Other bounds”.
+    again: Command,
+    review: Review,
+    /// The states of the rounds that have ended, and the progress of the current one.
+    before: u64,
+    now: Option<Progress>,
+    /// The runs that the answer leads to, each with the law and standing of its row. `None` until the search has ended.
+    runs: Option<Vec<((Law, Standing), Shown)>>,
+}
+
+/// A run that was found: its script, and the step that breaks the law.
+struct Shown {
+    script: String,
+    step: u32,
+}
+
+impl Shown {
+    fn of(found: &Found, from: &Timeline, law: Law) -> Option<Shown> {
+        let script = found.small_script(from, law, "").ok()?;
+        let run = script.play().timeline;
+        let step = run.index().broken_at(law).unwrap_or(run.len() as u32);
+        Some(Shown { script: script.to_string(), step })
+    }
+}
+
+fn button(lang: Lang, label: Text, command: Command) -> Button {
+    Button { label: label.say(lang).to_owned(), command, ..Button::default() }
+}
+
+/// Makes the main button below a run that was found, which is the `run`th of its sheet.
+fn why_button(lang: Lang, law: Law, run: u32) -> Button {
+    Button { run, primary: true, ..button(lang, WHY, Command::Why(law.name.into())) }
+}
+
+fn question(bounds: Bounds, laws: &[Law]) -> Question {
+    let limits = checker::Bounds { bytes: MOST_BYTES, ..checker::Bounds::NONE };
+    let sleep_sets = matches!(bounds.way, Way::Asynchronous { .. });
+    Question { limits, sleep_sets, ..Question::new(bounds, laws) }
+}
+
+impl Search {
+    /// The search that the form describes. `None` if it cannot begin at this step.
+    pub fn of(ask: &Ask, filled: &Filled, mut run: Timeline) -> Option<Search> {
+        let prove = ask.command == Command::Search(Goal::Prove);
+        let law = law_of(filled, &run)?;
+        let number = |name| filled.value(name).and_then(|value| value.parse::<u8>().ok());
+        let kinds = || Fault::ALL.into_iter().filter(|fault| is_allowed(filled, Some(law), *fault));
+        // Without any kind of fault, there are no faults.
+        let most = if kinds().next().is_some() { number("faults").unwrap_or(1) } else { 0 };
+        let faults = kinds().fold(Faults::NONE, |sum, fault| sum.with(fault, most));
+        let bounds = if prove && filled.value("way") == Some("asynchronous") {
+            let timers = u16::from(number("timers").unwrap_or(5));
+            // Without time, pauses, cuts and delays only change the order of events.
+            let real = [Fault::Crash, Fault::Drop, Fault::Duplicate];
+            let faults =
+                real.into_iter().fold(Faults::NONE, |sum, fault| sum.with(fault, faults.of(fault)));
+            Bounds { faults, ..Bounds::asynchronous(timers) }
+        } else {
+            Bounds { faults, ..Bounds::timed(most) }
+        };
+        let bounds = Suffers::of(filled, Some(law)).bound(bounds, &run);
+        let start = filled.value("from") == Some("here");
+        let from = if start {
+            run.seek(ask.runs.first().map_or(0, |shown| shown.step) as usize);
+            after_script(&Script::of(&run, ""), bounds.way).ok()?
+        } else {
+            at_the_start(run.setup(), bounds.way)
+        };
+        let chosen = Chosen { laws: true, faults: true, start, ..Chosen::default() };
+        let survey = survey(from, bounds, &[law], &chosen).with_outages();
+        Some(Search::new(survey, Command::Form(if prove { Goal::Prove } else { Goal::Break })))
+    }
+
+    /// Searches every law under one fault. The law that the run breaks counts as the most serious.
+    pub fn any(run: Timeline) -> Option<Search> {
+        let first = first_law(&run)?;
+        let mut laws = run.world().laws().to_vec();
+        laws.sort_by_key(|law| *law != first || law.is_of_the_end);
+        let bounds = Bounds::timed(1);
+        let from = at_the_start(run.setup(), bounds.way);
+        let survey = survey(from, bounds, &laws, &Chosen::default());
+        Some(Search::new(survey, Command::Form(Goal::Break)))
+    }
+
+    /// The search for a challenge's par: any fault, from the start.
+    pub fn par(run: Timeline, law: Law) -> Option<Search> {
+        let bounds = Fault::ALL
+            .into_iter()
+            .fold(Bounds::timed(MOST_PAR), |bounds, fault| bounds.with(fault, MOST_PAR));
+        let from = at_the_start(run.setup(), bounds.way);
+        let chosen = Chosen { laws: true, faults: true, start: true, ..Chosen::default() };
+        Some(Search::new(survey(from, bounds, &[law], &chosen), Command::Par(law.name.into())))
+    }
+
+    fn new(survey: Survey, again: Command) -> Search {
+        Search { again, review: Review::of(survey), before: 0, now: None, runs: None }
+    }
+
+    fn settle(&mut self) {
+        self.review.stop();
+        let shown = |row: Row<'_>| {
+            let finding: &Finding = row.shown_by?;
+            Some((
+                (row.law, row.standing),
+                Shown::of(finding.found()?, &finding.part.from, row.law)?,
+            ))
+        };
+        self.runs = Some(self.review.rows(Lang::En).into_iter().filter_map(shown).collect());
+    }
+
+    /// Finds the step that breaks a law, among the runs of the sheet.
+    fn place(&self, law: Law, standing: Standing) -> Option<Place> {
+        let mut runs = (1..).zip(self.runs.as_ref()?);
+        runs.find(|(_, it)| it.0 == (law, standing))
+            .map(|(run, (_, shown))| Place { run, step: shown.step })
+    }
+
+    fn going_on(&self, lang: Lang, state: &Working) -> Sheet {
+        let mut sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
+        if let Some((now, bounds)) = self.review.survey.progress() {
+            let states = self.before + now.statistics.distinct;
+            let per_second = states as f64 * 1000.0 / state.spent_ms.max(1.0);
+            sheet = sheet
+                .saying(Tone::Plain, round(lang, bounds, now.faults))
+                .saying(Tone::Quiet, progress(lang, now, per_second as u64));
+        }
+        // These never change, so they keep the focus.
+        let buttons = [(PAUSE, Command::Pause), (STOP, Command::Stop), (OTHER, self.again.clone())];
+        let sheet = sheet.with(Block::Buttons(buttons.map(|it| button(lang, it.0, it.1)).into()));
+        let patience = Text::new(
+            "This is a large search. To finish sooner, allow fewer faults or fewer kinds of them, or use \
+             fewer workers and servers (under “Protocol and settings”). If you stop now, you still get a \
+             result for what was searched.",
+            "这次搜索范围很大。减少故障数或故障种类，或在“协议与设置”里减少 worker 和服务器，都能更快结束。现在停止，\
+             已搜索的部分仍会给出结果。",
+        );
+        if state.spent_ms > LONG_MS { sheet.saying(Tone::Quiet, patience.say(lang)) } else { sheet }
+    }
+
+    fn title(&self) -> (Text, Tone) {
+        if self.review.cannot_tell() {
+            return (Text::new("Cannot tell", "无法判断"), Tone::Open);
+        }
+        if self.review.survey.breaches().next().is_some() {
+            return (BREAKS, Tone::Bad);
+        }
+        if self.review.survey.loss().is_some() {
+            return (Text::new("An outage can lose money", "停机可能造成资损"), Tone::Bad);
+        }
+        if self.review.passes_program() {
+            return (Text::new("Nothing found", "没有发现问题"), Tone::Good);
+        }
+        match self.review.answer().map(|answer| answer.outcome) {
+            Some(Outcome::Holds) if say::unshown_mistake(&self.review.survey).is_none() => {
+                let blocks = Text::new("It holds, but it can block", "成立，但可能阻塞");
+                self.review.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
+            }
+            Some(Outcome::Holds) if self.review.survey.question.laws.len() == 1 => {
+                (HOLDS, Tone::Open)
+            }
+            _ => (Text::new("Not decided", "尚无结论"), Tone::Open),
+        }
+    }
+
+    fn item(&self, lang: Lang, row: Row<'_>) -> Item {
+        Item {
+            at: row.standing.word().say(lang).to_owned(),
+            text: row.law.title.say(lang).to_owned(),
+            note: match row.shown_by {
+                Some(_) => row.faults + Text::new(" · Show the run", " · 查看这次运行").say(lang),
+                None => row.faults,
+            },
+            tone: match row.standing {
+                Standing::Holds => Tone::Good,
+                Standing::Broken | Standing::Lost => Tone::Bad,
+                Standing::Blocked | Standing::Undecided => Tone::Open,
+            },
+            place: row.shown_by.and_then(|_| self.place(row.law, row.standing)),
+        }
+    }
+}
+
+fn survey(from: Timeline, bounds: Bounds, laws: &[Law], chosen: &Chosen) -> Survey {
+    let is_timed = matches!(bounds.way, Way::Timed { .. });
+    let any_time = is_timed && !chosen.start && tries_any_time(&from);
+    let bounds = Bounds { within: Bounds::outlasting(from.setup()), any_time, ..bounds };
+    Survey::new(from, question(bounds, laws), chosen)
+}
+
+impl Job for Search {
+    fn work(&mut self) -> bool {
+        let is_going = self.review.go_on();
+        let now = self.review.survey.progress().map(|(progress, _)| progress);
+        let states = |progress: Option<Progress>| progress.map_or(0, |it| it.statistics.distinct);
+        if states(now) < states(self.now) {
+            self.before += states(self.now);
+        }
+        self.now = now;
+        if !is_going {
+            self.settle();
+        }
+        !is_going
+    }
+
+    fn stop(&mut self) {
+        if self.runs.is_none() {
+            self.settle();
+        }
+    }
+
+    fn visit(&self) -> Option<Place> {
+        let gap = self.review.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
+        self.place(gap.or_else(|| Some(self.review.survey.worst_breach()?.1))?, Standing::Broken)
+    }
+
+    fn par(&self) -> Option<u32> {
+        self.review.survey.breaches().next().map(|(_, found)| found.faults.total().into())
+    }
+
+    fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
+        let Some(runs) = &self.runs else { return self.going_on(lang, state) };
+        let (title, tone) = self.title();
+        let headline = self.review.headline(lang, self.review.survey.worst_breach());
+        let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
+        sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
+        sheet = self
+            .review
+            .scope(lang)
+            .into_iter()
+            .fold(sheet, |sheet, line| sheet.saying(Tone::Plain, line));
+        let mut buttons = vec![button(lang, OTHER, self.again.clone())];
+        if let (Some((finding, law)), Some(place)) =
+            (self.review.survey.worst_breach(), self.visit())
+        {
+            let remedy = self.review.remedy(lang, finding, law).into_iter();
+            sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
+            sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
+            buttons.insert(0, why_button(lang, law, place.run));
+        } else if let Some(line) = self.review.doubted_line(lang) {
+            sheet = sheet.saying(Tone::Plain, line);
+        } else if !self.review.cannot_tell() {
+            buttons.push(random::button(lang));
+        }
+        let mut rows: Vec<Item> =
+            self.review.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
+        // Rows that lead to a run come first.
+        rows.sort_by_key(|row| row.place.is_none());
+        let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
+        let sheet = sheet.with(Block::Buttons(buttons)).with(Block::List(rows)).with(bounds);
+        let draws = Text::new(
+            "The search uses the shortest delays and waits (seed least) and tries everything else.",
+            "延迟和等待都取最小值（seed least），其他可能性全部尝试。",
+        );
+        let mut notes = self.review.notes(lang);
+        if !self.review.passes_program() {
+            notes.extend(self.review.counts(lang));
+        }
+        let notes = notes.into_iter().chain([draws.say(lang).to_owned()]);
+        notes.fold(sheet, |sheet, note| sheet.saying(Tone::Quiet, note))
+    }
+}

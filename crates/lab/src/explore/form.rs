@@ -1,0 +1,235 @@
+//! The form for a search.
+
+use super::super::filled::Filled;
+use super::super::runner::{Job, Working};
+use super::super::sheet::{Block, Button, Field, Kind, Sheet, Tone};
+use crate::catalog;
+use crate::engine::Timeline;
+use crate::engine::explore::{Bounds, Fault, Team, leaves_others};
+use crate::ledger::Law;
+use crate::words::explore as say;
+use crate::words::{Lang, Text, Ui};
+use crate::{Command, Goal};
+
+const MOST_FAULTS: u32 = 4;
+const MOST_TIMERS: u32 = 12;
+
+pub struct Form {
+    laws: &'static [Law],
+    /// The first law that the run breaks, or else the first of all.
+    first: Option<Law>,
+    prove: bool,
+}
+
+impl Form {
+    pub fn of(run: &Timeline, prove: bool) -> Form {
+        let laws = run.world().laws();
+        Form { laws, first: first_law(run), prove }
+    }
+
+    /// The fields that are the same for every law.
+    fn bounds(&self, lang: Lang, filled: &Filled) -> Vec<Field> {
+        let say = |text: Text| text.say(lang).to_owned();
+        let field = |name: &str, label: Text, kind, value: &str| Field {
+            name: name.to_owned(),
+            label: say(label),
+            kind,
+            value: filled.value(name).unwrap_or(value).to_owned(),
+        };
+        let laws = self.laws.iter().map(|law| (law.name, law.title.say(lang).to_owned()));
+        let laws = choice(laws);
+        let from = choice([
+            ("start", say(Text::new("the start", "开头"))),
+            ("here", say(Text::new("the current step", "当前步骤"))),
+        ]);
+        let way = choice([
+            ("timed", say(Text::new("faults at the worst moment", "在最坏的时刻出故障"))),
+            ("asynchronous", say(Text::new("events in any order", "事件顺序任意"))),
+        ]);
+        let first = self.first.map_or("", |law| law.name);
+        let mut fields = vec![
+            field("law", Text::new("The law", "不变量"), laws, first),
+            field("from", Text::new("From", "起点"), from, "start"),
+        ];
+        if self.prove {
+            fields.push(field("way", Text::new("Method", "方式"), way, "timed"));
+        }
+        let most = Text::new("Maximum faults", "最多故障数");
+        fields.push(field("faults", most, Kind::Number(MOST_FAULTS), "1"));
+        if self.prove {
+            let timers = Text::new(
+                "Maximum timers (for events in any order)",
+                "最多定时器数（仅当事件顺序任意时）",
+            );
+            fields.push(field("timers", timers, Kind::Number(MOST_TIMERS), "5"));
+        }
+        fields
+    }
+}
+
+/// The fields whose defaults depend on the law: which nodes suffer, and which faults there are.
+fn proposed(lang: Lang, filled: &Filled, law: Option<Law>) -> Vec<Field> {
+    let say = |text: Text| text.say(lang).to_owned();
+    let processes = choice([
+        (Suffers::All.name(), say(Text::new("all processes", "所有进程"))),
+        (Suffers::Workers.name(), say(Text::new("workers or replicas only", "仅限 worker 或副本"))),
+    ]);
+    let whom = Field {
+        name: "suffers".to_owned(),
+        label: say(Text::new(
+            "Which processes may crash, pause or have a wrong clock",
+            "哪些进程可能崩溃、暂停或时钟不准",
+        )),
+        kind: processes,
+        value: Suffers::of(filled, law).name().to_owned(),
+    };
+    let kinds = Fault::ALL.into_iter().map(|fault| Field {
+        name: name(fault).to_owned(),
+        label: say::fault_title(lang, fault).to_owned(),
+        kind: Kind::Check,
+        value: if is_allowed(filled, law, fault) { "on".to_owned() } else { String::new() },
+    });
+    std::iter::once(whom).chain(kinds).collect()
+}
+
+/// Explains these defaults.
+const fn reason(law: Option<Law>) -> Text {
+    if in_the_end(law) {
+        Text::new(
+            "This law says what must happen in the end. No lock can keep it if every worker stays down. So \
+             only faults that let another worker continue are selected.",
+            "这条不变量规定最终必须发生什么。如果所有 worker 都一直宕机，任何锁都做不到。所以只选中其他 worker \
+             还能继续的故障。",
+        )
+    } else {
+        Text::new(
+            "This law says what must never happen. So every kind of fault is selected, except clock faults.",
+            "这条不变量规定什么绝不能发生。所以除时钟故障外，所有故障都已选中。",
+        )
+    }
+}
+
+pub(super) fn first_law(run: &Timeline) -> Option<Law> {
+    let laws = run.world().laws();
+    let broken = laws.iter().find(|law| run.index().broken_at(**law).is_some());
+    broken.or(laws.first()).copied()
+}
+
+/// The selected law, or the default.
+pub(super) fn law_of(filled: &Filled, run: &Timeline) -> Option<Law> {
+    // It may have been chosen for a run of another arena.
+    filled.value("law").and_then(|name| run.world().law(name)).or_else(|| first_law(run))
+}
+
+fn choice<'v>(values: impl IntoIterator<Item = (&'v str, String)>) -> Kind {
+    Kind::Choice(values.into_iter().map(|(value, label)| (value.to_owned(), label)).collect())
+}
+
+impl Job for Form {
+    fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
+        let (title, gloss, start) = if self.prove {
+            (
+                Ui::of(lang).try_prove,
+                Text::new(
+                    "This checks every state that can be reached within these bounds. Either the law holds \
+                     in all of them, or you get the shortest run that breaks it.",
+                    "在下面的范围内，检查每一个可能到达的状态。要么不变量始终成立，要么得到违反它的最短运行。",
+                ),
+                Text::new("Check every state", "检查每一个状态"),
+            )
+        } else {
+            (
+                Ui::of(lang).find_break,
+                Text::new(
+                    "This tries every fault at every moment: first none, then one, then two. What it finds \
+                     opens as a run.",
+                    "在每个时刻尝试每种故障：先没有故障，再一个，再两个。找到后会作为一次运行打开。",
+                ),
+                Text::new("Start the search", "开始搜索"),
+            )
+        };
+        let law = state.filled.value("law").and_then(catalog::law).or(self.first);
+        let goal = if self.prove { Goal::Prove } else { Goal::Break };
+        let start = Button {
+            label: start.say(lang).to_owned(),
+            command: Command::Search(goal),
+            run: 0,
+            primary: true,
+        };
+        Sheet::new(title)
+            .saying(Tone::Quiet, gloss.say(lang))
+            .asking(self.bounds(lang, &state.filled))
+            .saying(Tone::Quiet, reason(law).say(lang))
+            .asking(proposed(lang, &state.filled, law))
+            .with(Block::Buttons(vec![start, super::random::button(lang)]))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Suffers {
+    All,
+    Workers,
+}
+
+impl Suffers {
+    /// By default all nodes, or only workers for a law about the end: others can take over from them.
+    pub(super) fn of(filled: &Filled, law: Option<Law>) -> Suffers {
+        match filled.value("suffers") {
+            Some(chosen) if chosen == Suffers::Workers.name() => Suffers::Workers,
+            None if in_the_end(law) => Suffers::Workers,
+            _ => Suffers::All,
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Suffers::All => "all",
+            Suffers::Workers => "workers",
+        }
+    }
+
+    pub(super) fn bound(self, bounds: Bounds, run: &Timeline) -> Bounds {
+        match self {
+            Suffers::All => bounds,
+            Suffers::Workers => {
+                let members = Team::of(run).members;
+                // Where there are none, the answer must not name faults that nobody suffered.
+                let idle =
+                    Fault::ALL.into_iter().filter(|it| it.is_of_a_node() && members.is_empty());
+                let bounds = idle.fold(bounds, |bounds, fault| bounds.with(fault, 0));
+                Bounds { victims: Some(members), ..bounds }
+            }
+        }
+    }
+}
+
+const fn in_the_end(law: Option<Law>) -> bool {
+    matches!(law, Some(law) if law.is_of_the_end)
+}
+
+/// By default every fault but those of clocks. For a law about the end, only faults after which others
+/// can go on.
+pub(super) fn is_allowed(filled: &Filled, law: Option<Law>, fault: Fault) -> bool {
+    let of_clocks = matches!(fault, Fault::Jump | Fault::Skew);
+    let unsaid = if in_the_end(law) { leaves_others(fault) } else { !of_clocks };
+    filled.value(name(fault)).map_or(unsaid, |value| value == "on")
+}
+
+/// Whether a law about time would be judged without clocks.
+pub fn asks_for_nothing(filled: &Filled, run: &Timeline) -> bool {
+    let law = law_of(filled, run);
+    filled.value("way") == Some("asynchronous") && law.is_some_and(|law| law.rests_on_clocks)
+}
+
+const fn name(fault: Fault) -> &'static str {
+    match fault {
+        Fault::Crash => "crash",
+        Fault::Pause => "pause",
+        Fault::Cut => "cut",
+        Fault::Drop => "drop",
+        Fault::Duplicate => "duplicate",
+        Fault::Delay => "delay",
+        Fault::Jump => "jump",
+        Fault::Skew => "skew",
+    }
+}

@@ -1,0 +1,97 @@
+//! Random runs with many faults, as a job.
+
+use super::{BREAKS, OPENED, OTHER, PAUSE, PAUSED, SEARCHING, STOP, Shown, question, why_button};
+use crate::engine::Timeline;
+use crate::engine::explore::{Bounds, RandomRuns, at_the_start};
+use crate::ledger::Law;
+use crate::runner::{Job, Working};
+use crate::sheet::{Block, Button, Place, Sheet, Tone};
+use crate::words::{Lang, Text, survey as say};
+use crate::{Command, Goal};
+
+/// The runs of one press: a few seconds.
+const RUNS: u64 = 20_000;
+
+pub(super) fn button(lang: Lang) -> Button {
+    super::button(lang, Text::new("Try random runs", "尝试随机运行"), Command::Random(1))
+}
+
+pub(crate) struct Random {
+    from: Timeline,
+    bounds: Bounds,
+    seed: u32,
+    batch: RandomRuns,
+    has_ended: bool,
+    found: Option<(Law, Shown)>,
+}
+
+impl Random {
+    /// Tries every law about what must never happen.
+    pub(crate) fn of(run: &Timeline, seed: u32) -> Random {
+        let within = Bounds::outlasting(run.setup());
+        let bounds = Bounds { within, ..Bounds::random(RandomRuns::FAULTS) };
+        let from = at_the_start(run.setup(), bounds.way);
+        let mut question = question(bounds.clone(), run.world().laws());
+        question.laws.retain(|law| !law.is_of_the_end);
+        let batch = RandomRuns::new(&from, &question, RUNS, seed.into());
+        Random { from, bounds, seed, batch, has_ended: false, found: None }
+    }
+}
+
+impl Job for Random {
+    fn work(&mut self) -> bool {
+        if !self.batch.go_on() {
+            self.stop();
+        }
+        self.has_ended
+    }
+
+    fn stop(&mut self) {
+        self.has_ended = true;
+        self.found = self
+            .batch
+            .found()
+            .and_then(|found| Some((found.laws[0], Shown::of(&found, &self.from, found.laws[0])?)));
+    }
+
+    fn visit(&self) -> Option<Place> {
+        self.found.as_ref().map(|(_, shown)| Place { run: 1, step: shown.step })
+    }
+
+    fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
+        let button = |label, command| super::button(lang, label, command);
+        let law = self.found.as_ref().map(|(law, _)| *law);
+        let headline = say::random_headline(lang, self.batch.done(), law);
+        let more = button(
+            Text::new("More random runs", "再来一批随机运行"),
+            Command::Random(self.seed + 1),
+        );
+        let (sheet, buttons) = match &self.found {
+            Some((law, shown)) => {
+                let small =
+                    Text::new("Unneeded faults were removed.", "与违反无关的故障已经去掉。");
+                let sheet =
+                    Sheet { runs: vec![shown.script.clone()], ..Sheet::new(BREAKS.say(lang)) }
+                        .saying(Tone::Bad, headline)
+                        .saying(Tone::Plain, OPENED.say(lang))
+                        .saying(Tone::Plain, small.say(lang));
+                (sheet, vec![why_button(lang, *law, 1), more])
+            }
+            None if self.has_ended => {
+                let sheet = Sheet::new(Text::new("Nothing found", "没有发现问题").say(lang));
+                let mistakes = say::known_mistakes(lang, self.from.setup()).into_iter();
+                let sheet = mistakes.fold(sheet.saying(Tone::Open, headline), |sheet, it| {
+                    sheet.saying(Tone::Plain, it)
+                });
+                (sheet, vec![more, button(OTHER, Command::Form(Goal::Break))])
+            }
+            None => {
+                let sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
+                let buttons = vec![button(PAUSE, Command::Pause), button(STOP, Command::Stop)];
+                (sheet.saying(Tone::Quiet, say::counted_runs(lang, self.batch.done())), buttons)
+            }
+        };
+        let bounds = say::random_bounds(lang, &self.bounds, self.seed.into());
+        sheet.with(Block::Buttons(buttons)).saying(Tone::Quiet, bounds)
+    }
+}

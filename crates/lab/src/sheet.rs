@@ -1,0 +1,210 @@
+//! The sheet on which a job shows its progress and its result. `page::view::sheet` draws it.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::ask::Command;
+use super::shape::Canvas;
+
+/// A step of a run. Runs are counted from the ask's, then those that the sheet brings.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Place {
+    pub run: u32,
+    pub step: u32,
+}
+
+impl Place {
+    pub fn parse(text: &str) -> Option<Place> {
+        let (run, step) = text.split_once('.')?;
+        Some(Place { run: run.parse().ok()?, step: step.parse().ok()? })
+    }
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.run, self.step)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Tone {
+    #[default]
+    Plain,
+    Quiet,
+    Good,
+    Bad,
+    Open,
+}
+
+impl Tone {
+    /// The CSS class.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Tone::Plain => "",
+            Tone::Quiet => "gloss",
+            Tone::Good => "good",
+            Tone::Bad => "bad",
+            Tone::Open => "open",
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Item {
+    /// A step's number or time, shown before the text.
+    pub at: String,
+    pub text: String,
+    /// Shown small after the text.
+    pub note: String,
+    pub tone: Tone,
+    /// Where a click leads.
+    pub place: Option<Place>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Row {
+    pub cells: [Item; 2],
+    pub differs: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Line {
+    pub head: Item,
+    pub cells: Vec<Item>,
+}
+
+/// An interval on a lane.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bar {
+    /// In moments: the steps that matter, counted from 0.
+    pub from: u32,
+    /// `None` if it never ends.
+    pub to: Option<u32>,
+    /// How much of its height is missing, in percent.
+    pub lower: u32,
+    pub item: Item,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Lane {
+    pub name: String,
+    /// Without overlaps.
+    pub bars: Vec<Bar>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Kind {
+    /// From 0 to this.
+    Number(u32),
+    /// `on` or empty.
+    Check,
+    /// Values and their labels.
+    Choice(Vec<(String, String)>),
+    /// A slider under a track of bars.
+    Slider { least: u64, most: u64, step: u64 },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Field {
+    /// As an ask names it.
+    pub name: String,
+    pub label: String,
+    pub kind: Kind,
+    pub value: String,
+}
+
+/// A button that sends an ask.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Button {
+    pub label: String,
+    pub command: Command,
+    /// The run that the ask is about.
+    pub run: u32,
+    /// Whether it is the main one, which also submits the fields.
+    pub primary: bool,
+}
+
+/// The type of a [`File`] that the page offers to copy instead.
+#[doc(hidden)]
+pub const MARKDOWN: &str = "text/markdown";
+
+/// A file that can be saved.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct File {
+    pub name: String,
+    pub label: String,
+    /// Its type, such as `text/csv`.
+    pub mime: String,
+    pub content: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Block {
+    Heading(String),
+    Text(Item),
+    List(Vec<Item>),
+    /// Two runs side by side, with their names.
+    Rows([String; 2], Vec<Row>),
+    /// Column heads and rows.
+    Table(Vec<String>, Vec<Line>),
+    /// The number of moments, and the lanes.
+    Bars(u32, Vec<Lane>),
+    /// A run, in several widths.
+    Picture(Vec<Canvas>),
+    Field(Field),
+    Buttons(Vec<Button>),
+    /// A [`Drawing`](crate::figure::Drawing), which is SVG already, or other markup whose texts are escaped.
+    Figure(String),
+    Files(Vec<File>),
+}
+
+impl Block {
+    #[doc(hidden)]
+    pub fn field_name(&self) -> Option<&str> {
+        if let Block::Field(field) = self { Some(&field.name) } else { None }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sheet {
+    pub title: String,
+    /// Whether it needs a wide panel.
+    pub wide: bool,
+    /// Scripts of the runs that it opens.
+    pub runs: Vec<String>,
+    pub blocks: Vec<Block>,
+}
+
+impl Sheet {
+    pub fn new(title: impl Into<String>) -> Sheet {
+        Sheet { title: title.into(), ..Sheet::default() }
+    }
+
+    /// Returns the steps that its lists lead to.
+    #[doc(hidden)]
+    pub fn listed_places(&self) -> impl Iterator<Item = Place> {
+        let items = self.blocks.iter().flat_map(|block| match block {
+            Block::List(items) => items.as_slice(),
+            _ => &[],
+        });
+        items.filter_map(|item| item.place)
+    }
+
+    #[must_use]
+    pub fn with(mut self, block: Block) -> Sheet {
+        self.blocks.push(block);
+        self
+    }
+
+    #[must_use]
+    pub fn asking(mut self, fields: impl IntoIterator<Item = Field>) -> Sheet {
+        self.blocks.extend(fields.into_iter().map(Block::Field));
+        self
+    }
+
+    #[must_use]
+    pub fn saying(self, tone: Tone, text: impl Into<String>) -> Sheet {
+        self.with(Block::Text(Item { text: text.into(), tone, ..Item::default() }))
+    }
+}

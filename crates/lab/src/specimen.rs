@@ -1,0 +1,49 @@
+//! A sheet for the tests of those who send or draw sheets.
+
+use crate::Command;
+use crate::shape::Canvas;
+use crate::sheet::*;
+
+fn item_of(place: Option<Place>) -> Item {
+    Item { text: "once".into(), tone: Tone::Good, place, ..Item::default() }
+}
+
+/// Makes a sheet with every kind of block.
+pub fn everything() -> Sheet {
+    let place = Some(Place { run: 0, step: 12 });
+    let item = Item {
+        at: "1".into(),
+        text: "它收到“OK”。\n".into(),
+        note: "!".into(),
+        tone: Tone::Bad,
+        place,
+    };
+    let row = Row { cells: [item.clone(), Item::default()], differs: true };
+    let bar = Bar { from: 1, lower: 25, item: item.clone(), ..Bar::default() };
+    let ended = Bar { to: Some(3), ..bar.clone() };
+    let field = |name: &str, kind| Field {
+        name: name.into(),
+        label: name.to_uppercase(),
+        kind,
+        value: "1".into(),
+    };
+    let choice = Kind::Choice(vec![("a".into(), "A".into()), ("b".into(), "B".into())]);
+    let button = Button { label: "Go".into(), command: Command::History, run: 2, primary: true };
+    let mut sheet = Sheet::new("All of it")
+        .with(Block::Heading("One".into()))
+        .saying(Tone::Quiet, "An aside.")
+        .with(Block::List(vec![item]))
+        .with(Block::Rows(["left".into(), "right".into()], vec![row]))
+        .with(Block::Table(
+            vec!["一".into()],
+            vec![Line { head: Item::default(), cells: vec![item_of(place)] }],
+        ))
+        .with(Block::Bars(4, vec![Lane { name: "worker-a".into(), bars: vec![bar, ended] }]))
+        .asking([field("k", Kind::Number(3)), field("crash", Kind::Check), field("with", choice)])
+        .with(Block::Picture(vec![Canvas::default()]))
+        .with(Block::Buttons(vec![button, Button::default()]))
+        .with(Block::Figure("<svg></svg>".into()))
+        .with(Block::Files(vec![File::default()]));
+    (sheet.wide, sheet.runs) = (true, vec!["run lock/none\n".into()]);
+    sheet
+}

@@ -1,0 +1,354 @@
+//! A lesson in progress: its runs, the page that is open, what the learner has predicted.
+//!
+//! The lecture goes its own way through each run. Whatever the learner does in between, on whichever
+//! branch, the next page comes back to that way, and the learner's branches stay.
+//!
+//! A part may take two screens: its text and its question. Fix it is a third, between them.
+//!
+//! All runs are known from the start, so the diagram draws what has happened on the axis of the whole run. Where that
+//! is crowded, the current part gets more of it.
+
+mod asking;
+pub(super) mod exam;
+mod exercise;
+mod fixing;
+mod order;
+mod own_try;
+mod pages;
+mod texts;
+
+use std::sync::{Arc, OnceLock};
+
+use super::rehearsal::Rehearsal;
+use super::terms::FirstUses;
+use super::{Lesson, Side, cover};
+use crate::engine::script::{FixIt, Halt, Part, PartNames};
+use crate::engine::{BranchId, By, Instruction, Timeline};
+pub use asking::Asked;
+pub use fixing::FIX_IT;
+use fixing::Tryout;
+use own_try::OwnTry;
+pub use own_try::TryReport;
+use pages::{Page, pages};
+pub(super) use texts::slide;
+
+pub struct Lecture {
+    lesson: Arc<Lesson>,
+    /// The mistake's run, then the [later ones](Lesson::later_runs).
+    stages: Vec<Timeline>,
+    pub(super) rehearsals: Vec<Rehearsal>,
+    pub(super) pages: Vec<Page>,
+    pub(super) names: Vec<PartNames>,
+    pub(super) at: usize,
+    /// Whether the damage is shown before anything is explained.
+    pub(super) prologue: bool,
+    /// The step at which the prologue rests, unless the texts end before it.
+    cover: Option<usize>,
+    /// Whether the page has gone on to its question, and so past the fault of its exercise, or on to the cured run.
+    is_at_question: bool,
+    /// By language, found when they are first drawn.
+    first_uses: [OnceLock<FirstUses>; 2],
+    fix_it: Option<FixIt>,
+    is_at_fix: bool,
+    tryout: Option<Tryout>,
+    #[doc(hidden)]
+    pub exam: Option<exam::Exam>,
+    own_try: Option<OwnTry>,
+    /// A try that was put away after the learner had changed it further, until the page takes it.
+    #[doc(hidden)]
+    pub changed_try: Option<Timeline>,
+}
+
+impl Lecture {
+    /// # Errors
+    /// A move of the script is not possible, or the moment of a question never comes.
+    pub fn new(lesson: Arc<Lesson>) -> Result<Lecture, Halt> {
+        let script = &lesson.script;
+        let later = lesson.later_runs();
+        let mut rehearsals = Vec::new();
+        for run in std::iter::once(script).chain(&later) {
+            rehearsals.push(Rehearsal::of(run.play())?);
+        }
+        let stage = |rehearsal: &Rehearsal| {
+            let mut run = rehearsal.timeline().clone();
+            run.seek(0);
+            run
+        };
+        let stages = rehearsals.iter().map(stage).collect();
+        let pages = pages(script, &later, &mut rehearsals, lesson.is_own())?;
+        let mut lecture = Lecture {
+            cover: cover::telling_step(script, &rehearsals[0]),
+            names: lesson.names(),
+            first_uses: Default::default(),
+            fix_it: lesson.fix_it(),
+            lesson,
+            stages,
+            rehearsals,
+            pages,
+            at: 0,
+            prologue: false,
+            is_at_question: false,
+            is_at_fix: false,
+            tryout: None,
+            exam: None,
+            own_try: None,
+            changed_try: None,
+        };
+        lecture.exam = exam::Exam::of(&lecture);
+        lecture.reset_exam_run();
+        lecture.arrive();
+        Ok(lecture)
+    }
+
+    pub fn lesson(&self) -> &Arc<Lesson> {
+        &self.lesson
+    }
+
+    /// From 1; the prologue has 0.
+    pub fn number(&self) -> usize {
+        if self.prologue { 0 } else { self.at + 1 }
+    }
+
+    pub fn count(&self) -> usize {
+        self.pages.len()
+    }
+
+    pub(super) fn part(&self, page: usize) -> Option<&Part> {
+        self.lesson.script.task.parts.get(self.pages.get(page)?.part?)
+    }
+
+    /// Finds the last page, from 1, that a run has reached at this step, or else its first page.
+    #[doc(hidden)]
+    pub fn page_at(&self, side: Side, step: usize) -> Option<usize> {
+        let run = self.run_of(side);
+        let reached = self.pages.iter().rposition(|page| page.run == run && page.step <= step);
+        Some(reached.or_else(|| self.pages.iter().position(|page| page.run == run))? + 1)
+    }
+
+    fn climax(&self) -> usize {
+        self.pages.iter().rposition(|page| page.run == 0).unwrap_or(0)
+    }
+
+    /// Tells whether the run has come to the lesson's own damage: its first broken law, or else its last part.
+    #[doc(hidden)]
+    pub fn shows_its_damage(&self) -> bool {
+        let last = self.pages[self.climax()].step;
+        let broken = self.rehearsed(Side::Mistake).index().breaks().first();
+        let damage = broken.map_or(last, |(_, step)| last.min(*step as usize));
+        let is_told = self.shown_run() == 0 && self.shown_tryout().is_none();
+        // Blame could give away the answer to a question about the mistake.
+        let asks = self.at < self.climax()
+            && self.part(self.at).is_some_and(|part| part.question.is_some());
+        is_told && !asks && self.position() >= damage && self.is_on_its_way()
+    }
+
+    /// Returns the run that is shown. A question stands over the run that answers it.
+    pub fn side(&self) -> Side {
+        if self.shown_run() == 0 { Side::Mistake } else { Side::Cure }
+    }
+
+    /// Returns the number of the run that is shown, from 0.
+    #[doc(hidden)]
+    pub fn shown_run(&self) -> usize {
+        self.told_run() + usize::from(self.is_at_question && self.asks_about_cure())
+    }
+
+    /// Returns the number of the run that this page's text tells of.
+    pub(super) fn told_run(&self) -> usize {
+        self.pages[self.at].run
+    }
+
+    /// Returns the number of a side's run. Of several later runs, the one that is told of stands for the cure.
+    fn run_of(&self, side: Side) -> usize {
+        match side {
+            Side::Mistake => 0,
+            Side::Cure => self.told_run().max(1).min(self.stages.len() - 1),
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn told_mut(&mut self) -> &mut Timeline {
+        &mut self.stages[self.pages[self.at].run]
+    }
+
+    /// Returns a run as the lesson has it, at its end.
+    #[doc(hidden)]
+    pub fn rehearsed(&self, side: Side) -> &Timeline {
+        self.rehearsals[self.run_of(side)].timeline()
+    }
+
+    pub fn timeline(&self) -> &Timeline {
+        self.shown_tryout().map_or(&self.stages[self.shown_run()], |tryout| &tryout.stage)
+    }
+
+    pub fn timeline_mut(&mut self) -> &mut Timeline {
+        self.shown_mut().0
+    }
+
+    /// Returns the run that is shown, and the way that it should go.
+    fn shown_mut(&mut self) -> (&mut Timeline, &Rehearsal) {
+        let run = self.shown_run();
+        match (&mut self.own_try, &mut self.tryout) {
+            (Some(OwnTry { tryout, .. }), _) => (&mut tryout.stage, &tryout.rehearsal),
+            (_, Some(tryout)) if self.is_at_fix => (&mut tryout.stage, &tryout.rehearsal),
+            _ => (&mut self.stages[run], &self.rehearsals[run]),
+        }
+    }
+
+    /// The run that this page's text does not tell of, if there is one.
+    pub fn aside_mut(&mut self) -> Option<&mut Timeline> {
+        let other = usize::from(self.told_run() == 0);
+        self.stages.get_mut(other)
+    }
+
+    /// The runs in which the learner did something. The lecture goes on with new ones.
+    pub fn take_own_runs(&mut self) -> Vec<Timeline> {
+        self.put_try_away();
+        let (tryout, changed_try) = (self.try_out(None), self.changed_try.take());
+        let runs = self.stages.iter_mut().zip(&self.rehearsals);
+        let own = runs.filter(|(run, rehearsal)| rehearsal.is_left_by(run));
+        own.map(|(run, rehearsal)| std::mem::replace(run, rehearsal.timeline().clone()))
+            .chain(tryout)
+            .chain(changed_try)
+            .collect()
+    }
+
+    pub fn timeline_of(&self, side: Side) -> &Timeline {
+        &self.stages[self.run_of(side)]
+    }
+
+    /// Returns all runs, as the learner has them.
+    #[doc(hidden)]
+    pub fn timelines(&self) -> &[Timeline] {
+        &self.stages
+    }
+
+    pub fn position(&self) -> usize {
+        self.timeline().position()
+    }
+
+    pub fn target(&self) -> usize {
+        if self.exam_task().is_some() {
+            return self.position();
+        }
+        if let Some(tryout) = self.shown_tryout() {
+            return tryout.end;
+        }
+        if self.shown_run() != self.told_run() {
+            let answered = self.pages[self.at].judged.min(self.pages[self.at + 1].step);
+            return self.rehearsals[self.shown_run()].premise(answered);
+        }
+        let faults = if self.is_at_question { self.after_faults() } else { None };
+        let step = faults.unwrap_or(self.pages[self.at].step);
+        if self.prologue { step.min(self.cover.unwrap_or(step)) } else { step }
+    }
+
+    /// How many steps lead here from the page before; at least one.
+    pub fn steps(&self) -> usize {
+        let before = self.at.checked_sub(1).map(|before| &self.pages[before]);
+        let before = before.filter(|page| page.run == self.shown_run() && !self.prologue);
+        let before = before.filter(|_| self.shown_tryout().is_none());
+        self.target().saturating_sub(before.map_or(0, |page| page.step)).max(1)
+    }
+
+    /// Whether the run is where this page ends, with none of the learner's changes.
+    pub fn arrived(&self) -> bool {
+        self.position() == self.target() && (self.is_on_its_way() || self.exam_task().is_some())
+    }
+
+    /// Whether the learner has not interfered with the run that is shown.
+    pub fn is_on_its_way(&self) -> bool {
+        let log = self.timeline().branch().log();
+        let told = &self.rehearsals[self.shown_run()];
+        let way = self.shown_tryout().map_or(told, |tryout| &tryout.rehearsal);
+        way.in_common(log, self.position()) == self.position()
+    }
+
+    /// `false`: this is the last.
+    pub fn next_page(&mut self) -> bool {
+        let turned = self.turn_to(self.number() + 1);
+        self.arrive();
+        turned
+    }
+
+    /// `false`: this is the first.
+    pub fn previous_page(&mut self) -> bool {
+        let turned = self.number() > 1 && self.turn_to(self.number() - 1);
+        self.arrive();
+        turned
+    }
+
+    /// Opens page `number` (from 1, or 0 for the prologue) without going there: the run that it shows is
+    /// brought onto the lecture's own way, and [`Lecture::approach`] then takes it on, a step at a time.
+    /// `false`: there is no such page.
+    pub fn turn_to(&mut self, number: usize) -> bool {
+        // An introduction has no damage to open with, and a review must not show it.
+        let number = number.max(usize::from(self.lesson.is_introduction() || self.exam.is_some()));
+        let had_task = self.exam_task().is_some();
+        let there_is = number <= self.count();
+        if there_is {
+            self.put_try_away();
+            (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
+            self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
+        }
+        if had_task != self.exam_task().is_some() {
+            self.reset_exam_run();
+        }
+        self.come_back();
+        there_is
+    }
+
+    /// Takes one step towards the end of this page, forwards or back. `false`: it is there.
+    pub fn approach(&mut self) -> bool {
+        let (here, target) = (self.position(), self.target());
+        let next = if here < target { here + 1 } else { here.max(target + 1) - 1 };
+        self.timeline_mut().seek(next);
+        here != target
+    }
+
+    pub fn arrive(&mut self) {
+        self.come_back();
+        let target = self.target();
+        self.timeline_mut().seek(target);
+    }
+
+    /// Brings the run that is shown onto the lecture's own way, if the learner has left it: onto a branch that has
+    /// every step of the lecture's and no other, so that nothing of the learner's lies ahead.
+    fn come_back(&mut self) {
+        if self.exam_task().is_some() {
+            return;
+        }
+        let (stage, rehearsal) = self.shown_mut();
+        let common = |id: BranchId| {
+            let log = stage.branches().get(id.0).map_or(&[][..], |branch| branch.log());
+            let steps = rehearsal.in_common(log, log.len());
+            (steps == log.len(), steps)
+        };
+        let current = stage.current();
+        let all = (0..stage.branches().len()).map(BranchId);
+        // One that goes no other way, and goes it longest; the one that is shown, if it is as good.
+        let best = all.max_by_key(|id| (common(*id), *id == current)).unwrap_or(current);
+        let (whole, steps) = common(best);
+        stage.switch(best);
+        let here = stage.position().min(steps);
+        if !whole {
+            stage.seek(steps);
+            stage.fork();
+        }
+        // A kept session may have only a part of the way.
+        stage.seek(steps);
+        for entry in &rehearsal.timeline().branch().log()[steps..] {
+            let taken = match entry.by {
+                By::Hand { lasts } => {
+                    let action = Instruction::Do(entry.step.action);
+                    stage.give(entry.step.wait, &action, lasts).is_ok()
+                }
+                _ => stage.step().is_ok(),
+            };
+            if !taken {
+                break;
+            }
+        }
+        stage.seek(here);
+    }
+}

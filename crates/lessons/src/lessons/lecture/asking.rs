@@ -1,0 +1,123 @@
+//! A page's question: its words, its moment, and the screen on which it stands.
+
+use super::Lecture;
+use crate::engine::Until;
+use crate::lessons::choices::choice_text;
+use crate::lessons::rehearsal::Rehearsal;
+use crate::words::narrate::{event_sentence, span};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Asked {
+    pub text: String,
+    /// The moment that it is about, if the text does not say it.
+    pub moment: String,
+    pub choices: Vec<String>,
+}
+
+const AT_THE_END: Text = Text::new("At the end of this run", "这次运行结束时");
+
+impl Lecture {
+    /// Tells whether this page's question gets a screen of its own, after the text.
+    #[doc(hidden)]
+    pub fn asks_apart(&self) -> bool {
+        let Some(part) = self.part(self.at).filter(|_| !self.prologue) else { return false };
+        let before = self.at.checked_sub(1).and_then(|before| self.part(before));
+        let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
+        let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
+        let is_busy = is_busy || self.fix_page() == Some(self.number());
+        part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
+    }
+
+    /// Tells whether this page tells of the broken run, and asks what happens in the cured one.
+    pub(super) fn asks_about_cure(&self) -> bool {
+        let question = self.part(self.at).and_then(|part| part.question.as_ref());
+        question.is_some_and(|question| question.about.is_some() || question.moment.is_some())
+            && self.pages[self.at].judged_run != self.told_run()
+    }
+
+    /// Returns the run that answers a page's question.
+    pub(in crate::lessons) fn judging(&self, page: usize) -> &Rehearsal {
+        &self.rehearsals[self.pages[page].judged_run]
+    }
+
+    /// Tells whether a page's question is about the end of its run, unless it names a moment.
+    fn asks_about_end(&self, page: usize) -> bool {
+        page + 2 == self.count() || self.pages[page].judged_run != self.pages[page + 1].run
+    }
+
+    /// Goes on to the page's question, or back to its text.
+    #[doc(hidden)]
+    pub fn show_question(&mut self, is_shown: bool) {
+        self.is_at_question = is_shown && !self.prologue && !self.is_at_fix;
+        if self.is_at_question {
+            self.put_try_away();
+        }
+    }
+
+    /// Returns this page's question, which the next page answers.
+    pub fn question(&self, lang: Lang) -> Option<Asked> {
+        self.asked(self.at, lang).filter(|_| !self.prologue && !self.is_at_fix)
+    }
+
+    #[doc(hidden)]
+    pub fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {
+        let question = self.part(page)?.question.as_ref()?;
+        let own = || question.choices.iter().map(|choice| choice.text.say(lang).to_owned());
+        let Some((about, answer)) = question.about.zip(self.pages[page].answer.as_ref()) else {
+            let text = question.text.say(lang).to_owned();
+            return Some(Asked {
+                text,
+                moment: String::new(),
+                choices: self.mixed(page, own().collect()),
+            });
+        };
+        let names = self.judging(page).timeline().world().names();
+        let choices = answer.choices.iter().map(|choice| choice_text(lang, &names, choice));
+        let text = if question.text.is_empty() {
+            let moment = match question.moment.as_ref().map(|it| it.what) {
+                Some(Until::Quiet) => AT_THE_END,
+                Some(_) => Text::new("At the moment below", "在下面这个时刻"),
+                None if self.asks_about_end(page) => AT_THE_END,
+                None => Text::new("When the run stops next", "运行下一次停下时"),
+            };
+            answer.asks(lang, &names, moment.say(lang), about)
+        } else {
+            question.text.say(lang).to_owned()
+        };
+        let moment = if self.lesson.is_own() { self.moment(lang, page) } else { String::new() };
+        Some(Asked { text, moment, choices: self.mixed(page, choices.collect()) })
+    }
+
+    /// Names the moment that a page's question is about.
+    fn moment(&self, lang: Lang, page: usize) -> String {
+        let (run, step) = (self.judging(page).timeline(), &self.pages[page].judged);
+        let time = span(lang, run.index().time(*step));
+        let named = self.part(page).and_then(|it| it.question.as_ref()?.moment.as_ref());
+        if named.map_or(self.asks_about_end(page), |it| it.what == Until::Quiet) {
+            let text =
+                Text::new("Judged at the end of the run, at {}.", "以运行结束时为准（{}）。");
+            return fill(text.say(lang), &[&time]);
+        }
+        let names = run.world().names();
+        let events = run.index().events_between(*step, *step).iter();
+        let happens = events.map(|(_, event)| event_sentence(lang, &names, event)).next_back();
+        match happens {
+            Some(happens) => {
+                fill(Text::new("Judged at {}: {}", "以 {}时为准：{}").say(lang), &[&time, &happens])
+            }
+            None => fill(Text::new("Judged at {}.", "以 {}时为准。").say(lang), &[&time]),
+        }
+    }
+
+    /// Every question that the mistake's run answers, and the step after which it is asked.
+    pub fn answers(&self, lang: Lang) -> Vec<(usize, String, String)> {
+        let told = self.pages.iter().enumerate().filter_map(|(at, page)| {
+            page.answer.as_ref().filter(|_| page.judged_run == 0)?;
+            let Asked { text, mut choices, .. } = self.asked(at, lang)?;
+            Some((page.step, text, choices.swap_remove(*self.truths(at).first()?)))
+        });
+        told.collect()
+    }
+}

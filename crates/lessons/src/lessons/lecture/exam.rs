@@ -1,0 +1,110 @@
+//! A chapter's review: mark the line, break it, fix it. The code calls it an exam, as `review` judges Python.
+//!
+//! Its script has three parts and Fix it. In the first two parts the run is the learner's own, and the lecture has no
+//! way to come back to. The third tells the script's run, as any lesson does.
+
+use super::Lecture;
+use crate::engine::Timeline;
+use crate::lessons::break_it::BreakIt;
+use crate::listings::{LineId, Listings};
+
+/// A part in which the learner works alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExamTask {
+    Mark,
+    Break,
+}
+
+/// A review's tasks, and the learner's progress in them.
+pub struct Exam {
+    id: &'static str,
+    pub listings: Listings,
+    pub break_it: BreakIt,
+    /// The lines that were marked, the latest last.
+    pub marks: Vec<LineId>,
+    /// The number of hints that were given.
+    pub hints: usize,
+    pub has_broken: bool,
+}
+
+impl Exam {
+    pub(super) fn of(lecture: &Lecture) -> Option<Exam> {
+        let (lesson, goal) = (&lecture.lesson, lecture.fix_it()?.goal.law);
+        lesson.is_exam().then(|| Exam {
+            id: lesson.id,
+            listings: Listings::of(&lesson.script.setup),
+            break_it: BreakIt::new(lecture.rehearsals[0].timeline(), goal),
+            marks: Vec::new(),
+            hints: 0,
+            has_broken: false,
+        })
+    }
+
+    pub fn mark(&mut self, line: LineId) {
+        self.marks.retain(|older| *older != line);
+        self.marks.push(line);
+    }
+
+    pub fn is_right(&self, line: LineId) -> bool {
+        self.listings.all_to_blame(self.id).any(|blamed| blamed == line)
+    }
+
+    pub fn has_marked(&self) -> bool {
+        self.marks.iter().any(|line| self.is_right(*line))
+    }
+
+    /// Writes the progress as a bookmark's answers.
+    pub(in crate::lessons) fn answers(&self) -> Vec<(String, String)> {
+        let mut answers = Vec::new();
+        for LineId { role, line } in &self.marks {
+            answers.push(("line".into(), format!("{role}.{line}")));
+        }
+        for (name, count) in [("hints", self.hints), ("broken", self.has_broken.into())] {
+            if count > 0 {
+                answers.push((name.into(), count.to_string()));
+            }
+        }
+        answers
+    }
+
+    /// Takes one of those answers. `None`: it does not fit this release.
+    pub(in crate::lessons) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
+        match (name, value.split_once('.')) {
+            ("line", Some((role, line))) => {
+                let id = LineId { role: role.parse().ok()?, line: line.parse().ok()? };
+                self.listings.roles.get(id.role)?.lines.get(id.line)?;
+                self.mark(id);
+            }
+            ("hints", _) => self.hints = value.parse().ok()?,
+            ("broken", _) => self.has_broken = true,
+            _ => return None,
+        }
+        Some(())
+    }
+}
+
+impl Lecture {
+    /// Returns the task of the open part, if this is a review.
+    #[doc(hidden)]
+    pub fn exam_task(&self) -> Option<ExamTask> {
+        self.exam.as_ref().and([ExamTask::Mark, ExamTask::Break].get(self.at).copied())
+    }
+
+    /// Puts a review's healthy run on the stage for a task, or else the script's run.
+    #[doc(hidden)]
+    pub fn reset_exam_run(&mut self) {
+        let Some(exam) = &self.exam else { return };
+        let told = self.rehearsals[0].timeline();
+        self.stages[0] = match self.exam_task() {
+            Some(_) => exam.break_it.opening(),
+            None => Timeline::new(told.setup().clone(), told.rules().to_vec()),
+        };
+    }
+
+    /// Tells whether the learner's own run has broken a review's goal by its current step.
+    #[doc(hidden)]
+    pub fn breaks_exam(&self) -> bool {
+        self.exam_task().is_some()
+            && self.exam.as_ref().is_some_and(|exam| exam.break_it.is_won_by(self.timeline()))
+    }
+}

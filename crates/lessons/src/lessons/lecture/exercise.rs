@@ -1,0 +1,114 @@
+//! A page's `try`: the fault that the learner makes by hand.
+
+use super::Lecture;
+use crate::engine::news::is_fault;
+use crate::engine::{By, Entry, Instruction};
+use crate::kernel::{Action, Span};
+use crate::words::Lang;
+
+/// Tells whether a step begins a fault.
+pub(super) fn does_harm(entry: &Entry) -> bool {
+    is_fault(entry.step.action) && !Instruction::Do(entry.step.action).is_harmless()
+}
+
+fn length(action: Action, lasts: Option<Span>) -> Span {
+    if let Action::Delay(_, by) = action { by } else { lasts.unwrap_or(Span::LONGEST) }
+}
+
+impl Lecture {
+    /// Returns the task for the learner's own hand, if this page has one.
+    #[doc(hidden)]
+    pub fn exercise(&self, lang: Lang) -> Option<&str> {
+        let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
+        (!self.is_at_fix).then(|| part.exercise.say(lang))
+    }
+
+    /// Tells whether the learner's next gesture is an answer to that task.
+    pub(super) fn awaits_gesture(&self) -> bool {
+        !self.is_at_question
+            && self.own_try.is_none()
+            && !self.wanted().1.is_empty()
+            && self.is_on_its_way()
+            && self.position() <= self.target()
+    }
+
+    /// Tells whether a gesture is the script's own, but for details. One that ends sooner is not: it may do no harm.
+    #[doc(hidden)]
+    pub fn is_solved_by(&self, gesture: &[Instruction], lasts: Option<Span>) -> bool {
+        let (before, wanted) = self.wanted();
+        let is_made = |entry: &Entry| {
+            let asked = Instruction::Do(entry.step.action);
+            gesture.iter().any(|made| {
+                let Instruction::Do(action) = *made else { return false };
+                let is_other_envelope = before == self.position()
+                    && made.message().is_some()
+                    && made.message() != asked.message();
+                asked.is_met_by(action)
+                    && !is_other_envelope
+                    && length(action, lasts) >= length(entry.step.action, self.lasts(entry))
+            })
+        };
+        // A wall cuts many links, and may hit one of the script's by chance.
+        let needed = if gesture.len() > 2 { wanted.len() } else { 1 };
+        self.awaits_gesture() && wanted.iter().filter(|entry| is_made(entry)).count() >= needed
+    }
+
+    /// Tells whether a step is the fault that the task asks for, but ends sooner.
+    pub(super) fn is_too_short(&self, made: &Entry) -> bool {
+        let length_of = |entry: &Entry| length(entry.step.action, self.lasts(entry));
+        let [wanted] = self.wanted().1 else { return false };
+        let asked = Instruction::Do(wanted.step.action);
+        matches!(made.by, By::Hand { .. })
+            && asked.is_met_by(made.step.action)
+            && asked.message() == Instruction::Do(made.step.action).message()
+            && length_of(made) < length_of(wanted)
+    }
+
+    fn lasts(&self, entry: &Entry) -> Option<Span> {
+        if let By::Hand { lasts } = entry.by {
+            return lasts;
+        }
+        let rules = self.rehearsals[self.told_run()].timeline().rules();
+        rules.iter().find(|rule| entry.by == By::Rule(rule.line))?.lasts
+    }
+
+    /// Returns the action that the task asks for. A fault of a machine stands for the messages that are lost with it.
+    #[doc(hidden)]
+    pub fn wanted_action(&self) -> Option<Action> {
+        let actions = self.wanted().1.iter().map(|entry| entry.step.action);
+        actions.min_by_key(|action| Instruction::Do(*action).message().is_some())
+    }
+
+    /// Returns that action while the run waits for it.
+    #[doc(hidden)]
+    pub fn solution(&self) -> Option<Action> {
+        self.wanted_action().filter(|_| self.arrived() && self.awaits_gesture())
+    }
+
+    /// Finds the step at which the task's faults are made. A turn has none.
+    pub(super) fn after_faults(&self) -> Option<usize> {
+        let (before, wanted) = self.wanted();
+        wanted.iter().any(does_harm).then_some(before + wanted.len())
+    }
+
+    /// Returns the number of steps before those that the task asks for, and those: the first faults on the way to the
+    /// next page, all of one instant, or else the first turn.
+    pub(super) fn wanted(&self) -> (usize, &[Entry]) {
+        let (run, here) = (self.told_run(), self.pages[self.at].step);
+        let way = match self.pages.get(self.at + 1) {
+            Some(next) if next.run == run && self.exercise(Lang::En).is_some() => self.rehearsals
+                [run]
+                .timeline()
+                .branch()
+                .log()
+                .get(here..next.step)
+                .unwrap_or_default(),
+            _ => &[],
+        };
+        let turn = || way.iter().position(|entry| matches!(entry.step.action, Action::Fire { .. }));
+        let Some(first) = way.iter().position(does_harm).or_else(turn) else { return (here, &[]) };
+        let is_with_it = |entry: &&Entry| does_harm(entry) && entry.step.wait.is_zero();
+        let more = way[first + 1..].iter().take_while(is_with_it).count();
+        (here + first, &way[first..=first + more])
+    }
+}

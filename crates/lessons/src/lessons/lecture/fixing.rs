@@ -1,0 +1,101 @@
+//! Fix it: the stop between the last text about the mistake and the question about the cure.
+//!
+//! It is a further screen of that page, so parts keep their numbers. While it is open, a run of a fix may stand in for
+//! the lesson's own.
+
+use super::Lecture;
+use crate::engine::Timeline;
+use crate::engine::script::FixIt;
+use crate::lessons::rehearsal::Rehearsal;
+
+/// The name of the stop in addresses and bookmarks.
+pub const FIX_IT: &str = "fix";
+
+/// A run that stands in for the lesson's: that of a fix, or of the learner's own try.
+pub(super) struct Tryout {
+    /// Tells it from the tryouts before it, which may have the same setup.
+    number: usize,
+    pub(super) rehearsal: Rehearsal,
+    pub(super) stage: Timeline,
+    /// The step at which playing stops.
+    pub(super) end: usize,
+}
+
+impl Tryout {
+    /// Takes a run that is to be played up to its playhead.
+    pub(super) fn new(number: usize, stage: Timeline) -> Tryout {
+        Tryout { number, rehearsal: Rehearsal::of_run(stage.clone()), end: stage.position(), stage }
+    }
+}
+
+impl Lecture {
+    #[doc(hidden)]
+    pub fn fix_it(&self) -> Option<&FixIt> {
+        self.fix_it.as_ref()
+    }
+
+    /// Returns the page, from 1, whose text Fix it follows.
+    #[doc(hidden)]
+    pub fn fix_page(&self) -> Option<usize> {
+        self.fix_it.as_ref().map(|_| self.climax() + 1)
+    }
+
+    #[doc(hidden)]
+    pub fn is_at_fix(&self) -> bool {
+        self.is_at_fix
+    }
+
+    /// Tells whether the next screen is Fix it.
+    #[doc(hidden)]
+    pub fn is_before_fix(&self) -> bool {
+        self.fix_page() == Some(self.number()) && !self.is_at_fix && !self.is_at_question
+    }
+
+    /// Tells whether Previous leads to Fix it.
+    #[doc(hidden)]
+    pub fn is_after_fix(&self) -> bool {
+        self.fix_page().map(|page| page + usize::from(!self.is_at_question)) == Some(self.number())
+    }
+
+    /// Tells whether this is the lesson's last screen.
+    #[doc(hidden)]
+    pub fn ends(&self) -> bool {
+        self.number() == self.count() && !self.is_before_fix()
+    }
+
+    /// Opens Fix it, if the lesson has it. [`Lecture::turn_to`] leaves it.
+    #[doc(hidden)]
+    pub fn turn_to_fix(&mut self) {
+        if let Some(page) = self.fix_page() {
+            self.turn_to(page);
+            self.arrive();
+            self.is_at_fix = true;
+        }
+    }
+
+    /// Shows a fix's run up to its playhead, or the lesson's damage for `None`. Returns the run that this
+    /// replaces, if the learner has changed it.
+    #[doc(hidden)]
+    pub fn try_out(&mut self, run: Option<Timeline>) -> Option<Timeline> {
+        let old = self.tryout.take();
+        let number = old.as_ref().map_or(0, |old| old.number + 1);
+        self.tryout = run.map(|stage| Tryout::new(number, stage));
+        old.filter(|old| old.rehearsal.is_left_by(&old.stage)).map(|old| old.stage)
+    }
+
+    /// Returns the run of a fix, also while another stop is open.
+    #[doc(hidden)]
+    pub fn tryout_mut(&mut self) -> Option<&mut Timeline> {
+        self.tryout.as_mut().map(|tryout| &mut tryout.stage)
+    }
+
+    /// Identifies the run of a fix or of a try, while one is shown.
+    #[doc(hidden)]
+    pub fn tryout_number(&self) -> Option<usize> {
+        self.shown_tryout().map(|tryout| tryout.number)
+    }
+
+    pub(super) fn shown_tryout(&self) -> Option<&Tryout> {
+        if self.is_at_fix { self.tryout.as_ref() } else { Some(&self.own_try.as_ref()?.tryout) }
+    }
+}

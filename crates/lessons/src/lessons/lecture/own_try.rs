@@ -1,0 +1,214 @@
+//! A gesture at a `try` that is not the script's. It is played in a run of its own, without the scripted fault, and
+//! judged by its damage. The lesson's run waits meanwhile.
+
+use super::Lecture;
+use super::exercise::does_harm;
+use super::fixing::Tryout;
+use crate::engine::{By, Timeline};
+use crate::kernel::Refusal;
+use crate::protocols::simulation::Event;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, narrate};
+
+/// A try may take so many steps more than the lesson's run.
+const SPARE_STEPS: usize = 300;
+const MOST_TOLD: usize = 2;
+
+const COUNTS: Text = Text::new("That counts: the same damage.", "这样也行：后果相同。");
+const OTHER: Text = Text::new("That breaks it in another way.", "也出了问题，但不是这一课的问题。");
+const UNHARMED: Text = Text::new("That does not do the damage.", "这样不会引发本课的问题。");
+const TOO_SHORT: Text = Text::new("The right fault, but too short.", "故障选对了，但时间太短。");
+const UNDECIDED: Text =
+    Text::new("That only leaves something unfinished.", "这样只是让某一步没能完成。");
+const AT: Text = Text::new("At {}: {}", "{}时：{}");
+const NO_CHANGE: Text =
+    Text::new("Everybody did their work as they would have anyway.", "各方照常完成了自己的工作。");
+const OTHER_ORDER: Text = Text::new(
+    "The rest ran by itself, and this order fails, too.",
+    "其余步骤自动执行，这个顺序同样会出错。",
+);
+const OTHER_FAULTS: Text =
+    Text::new("The lesson’s later faults happened, too.", "本课后面的故障也照常发生了。");
+const MISSED: Text = Text::new("This step no longer happens: {}", "这一步不再发生：{}");
+const RESULT: Text = Text::new("Result: {}.", "结果：{}。");
+
+pub(super) struct OwnTry {
+    pub(super) tryout: Tryout,
+    verdict: Text,
+    /// The first things that would not have happened without the gesture, each with its step.
+    consequences: Vec<(u32, Event)>,
+    /// Without such things, the first that the gesture has prevented.
+    missed: Option<Event>,
+    remark: Option<Text>,
+}
+
+/// The result of a learner's own try, in words.
+#[derive(Debug)]
+pub struct TryReport {
+    /// Whether it does the lesson's damage.
+    pub counts: bool,
+    pub verdict: &'static str,
+    pub story: String,
+}
+
+impl Lecture {
+    /// Plays a gesture in place of the scripted fault. `false`: no task waits for one, or it is not possible.
+    #[doc(hidden)]
+    pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {
+        if !self.awaits_gesture() {
+            return false;
+        }
+        let mut run = self.without_wanted(self.position());
+        let is_made = make(&mut run).is_ok();
+        if is_made {
+            self.show_own_try(run);
+        }
+        is_made
+    }
+
+    /// Plays the lesson's run up to a step, without the rules that the learner stands in for.
+    fn without_wanted(&self, step: usize) -> Timeline {
+        let (told, (_, wanted)) = (self.rehearsals[self.told_run()].timeline(), self.wanted());
+        let mut rules = told.rules().to_vec();
+        rules.retain(|rule| wanted.iter().all(|entry| entry.by != By::Rule(rule.line)));
+        let mut run = Timeline::new(told.setup().clone(), rules);
+        for one in told.moves(step) {
+            // Those rules have not fired yet, so the moves fit.
+            let _ = run.make(&one);
+        }
+        run
+    }
+
+    /// Brings back a try after a reload, exactly as it was saved.
+    #[doc(hidden)]
+    pub fn restore_own_try(&mut self, saved: Timeline) {
+        self.show_own_try(saved.clone());
+        if let Some(run) = self.own_try_mut() {
+            *run = saved;
+        }
+    }
+
+    /// Plays a try to its end, judges it, and shows it at its playhead.
+    fn show_own_try(&mut self, mut run: Timeline) {
+        if self.wanted().1.is_empty() {
+            return;
+        }
+        let (told, stop) = (self.rehearsals[self.told_run()].timeline(), self.pages[self.at].step);
+        let (here, steps) = (run.position(), told.len() + SPARE_STEPS);
+        let verdict = match run.play_out_within(steps) {
+            Some(_) if has_damage_of(&run, told) => COUNTS,
+            Some(_) => OTHER,
+            None if run.is_unsettled() => UNDECIDED,
+            None if run.branch().log().get(stop).is_some_and(|made| self.is_too_short(made)) => {
+                TOO_SHORT
+            }
+            None => UNHARMED,
+        };
+        let end = Some(run.telling_step()).filter(|step| *step > stop).unwrap_or(run.len());
+        let mut untouched = self.without_wanted(stop);
+        untouched.play_out_within(steps);
+
+        let mut consequences = events_only_in(&run, &untouched);
+        let missed =
+            if consequences.is_empty() { events_only_in(&untouched, &run) } else { Vec::new() };
+        let missed = missed.into_iter().next().map(|(_, event)| event);
+        let mut later = run.branch().log()[..end].iter().skip(stop);
+        let remark = if later.any(|entry| does_harm(entry) && matches!(entry.by, By::Rule(_))) {
+            Some(OTHER_FAULTS)
+        } else if verdict == COUNTS && self.after_faults().is_none() {
+            Some(OTHER_ORDER)
+        } else {
+            let is_same = consequences.is_empty() && missed.is_none();
+            (is_same && verdict == UNHARMED).then_some(NO_CHANGE)
+        };
+        consequences.retain(|(step, _)| *step as usize <= end);
+        let is_news = |step: u32| run.index().news().iter().any(|(news, _)| *news == step);
+        if consequences.iter().any(|(step, _)| is_news(*step)) {
+            consequences.retain(|(step, _)| is_news(*step));
+        }
+        consequences.truncate(MOST_TOLD);
+
+        run.seek(end);
+        let mut tryout = Tryout::new(0, run);
+        tryout.stage.seek(here);
+        self.own_try = Some(OwnTry { tryout, verdict, consequences, missed, remark });
+    }
+
+    #[doc(hidden)]
+    pub fn shows_own_try(&self) -> bool {
+        self.own_try.is_some()
+    }
+
+    #[doc(hidden)]
+    pub fn own_try_mut(&mut self) -> Option<&mut Timeline> {
+        self.own_try.as_mut().map(|own| &mut own.tryout.stage)
+    }
+
+    pub(super) fn put_try_away(&mut self) {
+        if let Some(OwnTry { tryout, .. }) = self.own_try.take()
+            && tryout.rehearsal.is_left_by(&tryout.stage)
+        {
+            self.changed_try = Some(tryout.stage);
+        }
+    }
+
+    /// Goes back to the stop at which the task waits.
+    #[doc(hidden)]
+    pub fn end_own_try(&mut self) {
+        self.put_try_away();
+        self.arrive();
+    }
+
+    /// Tells what has come of the learner's try, once the stage shows it.
+    #[doc(hidden)]
+    pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
+        let (own, run) = (self.own_try.as_ref()?, self.timeline());
+        if !self.arrived() {
+            return None;
+        }
+        let mut story = Vec::from_iter(own.remark.map(|remark| remark.say(lang).to_owned()));
+        let tell = |event| narrate::event_sentence(lang, &run.world().names(), event);
+        story.extend(own.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
+        for (step, event) in &own.consequences {
+            let time = narrate::span(lang, run.index().time(*step as usize));
+            story.push(fill(AT.say(lang), &[time, tell(event)]));
+        }
+        let broken = run.broken().into_iter().map(|(law, _)| law);
+        let (news, _) = narrate::news_of_run(lang, run, broken);
+        story.push(fill(RESULT.say(lang), &[news]));
+        Some(TryReport {
+            counts: own.verdict == COUNTS,
+            verdict: own.verdict.say(lang),
+            story: story.join(Text::new(" ", "").say(lang)),
+        })
+    }
+}
+
+/// Tells whether a run breaks the lesson's most serious law, and some payment ends as badly as one of the lesson's.
+fn has_damage_of(run: &Timeline, lesson: &Timeline) -> bool {
+    let bad_ends = |run: &Timeline| {
+        let payments = run.world().books().payments;
+        let ends = payments.iter().map(run.setup().entry.arena.outcome);
+        ends.filter(|end| end.is_bad).map(|end| end.text).collect::<Vec<_>>()
+    };
+    let (ours, theirs) = (bad_ends(run), bad_ends(lesson));
+    let worst = lesson.broken().first().map(|(law, _)| *law);
+    run.broken().iter().any(|(law, _)| {
+        // Any machine that stays away blocks something. Other laws name their damage themselves.
+        let is_alike = theirs.is_empty() || theirs.iter().any(|end| ours.contains(end));
+        Some(*law) == worst && (is_alike || !law.is_of_the_end)
+    })
+}
+
+/// Lists the events of a run for which the other has no counterpart: the same node doing the same.
+fn events_only_in(run: &Timeline, other: &Timeline) -> Vec<(u32, Event)> {
+    let (mut own, others) = (run.index().events().to_vec(), other.index().events());
+    for (_, other) in others {
+        let is_like =
+            |event: &Event| (event.node, event.verb.name) == (other.node, other.verb.name);
+        if let Some(at) = own.iter().position(|(_, event)| is_like(event)) {
+            own.remove(at);
+        }
+    }
+    own
+}

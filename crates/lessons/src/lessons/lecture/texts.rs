@@ -1,0 +1,99 @@
+//! The texts of the page that is open: for the learner, the projector and the speaker.
+
+use super::Lecture;
+use super::exercise::does_harm;
+use crate::engine::script::Part;
+use crate::lessons::outcome::label;
+use crate::lessons::terms::FirstUses;
+use crate::words::terms::{self, Mention};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+const AGAIN: Text = Text::new(
+    "The same faults again, with one change: “{}”.",
+    "同样的故障再来一遍，只改一处：“{}”。",
+);
+const FAULTLESS: Text = Text::new("Again, with one change: “{}”.", "再来一遍，只改一处：“{}”。");
+const ANEW: Text = Text::new("A new run: “{}”.", "新的一次运行：“{}”。");
+
+impl Lecture {
+    /// In paragraphs.
+    pub fn text(&self, lang: Lang) -> Vec<&str> {
+        if self.prologue {
+            return vec![self.lesson.teaser(lang)];
+        }
+        let task = self.lesson.script.task.text.iter().map(|line| line.say(lang));
+        let text = self.part(self.at).map_or("", |part| part.text.say(lang));
+        task.chain(text.lines()).collect()
+    }
+
+    /// Lists the terms that the lesson first uses in these paragraphs. There are none until the glossary is loaded.
+    #[doc(hidden)]
+    pub fn new_terms(&self, lang: Lang, paragraphs: &[&str]) -> Vec<Mention> {
+        if self.prologue || terms::all().is_empty() {
+            return Vec::new();
+        }
+        let find = || FirstUses::of(&self.lesson, self.fix_it(), lang);
+        self.first_uses[lang as usize].get_or_init(find).within(paragraphs)
+    }
+
+    /// Returns the sentence for the projector, or the premise of the question if that is shown.
+    pub fn key(&self, lang: Lang, asks: bool) -> &str {
+        let part = self.part(self.at).filter(|_| !self.prologue);
+        let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
+        let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
+        match (chosen, &self.text(lang)[..]) {
+            (Some(chosen), _) => chosen.say(lang),
+            (None, [teaser]) if self.prologue => teaser,
+            (None, [_, .., last]) if asks => last,
+            (None, all) => first_sentence(all.first().copied().unwrap_or_default()),
+        }
+    }
+
+    /// Returns the projector's sentence for the next page.
+    pub fn ahead(&self, lang: Lang) -> &str {
+        self.part(self.number()).map_or("", |part| slide(part, lang))
+    }
+
+    /// For whoever speaks.
+    pub fn notes(&self, lang: Lang) -> Vec<&str> {
+        let part = self.part(self.at).filter(|_| !self.prologue);
+        part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
+    }
+
+    /// Tells whether a later run, such as the cure's, begins at this part.
+    #[doc(hidden)]
+    pub fn begins_a_run(&self) -> bool {
+        self.at > 0 && self.pages[self.at - 1].run != self.told_run()
+    }
+
+    /// Describes what the cure changes, or names the new protocol, at the part where a later run begins.
+    pub fn change(&self, lang: Lang) -> Option<String> {
+        if !self.begins_a_run() {
+            return None;
+        }
+        let text = if self.lesson.is_introduction() {
+            ANEW
+        } else if self.rehearsals[self.told_run()].timeline().branch().log().iter().any(does_harm) {
+            AGAIN
+        } else {
+            FAULTLESS
+        };
+        Some(fill(text.say(lang), &[label(lang, &self.lesson.script, self.timeline())]))
+    }
+}
+
+/// Returns the sentence that stands for a part.
+pub(crate) fn slide(part: &Part, lang: Lang) -> &str {
+    if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
+}
+
+fn first_sentence(text: &str) -> &str {
+    let ends = text.char_indices().zip(text.chars().skip(1).chain([' ']));
+    let end = ends.into_iter().find(|((_, c), next)| match c {
+        '。' | '？' | '！' | '\n' => true,
+        '.' | '?' | '!' => *next == ' ' || *next == '\n',
+        _ => false,
+    });
+    end.map_or(text, |((at, c), _)| text[..at + c.len_utf8()].trim_end())
+}

@@ -1,0 +1,118 @@
+//! Parts, questions and choices by name. Numbers say where something stands today; only names are linked and stored.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Exam, FIX_IT, Lecture, Lesson, released};
+use crate::engine::script::PartNames;
+use crate::words::Lang;
+
+/// A learner's place in a lesson, and the answers so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Bookmark {
+    /// Empty for the cover.
+    pub part: String,
+    /// Questions, each with the learner's choice.
+    pub answers: Vec<(String, String)>,
+}
+
+impl Lesson {
+    pub(super) fn names(&self) -> Vec<PartNames> {
+        PartNames::of_script(&self.source, &self.script.task.parts)
+    }
+
+    /// Returns the name of a part, from 1. That of the cover, 0, is empty.
+    #[doc(hidden)]
+    pub fn part_name(&self, number: usize) -> String {
+        let Some(at) = number.checked_sub(1) else { return String::new() };
+        self.names().into_iter().nth(at).map_or_else(|| number.to_string(), |names| names.part)
+    }
+
+    /// Finds the number of a part. A number in place of the name counts as in [`Lesson::released_part`].
+    #[doc(hidden)]
+    pub fn part_named(&self, name: &str) -> Option<usize> {
+        match name.parse() {
+            Ok(number) => Some(self.released_part(number)),
+            Err(_) if name.is_empty() => Some(0),
+            Err(_) if name == FIX_IT && self.fix_it().is_some() => {
+                Some(self.script.task.parts.iter().filter(|part| !part.cured).count())
+            }
+            Err(_) => self.names().iter().position(|names| names.part == name).map(|at| at + 1),
+        }
+    }
+
+    /// Returns today's number of the part that had this one before parts had names.
+    #[doc(hidden)]
+    pub fn released_part(&self, number: usize) -> usize {
+        released::part(self.id, number).and_then(|name| self.part_named(name)).unwrap_or(number)
+    }
+}
+
+impl Lecture {
+    /// Names the question of a page, from 1, among those of all lessons. A class's votes are stored under that name.
+    #[doc(hidden)]
+    pub fn question_id(&self, page: usize) -> Option<String> {
+        Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
+    }
+
+    /// Puts the lesson's name before that of something on which a class votes.
+    #[doc(hidden)]
+    pub fn vote_id(&self, name: &str) -> String {
+        let lesson = self.lesson();
+        format!("{}/{name}", if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id })
+    }
+
+    /// Names the choices of a page's question, in the order in which they are offered.
+    pub(super) fn choice_names(&self, page: usize) -> Vec<String> {
+        let Some(answer) = &self.pages[page].answer else {
+            return self.mixed(page, self.names[page].choices.clone());
+        };
+        let nodes = self.judging(page).timeline().world().names();
+        self.mixed(page, answer.choices.iter().map(|choice| choice.name(&nodes)).collect())
+    }
+
+    /// Returns the name of the part that is shown, without reading the script again.
+    #[doc(hidden)]
+    pub fn part_name(&self) -> String {
+        if self.is_at_fix() {
+            return FIX_IT.into();
+        }
+        let names = self.number().checked_sub(1).and_then(|at| self.names.get(at));
+        names.map_or_else(|| self.lesson().part_name(self.number()), |names| names.part.clone())
+    }
+
+    #[doc(hidden)]
+    pub fn bookmark(&self) -> Bookmark {
+        let answers = self.names.iter().enumerate().filter_map(|(page, names)| {
+            let choice = self.pages[page].predicted?;
+            Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
+        });
+        let answers = self.exam.as_ref().map_or_else(|| answers.collect(), Exam::answers);
+        Bookmark { part: self.part_name(), answers }
+    }
+
+    /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone does not count.
+    #[doc(hidden)]
+    pub fn open_at(&mut self, bookmark: &Bookmark) {
+        for (question, choice) in &bookmark.answers {
+            if let Some(exam) = &mut self.exam {
+                exam.restore(question, choice);
+            }
+            let Some(page) = self.names.iter().position(|names| names.question == *question) else {
+                continue;
+            };
+            if let Some(answer) = &mut self.pages[page].answer
+                && let Some(chosen) = answer.withheld.take_if(|number| number.name(&[]) == *choice)
+            {
+                answer.offer(chosen);
+            }
+            // Released sessions count even the computed choices of somebody's own lesson.
+            let is_chosen =
+                |(number, name): (usize, String)| name == *choice || choice.parse() == Ok(number);
+            self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);
+        }
+        self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
+        if bookmark.part == FIX_IT {
+            self.turn_to_fix();
+        }
+    }
+}

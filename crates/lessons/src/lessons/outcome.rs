@@ -1,0 +1,88 @@
+//! How the two runs of a lesson end, and what differs between them.
+
+use super::Lecture;
+use super::rehearsal::Rehearsal;
+use crate::engine::Timeline;
+use crate::engine::script::{Change, Script, Vocabulary, judge};
+use crate::ledger::{Account, Books, Cents, Law, Verdict};
+use crate::words::narrate::{self, account_name, news};
+use crate::words::{Lang, Text};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// `Fencing tokens: off`
+    pub label: String,
+    /// `Order 42 charged once`
+    pub headline: String,
+    pub books: Books,
+    /// As the scoreboard has them.
+    pub accounts: Vec<(String, Cents)>,
+    pub messages: usize,
+    /// Whether a law was broken.
+    pub is_bad: bool,
+}
+
+impl Outcome {
+    /// `timeline` must be at its end.
+    pub(super) fn of(lang: Lang, script: &Script, timeline: &Timeline) -> Outcome {
+        let books = timeline.world().books();
+        let messages = timeline.index().messages().len();
+        let label = label(lang, script, timeline);
+        let arena = timeline.setup().entry.arena;
+        let reports = judge(timeline).into_iter();
+        let broken = reports.filter(|it| it.verdict == Verdict::Broken).map(|it| it.law);
+        let broken: Vec<Law> = broken.collect();
+        let (headline, _) = news(lang, arena, &books, broken.iter().copied());
+        let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
+        let shown = if narrate::has_balances(timeline) { &books.accounts[..] } else { &[] };
+        let accounts = shown.iter().map(named).collect();
+        Outcome { label, is_bad: !broken.is_empty(), headline, books, accounts, messages }
+    }
+}
+
+impl Lecture {
+    /// How both runs end, side by side: the mistake and the cure. Only at the last page, or it would
+    /// give away what the learner is asked to predict.
+    pub fn outcomes(&self, lang: Lang) -> Option<[Outcome; 2]> {
+        // In a review, the cure is still to be chosen.
+        let is_due = self.number() == self.count() && self.exam.is_none();
+        self.lesson().script.task.cure.as_ref().filter(|_| is_due)?;
+        let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
+        Some([outcome(&self.rehearsals[0]), outcome(&self.rehearsals[1])])
+    }
+
+    /// Plays the lesson's other cures, and returns how they end.
+    #[doc(hidden)]
+    pub fn other_outcomes(&self, lang: Lang) -> Vec<Outcome> {
+        let outcome =
+            |script: Script| Some(Outcome::of(lang, &script, &script.cured()?.play().timeline));
+        self.lesson().script.with_other_cures().filter_map(outcome).collect()
+    }
+}
+
+/// What the cure changes, as it stands in one of the two runs: `Fencing tokens: off`.
+pub(super) fn label(lang: Lang, script: &Script, run: &Timeline) -> String {
+    let setup = run.setup();
+    match script.task.cure.as_ref().and_then(|cure| cure.changes.first()) {
+        Some(Change::Set { name, .. }) => {
+            let set = setup.settings.iter().find(|it| it.name == name);
+            set.map_or_else(String::new, |set| narrate::setting(lang, &set))
+        }
+        Some(Change::Restart(_)) => {
+            let after = run.rules().iter().find_map(|rule| rule.lasts);
+            match (after.map(|after| narrate::span(lang, after)), lang) {
+                (None, _) => Text::new("The crash: for good", "崩溃：不再恢复").say(lang).into(),
+                (Some(after), Lang::En) => format!("The crash: {after}"),
+                (Some(after), Lang::Zh) => format!("崩溃：{after}后恢复"),
+            }
+        }
+        Some(Change::Rules(more)) => {
+            let does = more.iter().find(|rule| run.rules().contains(rule));
+            let said = does.map(|rule| Vocabulary::of(setup).say(&rule.instruction));
+            said.unwrap_or_else(|| Text::new("Without that", "没有这一步").say(lang).into())
+        }
+        Some(Change::Run(..) | Change::Or(_)) | None => {
+            narrate::protocol_title(lang, setup.entry.arena, setup.entry.id).into()
+        }
+    }
+}

@@ -1,0 +1,351 @@
+//! A trainer's course: some lessons, with their times and one link.
+
+use std::sync::Arc;
+
+use super::drill::{Drill, DrillKind};
+use super::{Lesson, find};
+use crate::words::{Lang, Text};
+
+/// Some lessons, and how long the class takes for each, in minutes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Plan {
+    /// Their ids, in order.
+    pub lessons: Vec<&'static str>,
+    /// 0 gives each lesson the time that its screens, questions and fixes need.
+    pub minutes: usize,
+}
+
+impl Default for Plan {
+    fn default() -> Plan {
+        Plan { lessons: Vec::new(), minutes: 15 }
+    }
+}
+
+const PREFIX: &str = "course-";
+
+/// The number of lessons between two breaks.
+const AT_ONCE: usize = 3;
+
+/// A course with more minutes of lessons has a lunch break.
+const HALF_A_DAY: usize = 210;
+
+/// The [`Plan::minutes`] of a course whose lessons each take their own time.
+#[doc(hidden)]
+pub const AS_NEEDED: usize = 0;
+
+/// A part of a course that is no lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Slide {
+    Drill(Drill),
+    Break,
+    Lunch,
+    Exercise,
+    Tomorrow,
+    Results,
+}
+
+impl Slide {
+    pub const fn title(self) -> Text {
+        match self {
+            Slide::Drill(drill) => drill.kind.title(),
+            Slide::Break => Text::new("Break", "休息"),
+            Slide::Lunch => Text::new("Lunch", "午休"),
+            Slide::Exercise => Text::new("Your own system", "对照自己的系统"),
+            Slide::Tomorrow => Text::new("One task each for tomorrow", "每人为明天定一个任务"),
+            Slide::Results => Text::new("Results of the class", "全班的答题结果"),
+        }
+    }
+
+    /// Returns the text, in which `{}` stands for the slide's minutes.
+    const fn text(self) -> Text {
+        match self {
+            Slide::Drill(_) => {
+                Text::new("{} minutes, on your own device.", "用自己的设备完成，限时 {} 分钟。")
+            }
+            Slide::Break => Text::new("Ten minutes. The next lesson:", "休息十分钟。下一课："),
+            Slide::Lunch => Text::new("One hour. The next lesson:", "午休一小时。下一课："),
+            Slide::Exercise => Text::new(
+                "In pairs, for {} minutes: draw one payment path of your system. For each line below, find the place, or the proof \
+                 that it is safe.",
+                "两人一组，{} 分钟：画出你们系统里的一条支付链路。对照下面每一条，找出对应的位置，或者说明为什么不会出问题。",
+            ),
+            Slide::Tomorrow => Text::new(
+                "Write down one thing that you will check or change tomorrow, and tell your neighbour. The lessons are here:",
+                "写下明天要检查或修改的一件事，讲给旁边的人听。课程在这里：",
+            ),
+            Slide::Results => {
+                Text::new("The hardest question comes first.", "最难的题排在最前面。")
+            }
+        }
+    }
+}
+
+/// The ready courses: a name, the lessons, and their [`Plan::minutes`].
+pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
+    (
+        Text::new("Two hours", "两小时"),
+        &[
+            "double-spend",
+            "the-lock-that-expired",
+            "how-two-phase-commit-works",
+            "in-doubt-for-ever",
+        ],
+        AS_NEEDED,
+    ),
+    (
+        Text::new("One day", "一天"),
+        &[
+            "did-the-charge-go-through",
+            "how-an-online-payment-works",
+            "shipped-twice",
+            "the-event-nobody-published",
+            "how-transactions-work",
+            "double-spend",
+            "how-a-redis-lock-works",
+            "whose-lock-did-you-delete",
+            "the-lock-that-expired",
+            "the-task-that-died-with-its-worker",
+            "slow-is-not-dead",
+            "the-balance-that-came-back",
+            "how-two-phase-commit-works",
+            "in-doubt-for-ever",
+            "how-sagas-and-tcc-work",
+            "bob-has-spent-it",
+            "how-raft-works",
+            "the-balance-from-yesterday",
+        ],
+        AS_NEEDED,
+    ),
+];
+
+/// The drills of each ready course, by the lesson that they follow. A course with all of its lessons has them, too.
+const DRILLS: [&[(&str, DrillKind)]; BUILT_IN.len()] = [
+    &[("double-spend", DrillKind::Fix), ("the-lock-that-expired", DrillKind::Break)],
+    &[
+        ("the-event-nobody-published", DrillKind::Break),
+        ("double-spend", DrillKind::Fix),
+        ("slow-is-not-dead", DrillKind::Break),
+        ("bob-has-spent-it", DrillKind::Fix),
+    ],
+];
+
+impl Plan {
+    /// With another lesson at its end, or without it.
+    pub fn toggle(&self, id: &'static str) -> Plan {
+        let mut lessons = self.lessons.clone();
+        lessons.retain(|one| *one != id);
+        if lessons.len() == self.lessons.len() {
+            lessons.push(id);
+        }
+        Plan { lessons, ..*self }
+    }
+
+    /// With a lesson one place earlier; its place now is counted from 0.
+    pub fn earlier(&self, at: usize) -> Plan {
+        let mut lessons = self.lessons.clone();
+        if (1..lessons.len()).contains(&at) {
+            lessons.swap(at - 1, at);
+        }
+        Plan { lessons, ..*self }
+    }
+
+    /// The fragment of an address that opens the course.
+    pub fn link(&self) -> String {
+        format!("{PREFIX}{}", self.lessons.join("."))
+    }
+
+    /// `None`: it is no such link, or has no lesson that this program knows.
+    pub fn linked(fragment: &str) -> Option<Plan> {
+        let ids = fragment.strip_prefix(PREFIX)?.split('.');
+        let lessons: Vec<_> = ids.filter_map(|id| Some(find(id)?.id)).collect();
+        (!lessons.is_empty()).then_some(Plan { lessons, ..Plan::default() })
+    }
+
+    /// The number of a lesson, from 1.
+    pub fn number(&self, lesson: &Lesson) -> Option<usize> {
+        self.lessons.iter().position(|id| *id == lesson.id).map(|at| at + 1)
+    }
+
+    /// What comes after a lesson; `None` after the last one.
+    pub fn after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
+        find(self.lessons.get(self.number(lesson)?)?)
+    }
+
+    #[doc(hidden)]
+    pub fn is_link(fragment: &str) -> bool {
+        fragment.starts_with(PREFIX)
+    }
+
+    #[doc(hidden)]
+    pub fn own_lessons(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
+        self.lessons.iter().filter_map(|id| find(id)).filter(|it| it.is_own())
+    }
+
+    /// Lists the lessons that end with advice for one's own system.
+    #[doc(hidden)]
+    pub fn advising(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
+        self.lessons.iter().filter_map(|id| find(id)).filter(|lesson| !lesson.is_introduction())
+    }
+
+    #[doc(hidden)]
+    pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {
+        let others: &[Slide] = match self.number(lesson) {
+            Some(last) if last == self.lessons.len() => {
+                &[Slide::Exercise, Slide::Tomorrow, Slide::Results]
+            }
+            Some(number) if self.has_lunch_after(number) => &[Slide::Lunch],
+            Some(number) if number % AT_ONCE == 0 => &[Slide::Break],
+            _ => &[],
+        };
+        [self.drill_after(lesson.id).as_slice(), others].concat()
+    }
+
+    fn drill_after(&self, id: &str) -> Option<Slide> {
+        let has_all = |lessons: &[&str]| lessons.iter().all(|id| self.lessons.contains(id));
+        let ready = BUILT_IN.iter().rposition(|(_, lessons, _)| has_all(lessons))?;
+        let (_, kind) = DRILLS[ready].iter().find(|(after, _)| *after == id)?;
+        Some(Slide::Drill(Drill::at(find(id)?, *kind)))
+    }
+
+    /// In a long course, the middle break is for lunch.
+    fn has_lunch_after(&self, number: usize) -> bool {
+        number == self.lessons.len().div_ceil(AT_ONCE) / 2 * AT_ONCE
+            && self.lessons.iter().map(|id| self.lesson_minutes(id)).sum::<usize>() > HALF_A_DAY
+    }
+
+    fn lesson_minutes(&self, id: &str) -> usize {
+        match find(id) {
+            Some(lesson) if self.minutes == AS_NEEDED => lesson.minutes_in_class(),
+            _ => self.minutes,
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn slide_text(&self, slide: Slide, lang: Lang) -> String {
+        let text = slide.text().say(lang).replace("{}", &self.slide_minutes(slide).to_string());
+        let Slide::Drill(drill) = slide else { return text };
+        [text, drill.instruction(lang)].join("\n")
+    }
+
+    fn slide_minutes(&self, slide: Slide) -> usize {
+        match slide {
+            Slide::Drill(drill) => drill.kind.minutes(),
+            Slide::Break => 10,
+            Slide::Lunch => 60,
+            // Drawing takes ten minutes, and each line to check two more.
+            Slide::Exercise if self.minutes == AS_NEEDED => {
+                (10 + 2 * self.advising().count()).min(30)
+            }
+            Slide::Exercise => 30,
+            Slide::Tomorrow => 5,
+            Slide::Results => 0,
+        }
+    }
+
+    /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
+    pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
+        let (mut rows, mut now) = (Vec::new(), 0);
+        let mut add = |takes: usize, what: &str, place: Option<usize>| {
+            rows.push((now, what.to_owned(), place));
+            now += takes;
+        };
+        for (at, id) in self.lessons.iter().enumerate() {
+            if at > 0 && at % AT_ONCE == 0 {
+                let pause = if self.has_lunch_after(at) { Slide::Lunch } else { Slide::Break };
+                add(self.slide_minutes(pause), pause.title().say(lang), None);
+            }
+            add(
+                self.lesson_minutes(id),
+                find(id).map_or("", |lesson| lesson.title(lang)),
+                Some(at),
+            );
+            if let Some(drill) = self.drill_after(id) {
+                add(self.slide_minutes(drill), drill.title().say(lang), None);
+            }
+        }
+        for slide in [Slide::Exercise, Slide::Tomorrow] {
+            add(self.slide_minutes(slide), slide.title().say(lang), None);
+        }
+        add(0, Text::new("End", "结束").say(lang), None);
+        rows
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::chapters;
+
+    #[test]
+    fn a_course_comes_back_from_its_link() {
+        for (_, lessons, minutes) in &BUILT_IN {
+            let plan = Plan { lessons: lessons.to_vec(), minutes: *minutes };
+            let linked = Plan::linked(&plan.link()).expect("a course");
+            assert_eq!(linked.lessons, plan.lessons, "every lesson exists");
+        }
+        assert_eq!(
+            Plan::linked("course-gone.the-herd").expect("one is left").lessons,
+            ["the-herd"]
+        );
+        assert_eq!((Plan::linked("course-gone"), Plan::linked("lesson-the-herd-1")), (None, None));
+    }
+
+    fn built_in(nth: usize) -> Plan {
+        Plan { lessons: BUILT_IN[nth].1.to_vec(), minutes: BUILT_IN[nth].2 }
+    }
+
+    /// Lists the minutes at which the rows with this title begin.
+    fn times(plan: &Plan, title: &str) -> Vec<usize> {
+        let rows = plan.schedule(Lang::En).into_iter();
+        rows.filter(|(_, what, _)| what == title).map(|(begins, ..)| begins).collect()
+    }
+
+    #[test]
+    fn the_ready_courses_take_core_lessons_in_the_order_of_the_map() {
+        for (_, lessons, _) in &BUILT_IN {
+            let core = chapters::all().filter(|listed| listed.is_core).map(|listed| listed.id);
+            assert_eq!(core.filter(|id| lessons.contains(id)).collect::<Vec<_>>(), *lessons);
+        }
+    }
+
+    #[test]
+    fn the_short_course_leaves_ten_minutes_of_its_two_hours_to_spare() {
+        let plan = built_in(0);
+        assert!(matches!(times(&plan, "End")[..], [100..=110]), "{:?}", plan.schedule(Lang::En));
+        assert!(times(&plan, "Lunch").is_empty());
+    }
+
+    #[test]
+    fn both_ready_courses_have_both_kinds_of_drill() {
+        for kind in DrillKind::ALL {
+            let count = |nth| times(&built_in(nth), kind.title().say(Lang::En)).len();
+            assert_eq!([0, 1].map(count), [1, 2]);
+        }
+    }
+
+    #[test]
+    fn a_day_from_nine_has_lunch_around_noon_and_half_an_hour_to_spare_before_five() {
+        let plan = built_in(1);
+        let found = [times(&plan, "Lunch"), times(&plan, "End")].concat();
+        assert!(matches!(found[..], [150..=210, 390..=450]), "{:?}", plan.schedule(Lang::En));
+        assert_eq!(plan.slides_after(find(plan.lessons[8]).unwrap()), [Slide::Lunch]);
+    }
+
+    #[test]
+    fn the_link_of_an_earlier_ready_course_keeps_its_lessons_and_times() {
+        let link = "course-did-the-charge-go-through.shipped-twice.double-spend.the-lock-that-expired.slow-is-not-dead";
+        let plan = Plan::linked(link).unwrap();
+        assert_eq!((plan.link().as_str(), times(&plan, "End")), (link, vec![120]));
+    }
+
+    #[test]
+    fn lessons_come_in_the_order_in_which_they_are_ticked_until_one_is_moved() {
+        let plan = Plan::default().toggle("the-herd").toggle("the-lock-that-expired");
+        assert_eq!(plan.lessons, ["the-herd", "the-lock-that-expired"]);
+        let plan = plan.earlier(1).earlier(0);
+        assert_eq!(plan.lessons, ["the-lock-that-expired", "the-herd"]);
+        let next = plan.after(find("the-lock-that-expired").unwrap()).unwrap();
+        assert_eq!((next.id, plan.toggle("the-herd").lessons.len()), ("the-herd", 1));
+    }
+}

@@ -1,0 +1,180 @@
+//! The numbers in links, sessions and votes from before parts had names, and the names that they stand for.
+//!
+//! `released.txt` is frozen: no new lesson, part or choice needs a line there. It has two kinds of line:
+//!
+//! - `double-spend first-read second-read …` lists a lesson's parts, from 1.
+//! - `double-spend/3.1 what-stops-it second-select …` has the question of part 3, and then its choices. `.1` marks
+//!   the second question that this part had. The first is gone, so it has no line, and its answers count for nothing.
+
+use super::Bookmark;
+
+const TABLE: &str = include_str!("released.txt");
+
+fn names(key: &str) -> impl Iterator<Item = &'static str> + use<> {
+    let line = TABLE.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(' '));
+    line.unwrap_or_default().split_whitespace()
+}
+
+pub(super) fn part(lesson: &str, number: usize) -> Option<&'static str> {
+    names(lesson).nth(number.checked_sub(1)?)
+}
+
+/// Translates the id under which a class's votes were stored, such as `double-spend/3.1`.
+pub fn question_id(numbered: &str) -> Option<String> {
+    Some(format!("{}/{}", numbered.split_once('/')?.0, names(numbered).next()?))
+}
+
+/// Translates a session's part and answers. `first` has the choice, from 0, for the first question that each part
+/// had. `revised` has part, revision and choice for later questions.
+pub fn bookmark(
+    lesson: &str,
+    number: usize,
+    first: &[Option<usize>],
+    revised: &[(usize, usize, usize)],
+) -> Bookmark {
+    let is_listed = part(lesson, 1).is_some();
+    let answer = |(number, revision, choice): (usize, usize, usize)| {
+        if !is_listed {
+            return Some((number.to_string(), choice.checked_add(1)?.to_string()));
+        }
+        let revision = if revision == 0 { String::new() } else { format!(".{revision}") };
+        let mut names = names(&format!("{lesson}/{number}{revision}"));
+        Some((names.next()?.to_owned(), names.nth(choice)?.to_owned()))
+    };
+    let first = (1..).zip(first).filter_map(|(number, choice)| Some((number, 0, (*choice)?)));
+    Bookmark {
+        part: match part(lesson, number) {
+            Some(name) => name.to_owned(),
+            None if number == 0 => String::new(),
+            None => number.to_string(),
+        },
+        answers: first.chain(revised.iter().copied()).filter_map(answer).collect(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::lessons::{Lecture, Lesson, find, with_recipes};
+    use crate::words::Lang;
+
+    const LOCK: &str = "the-lock-that-expired";
+
+    fn today() -> Lecture {
+        Lecture::new(Arc::clone(find(LOCK).unwrap())).unwrap()
+    }
+
+    /// Opens the first lesson after a change to its text.
+    fn edited(edit: impl Fn(&str) -> String) -> Lecture {
+        Lecture::new(Arc::new(Lesson::new(LOCK, edit(&find(LOCK).unwrap().source)).unwrap()))
+            .unwrap()
+    }
+
+    /// Opens the first lesson with a new first part, and with one choice moved to the front.
+    fn grown() -> Lecture {
+        edited(|text| {
+            let mut lines: Vec<&str> = text.lines().collect();
+            let at = |start: &str| text.lines().position(|line| line.starts_with(start)).unwrap();
+            lines[at("choice[always]")..at("choice[never]") + 2].rotate_right(2);
+            lines.insert(
+                at("say[order]"),
+                "say[welcome] Welcome.\nask[ready] Ready?\nchoice[yes] Yes",
+            );
+            lines.join("\n")
+        })
+    }
+
+    fn answers(lecture: &Lecture) -> Vec<String> {
+        let chosen = |(page, choice): (usize, Option<usize>)| {
+            Some(lecture.asked(page, Lang::En)?.choices.swap_remove(choice?))
+        };
+        lecture.predictions().enumerate().filter_map(chosen).collect()
+    }
+
+    #[test]
+    fn old_and_new_links_find_their_part_in_a_lesson_that_has_grown() {
+        let (today, mut grown) = (today(), grown());
+        let name = today.lesson().part_name(today.lesson().released_part(4));
+        let number = grown.lesson().released_part(4);
+        assert_eq!((name.as_str(), grown.lesson().part_named(&name)), ("expiry", Some(number)));
+        grown.turn_to(number);
+        assert!(grown.key(Lang::En, false).starts_with("The lease has run out."));
+        #[allow(deprecated, reason = "it has to write the released number")]
+        let link = grown.link();
+        assert_eq!(link.unwrap(), "lesson-the-lock-that-expired-4");
+    }
+
+    #[test]
+    fn old_and_new_sessions_keep_their_part_and_answers_in_a_lesson_that_has_grown() {
+        let old = bookmark(LOCK, 7, &[None, None, None, Some(3)], &[(6, 1, 1)]);
+        let mut today = today();
+        today.open_at(&old);
+        for saved in [old, today.bookmark()] {
+            let mut grown = grown();
+            grown.open_at(&saved);
+            assert_eq!(grown.text(Lang::En), today.text(Lang::En));
+            assert_eq!(answers(&grown), ["worker-a and worker-b", "This time, but not always"]);
+            assert_eq!(grown.score(), (2, 2));
+        }
+    }
+
+    #[test]
+    fn a_stored_number_that_is_no_longer_offered_stays_a_wrong_answer() {
+        let mut lecture = today();
+        let page = lecture.lesson().released_part(7) - 1;
+        assert!(!lecture.choice_names(page).contains(&"500.00".to_owned()));
+        lecture.open_at(&bookmark(LOCK, 10, &[], &[(7, 0, 0)]));
+        assert_eq!((answers(&lecture), lecture.score().0), (vec!["500.00".to_owned()], 0));
+    }
+
+    #[test]
+    fn old_and_new_votes_keep_their_question_in_a_lesson_that_has_grown() {
+        let old = question_id("the-lock-that-expired/6.1");
+        assert_eq!(old.as_deref(), Some("the-lock-that-expired/lease-check"));
+        for lecture in [today(), grown()] {
+            assert_eq!(lecture.question_id(lecture.lesson().released_part(6)), old);
+        }
+    }
+
+    #[test]
+    fn a_question_with_another_name_inherits_no_answer() {
+        let mut replaced =
+            edited(|text| text.replace("ask[believers] believers", "ask[on-record] holder"));
+        replaced.open_at(&bookmark(LOCK, 7, &[None, None, None, Some(1), None, Some(1)], &[]));
+        assert_eq!(answers(&replaced), [""; 0]);
+        assert_eq!(question_id("the-lock-that-expired/6"), None);
+    }
+
+    /// A question may go. One that stays keeps its choices, or their answers would be lost unnoticed.
+    #[test]
+    fn everything_has_a_name_and_no_released_part_or_choice_has_lost_its_own() {
+        for lesson in with_recipes() {
+            let (id, mut lecture) = (lesson.id, Lecture::new(Arc::clone(lesson)).unwrap());
+            for name in names(id) {
+                assert!(lesson.part_named(name).is_some(), "{id} has lost its part {name}");
+            }
+            for page in 0..lecture.names.len() {
+                let named = &lecture.names[page];
+                let choices = lecture.choice_names(page);
+                let question = (!choices.is_empty()).then_some(&named.question);
+                for name in choices.iter().chain(question).chain([&named.part]) {
+                    assert!(name.parse::<usize>().is_err(), "{id}: {named:?} lacks a name");
+                }
+                let keys = TABLE.lines().filter_map(|line| line.split(' ').next());
+                let mut keys = keys.filter(|key| key.starts_with(id));
+                let released = keys.find(|key| question_id(key) == lecture.question_id(page + 1));
+                for name in released.into_iter().flat_map(names).skip(1) {
+                    let answer = (lecture.names[page].question.clone(), name.to_owned());
+                    lecture
+                        .open_at(&Bookmark { part: String::new(), answers: vec![answer.clone()] });
+                    assert!(
+                        lecture.bookmark().answers.contains(&answer),
+                        "{id} has lost {answer:?}"
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,39 @@
+//! What people take home from a lesson.
+
+use super::Lesson;
+use super::lecture::slide;
+use crate::words::Lang;
+
+/// A lesson in three texts. Any of them may be empty.
+pub struct Summary {
+    pub cause: String,
+    pub cure: String,
+    pub advice: String,
+}
+
+impl Lesson {
+    /// Returns the projector's sentence for the last part.
+    #[doc(hidden)]
+    pub fn advice(&self, lang: Lang) -> &str {
+        self.script.task.parts.last().map_or("", |part| slide(part, lang))
+    }
+
+    /// Tells the mistake and the cure by their slides, and the last part in full.
+    #[doc(hidden)]
+    pub fn summary(&self, lang: Lang) -> Summary {
+        let (last, parts) = self.script.task.parts.split_last().unzip();
+        let told = |cured| {
+            let parts = parts.into_iter().flatten().filter(move |it| it.cured == cured);
+            parts.map(|it| slide(it, lang)).collect::<Vec<_>>().join(if lang == Lang::En {
+                " "
+            } else {
+                ""
+            })
+        };
+        Summary {
+            cause: told(false),
+            cure: told(true),
+            advice: last.map_or("", |it| it.text.say(lang)).to_owned(),
+        }
+    }
+}

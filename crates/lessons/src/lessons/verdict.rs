@@ -1,0 +1,162 @@
+//! What a learner predicts and what a class votes, and what the run makes of it.
+
+use super::{Asked, Lecture};
+use crate::words::Lang;
+use crate::words::narrate::list;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Revealed {
+    pub question: String,
+    /// What the learner said, and whether that is right.
+    pub predicted: Option<(String, bool)>,
+    /// Of a class: all 0 if nobody counted.
+    pub votes: Vec<Votes>,
+    /// Empty in a poll.
+    pub truth: String,
+    /// The author's reason, or else the steps that decided it; empty if there is neither.
+    pub why: String,
+}
+
+/// How many of a class are for a choice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Votes {
+    pub choice: String,
+    pub count: u32,
+    pub right: bool,
+}
+
+/// The prediction, the hands and the phones' votes at each page of a lecture.
+#[derive(Clone, PartialEq)]
+pub struct Responses(Vec<(Option<usize>, [Vec<u32>; 2])>);
+
+impl Lecture {
+    #[doc(hidden)]
+    pub fn responses(&self) -> Responses {
+        Responses(self.pages.iter().map(|page| (page.predicted, page.votes.clone())).collect())
+    }
+
+    #[doc(hidden)]
+    pub fn restore_responses(&mut self, responses: &Responses) {
+        for (page, response) in self.pages.iter_mut().zip(&responses.0) {
+            (page.predicted, page.votes) = response.clone();
+        }
+    }
+
+    /// Notes what the learner predicts: a choice of this page's question. Any other number is no
+    /// prediction.
+    pub fn predict(&mut self, choice: usize) {
+        self.pages[self.at].predicted = (choice < self.choices()).then_some(choice);
+    }
+
+    pub fn prediction(&self) -> Option<usize> {
+        self.pages[self.at].predicted
+    }
+
+    pub fn predictions(&self) -> impl ExactSizeIterator<Item = Option<usize>> {
+        self.pages.iter().map(|page| page.predicted)
+    }
+
+    /// Notes how many hands of a class are raised for a choice of this page's question.
+    pub fn count_hands(&mut self, choice: usize, count: u32) {
+        let choices = self.choices();
+        let hands = &mut self.pages[self.at].votes[0];
+        hands.resize(choices, 0);
+        if let Some(counted) = hands.get_mut(choice) {
+            *counted = count;
+        }
+    }
+
+    /// The same for its phones, for all choices of the question on a page, from 1.
+    pub fn count_phones(&mut self, page: usize, counts: Vec<u32>) {
+        if let Some(page) = self.pages.get_mut(page - 1) {
+            page.votes[1] = counts;
+        }
+    }
+
+    /// Those that were counted by hand for the question on a page, from 1.
+    pub fn hands(&self, page: usize) -> &[u32] {
+        page.checked_sub(1).and_then(|at| self.pages.get(at)).map_or(&[], |page| &page.votes[0])
+    }
+
+    /// Hands and phones for each choice of this page's question.
+    pub fn votes(&self) -> Vec<u32> {
+        self.votes_at(self.at)
+    }
+
+    #[doc(hidden)]
+    pub fn votes_at(&self, page: usize) -> Vec<u32> {
+        let [hands, phones] = &self.pages[page].votes;
+        let of = |counts: &[u32], choice| counts.get(choice).copied().unwrap_or_default();
+        let choices = 0..hands.len().max(phones.len());
+        choices.map(|choice| of(hands, choice).saturating_add(of(phones, choice))).collect()
+    }
+
+    fn choices(&self) -> usize {
+        self.asked(self.at, Lang::En).map_or(0, |asked| asked.choices.len())
+    }
+
+    /// The places of the right choices; none in a poll.
+    #[doc(hidden)]
+    pub fn truths(&self, page: usize) -> Vec<usize> {
+        let order = self.order(page);
+        (0..order.len()).filter(|place| self.is_right(page, order[*place])).collect()
+    }
+
+    /// What the run will answer to this page's question; empty in a poll.
+    pub fn foretold(&self, asked: &Asked, lang: Lang) -> String {
+        self.truth(self.at, asked, lang)
+    }
+
+    /// The right choices; empty in a poll.
+    pub(super) fn truth(&self, page: usize, asked: &Asked, lang: Lang) -> String {
+        let told = self.truths(page).into_iter().filter_map(|at| asked.choices.get(at).cloned());
+        list(lang, &told.collect::<Vec<_>>())
+    }
+
+    /// What has come of the predictions that were made at the page before this one.
+    pub fn verdict(&self, lang: Lang) -> Option<Revealed> {
+        let is_counted = |votes: &[Votes]| votes.iter().any(|it| it.count > 0);
+        self.answer(lang).filter(|it| it.predicted.is_some() || is_counted(&it.votes))
+    }
+
+    /// The same, even if nobody predicted anything. A poll has an answer only if a class gave it.
+    pub fn answer(&self, lang: Lang) -> Option<Revealed> {
+        let asked_at = self.at.checked_sub(1).filter(|_| !self.prologue && !self.is_at_fix())?;
+        let page = &self.pages[asked_at];
+        let truths = self.truths(asked_at);
+        let asked = self.asked(asked_at, lang)?;
+        let votes = self.votes_at(asked_at);
+        if truths.is_empty() && votes.iter().all(|count| *count == 0) {
+            return None;
+        }
+        let predicted = page.predicted.filter(|_| !truths.is_empty());
+        let predicted =
+            predicted.and_then(|at| Some((asked.choices.get(at)?.clone(), truths.contains(&at))));
+        let counted = asked.choices.iter().enumerate().map(|(at, choice)| Votes {
+            choice: choice.clone(),
+            count: votes.get(at).copied().unwrap_or_default(),
+            right: truths.contains(&at),
+        });
+        let reason = self.part(asked_at).and_then(|it| Some(&it.question.as_ref()?.reason));
+        let told = || Some(page.answer.as_ref()?.why(lang, self.judging(asked_at)));
+        let why =
+            reason.filter(|it| !it.is_empty()).map(|it| it.say(lang).to_owned()).or_else(told);
+        Some(Revealed {
+            question: format!("{} {}", asked.text, asked.moment).trim_end().to_owned(),
+            predicted,
+            votes: counted.collect(),
+            truth: self.truth(asked_at, &asked, lang),
+            why: why.unwrap_or_default(),
+        })
+    }
+
+    /// Right predictions, and all whose moment has come.
+    pub fn score(&self) -> (usize, usize) {
+        let judged = (0..self.at).filter_map(|page| {
+            let truths = self.truths(page);
+            let predicted = self.pages[page].predicted.filter(|_| !truths.is_empty())?;
+            Some(truths.contains(&predicted))
+        });
+        judged.fold((0, 0), |(right, all), one| (right + usize::from(one), all + 1))
+    }
+}

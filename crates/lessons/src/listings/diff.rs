@@ -1,0 +1,208 @@
+//! The difference between two setups as a reviewer would see it: changed lines, and settings that change no line.
+
+use super::{Line, Listing, Listings};
+use crate::catalog::Setup;
+use crate::protocols::Entry;
+use crate::protocols::settings::{Setting, Value};
+use crate::protocols::wording::Phrase;
+use crate::text::Lang;
+use crate::words::narrate::{phrase, protocol_title};
+
+/// Another protocol whose diff has more rows is a rewrite. Only its new lines are shown then, and at most so many.
+/// A transaction in SQL is short, and always compared whole.
+const MOST_ROWS: usize = 10;
+
+/// The changes that lead from one setup to another.
+#[derive(Clone, Debug, Default)]
+pub struct Diff {
+    /// The new protocol, if it is another.
+    pub protocol: Option<&'static Entry>,
+    /// The changed settings that no row shows, each after its old value.
+    pub settings: Vec<(Option<Value>, Setting)>,
+    pub roles: Vec<RoleDiff>,
+}
+
+/// The changes to one role's code, without the indentation that all rows share.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RoleDiff {
+    pub title: Phrase,
+    pub rows: Vec<(Edit, Line)>,
+}
+
+/// The fate of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Edit {
+    Removed,
+    Added,
+    /// An unchanged line that shows where a change is, or `…` for lines that are left out.
+    Context,
+}
+
+impl Edit {
+    pub(crate) const fn sign(self) -> char {
+        match self {
+            Edit::Removed => '-',
+            Edit::Added => '+',
+            Edit::Context => ' ',
+        }
+    }
+}
+
+impl Diff {
+    /// Prints the diff as plain text. A role is named only if several change.
+    pub fn lines(&self, lang: Lang) -> Vec<String> {
+        let mut lines = Vec::from_iter(
+            self.protocol.map(|entry| format!("@ {}", protocol_title(lang, entry.arena, entry.id))),
+        );
+        for (old, Setting { name, value, .. }) in &self.settings {
+            lines.extend(old.map(|old| format!("- {name} = {old}")));
+            lines.push(format!("+ {name} = {value}"));
+        }
+        for role in &self.roles {
+            if self.roles.len() > 1 {
+                lines.push(format!("@ {}", phrase(lang, &role.title)));
+            }
+            lines.extend(
+                role.rows.iter().map(|(edit, line)| format!("{} {}", edit.sign(), line.text(lang))),
+            );
+        }
+        lines
+    }
+}
+
+/// Compares the listings and settings of two setups.
+pub fn diff(old: &Setup, new: &Setup) -> Diff {
+    let listings = Listings::of(new);
+    let protocol = (old.entry.id != new.entry.id).then_some(new.entry);
+    let whole = changed_roles(&Listings::of(old), &listings);
+    let mut roles: Vec<RoleDiff> = whole.iter().map(RoleDiff::hunks).collect();
+    let rows: usize = roles.iter().map(|role| role.rows.len()).sum();
+    let is_rewrite = protocol.is_some() && !new.open().interleaves() && rows > MOST_ROWS;
+    if is_rewrite {
+        let grown = whole.iter().filter(|role| role.has(Edit::Added));
+        let share = MOST_ROWS / grown.clone().count().max(1);
+        roles = grown.map(|role| role.new_lines(share)).collect();
+    }
+    let carried = old.under(new.entry);
+    let mut settings = Vec::new();
+    for setting in new.settings.iter() {
+        let before = carried.settings.get(setting.name).unwrap_or(setting.value);
+        if before == setting.value {
+            continue;
+        }
+        let mut without = new.clone();
+        let _ = without.settings.set(setting.name, &before.to_string());
+        if is_rewrite || changed_roles(&Listings::of(&without), &listings).is_empty() {
+            let old_value = old.settings.get(setting.name);
+            settings.push((old_value.filter(|value| *value != setting.value), setting));
+        }
+    }
+    Diff { protocol, settings, roles }
+}
+
+/// Lists all lines of each role that differs. Roles are paired by title, or else by place.
+fn changed_roles(old: &Listings, new: &Listings) -> Vec<RoleDiff> {
+    let mut unpaired: Vec<&Listing> = old.roles.iter().collect();
+    let is_gone = |role: &&Listing| new.roles.iter().all(|other| other.title != role.title);
+    let mut roles = Vec::new();
+    for role in &new.roles {
+        let namesake = unpaired.iter().position(|other| other.title == role.title);
+        let partner = namesake.or_else(|| unpaired.iter().position(is_gone));
+        let before = partner.map_or(&[][..], |at| &unpaired.remove(at).lines);
+        roles.push(RoleDiff { title: role.title.clone(), rows: edits(before, &role.lines) });
+    }
+    for role in unpaired {
+        roles.push(RoleDiff { title: role.title.clone(), rows: edits(&role.lines, &[]) });
+    }
+    roles.retain(|role| role.has(Edit::Added) || role.has(Edit::Removed));
+    roles
+}
+
+/// Aligns two listings by their longest common subsequence. Comments and empty lines do not count.
+fn edits(old: &[Line], new: &[Line]) -> Vec<(Edit, Line)> {
+    let [old, new]: [Vec<&Line>; 2] =
+        [old, new].map(|lines| lines.iter().filter(|line| !line.code.trim().is_empty()).collect());
+    let are_same = |i: usize, j: usize| old[i].code.trim_end() == new[j].code.trim_end();
+    // `common[i][j]` counts the lines that `old[i..]` and `new[j..]` share.
+    let mut common = vec![vec![0_usize; new.len() + 1]; old.len() + 1];
+    for i in (0..old.len()).rev() {
+        for j in (0..new.len()).rev() {
+            let paired = common[i + 1][j + 1] + usize::from(are_same(i, j));
+            common[i][j] = paired.max(common[i + 1][j]).max(common[i][j + 1]);
+        }
+    }
+    let (mut rows, mut i, mut j) = (Vec::new(), 0, 0);
+    while i < old.len() || j < new.len() {
+        let (edit, line) = if i < old.len() && j < new.len() && are_same(i, j) {
+            (Edit::Context, new[j])
+        } else if i < old.len() && common[i][j] == common[i + 1][j] {
+            (Edit::Removed, old[i])
+        } else {
+            (Edit::Added, new[j])
+        };
+        rows.push((edit, line.clone()));
+        i += usize::from(edit != Edit::Added);
+        j += usize::from(edit != Edit::Removed);
+    }
+    rows
+}
+
+impl RoleDiff {
+    fn has(&self, edit: Edit) -> bool {
+        self.rows.iter().any(|row| row.0 == edit)
+    }
+
+    /// Keeps the changed lines. An insertion replaces nothing that would tell its place, so it keeps its neighbours.
+    fn hunks(&self) -> RoleDiff {
+        let mut shown: Vec<bool> = self.rows.iter().map(|row| row.0 != Edit::Context).collect();
+        let mut start: usize = 0;
+        for hunk in
+            self.rows.chunk_by(|one, next| (one.0 == Edit::Context) == (next.0 == Edit::Context))
+        {
+            let end = start + hunk.len();
+            if hunk[0].0 == Edit::Added {
+                shown[start.saturating_sub(1)..self.rows.len().min(end + 1)].fill(true);
+            }
+            start = end;
+        }
+        self.excerpt(&shown)
+    }
+
+    /// Keeps the new code from its first added line to its last, in `most` rows.
+    fn new_lines(&self, most: usize) -> RoleDiff {
+        let mut new = self.clone();
+        new.rows.retain(|row| row.0 != Edit::Removed);
+        let shown: Vec<bool> = new.rows.iter().map(|row| row.0 == Edit::Added).collect();
+        let mut new = new.excerpt(&shown);
+        if new.rows.len() > most {
+            new.rows.truncate(most.saturating_sub(1));
+            new.rows.pop_if(|row| row.0 == Edit::Context);
+            new.rows.push(gap());
+        }
+        new
+    }
+
+    /// Keeps the `shown` rows, and puts `…` for two or more between them.
+    fn excerpt(&self, shown: &[bool]) -> RoleDiff {
+        let is_kept = |at: &usize| {
+            shown[*at] || (*at > 0 && shown[at - 1] && shown.get(at + 1) == Some(&true))
+        };
+        let kept: Vec<usize> = (0..shown.len()).filter(is_kept).collect();
+        let indent =
+            |at: &usize| self.rows[*at].1.code.bytes().take_while(|byte| *byte == b' ').count();
+        let shared = kept.iter().map(indent).min().unwrap_or(0);
+        let mut rows = Vec::new();
+        for at in kept {
+            if !rows.is_empty() && !is_kept(&(at - 1)) {
+                rows.push(gap());
+            }
+            let (edit, line) = &self.rows[at];
+            rows.push((*edit, Line { code: line.code[shared..].to_owned(), ..line.clone() }));
+        }
+        RoleDiff { title: self.title.clone(), rows }
+    }
+}
+
+fn gap() -> (Edit, Line) {
+    (Edit::Context, Line { code: "…".to_owned(), ..Line::default() })
+}

@@ -1,0 +1,179 @@
+//! Listings: each role's code as an engineer would write it, and the line that each machine is on.
+//!
+//! A built-in protocol has a `.listing` file beside its source; `docs/listings.md` has the format. Somebody's SQL or
+//! Python is its own listing. One [`Tracker`] follows both kinds through a run.
+//!
+//! # Why listings are data
+//! A line's cue names the rule, phase and effects of the steps that run it. So a listing adds nothing to the world or
+//! to the page's program, and a line that declares a request is never marked without it. A node's state alone would not
+//! do: one step can run several lines, and a crashed node has no state.
+
+mod cue;
+pub mod diff;
+mod facts;
+pub mod files;
+mod parse;
+mod printed;
+#[cfg(test)]
+mod tests;
+mod tracker;
+pub mod twin;
+
+pub use diff::diff;
+pub use tracker::{Reading, Tracker};
+
+use crate::catalog::Setup;
+use crate::kernel::NodeId;
+use crate::protocols::settings::Setting;
+use crate::protocols::wording::Phrase;
+use crate::text::{Lang, Text};
+use cue::Cue;
+use files::File;
+
+/// The listings of all roles under one setup. Empty for a protocol that has none.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Listings {
+    /// The settings to show above the code, as they configure a server and change no line.
+    pub settings: Vec<Setting>,
+    pub roles: Vec<Listing>,
+    /// Lessons by id, each with a piece of the line that causes its damage.
+    blames: Vec<(&'static str, &'static str)>,
+    /// Reviews by id, each with a piece of a line that is not to blame, and the reason.
+    clears: Vec<(&'static str, &'static str, Text)>,
+    /// The name of the template of a twin in Python.
+    twin: Option<&'static str>,
+}
+
+/// One role's code.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Listing {
+    pub title: Phrase,
+    /// The machines that run it.
+    pub nodes: Vec<NodeId>,
+    pub lines: Vec<Line>,
+    /// The parts of the simulated role that the lines leave out.
+    pub omits: Vec<Text>,
+    /// The cues of those parts.
+    unlisted: Vec<(Mark, Cue)>,
+}
+
+/// A line of a listing.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Line {
+    /// The text with its indentation.
+    pub code: String,
+    pub comment: Option<Text>,
+    /// The line's number in a file of SQL or Python.
+    pub number: Option<u32>,
+    cues: Vec<(Mark, Cue)>,
+    variables: Vec<Variable>,
+    /// The state of a machine whose badge is here. Only tests read it.
+    invariant: Option<Cue>,
+}
+
+/// A line's place: indices into [`Listings::roles`] and [`Listing::lines`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LineId {
+    pub role: usize,
+    pub line: usize,
+}
+
+/// The effect of a cue on the badge. If a step runs several lines, the last one with the greatest mark gets it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Mark {
+    /// The line runs in the background, and the badge stays.
+    Aside,
+    Runs,
+    /// The machine's task ends with this line.
+    Ends,
+    /// The machine stops at this line, though later ones ran before it.
+    Waits,
+}
+
+/// A value that a line reads.
+#[derive(Clone, Debug, PartialEq)]
+struct Variable {
+    name: &'static str,
+    /// `{}` stands for the text that `read` captures.
+    value: &'static str,
+    read: Cue,
+    /// The state of the world in which the value is no longer true.
+    stale: Option<Cue>,
+}
+
+impl Listings {
+    /// Builds the listings of a setup. On the page, most are empty until [`files::load`] has run.
+    pub fn of(setup: &Setup) -> Listings {
+        Listings::read(files::all(), setup).unwrap_or_default()
+    }
+
+    /// Builds the listings from these files, or names the first wrong line in them.
+    fn read(files: &[File], setup: &Setup) -> Result<Listings, String> {
+        let world = setup.open();
+        let mut listings = parse::listings(files, setup.entry.id, setup, &world.names())?;
+        for (node, member) in (0..).map(NodeId).zip(&world.world().protocol().members) {
+            let Some(source) = member.actor.source(node) else { continue };
+            let line = |(number, code)| Line { code, number: Some(number), ..Line::default() };
+            let lines: Vec<Line> = source.lines.into_iter().map(line).collect();
+            match listings.roles.iter_mut().find(|role| role.lines == lines) {
+                Some(role) => role.nodes.push(node),
+                None => {
+                    listings.roles.push(Listing { lines, ..Listing::new(source.title, vec![node]) })
+                }
+            }
+        }
+        Ok(listings)
+    }
+
+    /// Returns the index of the role that a machine runs.
+    pub fn role_of(&self, node: NodeId) -> Option<usize> {
+        self.roles.iter().position(|role| role.nodes.contains(&node))
+    }
+
+    /// Finds the line that causes a lesson's damage, under that lesson's setup.
+    pub fn to_blame(&self, lesson: &str) -> Option<LineId> {
+        self.all_to_blame(lesson).next()
+    }
+
+    /// Lists all lines that count as the mistake in a review.
+    pub(crate) fn all_to_blame(&self, lesson: &str) -> impl Iterator<Item = LineId> {
+        let blames = self.blames.iter().filter(move |(id, _)| *id == lesson);
+        blames.filter_map(|(_, piece)| self.line_with(piece))
+    }
+
+    /// Finds the reason why a line is not the mistake in a review.
+    pub fn why_clear(&self, lesson: &str, line: LineId) -> Option<Text> {
+        self.clears.iter().find_map(|(id, piece, reason)| {
+            (*id == lesson && self.line_with(piece) == Some(line)).then_some(*reason)
+        })
+    }
+
+    fn line_with(&self, piece: &str) -> Option<LineId> {
+        self.roles.iter().enumerate().find_map(|(role, listing)| {
+            let whole = listing.lines.iter().position(|line| line.code == piece);
+            let line = whole.or(listing.lines.iter().position(|line| line.code.contains(piece)))?;
+            Some(LineId { role, line })
+        })
+    }
+}
+
+impl Listing {
+    fn new(title: Phrase, nodes: Vec<NodeId>) -> Listing {
+        Listing { title, nodes, lines: Vec::new(), omits: Vec::new(), unlisted: Vec::new() }
+    }
+}
+
+impl Line {
+    /// Prints the code with its comment.
+    pub fn text(&self, lang: Lang) -> String {
+        match self.comment {
+            Some(comment) => format!("{}# {}", self.code, comment.say(lang)),
+            None => self.code.clone(),
+        }
+    }
+
+    /// Tells whether a step can mark the line. None marks an empty line, or one without a cue or number.
+    pub fn can_run(&self) -> bool {
+        self.number.is_some() && !self.code.trim().is_empty() || !self.cues.is_empty()
+    }
+}

@@ -1,0 +1,25 @@
+//! The words around a listing: on the page, on paper and in a terminal.
+
+use super::Listing;
+use crate::text::{Lang, Text, labelled};
+use crate::words::narrate;
+
+const NOT_SHOWN: Text = Text::new("Not shown", "未列出");
+
+impl Listing {
+    /// Picks the names of its machines from those of all.
+    pub fn machines<'n>(&self, names: &'n [String]) -> Vec<&'n str> {
+        self.nodes.iter().map(|node| names[node.index()].as_str()).collect()
+    }
+
+    /// Prints the title with the machines: `Every worker: worker-a, worker-b`.
+    pub fn heading(&self, lang: Lang, names: &[String]) -> String {
+        let machines = self.machines(names).join(Text::new(", ", "、").say(lang));
+        labelled(lang, &narrate::phrase(lang, &self.title), &machines)
+    }
+
+    /// Names each part that the lines leave out.
+    pub fn omissions(&self, lang: Lang) -> impl Iterator<Item = String> {
+        self.omits.iter().map(move |part| labelled(lang, NOT_SHOWN.say(lang), part.say(lang)))
+    }
+}

@@ -1,0 +1,365 @@
+//! Follows a run through its listings: the lines that each step runs, and where that leaves each machine.
+
+use std::rc::Rc;
+
+use super::cue::capture;
+use super::{Line, LineId, Listing, Listings, Mark, facts};
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::engine::branch::Entry;
+use crate::kernel::{Action, NodeId};
+use crate::ledger::{Claim, Claimed};
+use crate::protocols::actor::Cursor;
+use crate::protocols::simulation::{Simulation, StepRecord};
+use crate::protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
+
+/// The history of all badges in one branch of a run. Each step is read once, so moving the playhead only looks it up.
+pub struct Tracker {
+    listings: Rc<Listings>,
+    setup: Setup,
+    names: Vec<String>,
+    /// `None` unless the listings are SQL.
+    observer: Option<Observer>,
+    /// The steps that have been read, and the world after them.
+    log: Vec<Entry>,
+    world: Simulation,
+    /// For each node: its positions, each with the step from which it holds.
+    positions: Vec<Vec<(usize, Position)>>,
+    /// The lines that ran, each with its step, in order.
+    ran: Vec<(usize, LineId)>,
+}
+
+/// A machine's place in its listing. A paused or crashed machine keeps it; a restart clears it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Position {
+    /// The line of its badge, as an index.
+    pub line: Option<usize>,
+    /// Whether its task has ended there. Its readings then stay as they were.
+    pub has_ended: bool,
+    /// Whether that line has yet to run, so that a scheduler may choose it.
+    pub(crate) is_ready: bool,
+    pub readings: Vec<Reading>,
+}
+
+/// A value that a machine has read.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Reading {
+    /// The line that read it, as an index.
+    pub line: usize,
+    pub name: String,
+    pub value: String,
+    /// Whether it is no longer true. A machine's own request does not make it so.
+    pub is_stale: bool,
+    /// The cue that decides that.
+    stale_if: Option<String>,
+    /// In SQL, the query that decides it, until the machine's own commit changes the result.
+    pub lookup: Option<Lookup>,
+    /// That query's latest result on the committed rows.
+    pub truth: Option<String>,
+}
+
+impl Tracker {
+    pub fn new(run: &Timeline) -> Tracker {
+        Tracker::with(Listings::of(run.setup()), run)
+    }
+
+    pub(super) fn with(listings: Listings, run: &Timeline) -> Tracker {
+        let names = run.world().names();
+        Tracker {
+            listings: Rc::new(listings),
+            setup: run.setup().clone(),
+            positions: vec![vec![(0, Position::default())]; names.len()],
+            names,
+            observer: Observer::of(run.setup().entry, &run.setup().settings),
+            log: Vec::new(),
+            world: run.branch().world(0),
+            ran: Vec::new(),
+        }
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    pub fn listings(&self) -> &Rc<Listings> {
+        &self.listings
+    }
+
+    /// Reads a run of the same setup up to step `until`, but at most `budget` new steps. Returns whether it got there.
+    pub fn follow(&mut self, run: &Timeline, until: usize, budget: usize) -> bool {
+        let log = run.branch().log();
+        let common = self.log.iter().zip(log).take_while(|(read, taken)| read == taken).count();
+        if common < self.log.len() {
+            self.log.truncate(common);
+            self.world = run.branch().world(common);
+            self.ran.retain(|(step, _)| *step <= common);
+            for positions in &mut self.positions {
+                positions.retain(|(step, _)| *step <= common);
+            }
+        }
+        let until = if self.listings.roles.is_empty() { 0 } else { until.min(log.len()) };
+        for entry in log[..until].iter().skip(common).take(budget) {
+            let rng = &mut self.setup.seed.rng(self.log.len() as u64);
+            self.log.push(*entry);
+            let sql = self.observer.as_ref().map(|observer| (observer, self.world.clone()));
+            if let Ok(record) = self.world.apply(&entry.step, rng) {
+                let trail = sql.map(|(observer, before)| {
+                    observer.trail(before.world(), &record, self.world.world()).unwrap_or_default()
+                });
+                self.move_badge(&record, trail);
+                self.judge_readings(&record, run.index().claims(self.log.len()));
+            }
+        }
+        self.log.len() >= until
+    }
+
+    /// Returns a machine's position after a step that has been read.
+    pub fn position(&self, node: NodeId, step: usize) -> &Position {
+        let positions = &self.positions[node.index()];
+        &positions[positions.partition_point(|(since, _)| *since <= step) - 1].1
+    }
+
+    /// Lists the lines that a step ran.
+    pub fn lines_at(&self, step: usize) -> impl Iterator<Item = LineId> + '_ {
+        let from = self.ran.partition_point(|(at, _)| *at < step);
+        self.ran[from..].iter().take_while(move |(at, _)| *at == step).map(|(_, line)| *line)
+    }
+
+    /// Lists the steps that ran a line, among those that have been read.
+    pub fn steps_of(&self, line: LineId) -> impl Iterator<Item = usize> + '_ {
+        self.ran.iter().filter(move |(_, ran)| *ran == line).map(|(step, _)| *step)
+    }
+
+    /// Lists the facts of a node's state after the last step that was read.
+    pub(super) fn state_of(&self, id: NodeId) -> Vec<String> {
+        let world = self.world.world();
+        world
+            .node(id)
+            .map_or_else(Vec::new, |node| facts::of_state(&world.protocol().glance(id, node)))
+    }
+
+    fn set_position(&mut self, node: NodeId, position: Position) {
+        let step = self.log.len();
+        if position != *self.position(node, step) {
+            self.positions[node.index()].push((step, position));
+        }
+    }
+
+    fn move_badge(&mut self, record: &StepRecord, trail: Option<Trail>) {
+        let Some(node) = record.node else { return };
+        let Some(role) = self.listings.role_of(node) else { return };
+        let (listing, step) = (&self.listings.roles[role], self.log.len());
+        let mut position = match record.step.action {
+            Action::Restart(_) => Position::default(),
+            _ => self.position(node, step).clone(),
+        };
+        let has_crashed =
+            matches!(record.step.action, Action::Crash { .. }) || !record.unsent.is_empty();
+        let is_program = listing.lines.first().is_some_and(|line| line.number.is_some());
+        let mut facts = facts::of_step(record, &self.names);
+        let ran = if facts.is_empty() || is_program && has_crashed {
+            Vec::new()
+        } else if let Some(trail) = trail {
+            position.follow_trail(listing, self.world.cursor(node), trail)
+        } else if is_program {
+            position.follow_cursor(listing, self.world.cursor(node), !record.sent.is_empty())
+        } else if let Some(unsent) = record.unsent.first() {
+            let to = format!("to {}", self.names[unsent.to.index()]);
+            position.stop_before(listing, facts, [facts::sends(&unsent.words.wire), to])
+        } else {
+            facts.extend(self.state_of(node));
+            position.follow_cues(listing, &facts, &self.names[node.index()])
+        };
+        if has_crashed {
+            position.readings.clear();
+            position.is_ready = false;
+        }
+        self.ran.extend(ran.into_iter().map(|line| (step, LineId { role, line })));
+        self.set_position(node, position);
+    }
+
+    /// Marks the readings that are no longer true after a step.
+    fn judge_readings(&mut self, record: &StepRecord, claims: &[Claim]) {
+        let sender = record.arrived.as_ref().map(|arrival| arrival.at.from);
+        let mut world = None;
+        for node in (0..).map(NodeId).take(self.names.len()) {
+            let Some((since, position)) = self.positions[node.index()].last() else { continue };
+            // A task's last step can read a value that is out of date already.
+            if position.has_ended && *since < self.log.len() || position.readings.is_empty() {
+                continue;
+            }
+            let mut position = position.clone();
+            for reading in &mut position.readings {
+                reading.ask_again(&self.world, sender == Some(node));
+                let Some(cue) = &reading.stale_if else { continue };
+                let world = world.get_or_insert_with(|| self.facts_of_world(claims));
+                let is_stale = capture(cue, world).is_some();
+                if is_stale && !reading.is_stale && sender == Some(node) {
+                    reading.stale_if = None;
+                } else {
+                    reading.is_stale = is_stale;
+                }
+            }
+            self.set_position(node, position);
+        }
+    }
+
+    /// Lists the state of every node under its name, and the holders that lock servers have on record.
+    fn facts_of_world(&self, claims: &[Claim]) -> Vec<String> {
+        let mut facts = Vec::new();
+        for (node, name) in (0..).map(NodeId).zip(&self.names) {
+            facts.extend(self.state_of(node).iter().map(|fact| format!("{name} {fact}")));
+            if self.world.world().memory(node).is_none() {
+                facts.push(format!("{name} is down"));
+            }
+            for claim in
+                claims.iter().filter(|claim| (claim.lane, claim.kind) == (node, Claimed::OnRecord))
+            {
+                facts.push(format!("{name} records {}", self.names[claim.whose.index()]));
+            }
+        }
+        facts
+    }
+}
+
+impl Reading {
+    /// Holds a value from a `SELECT` against the committed rows. `is_own` tells whether the step served the reader.
+    fn ask_again(&mut self, world: &Simulation, is_own: bool) {
+        let Some(lookup) = &self.lookup else { return };
+        let truth = committed_value(world.world(), lookup);
+        if truth.is_none() || is_own && truth != self.truth {
+            self.lookup = None;
+        } else {
+            (self.is_stale, self.truth) = (truth.as_ref() != Some(&self.value), truth);
+        }
+    }
+}
+
+impl Position {
+    /// Moves by the cues that fit a step's facts. Returns the lines that ran.
+    fn follow_cues(&mut self, listing: &Listing, facts: &[String], me: &str) -> Vec<usize> {
+        if listing.unlisted.iter().any(|(mark, cue)| *mark == Mark::Ends && cue.fits(facts)) {
+            self.readings.retain(|reading| reading.is_stale);
+            (self.line, self.has_ended) = (None, !self.readings.is_empty());
+        }
+        let mut marks = Vec::new();
+        for (index, line) in listing.lines.iter().enumerate() {
+            let fitting = line.cues.iter().filter(|(_, cue)| cue.fits(facts));
+            marks.extend(fitting.map(|(mark, _)| (*mark, index)).max());
+        }
+        if let Some(&(mark, line)) = marks.iter().max().filter(|(mark, _)| *mark != Mark::Aside) {
+            let starts_over =
+                mark == Mark::Waits && marks.iter().any(|(mark, _)| *mark == Mark::Ends);
+            if self.has_ended || starts_over {
+                self.readings.clear();
+            }
+            (self.line, self.has_ended) = (Some(line), mark == Mark::Ends);
+        }
+        let ran: Vec<usize> = marks.into_iter().map(|(_, line)| line).collect();
+        self.readings.retain(|reading| !ran.contains(&reading.line));
+        for (index, line) in listing.lines.iter().enumerate() {
+            for variable in &line.variables {
+                let Some(captured) = capture(variable.read.text, facts) else { continue };
+                let fill = |text: &str| text.replace("{}", captured).replace("{me}", me);
+                let stale_if = variable.stale.map(|cue| fill(cue.text));
+                self.read(index, variable.name.into(), fill(variable.value)).stale_if = stale_if;
+            }
+        }
+        ran
+    }
+
+    /// Moves to the line whose message a crash has prevented. `unsent` has the facts of that message.
+    fn stop_before(
+        &mut self,
+        listing: &Listing,
+        mut facts: Vec<String>,
+        unsent: [String; 2],
+    ) -> Vec<usize> {
+        let ran = self.follow_cues(listing, &facts, "");
+        facts.extend_from_slice(&unsent);
+        // The events and timers after the message are lost with it, so the closest cue counts.
+        let misses = |(index, line): (usize, &Line)| {
+            let declaring = line.cues.iter().filter(|(_, cue)| cue.declares(&unsent[0]));
+            Some((declaring.map(|(_, cue)| cue.misses(&facts)).min()?, index))
+        };
+        let sending =
+            listing.lines.iter().enumerate().filter_map(misses).min().map(|(_, line)| line);
+        (self.line, self.has_ended) = (sending.or(self.line), false);
+        ran
+    }
+
+    /// Moves along a step's SQL, to the statement that comes next or waits. Returns the lines that ran.
+    fn follow_trail(
+        &mut self,
+        listing: &Listing,
+        cursor: Option<Cursor>,
+        trail: Trail,
+    ) -> Vec<usize> {
+        if trail.is_first {
+            *self = Position::default();
+        }
+        for assignment in trail.assignments {
+            let Some(line) = listing.numbered(assignment.line) else { continue };
+            self.read(line, assignment.name, assignment.value).lookup = assignment.lookup;
+        }
+        let ran: Vec<usize> =
+            trail.lines.iter().filter_map(|line| listing.numbered(*line)).collect();
+        let next = cursor.as_ref().and_then(|cursor| listing.numbered(cursor.line));
+        self.line = next.or(ran.last().copied()).or(self.line);
+        self.has_ended = cursor.is_none() && self.line.is_some();
+        self.is_ready = cursor.is_some_and(|cursor| cursor.is_ready);
+        ran
+    }
+
+    /// Moves to where a Python program says that it is. Returns the lines that ran.
+    fn follow_cursor(
+        &mut self,
+        listing: &Listing,
+        cursor: Option<Cursor>,
+        has_sent: bool,
+    ) -> Vec<usize> {
+        let Some(cursor) = cursor else {
+            self.has_ended = self.line.is_some();
+            return Vec::new();
+        };
+        if self.has_ended {
+            *self = Position::default();
+        }
+        let before = self.line;
+        self.line = listing.numbered(cursor.line);
+        let is = |reading: &Reading, (name, value): &(String, String)| {
+            reading.name == *name && reading.value == *value
+        };
+        self.readings.retain(|reading| cursor.values.iter().any(|variable| is(reading, variable)));
+        for variable in cursor.values {
+            if !self.readings.iter().any(|reading| is(reading, &variable))
+                && let Some(line) = listing.first_mention(&variable.0, before.unwrap_or(0))
+            {
+                self.read(line, variable.0, variable.1);
+            }
+        }
+        self.line.filter(|_| has_sent || before != self.line).into_iter().collect()
+    }
+
+    fn read(&mut self, line: usize, name: String, value: String) -> &mut Reading {
+        self.readings.retain(|reading| reading.name != name);
+        let last = self.readings.len();
+        self.readings.push(Reading { line, name, value, ..Reading::default() });
+        &mut self.readings[last]
+    }
+}
+
+impl Listing {
+    /// Finds a line by its number in the file.
+    fn numbered(&self, number: u32) -> Option<usize> {
+        self.lines.iter().position(|line| line.number == Some(number))
+    }
+
+    /// Finds the first line that has a variable's name as a word, beginning at `from` and wrapping around.
+    fn first_mention(&self, name: &str, from: usize) -> Option<usize> {
+        let is_between = |letter: char| !letter.is_alphanumeric() && letter != '_';
+        let mentions =
+            |line: &usize| self.lines[*line].code.split(is_between).any(|word| word == name);
+        (from..self.lines.len()).chain(0..from).find(mentions)
+    }
+}

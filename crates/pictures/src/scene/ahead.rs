@@ -1,0 +1,189 @@
+//! What is still to come: messages in flight and running timers.
+
+use super::Plan;
+use super::arrows::{door, route};
+use super::labels::Label;
+use super::route::Route;
+use super::track::duration;
+use crate::engine::{Instruction, Trigger};
+use crate::kernel::{Action, InFlight, NodeId, Refusal, Span};
+use crate::protocols::simulation::FlightView;
+use crate::words::Text;
+use crate::words::diagram::fill;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flight {
+    /// In [`Index::messages`](crate::engine::Index::messages).
+    pub number: u32,
+    /// Its place in its link's queue.
+    pub at: InFlight,
+    /// Until it arrives.
+    pub remaining: Span,
+    pub text: String,
+    /// What a terse text means.
+    pub gloss: Option<Text>,
+    /// Whether it could arrive now.
+    pub deliverable: Result<(), Refusal>,
+    /// Whether its link delivers in order, and so never twice.
+    pub fifo: bool,
+    pub start: (f64, f64),
+    /// Where it is now.
+    pub now: (f64, f64),
+    /// Where it will arrive.
+    pub end: (f64, f64),
+    pub label: Option<Label>,
+    /// For screen readers.
+    pub name: String,
+    /// The line as drawn. It ends early if the message waits at a paused node.
+    #[doc(hidden)]
+    pub route: Route,
+    #[doc(hidden)]
+    pub colour: &'static str,
+    pub(super) short: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct TimerTick {
+    pub node: NodeId,
+    /// As scripts write it.
+    pub timer: String,
+    pub title: String,
+    /// Fires it now.
+    pub fire: Action,
+    pub held: Option<Refusal>,
+    /// Until it fires.
+    pub remaining: Span,
+    /// Where it fires.
+    pub at: (f64, f64),
+    pub label: Option<Label>,
+    /// For screen readers.
+    pub name: String,
+}
+
+impl TimerTick {
+    /// An FNV-1 hash of node and name, unique in practice.
+    pub fn number(&self) -> u64 {
+        let hash = |hash: u64, byte| hash.wrapping_mul(0x0100_0000_01b3) ^ u64::from(byte);
+        self.timer.bytes().fold(u64::from(self.node.0), hash)
+    }
+}
+
+/// The least distance between two targets on a lane.
+const APART: f64 = 27.0;
+
+/// Beyond so many messages in flight, the others are plain lines.
+pub(super) const DETAILED: usize = 24;
+
+/// An item that still needs its place on the lane.
+enum Due {
+    Flight(FlightView),
+    Timer(TimerTick),
+}
+
+/// The soonest first.
+pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
+    let mut due: Vec<(Span, NodeId, Due)> = Vec::new();
+    let mut expect = |remaining, node, what| {
+        let at = due.partition_point(|(r, n, _)| (*r, *n) <= (remaining, node));
+        due.insert(at, (remaining, node, what));
+    };
+    let flights = plan.timeline.world().flights();
+    flights.into_iter().for_each(|view| expect(view.remaining, view.at.to, Due::Flight(view)));
+    running(plan)
+        .chain(begins(plan))
+        .for_each(|tick| expect(tick.remaining, tick.node, Due::Timer(tick)));
+
+    let mut taken = vec![f64::MIN; plan.names.len()];
+    let (mut flights, mut timers) = (Vec::new(), Vec::new());
+    for (remaining, node, due) in due {
+        let Some(last) = taken.get_mut(node.index()) else { continue };
+        let x = plan.ahead.x(remaining).max(*last + APART).round();
+        *last = x;
+        match due {
+            Due::Flight(view) => flights.extend(flight(plan, view, x, flights.len())),
+            Due::Timer(tick) => timers.push(TimerTick { at: (x, tick.at.1), ..tick }),
+        }
+    }
+    (flights, timers)
+}
+
+fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
+    let world = plan.timeline.world();
+    let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
+    let views = nodes.filter_map(move |node| Some((node, world.node(node)?)));
+    views.flat_map(move |(node, view)| {
+        let up = view.health == crate::protocols::simulation::Health::Up;
+        view.timers.into_iter().map(move |timer| {
+            let left = duration(timer.remaining);
+            let title = plan.words.phrase(&timer.title);
+            TimerTick {
+                node,
+                name: fill(plan.words.timer, &[plan.name(node), &title, &timer.name, &left]),
+                title,
+                timer: timer.name,
+                fire: timer.fire,
+                held: (!up).then_some(Refusal::NotUp(node)),
+                remaining: timer.remaining,
+                at: (0.0, plan.frame.line(node)),
+                label: None,
+            }
+        })
+    })
+}
+
+/// Before the first step, there is nothing to see but what the run begins with: what customers will ask for.
+fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
+    let commands = plan.timeline.world().commands();
+    let rules = plan.timeline.rules().iter().filter(|_| plan.position == 0);
+    rules.filter_map(move |rule| {
+        let (Trigger::At(remaining), Instruction::Do(Action::Command(nth))) =
+            (&rule.trigger, &rule.instruction)
+        else {
+            return None;
+        };
+        let command = commands.get(usize::from(*nth))?;
+        let (node, text) = (command.node, &command.text);
+        let label = plan.words.phrase(&plan.timeline.world().command_label(*nth));
+        Some(TimerTick {
+            node,
+            name: format!("{} · {label}", plan.name(node)),
+            timer: text.clone(),
+            title: plan.words.request.to_owned(),
+            fire: Action::Command(*nth),
+            held: None,
+            remaining: *remaining,
+            at: (0.0, plan.frame.line(node)),
+            label: None,
+        })
+    })
+}
+
+fn flight(plan: &Plan<'_>, view: FlightView, x: f64, nth: usize) -> Option<Flight> {
+    let number = plan.under_way.number(view.at)?;
+    let line = plan.index.messages().get(number as usize)?;
+    let (from, to) = (plan.frame.line(view.at.from), plan.frame.line(view.at.to));
+    let (start, here) = (plan.track.x(line.sent as usize), plan.track.end());
+    let part = if x > start { (here - start) / (x - start) } else { 1.0 };
+    let words = plan.words;
+    let said = [plan.name(view.at.from), plan.name(view.at.to), &view.text];
+    let left = fill(words.arrives_in, &[&duration(view.remaining)]);
+    let may_wait = nth < DETAILED && view.remaining.is_zero();
+    let door = may_wait.then(|| door(plan, line, plan.position)).flatten();
+    Some(Flight {
+        route: route(plan, line, (door.unwrap_or(x), to)),
+        colour: plan.colour_of_message(line),
+        short: words.phrase(&view.short),
+        number,
+        at: view.at,
+        remaining: view.remaining,
+        deliverable: view.deliverable,
+        fifo: view.fifo,
+        start: (start, from),
+        now: (here, from + (to - from) * part),
+        end: (x, to),
+        label: None,
+        name: format!("{} · {left}", fill(words.message, &said)),
+        text: view.text,
+        gloss: view.gloss,
+    })
+}

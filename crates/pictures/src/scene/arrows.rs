@@ -1,0 +1,123 @@
+//! Messages that have arrived or were lost.
+
+use super::Plan;
+use super::labels::Label;
+use super::lettering::Rank;
+use super::route::Route;
+use crate::engine::MessageLine;
+use crate::kernel::{Action, Fate, NodeId};
+use crate::words::Text;
+use crate::words::diagram::fill;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrow {
+    /// In [`Index::messages`](crate::engine::Index::messages).
+    pub number: u32,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub sent: usize,
+    /// The step at which it arrived or was lost.
+    pub step: usize,
+    /// All but [`Fate::Handled`] end in a cross.
+    pub fate: Fate,
+    /// Whether it is a duplicate.
+    pub is_copy: bool,
+    pub start: (f64, f64),
+    pub end: (f64, f64),
+    pub label: Option<Label>,
+    pub text: String,
+    /// What a terse text means.
+    pub gloss: Option<Text>,
+    /// For screen readers: sender, receiver, text and fate.
+    pub name: String,
+    /// The line as drawn: it stops at the edges of bars.
+    #[doc(hidden)]
+    pub route: Route,
+    #[doc(hidden)]
+    pub colour: &'static str,
+    #[doc(hidden)]
+    pub rank: Rank,
+    pub(super) short: String,
+}
+
+/// Where a lost message ends, as a part of its way.
+const LOST_AT: f64 = 0.62;
+
+/// Messages that ended in the visible steps, in that order, without labels yet.
+pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
+    let ends =
+        plan.track.steps().skip(1).flat_map(|(_, step)| plan.index.arrivals_between(step, step));
+    ends.filter_map(|(step, number)| arrow(plan, *number, *step as usize)).collect()
+}
+
+fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
+    let line = plan.index.messages().get(number as usize)?;
+    let record = plan.record(step)?;
+    let arrival = record.arrived.as_ref()?;
+    let (sent, fate) = (line.sent as usize, arrival.fate);
+    let (from, to) = (plan.frame.line(line.from), plan.frame.line(line.to));
+    let way = if matches!(fate, Fate::Handled | Fate::NobodyThere) { 1.0 } else { LOST_AT };
+    let words = plan.words;
+    let became = match fate {
+        Fate::Handled => words.arrived,
+        Fate::Dropped => words.dropped,
+        Fate::NobodyThere => words.nobody_there,
+        Fate::AtACut => words.at_a_cut,
+    };
+    let glossed = arrival.gloss.and_then(|gloss| words.glossed(&arrival.text, gloss));
+    let said =
+        [plan.name(line.from), plan.name(line.to), glossed.as_ref().unwrap_or(&arrival.text)];
+    let end = (plan.track.x(step), from + (to - from) * way);
+    let door = (way == 1.0).then(|| door(plan, line, step)).flatten();
+    Some(Arrow {
+        number,
+        from: line.from,
+        to: line.to,
+        sent,
+        step,
+        fate,
+        is_copy: line.nth_send.is_none(),
+        start: (plan.track.x(sent), from),
+        end,
+        route: route(plan, line, (door.unwrap_or(end.0), end.1)),
+        colour: plan.colour_of_message(line),
+        rank: plan.rank(step),
+        short: words.phrase(&arrival.short),
+        label: None,
+        text: arrival.text.clone(),
+        gloss: arrival.gloss,
+        name: format!("{} · {became}", fill(words.message, &said)),
+    })
+}
+
+/// Draws a straight line from the step that sent a message to `end`.
+pub(super) fn route(plan: &Plan<'_>, line: &MessageLine, end: (f64, f64)) -> Route {
+    let start = (plan.track.x(line.sent as usize), plan.frame.line(line.from));
+    if line.from == line.to {
+        let y = start.1 - plan.cover(start).max(plan.cover(end));
+        return Route::straight((start.0, y), (end.0, y));
+    }
+    let (way, most) = ((end.1 - start.1).signum(), (end.1 - start.1).abs() * 0.3);
+    let [leaves, enters] = [start, end].map(|at| way * plan.cover(at).min(most));
+    Route::straight((start.0, start.1 + leaves), (end.0, end.1 - enters))
+}
+
+/// Finds where a message reached a paused node, if it did so by step `until`. From there on it waits unread.
+pub(super) fn door(plan: &Plan<'_>, line: &MessageLine, until: usize) -> Option<f64> {
+    let (index, sent) = (plan.index, line.sent as usize);
+    let latency = plan.record(sent)?.sent.get(usize::from(line.nth_send?))?.latency;
+    let next = index.first_after(index.time(sent) + latency);
+    if next > until || !index.is_paused(line.to, next - 1) {
+        return None;
+    }
+    let link = (line.from, line.to);
+    let mut log = plan.timeline.branch().log()[..next].iter().enumerate().rev();
+    let was_held_up = log.find_map(|(before, entry)| match entry.step.action {
+        Action::Delay(at, _) if (at.from, at.to) == link && before >= sent => Some(true),
+        Action::Cut(from, to) if (from, to) == link => Some(true),
+        Action::Heal(from, to) if (from, to) == link => Some(false),
+        _ => None,
+    });
+    let (from, to) = (plan.track.x(next - 1), plan.track.x(next));
+    (was_held_up != Some(true)).then_some(from + (to - from) * 0.7)
+}

@@ -1,0 +1,168 @@
+//! The time axis, with the flags of broken laws.
+
+use super::Plan;
+use super::labels::{Face, LINE, Label, Placer, Rect, shorten, width};
+use super::track::{LONG, duration, is_busy, moment};
+use crate::kernel::Span;
+use crate::ledger::Law;
+use crate::words::diagram::fill;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tick {
+    /// 0 is the start.
+    pub step: usize,
+    pub x: f64,
+    /// Where its part of the axis begins.
+    pub from: f64,
+    /// Its time, if there is room.
+    pub label: Option<Label>,
+    pub name: String,
+}
+
+/// A long wait, or folded steps, in little room.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Break {
+    /// The step that followed.
+    pub step: usize,
+    /// How many steps are not shown.
+    pub hidden: usize,
+    pub x: f64,
+    #[doc(hidden)]
+    pub w: f64,
+    /// Whether changes of bars are folded too, so that it must cover them.
+    #[doc(hidden)]
+    pub is_opaque: bool,
+    /// The duration and number of folded steps, if there is room.
+    pub label: Option<Label>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Flag {
+    pub step: usize,
+    pub x: f64,
+    pub laws: Vec<Law>,
+    pub label: Option<Label>,
+    pub name: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Moment {
+    pub span: Span,
+    pub x: f64,
+    pub label: Option<Label>,
+}
+
+/// Distance of the labels below the axis.
+const BELOW: f64 = 12.0;
+
+/// The area of the playhead's own label.
+fn pill(plan: &Plan<'_>) -> Rect {
+    Rect { x: plan.track.end() - 38.0, y: plan.frame.axis, w: 76.0, h: 24.0 }
+}
+
+/// Lays out the visible steps, and the long waits and folds between them.
+pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
+    let (track, words) = (&plan.track, plan.words);
+    let mut placer = Placer::default();
+    placer.take(pill(plan));
+    let mut write = |text: &str, x: f64, margin: f64| {
+        let (at, w) = ((x, plan.frame.axis + BELOW), width(text, Face::Sans) + 4.0);
+        let room = Rect::around(at, w, LINE);
+        let fits = room.x >= plan.left() && placer.is_free(&Rect::around(at, w + margin, LINE));
+        fits.then(|| {
+            placer.take(room);
+            Label::within(text, room)
+        })
+    };
+    let (mut ticks, mut breaks, mut waits) = (Vec::new(), Vec::new(), Vec::new());
+    for (before, step) in track.steps().filter(|(_, step)| track.x(*step) > plan.left() - 24.0) {
+        let (from, x, time) = (track.x(before), track.x(step), plan.index.time(step));
+        let (waited, hidden) =
+            (time.minus(plan.index.time(before)), step.saturating_sub(before + 1));
+        if waited >= LONG || hidden > 0 {
+            let (x, w) = ((from + x) / 2.0, ((x - from) * 0.5).max(x - from - 32.0).max(3.0));
+            let hides_bars = is_busy(plan.index.claim_changes(), before, step)
+                || is_busy(plan.index.posting_changes(), before, step);
+            let is_opaque = hides_bars && !plan.frame.is_strip
+                || is_busy(plan.index.health_changes(), before, step);
+            let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
+            let label =
+                (hidden >= MANY && !plan.frame.is_strip).then(|| write(&text(), x, 8.0)).flatten();
+            breaks.push(Break { step, hidden, x, w, is_opaque, label });
+        }
+        let name = match step {
+            0 => fill(words.start, &[&moment(time)]),
+            _ => fill(words.step, &[&step.to_string(), &moment(time)]),
+        };
+        ticks.push(Tick { step, x, from, label: None, name });
+        waits.push(if step == 0 { LONG } else { waited });
+    }
+    // The times after long waits say the most.
+    let mut written = Vec::new();
+    for (least, margin) in [(LONG, 24.0), (Span::ms(50), 48.0), (Span::us(1), 160.0)] {
+        for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
+            let text = duration(plan.index.time(tick.step));
+            if !written.contains(&text) {
+                tick.label = write(&text, tick.x, margin);
+                written.extend(tick.label.is_some().then_some(text));
+            }
+        }
+    }
+    (ticks, breaks)
+}
+
+/// A fold of so many steps says how many.
+const MANY: usize = 12;
+
+/// The moments ahead that have a mark.
+const MARKED: [Span; 5] = [Span::ms(10), Span::ms(100), Span::s(1), Span::s(10), Span::s(60)];
+
+pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
+    let mut placer = Placer::default();
+    placer.take(pill(plan));
+    let moment = |span: Span| {
+        let text = format!("+{}", duration(span));
+        let x = plan.ahead.x(span);
+        let w = width(&text, Face::Sans) + 4.0;
+        let label = Label::at(text, Face::Sans, x - w / 2.0, plan.frame.axis + BELOW);
+        let is_inside = label.room.x + label.room.w <= plan.right() + 4.0;
+        Moment { span, x, label: placer.first_free(is_inside.then_some(label)) }
+    };
+    // If there is little room, the later ones matter more.
+    MARKED.into_iter().rev().map(moment).collect()
+}
+
+/// The visible steps that broke a law.
+pub(super) fn flags(plan: &Plan<'_>, placer: &mut Placer) -> Vec<Flag> {
+    let mut flags: Vec<Flag> = Vec::new();
+    for (law, step) in plan.index.standing_breaks(plan.position) {
+        let step = *step as usize;
+        if step < plan.track.first_visible {
+            continue;
+        }
+        match flags.iter_mut().find(|flag| flag.step == step) {
+            Some(flag) => flag.laws.push(*law),
+            None => {
+                let (x, laws) = (plan.track.x(step), vec![*law]);
+                flags.push(Flag { step, x, laws, label: None, name: String::new() });
+            }
+        }
+    }
+    for flag in flags.iter_mut().rev() {
+        let breaches: Vec<_> = flag.laws.iter().map(|law| plan.words.breach(*law)).collect();
+        let text = breaches.join(" · ");
+        flag.label =
+            (!plan.frame.is_strip).then(|| flag_label(plan, flag.x, &text, placer)).flatten();
+        flag.name = fill(plan.words.summary_break, &[&flag.step.to_string(), &text]);
+    }
+    flags
+}
+
+fn flag_label(plan: &Plan<'_>, x: f64, text: &str, placer: &mut Placer) -> Option<Label> {
+    [400.0, 180.0, 110.0].into_iter().find_map(|widest| {
+        let text = shorten(text, Face::Strong, widest)?;
+        let w = width(&text, Face::Strong) + 12.0;
+        let inside = [x - w, x].into_iter().filter(|x| *x >= plan.left() && x + w <= plan.right());
+        placer.first_free(inside.map(|x| Label::within(&text, Rect { x, y: 1.0, w, h: LINE })))
+    })
+}

@@ -1,0 +1,226 @@
+//! Bars: the claims of nodes. Who holds the lock according to its service, and who believes they hold it?
+//! Many lessons are about the difference.
+
+use super::Plan;
+use super::claims::{But, Content, Says, contents};
+use super::labels::{Label, Rect};
+use crate::engine::News;
+use crate::kernel::NodeId;
+use crate::ledger::{Claimed, PaymentId};
+use crate::protocols::dialect::Dialect;
+use crate::words::diagram::fill;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BarKind {
+    /// The service's record.
+    Record,
+    /// A worker believes correctly that it holds the lock.
+    Belief,
+    /// A worker believes that it holds the lock, but is wrong or not the only one. Or something was booked twice.
+    Doubt,
+    /// A payment is booked here.
+    Booked,
+    /// Not settled yet, and not wrong: promised, in doubt, reserved, or about to be brought up to date.
+    Promised,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bar {
+    pub kind: BarKind,
+    pub lane: NodeId,
+    /// Who holds the lock, according to the bar.
+    pub holder: NodeId,
+    /// What is booked, if the bar is about that.
+    pub payment: Option<PaymentId>,
+    /// The step at which it began.
+    pub since: usize,
+    pub x: f64,
+    pub w: f64,
+    pub y: f64,
+    pub h: f64,
+    /// Where it will end, if it has an end.
+    pub expected: Option<f64>,
+    pub label: Option<Label>,
+    pub name: String,
+    #[doc(hidden)]
+    pub colour: &'static str,
+    /// Candidates for its label, longest first.
+    pub(super) texts: Vec<String>,
+}
+
+impl Bar {
+    pub(super) fn area(&self) -> Rect {
+        Rect { x: self.x, y: self.y, w: self.w, h: self.h }
+    }
+
+    /// Unique within the run.
+    pub fn number(&self) -> u64 {
+        let [lane, holder, kind] = [self.lane.0, self.holder.0, self.kind as u8].map(u64::from);
+        let payment = self.payment.map_or(0, |payment| u64::from(payment.0 as u16) + 1);
+        payment << 48 | (self.since as u64) << 24 | lane << 16 | holder << 8 | kind
+    }
+}
+
+impl Says {
+    /// Chooses the bar. Copies and old leaders lag behind in every run, so that is wrong only in one that `is_troubled`.
+    fn kind(self, lane: NodeId, holder: NodeId, is_troubled: bool) -> BarKind {
+        match self {
+            Says::OnRecord => BarKind::Record,
+            Says::Leads(_) if lane != holder => BarKind::Record,
+            Says::Shows(_) => BarKind::Record,
+            Says::Believes | Says::WorksOn(_) | Says::Leads(_) => BarKind::Belief,
+            Says::InDoubt | Says::Reserved | Says::Undoable => BarKind::Promised,
+            Says::Replaced(..) | Says::ShowsBut(..) if !is_troubled => BarKind::Promised,
+            Says::Replaced(..) | Says::ShowsBut(..) => BarKind::Doubt,
+            Says::BelievesBut(_) | Says::BothWorkOn(..) => BarKind::Doubt,
+        }
+    }
+}
+
+/// How many changes are checked to find out whether there is a lock service.
+const OPENING: usize = 64;
+
+pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
+    let changes = plan.index.claim_changes();
+    let last = changes.partition_point(|(since, _)| *since as usize <= plan.position);
+    let seen = plan.track.changes(changes);
+    let served = changes[..last].iter().take(OPENING).chain(seen.iter().copied());
+    let served =
+        served.into_iter().any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some());
+
+    let mut open: Vec<(Content, usize)> = Vec::new();
+    let mut bars = Vec::new();
+    let trouble = plan.index.news().iter().find(|(_, it)| matches!(it, News::Fault | News::Broken));
+    let trouble = trouble.map_or(usize::MAX, |(step, _)| *step as usize);
+    for (since, claims) in seen {
+        let (claims, since) = (contents(claims, served), *since as usize);
+        open.retain(|(claim, began)| {
+            let goes_on = claims.contains(claim);
+            if !goes_on {
+                join(&mut bars, bar(plan, claim, *began, Some(since), trouble));
+            }
+            goes_on
+        });
+        for claim in claims {
+            if open.iter().all(|(known, _)| *known != claim) {
+                open.push((claim, since));
+            }
+        }
+    }
+    for (claim, began) in &open {
+        join(&mut bars, bar(plan, claim, *began, None, trouble));
+    }
+    bars
+}
+
+/// Adds a bar. A contradiction that goes on for another reason stays one bar, with the texts that are true of all of it.
+fn join(bars: &mut Vec<Bar>, bar: Bar) {
+    let last = bars.iter_mut().rev().find(|last| last.lane == bar.lane).filter(|last| {
+        [last.kind, bar.kind] == [BarKind::Doubt; 2]
+            && (last.x + last.w - bar.x).abs() < 0.01
+            && last.texts.iter().filter(|text| bar.texts.contains(text)).count() > 1
+    });
+    let Some(last) = last else { return bars.push(bar) };
+    last.w += bar.w;
+    last.texts.retain(|text| bar.texts.contains(text));
+    if !last.name.contains(&bar.name) {
+        last.name = format!("{} · {}", last.name, bar.name);
+    }
+}
+
+/// Lays out a claim. `trouble` is the step of the first fault or broken law.
+fn bar(
+    plan: &Plan<'_>,
+    content: &Content,
+    since: usize,
+    until: Option<usize>,
+    trouble: usize,
+) -> Bar {
+    let (lane, holder, says) = *content;
+    let last = until.unwrap_or(plan.position);
+    let kind = says.kind(lane, holder, trouble <= last);
+    let x = plan.track.x(since);
+    let mut texts = said(plan, holder, says);
+    texts.extend((kind == BarKind::Doubt).then(|| "!".to_owned()));
+    Bar {
+        kind,
+        lane,
+        holder,
+        payment: None,
+        since,
+        x,
+        w: plan.track.x(last) - x,
+        y: plan.frame.bar(lane),
+        h: plan.frame.bar_height(),
+        expected: until.is_none().then(|| expected(plan, kind, lane)).flatten(),
+        label: None,
+        name: texts.first().cloned().unwrap_or_default(),
+        colour: plan.colour(holder),
+        texts,
+    }
+}
+
+/// The texts of a bar, longest first.
+fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
+    let words = plan.words;
+    let name = |node| plan.name(node);
+    let dialect = plan.timeline.world().dialect();
+    let of_term = |text: &str, values: &[&str]| {
+        fill(
+            &text.replace(Dialect::PLAIN.term.say(words.lang), dialect.term.say(words.lang)),
+            values,
+        )
+    };
+    let says = match (says, dialect.unguarded) {
+        (Says::Believes, Some(order)) => Says::WorksOn(order),
+        (Says::BelievesBut(But::Also(other)), Some(order)) => Says::BothWorkOn(order, other),
+        _ => says,
+    };
+    match says {
+        Says::OnRecord => vec![fill(words.on_record, &[name(holder)]), name(holder).to_owned()],
+        Says::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
+        Says::BelievesBut(but) => {
+            let full = match but {
+                But::OnRecord(other) => fill(words.but_on_record, &[name(other)]),
+                But::Nobody => words.but_nobody.to_owned(),
+                But::Also(other) => fill(words.but_also, &[name(other)]),
+                But::LeaseOver => words.but_lease_over.to_owned(),
+            };
+            vec![full, words.believes_but.to_owned(), words.believes_short.to_owned()]
+        }
+        Says::InDoubt => vec![words.in_doubt.to_owned()],
+        Says::Reserved => vec![words.reserved.to_owned()],
+        Says::Undoable => vec![words.undoable.to_owned()],
+        Says::WorksOn(task) => vec![fill(words.works_on, &[task.to_string()]), task.to_string()],
+        Says::BothWorkOn(task, other) => {
+            let task = task.to_string();
+            vec![fill(words.both_work_on, &[task.as_str(), name(other)]), task]
+        }
+        Says::Leads(term) => {
+            let term = term.to_string();
+            vec![of_term(words.leads, &[name(holder), &term]), of_term(words.leads_short, &[&term])]
+        }
+        Says::Replaced(term, other) => {
+            let term = term.to_string();
+            vec![
+                of_term(words.but_replaced, &[&term, name(other)]),
+                of_term(words.leads_short, &[&term]),
+            ]
+        }
+        Says::Shows(balance) => vec![balance.to_string()],
+        Says::ShowsBut(balance, original) => {
+            let (balance, original) = (balance.to_string(), original.to_string());
+            vec![fill(words.but_has, &[&balance, name(holder), &original]), balance]
+        }
+    }
+}
+
+/// Where the timer that ends the lease stands.
+fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
+    if kind == BarKind::Doubt {
+        return None;
+    }
+    let view = plan.timeline.world().node(lane)?;
+    let ends = view.timers.iter().filter(|timer| timer.ends_lease);
+    ends.map(|timer| timer.remaining).min().map(|left| plan.ahead.x(left))
+}

@@ -1,0 +1,133 @@
+//! Lanes: the nodes, their state now, and when they were down or paused.
+
+use super::Plan;
+use super::digits::decimal;
+use super::labels::{Face, Label, Rect, shorten};
+use crate::kernel::{NodeId, Rate};
+use crate::protocols::simulation::Health;
+use crate::words::diagram::fill;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Lane {
+    pub node: NodeId,
+    pub name: String,
+    pub health: Health,
+    /// In words, unless it is running.
+    pub state: Option<&'static str>,
+    /// Its main value or state.
+    pub badge: String,
+    /// What is unusual about its clock and links.
+    pub notes: String,
+    pub top: f64,
+    pub line: f64,
+    /// The left end of its line, in the content's coordinates.
+    pub start: f64,
+    #[doc(hidden)]
+    pub colour: &'static str,
+}
+
+impl Lane {
+    /// All of its texts in one line.
+    pub fn all(&self) -> String {
+        let parts = [&self.name, &self.badge, &self.notes].into_iter().map(String::as_str);
+        parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// When a node was down or paused.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Band {
+    pub node: NodeId,
+    pub health: Health,
+    /// The step at which it began.
+    pub since: usize,
+    pub x: f64,
+    pub w: f64,
+    pub y: f64,
+    pub h: f64,
+    #[doc(hidden)]
+    pub label: Option<Label>,
+}
+
+impl Band {
+    pub(super) fn area(&self) -> Rect {
+        Rect { x: self.x, y: self.y, w: self.w, h: self.h }
+    }
+}
+
+pub(super) fn lanes(plan: &Plan<'_>) -> Vec<Lane> {
+    let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
+    nodes.filter_map(|node| lane(plan, node)).collect()
+}
+
+fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
+    let view = plan.timeline.world().node(node)?;
+    let (words, frame) = (plan.words, plan.frame);
+    let state = match view.health {
+        Health::Up => None,
+        Health::Paused => Some(words.paused),
+        Health::Down => Some(words.crashed),
+    };
+    let badge = view.glance.badge.filter(|_| state.is_none());
+    let badge = badge.map(|badge| words.phrase(&badge));
+    let badge = badge.as_deref().or(state).unwrap_or_default();
+    // A strip has lanes for the dock alone.
+    let room = if frame.gutter > 0.0 { frame.gutter - frame.indent() } else { f64::MAX };
+    Some(Lane {
+        node,
+        name: shorten(plan.name(node), Face::Strong, room).unwrap_or_default(),
+        health: view.health,
+        state,
+        colour: plan.colour(node),
+        badge: badge.to_owned(),
+        notes: shorten(&notes(plan, node, view.rate), Face::Sans, room).unwrap_or_default(),
+        top: frame.lane_top(node),
+        line: frame.line(node),
+        start: if plan.track.is_whole { 0.0 } else { plan.left() },
+    })
+}
+
+fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate) -> String {
+    let skewed = (rate != Rate::TRUE).then(|| fill(plan.words.clock_rate, &[&factor(rate)]));
+    let cuts = plan.timeline.world().cuts().into_iter();
+    let cuts = cuts.filter(|(from, _)| *from == node);
+    let cuts = cuts.map(|(_, to)| fill(plan.words.cut_to, &[plan.name(to)]));
+    skewed.into_iter().chain(cuts).collect::<Vec<_>>().join(" · ")
+}
+
+/// `2` or `0.5`.
+pub(super) fn factor(rate: Rate) -> String {
+    decimal(rate.as_permille().into(), 3)
+}
+
+pub(super) fn bands(plan: &Plan<'_>) -> Vec<Band> {
+    let mut open: Vec<Option<Band>> = vec![None; plan.names.len()];
+    let mut bands = Vec::new();
+    for (since, healths) in plan.track.changes(plan.index.health_changes()) {
+        let x = plan.track.x(*since as usize);
+        for ((node, health), slot) in (0..).map(NodeId).zip(healths).zip(&mut open) {
+            if slot.as_ref().is_none_or(|band| band.health != *health) {
+                bands.extend(slot.take().map(|band| until(band, x)));
+                *slot = band(plan, node, *health, *since as usize, x);
+            }
+        }
+    }
+    bands.extend(open.into_iter().flatten().map(|band| until(band, plan.track.end())));
+    bands
+}
+
+fn band(plan: &Plan<'_>, node: NodeId, health: Health, since: usize, x: f64) -> Option<Band> {
+    // A pause surrounds the bar of what the node still believes.
+    let rim = if health == Health::Paused {
+        (plan.frame.lane / 10.0).clamp(1.0, 5.0).floor()
+    } else {
+        0.0
+    };
+    let (y, h) = (plan.frame.bar(node) - rim, plan.frame.bar_height() + 2.0 * rim);
+    (health != Health::Up).then_some(Band { node, health, since, x, w: 0.0, y, h, label: None })
+}
+
+fn until(mut band: Band, x: f64) -> Band {
+    band.w = x - band.x;
+    band
+}

@@ -1,0 +1,274 @@
+//! Marks: what a step did at a node.
+
+use super::labels::Label;
+use super::lanes::factor;
+use super::track::duration;
+use super::{Arrow, Flight, Plan, Rank};
+use crate::engine::By;
+use crate::engine::partition::{self, Partition};
+use crate::kernel::{Action, InFlight, Jump, NodeId, Span};
+use crate::protocols::Role;
+use crate::protocols::card::Machine;
+use crate::protocols::simulation::{Event, StepRecord};
+use crate::words::diagram::fill;
+use crate::words::stage;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkKind {
+    Handled,
+    Fired,
+    /// A command from outside.
+    Asked,
+    Crash,
+    Pause,
+    /// A node restarted or resumed.
+    Start,
+    /// A clock was changed.
+    Clock,
+    Link,
+    Message,
+}
+
+impl MarkKind {
+    pub fn is_fault(self) -> bool {
+        !matches!(self, MarkKind::Handled | MarkKind::Fired | MarkKind::Asked)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    pub step: usize,
+    pub kind: MarkKind,
+    /// Whether the user chose it.
+    pub by_hand: bool,
+    /// Whether it broke a law, or did the same to the same payment before.
+    pub is_telling: bool,
+    /// Whether it broke a law.
+    pub is_wrong: bool,
+    pub at: (f64, f64),
+    /// One word, if there is room.
+    pub label: Option<Label>,
+    /// For screen readers.
+    pub name: String,
+    #[doc(hidden)]
+    pub colour: &'static str,
+    /// Whether the node did something, and waited until it was on disk.
+    #[doc(hidden)]
+    pub is_durable: bool,
+    #[doc(hidden)]
+    pub rank: Rank,
+    /// Half the height of the bar that it lies on, or 0.
+    #[doc(hidden)]
+    pub cover: f64,
+    /// Candidates for its label, longest first.
+    pub(super) texts: Vec<String>,
+}
+
+impl Mark {
+    /// Tells whether it is a round sign: a fault, or a broken law.
+    pub(crate) fn is_sign(&self) -> bool {
+        self.is_wrong || self.kind.is_fault()
+    }
+}
+
+/// Lays out the marks of the drawn steps, without labels yet.
+pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
+    let telling = telling(plan);
+    let steps = match plan.frame.is_strip {
+        true => super::strip::steps(plan),
+        false => plan.track.steps().map(|(_, step)| step).collect(),
+    };
+    steps
+        .into_iter()
+        .filter_map(|step| mark(plan, step, telling.contains(&step), messages))
+        .collect()
+}
+
+/// The drawn messages, on which delays and duplications are marked.
+type Messages<'a> = (&'a [Arrow], &'a [Flight]);
+
+/// The steps that broke a law, and those before at which the same happened: both charges of an order.
+fn telling(plan: &Plan<'_>) -> Vec<usize> {
+    let events = plan.track.steps().flat_map(|(_, step)| plan.index.events_between(step, step));
+    let events: Vec<_> = events.collect();
+    let breaks: Vec<_> = plan.index.breaks().iter().map(|(_, step)| *step).collect();
+    let broke = events.iter().filter(|(step, _)| breaks.contains(step));
+    // The first number is the payment's.
+    let what = |event: &Event| (event.node, event.verb.name, event.numbers.first().copied());
+    let broke: Vec<_> = broke.map(|(_, event)| what(event)).collect();
+    let same = events.iter().filter(|(_, event)| broke.contains(&what(event)));
+    let same = same.map(|(step, _)| *step as usize);
+    let mut steps: Vec<_> = same.collect();
+    steps.dedup();
+    steps
+}
+
+/// `None` if the step did nothing to a node or to a message in flight.
+fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) -> Option<Mark> {
+    let record = plan.record(step)?;
+    let entry = plan.timeline.branch().log().get(step.checked_sub(1)?)?;
+    let by_hand = matches!(entry.by, By::Hand { .. });
+    let is_wrong = plan
+        .index
+        .standing_breaks(plan.position.max(step))
+        .any(|(_, broken)| *broken as usize == step);
+    let log = plan.timeline.branch().log();
+    let (kind, node, said) = match partition::at(log, step, &plan.machines) {
+        None => reading(plan, &record)?,
+        // All its cuts have one mark.
+        Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
+        Some((cuts, Partition([smaller, _]))) => {
+            let said = if cuts { stage::PARTITION } else { stage::RECONNECT };
+            (MarkKind::Link, Ok(smaller[0]), Some(said.say(plan.words.lang).to_lowercase()))
+        }
+    };
+    if node.is_ok_and(|node| !plan.frame.has(node)) {
+        return None;
+    }
+    let x = plan.track.x(step);
+    let at = match node {
+        Ok(node) => (x, plan.frame.line(node)),
+        Err(message) => (x, on_the_way(plan, step, message, messages)),
+    };
+    let is_customer = node.is_ok_and(|it| plan.timeline.world().role(it) == Some(Role::Gateway));
+    let is_durable = record.forced && !is_customer && !record.events.is_empty();
+    let on_disk = said.as_ref().filter(|_| is_durable).map(|it| fill(plan.words.on_disk, &[it]));
+    // A coordinator's write is the decision itself.
+    let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
+    let last = record.events.iter().skip(1).last().map(|it| it.verb.label.say(plan.words.lang));
+    let texts = [on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
+    let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
+    let mut name =
+        fill(plan.words.step, &[&step.to_string(), &super::moment(plan.index.time(step))]);
+    for part in [Some(what(plan, &record)), said].into_iter().flatten().filter(|s| !s.is_empty()) {
+        name.push_str(" · ");
+        name.push_str(&part);
+    }
+    if by_hand {
+        name.push_str(&format!(" · {}", plan.words.by_hand));
+    }
+    let (colour, cover) = (plan.colour(node.unwrap_or_else(|at| at.from)), plan.cover(at));
+    Some(Mark {
+        step,
+        kind,
+        by_hand,
+        is_telling,
+        is_wrong,
+        at,
+        label: None,
+        name,
+        colour,
+        is_durable,
+        rank: plan.rank(step),
+        cover,
+        texts,
+    })
+}
+
+/// Kind, place (a node or a message) and word.
+type Reading = (MarkKind, Result<NodeId, InFlight>, Option<String>);
+
+fn reading(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
+    let (kind, at, said) = of_the_action(plan, record)?;
+    if record.unsent.is_empty() {
+        return Some((kind, at, said));
+    }
+    let said: Vec<String> = said.into_iter().chain([plan.words.crash.into()]).collect();
+    Some((MarkKind::Crash, at, Some(said.join(" · "))))
+}
+
+fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
+    let words = plan.words;
+    let to = |node: NodeId| [plan.name(node).to_string()];
+    let fault = |kind, node, said: String| Some((kind, Ok(node), Some(said)));
+    match record.step.action {
+        // Elsewhere the cross on its arrow shows it.
+        Action::Drop(at) if plan.frame.is_strip => {
+            Some((MarkKind::Message, Err(at), Some(words.dropped.into())))
+        }
+        Action::Elapse | Action::Drop(_) => None,
+        Action::Deliver(at) => {
+            record.rule.map(|_| (MarkKind::Handled, Ok(at.to), events(plan, record)))
+        }
+        Action::Fire { node, .. } => {
+            let said = events(plan, record)
+                .or_else(|| record.fired.as_ref().map(|timer| words.phrase(&timer.title())));
+            Some((MarkKind::Fired, Ok(node), said))
+        }
+        Action::Command(_) => {
+            let said =
+                events(plan, record).or_else(|| Some(words.phrase(record.submitted.as_ref()?)));
+            Some((MarkKind::Asked, Ok(record.node?), said))
+        }
+        Action::Crash { node, .. } => fault(MarkKind::Crash, node, words.crash.into()),
+        Action::CrashSending { node, .. } => {
+            fault(MarkKind::Clock, node, words.about_to_crash.into())
+        }
+        Action::Restart(node) => fault(MarkKind::Start, node, words.restart.into()),
+        Action::Pause(node) => fault(MarkKind::Pause, node, words.pause.into()),
+        Action::Resume(node) => fault(MarkKind::Start, node, words.resume.into()),
+        Action::Jump(node, jump) => {
+            fault(MarkKind::Clock, node, fill(words.clock_jump, &[&jump_text(jump)]))
+        }
+        Action::Skew(node, rate) => {
+            fault(MarkKind::Clock, node, fill(words.clock_skew, &[&factor(rate)]))
+        }
+        Action::Cut(a, b) => {
+            fault(MarkKind::Link, a, fill(words.cut, &to(b).each_ref().map(|s| s.as_str())))
+        }
+        Action::Heal(a, b) => {
+            fault(MarkKind::Link, a, fill(words.heal, &to(b).each_ref().map(|s| s.as_str())))
+        }
+        Action::Delay(at, by) if at.is_every() => {
+            let said = if by.is_zero() { stage::FAST_TO } else { stage::SLOW_TO };
+            let said = fill(said.say(words.lang), &to(at.to));
+            fault(MarkKind::Link, at.from, said.to_lowercase())
+        }
+        Action::Delay(at, by) => {
+            let said = fill(words.delayed, &[&duration(by)]);
+            Some((MarkKind::Message, Err(at), Some(said)))
+        }
+        Action::Duplicate(at) => Some((MarkKind::Message, Err(at), Some(words.doubled.into()))),
+    }
+}
+
+/// `+10 s`.
+pub(super) fn jump_text(jump: Jump) -> String {
+    let (sign, span): (_, Span) = match jump {
+        Jump::Forward(span) => ('+', span),
+        Jump::Back(span) => ('−', span),
+    };
+    format!("{sign}{}", duration(span))
+}
+
+/// The step's events in words.
+fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
+    let verbs: Vec<_> =
+        record.events.iter().map(|event| event.verb.label.say(plan.words.lang)).collect();
+    (!verbs.is_empty()).then(|| verbs.join(" · "))
+}
+
+/// The rule that ran or the timer that fired, and the node.
+fn what(plan: &Plan<'_>, record: &StepRecord) -> String {
+    let words = plan.words;
+    let node = record.node.map_or("", |node| plan.name(node));
+    match (&record.fired, record.rule) {
+        (Some(timer), _) => fill(words.timer_ended, &[node, &words.phrase(&timer.title())]),
+        (None, Some(rule)) => fill(words.ran, &[node, rule]),
+        (None, None) => node.to_string(),
+    }
+}
+
+/// Finds the height of a message at a step: on its line if that is drawn, else halfway between the lanes.
+fn on_the_way(plan: &Plan<'_>, step: usize, at: InFlight, (arrows, flights): Messages<'_>) -> f64 {
+    let ended = arrows.iter().filter(|it| it.step > step).map(|it| (it.number, it.route));
+    let all = ended.chain(flights.iter().map(|it| (it.number, it.route)));
+    let mut on_link = all.filter(|(number, _)| {
+        let line = plan.index.messages()[*number as usize];
+        (line.from, line.to) == (at.from, at.to) && (line.sent as usize) < step
+    });
+    match on_link.nth(at.nth.into()).filter(|_| !plan.frame.is_strip) {
+        Some((_, route)) => route.at(route.part_before(plan.track.x(step))).1,
+        None => (plan.frame.line(at.from) + plan.frame.line(at.to)) / 2.0,
+    }
+}

@@ -1,0 +1,371 @@
+//! Draws a machine: its head, its memory and its disk. Paused it is frozen; crashed it is dark but for the disk.
+
+use super::content::Piece;
+use super::items::Column;
+use super::layout::{Layout, Place};
+use super::moment::NodeState;
+use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
+use super::{Icon, Moment, Survey, damage};
+use crate::kernel::{NodeId, Rate, Span};
+use crate::protocols::card::Item;
+use crate::protocols::simulation::Health;
+use crate::scene::digits::decimal;
+use crate::scene::labels::Rect;
+use crate::scene::{GREY, duration};
+use crate::words::narrate::phrase;
+use crate::words::text::fill;
+use crate::words::{Lang, stage as words};
+
+const CORNER: f64 = 13.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct CardDrawing {
+    pub node: NodeId,
+    pub class: String,
+    /// Everything on the card, for screen readers and as a tooltip.
+    pub spoken: String,
+    /// The layers from the ground up, each with its class.
+    pub layers: [(&'static str, Vec<Shape>); 5],
+}
+
+impl CardDrawing {
+    /// Draws every card as it is when some time has `passed` since a moment.
+    pub fn all(
+        survey: &Survey,
+        layout: &Layout,
+        moment: &Moment,
+        passed: Span,
+    ) -> Vec<CardDrawing> {
+        let draw = |place: &Place| {
+            let state = &moment.nodes[place.node.index()];
+            let (pen, lang) = (Pen::default(), survey.lang);
+            let (filled, floor) = (place.head.y + place.head.h - 5.0, layout.size.1);
+            Painter { pen, survey, lang, place, moment, state, passed, filled, floor }.card()
+        };
+        layout.places.iter().map(draw).collect()
+    }
+}
+
+struct Painter<'a> {
+    pen: Pen,
+    survey: &'a Survey,
+    lang: Lang,
+    place: &'a Place,
+    moment: &'a Moment,
+    state: &'a NodeState,
+    passed: Span,
+    /// The lower ends of the content that is drawn so far, and of the stage.
+    filled: f64,
+    floor: f64,
+}
+
+impl Painter<'_> {
+    fn card(mut self) -> CardDrawing {
+        let node = self.place.node;
+        let health = match self.state.health {
+            Health::Up if self.moment.actor == Some(node) && self.passed.is_zero() => "s-acts",
+            Health::Up => "",
+            Health::Paused => "s-paused",
+            Health::Down => "s-down",
+        };
+        let mut layer = |class, draw: fn(&mut Self)| {
+            draw(&mut self);
+            self.pen.colour = INHERITED;
+            for shape in self.pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
+                shape.colour = self.moment.alarm();
+            }
+            (class, std::mem::take(&mut self.pen.shapes))
+        };
+        let (head, tags) = (layer("s-head", Self::head), layer("s-tags", Self::tags));
+        let (memory, disk) = (layer("s-memory", Self::memory), layer("s-disk", Self::disk));
+        let layers = [head, memory, disk, layer("s-marks", Self::damage), tags];
+        let damaged = self.moment.marks(node).next().map_or("", |_| " s-damaged");
+        let class = format!("s-card {} {health}{damaged}", self.survey.colour(node));
+        CardDrawing { node, class, spoken: self.pen.spoken.join(", "), layers }
+    }
+
+    fn head(&mut self) {
+        let Place { node, card, head, .. } = *self.place;
+        self.pen.rect("s-shadow", Rect { y: card.y + 3.0, ..card }, CORNER);
+        self.pen.rect("s-ground", card, CORNER);
+        if self.state.health == Health::Paused {
+            self.ice();
+        }
+        let (y, mut x) = (head.y + head.h / 2.0, head.x + (head.w / 16.0).min(12.0));
+        if head.w > 120.0 {
+            let radius = if head.w > 190.0 { 16.0 } else { 13.0 };
+            let centre = (x + radius, y);
+            let is_grey = self.survey.colour(node) == GREY || self.state.health == Health::Down;
+            let (ground, ink) = if is_grey { ("s-soft", "s-ink") } else { ("s-own", "s-on") };
+            self.pen.disc(ground, centre, radius);
+            self.pen.icon(
+                ink,
+                Icon::of(self.survey.cast.machines[node.index()]),
+                centre,
+                1.2 * radius,
+            );
+            if let Some((timer, whole)) = &self.state.timer {
+                self.pen.ring(
+                    "s-timer",
+                    centre,
+                    radius + 3.5,
+                    timer.remaining.minus(self.passed),
+                    *whole,
+                );
+            }
+            x += 2.0 * radius + 9.0;
+        }
+        let room = head.x + head.w - x - 4.0;
+        let status = self.status(room);
+        let font = bold((7.8 + head.w / 26.0).min(15.0));
+        self.pen.text(
+            "s-ink s-name",
+            font,
+            (x, if status.is_empty() { y } else { y - 8.0 }),
+            room,
+            self.survey.name(node),
+        );
+        self.pen.text("s-quiet", plain(12.0), (x, y + 8.5), room, &status);
+    }
+
+    /// Says the node's role and what it does, as far as there is room.
+    fn status(&self, room: f64) -> String {
+        let NodeState { role, status, timer, health, .. } = self.state;
+        let [role, mut status] =
+            [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
+        if *health == Health::Down {
+            status = Some(words::MEMORY_LOST.say(self.lang).to_owned());
+        }
+        let (long, short) = match (role, status, timer) {
+            (Some(role), Some(status), _) => (format!("{role} · {status}"), role),
+            (Some(one), ..) | (_, Some(one), _) => return one,
+            (.., Some((timer, _))) => {
+                let left = countdown(timer.remaining.minus(self.passed));
+                (
+                    format!("{} · {left}", phrase(self.lang, &timer.title)),
+                    fill(words::WAITS.say(self.lang), &[left]),
+                )
+            }
+            _ => return String::new(),
+        };
+        if plain(12.0).fits(&long, room) { long } else { short }
+    }
+
+    fn ice(&mut self) {
+        /// Where an icicle hangs, as a share of the card's width, and its length.
+        const ICICLES: [(f64, f64); 7] = [
+            (0.1, 9.0),
+            (0.15, 15.0),
+            (0.2, 7.0),
+            (0.46, 7.0),
+            (0.77, 7.0),
+            (0.83, 14.0),
+            (0.89, 8.0),
+        ];
+        let Rect { x, y, w, h } = self.place.card;
+        for (from, to) in [(0.74, 0.84), (0.87, 0.89)] {
+            let (top, bottom) = (y + 1.0, y + h - 1.0);
+            self.pen.polygon(
+                "s-glint",
+                &[
+                    (x + from * w, top),
+                    (x + to * w, top),
+                    (x + (to - 0.35) * w, bottom),
+                    (x + (from - 0.35) * w, bottom),
+                ],
+            );
+        }
+        for (share, length) in ICICLES {
+            let (x, y) = (x + share * w, y + h);
+            self.pen.polygon("s-ice", &[(x - 5.0, y), (x + 5.0, y), (x, y + length)]);
+        }
+    }
+
+    fn tags(&mut self) {
+        let (card, NodeState { health, since, clock, crown, .. }) = (self.place.card, self.state);
+        if let Some(is_replaced) = crown {
+            self.pen.colour = if *is_replaced { WRONG } else { "s-payment" };
+            self.pen.icon(
+                "s-crown",
+                Icon::CROWN,
+                (card.x + (card.w / 8.0).min(28.0), card.y - 1.0),
+                26.0,
+            );
+        }
+        let mut tags = Vec::new();
+        let paused =
+            Some((self.moment.time + self.passed).minus(*since)).filter(|it| it.as_ms() > 0);
+        match health {
+            Health::Up => {}
+            Health::Paused => {
+                tags.push((Icon::PAUSE, words::PAUSED, paused.map(countdown).unwrap_or_default()))
+            }
+            Health::Down => tags.push((Icon::POWER, words::CRASHED, String::new())),
+        }
+        if clock.set_ms != 0 {
+            let (sign, by) =
+                (if clock.set_ms > 0 { '+' } else { '−' }, Span::ms(clock.set_ms.unsigned_abs()));
+            tags.push((Icon::CLOCK, words::CLOCK, format!("{sign}{}", duration(by))));
+        }
+        if clock.rate != Rate::TRUE {
+            tags.push((
+                Icon::CLOCK,
+                words::CLOCK,
+                format!("×{}", decimal(clock.rate.as_permille().into(), 3)),
+            ));
+        }
+        self.pen.colour = FAULT;
+        let head = self.place.head;
+        let room = (head.w / tags.len() as f64).max(82.0);
+        let mut right = head.x + head.w - if head.w > 150.0 { 8.0 } else { 0.0 };
+        for (icon, text, value) in tags {
+            let long = fill(text.say(self.lang), &[&value]);
+            let is_long = value.is_empty() || bold(12.0).fits(&long, room - 26.0);
+            right -= 2.0
+                + self.pen.tag(
+                    icon,
+                    if is_long { long.trim() } else { &value },
+                    // On a narrow card the name is right below it.
+                    (right, card.y - if head.w > 150.0 { 4.0 } else { 8.0 }),
+                    room,
+                );
+        }
+        self.past_tags(right);
+    }
+
+    /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
+    fn past_tags(&mut self, mut right: f64) {
+        let Place { node, card, head, .. } = *self.place;
+        let y = card.y - if head.w > 150.0 { 2.0 } else { 6.0 };
+        let left =
+            card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
+        let tags = self.moment.past.tags(node, self.state.health);
+        for (nth, (icon, text)) in tags.iter().enumerate() {
+            let (text, font) = (text.say(self.lang), bold(11.5));
+            let room =
+                (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
+            let is_spelled = font.fits(text, room);
+            let w = if is_spelled { room + 24.0 } else { 20.0 };
+            right -= w;
+            self.pen.rect("s-outlined", Rect { x: right, y: y - 9.0, w, h: 18.0 }, 9.0);
+            self.pen.icon("s-own", *icon, (right + 10.0, y), 12.0);
+            if is_spelled {
+                self.pen.text("s-own", font, (right + 18.0, y), room, text);
+            } else {
+                self.pen.say(text);
+            }
+            right -= 2.0;
+        }
+    }
+
+    /// Spells out the card's most serious mark.
+    fn damage(&mut self) {
+        let Place { node, card, memory, disk, .. } = *self.place;
+        let Some(worst) = self.moment.marks(node).next() else { return };
+        let text = phrase(self.lang, &worst.text);
+        // In an empty memory, no envelope or neighbour gets in its way.
+        let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
+        let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };
+        // A deadlock has its own label, on arrows that would cross this one.
+        if !self.moment.waits.iter().any(|wait| wait.waiter == node && wait.is_in_cycle) {
+            damage::label(&mut self.pen, &text, area, filled, self.floor);
+        }
+        for mark in self.moment.marks(node) {
+            let said = phrase(self.lang, &words::DAMAGE.with([mark.text.clone()]));
+            if !self.pen.spoken.contains(&said) {
+                self.pen.say(&said);
+            }
+        }
+    }
+
+    fn memory(&mut self) {
+        let is_lost = self.state.health == Health::Down;
+        if !self.state.memory.is_empty() && self.disk_area() == self.place.disk {
+            self.pen
+                .say(if is_lost { words::MEMORY_LOST } else { words::IN_MEMORY }.say(self.lang));
+            self.pieces(
+                self.place.memory,
+                &self.state.memory,
+                if is_lost { Span::ZERO } else { self.passed },
+            );
+        }
+    }
+
+    /// Returns the place of the disk: the memory's, for a disk that only shows after a crash.
+    fn disk_area(&self) -> Option<Rect> {
+        let memory = self.place.memory;
+        let instead = Rect { y: memory.y - 8.0, h: memory.h + 8.0, ..memory };
+        self.place.disk.or((!self.state.disk.is_empty()).then_some(instead))
+    }
+
+    fn disk(&mut self) {
+        let (Some(disk), pieces) = (self.disk_area(), &self.state.disk) else { return };
+        let shelf = Rect { x: disk.x + 1.0, y: disk.y + 1.0, w: disk.w - 2.0, h: disk.h - 2.0 };
+        self.pen.rect("s-shelf", shelf, CORNER - 1.0);
+        for (paint, thick) in [("s-shelf", CORNER), ("s-rim", 1.0)] {
+            let is_beside = disk.x > self.place.card.x;
+            self.pen.rect(
+                paint,
+                if is_beside { Rect { w: thick, ..shelf } } else { Rect { h: thick, ..shelf } },
+                0.0,
+            );
+        }
+        self.pen.say(words::ON_DISK.say(self.lang));
+        let (paint, remark) = match self.state.health {
+            Health::Down if disk.w > 100.0 => ("s-quiet", words::DISK_STAYS.say(self.lang)),
+            _ if pieces.iter().any(|it| matches!(it, Piece::Unsynced(_))) => {
+                ("s-own", words::UNSYNCED.say(self.lang))
+            }
+            _ => ("s-quiet", ""),
+        };
+        let w = plain(10.0).width(remark) + 20.0;
+        let (x, y) = (disk.x + disk.w - w - 8.0, disk.y + 1.0);
+        self.pen.colour = FAULT;
+        self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
+        self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
+        self.pen.text(paint, plain(10.0), (x + 17.0, y), w, remark);
+        if pieces.is_empty() && self.state.health == Health::Down {
+            self.pen.text(
+                "s-quiet",
+                plain(12.0),
+                (disk.x + 11.0, disk.y + 20.0),
+                disk.w,
+                words::EMPTY.say(self.lang),
+            );
+        }
+        self.pieces(Rect { y: disk.y + 10.0, ..disk }, pieces, self.passed);
+    }
+
+    fn pieces(&mut self, area: Rect, pieces: &[Piece], passed: Span) {
+        let NodeState { clock, memory, disk, .. } = self.state;
+        let has_clock = memory.iter().chain(disk).any(|it| matches!(it, Piece::Item(Item::Clock)));
+        let mut column =
+            Column::new(&mut self.pen, self.survey, self.place.node, (area.x, area.y), area.w);
+        column.floor = area.y + area.h;
+        column.step = self.moment.step;
+        column.passed = Span::us(passed.as_ms().saturating_mul(clock.rate.as_permille().into()));
+        column.clock_ms =
+            has_clock.then(|| self.moment.time.as_ms() as i64 + clock.set_ms + clock.gained_ms);
+        column.set_ms = clock.set_ms;
+        column.guilty = self.moment.marks(self.place.node).map(|mark| mark.subject).collect();
+        let spare = pieces.iter().rev().take_while(|piece| **piece == Piece::Item(Item::Space));
+        let h = column.pieces(&pieces[..pieces.len() - spare.count()]);
+        self.filled = self.filled.max(area.y + h - 1.0);
+    }
+}
+
+/// Draws a cycle of waiting: an arrow from each waiter to the holder of its lock.
+pub fn deadlock(lang: Lang, layout: &Layout, moment: &Moment) -> Vec<Shape> {
+    let mut pen = Pen { colour: moment.alarm(), ..Pen::default() };
+    let cycle = moment.waits.iter().filter(|it| it.is_in_cycle);
+    let arrows: Vec<_> = cycle.filter_map(|it| layout.detour(it.waiter, it.holder)).collect();
+    for arrow in &arrows {
+        pen.draw("s-cycle", Figure::Path(arrow.path()));
+        pen.arrowhead(arrow.at(arrow.ends[0], 0.93), arrow.at(arrow.ends[0], 1.0));
+    }
+    if let Some(back) = arrows.iter().find(|it| it.ends[0] > it.ends[1]) {
+        let ((x, y), text) = (back.at(back.ends[0], 0.5), words::DEADLOCK.say(lang));
+        pen.tag(Icon::WARNING, text, (x + bold(12.0).width(text) / 2.0 + 15.0, y), f64::MAX);
+    }
+    pen.shapes
+}

@@ -1,0 +1,319 @@
+//! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
+//! of all these arrangements, the one wins that has to shrink least. Once chosen, tiers and their direction stay.
+//!
+//! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`].
+
+use super::pen::Point;
+use super::survey::{Cast, WIDTHS};
+use super::tiers::Tiers;
+use super::wire::Wire;
+use crate::kernel::NodeId;
+use crate::scene::labels::Rect;
+
+/// Places in [`WIDTHS`].
+const NARROW: usize = 2;
+const MEDIUM: usize = 4;
+const WIDE: usize = 5;
+/// The head of a flat card, which has its disk, or else its memory, beside it.
+const SIDE: usize = 3;
+const MOST_ZOOM: f64 = 1.5;
+/// Cards change their shapes only if that reads better by this factor.
+const WORTH_RESHAPING: f64 = 1.15;
+
+/// The areas of a card.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Place {
+    pub node: NodeId,
+    pub card: Rect,
+    pub(super) head: Rect,
+    pub(super) memory: Rect,
+    pub(super) disk: Option<Rect>,
+    pub(super) tier: usize,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layout {
+    /// The window in the drawing's own units.
+    pub size: Point,
+    pub places: Vec<Place>,
+    pub wires: Vec<Wire>,
+    /// Whether tiers are rows, as on a phone.
+    pub(super) in_rows: bool,
+    /// The names of the machines in each tier.
+    tiers: Vec<Vec<String>>,
+}
+
+/// Cards that have their sizes, and no positions yet.
+struct Arrangement {
+    tiers: Vec<Tier>,
+    in_rows: bool,
+    /// How well it reads at full size, up to 1.
+    merit: f64,
+}
+
+struct Tier {
+    cards: Vec<Place>,
+    /// The least room between its cards, and after the tier for wires among them.
+    between: f64,
+    bow: f64,
+}
+
+impl Place {
+    /// Sizes a card at the origin, as large as any of its kind in the tier needs to be.
+    fn sized(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize, is_flat: bool) -> Place {
+        let [memory, disk] = heights(cast, tier, node, width);
+        let padded = |h: f64, by: f64| if h > 0.0 { h + by } else { 0.0 };
+        let area = |x, y, w, h| Rect { x, y, w, h };
+        let (w, side, disk) = (WIDTHS[width], WIDTHS[SIDE], padded(disk, 14.0));
+        let (head, memory, disk) = if !is_flat {
+            let (head, memory) = ((30.0 + w / 10.0).min(52.0), padded(memory, 5.0));
+            (area(0.0, 0.0, w, head), area(0.0, head, w, memory), area(0.0, head + memory, w, disk))
+        } else if disk > 0.0 {
+            let memory = padded(heights(cast, tier, node, SIDE)[0], 5.0);
+            (
+                area(0.0, 0.0, side, 48.0),
+                area(0.0, 48.0, side, memory),
+                area(side, 0.0, w, disk.max(48.0 + memory)),
+            )
+        } else {
+            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 12.0).max(48.0));
+            let top = (h - memory) / 2.0 + 2.0;
+            (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
+        };
+        let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
+        Place { node, card, head, memory, disk: (disk.h > 0.0).then_some(disk), tier: 0 }
+    }
+
+    fn moved(self, (x, y): Point, tier: usize) -> Place {
+        let moved = |rect: Rect| Rect { x: rect.x + x.round(), y: rect.y + y.round(), ..rect };
+        Place {
+            card: moved(self.card),
+            head: moved(self.head),
+            memory: moved(self.memory),
+            disk: self.disk.map(moved),
+            tier,
+            ..self
+        }
+    }
+}
+
+fn heights(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize) -> [f64; 2] {
+    let kin = tier.iter().filter(|it| cast.kind(**it) == cast.kind(node));
+    [0, 1].map(|part| most(kin.clone().map(|it| cast.needs[it.index()].heights[width][part])))
+}
+
+/// Returns the width that the cards of a tier would like: a log runs across its card.
+fn widest(cast: &Cast, tier: &[NodeId], usual: usize) -> usize {
+    match tier.iter().map(|it| cast.needs[it.index()].cells).max() {
+        Some(1..=3) => WIDE + 1,
+        Some(4..) => WIDE + 2,
+        _ => usual,
+    }
+}
+
+fn most(values: impl Iterator<Item = f64>) -> f64 {
+    values.fold(0.0, f64::max)
+}
+
+/// Turns `(x, y)` into `(along, across)` and back. Along runs from the customer to the money, across through a tier.
+pub(super) fn turned(in_rows: bool, (x, y): Point) -> Point {
+    if in_rows { (y, x) } else { (x, y) }
+}
+
+impl Tier {
+    fn of(cast: &Cast, nodes: &[NodeId], width: usize, is_flat: bool, in_rows: bool) -> Tier {
+        let cards = nodes.iter().map(|it| Place::sized(cast, nodes, *it, width, is_flat)).collect();
+        let (between, bow) = match cast.longest_wire(nodes) {
+            Some(apart) if in_rows => (7.0, Wire::bow(apart, true) * 0.75),
+            None if in_rows => (7.0, 0.0),
+            Some(1) => (48.0, 0.0),
+            Some(apart) => (18.0, Wire::bow(apart, false) * 0.75 + 20.0),
+            None => (18.0, 0.0),
+        };
+        Tier { cards, between, bow }
+    }
+}
+
+impl Arrangement {
+    /// Lists the arrangements of tiers that may suit a window.
+    fn all(cast: &Cast, tiers: &Tiers, room: Point) -> Vec<Arrangement> {
+        let mut all = Vec::new();
+        for more in [1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
+            all.extend(
+                [WIDE, MEDIUM].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
+            );
+            all.extend([false, true].map(|flat| Self::rows(cast, tiers, room.0 * more, flat)));
+        }
+        all
+    }
+
+    /// Arranges tiers as columns. Those that would be higher than `highest` get flat cards.
+    fn columns(cast: &Cast, tiers: &Tiers, usual: usize, highest: f64) -> Arrangement {
+        let mut merit = if usual == WIDE { 1.0 } else { 0.93 };
+        let tier = |nodes: &Vec<NodeId>| {
+            let upright = Tier::of(cast, nodes, widest(cast, nodes, usual), false, false);
+            if upright.cards.iter().map(|it| it.card.h + upright.between).sum::<f64>() <= highest {
+                return upright;
+            }
+            merit *= 0.92;
+            let height =
+                |width| nodes.iter().flat_map(|it| heights(cast, nodes, *it, width)).sum::<f64>();
+            let wide = widest(cast, nodes, MEDIUM);
+            Tier::of(
+                cast,
+                nodes,
+                if height(NARROW) < height(wide) { NARROW } else { wide },
+                true,
+                false,
+            )
+        };
+        Arrangement { tiers: tiers.iter().map(tier).collect(), in_rows: false, merit }
+    }
+
+    /// Arranges tiers as rows of this width.
+    fn rows(cast: &Cast, tiers: &Tiers, width: f64, may_be_flat: bool) -> Arrangement {
+        let mut merit = if may_be_flat { 0.79 } else { 0.8 };
+        let tier = |nodes: &Vec<NodeId>| {
+            let each = (width - 5.0) / nodes.len() as f64 - 7.0;
+            let is_flat = may_be_flat && each >= WIDTHS[SIDE] + WIDTHS[MEDIUM];
+            let room = if is_flat { each - WIDTHS[SIDE] } else { each };
+            let width =
+                (0..=widest(cast, nodes, WIDE)).rfind(|it| WIDTHS[*it] <= room).unwrap_or(0);
+            // Texts shrink on the narrowest cards.
+            merit *= [0.84, 0.92].get(width).unwrap_or(&1.0);
+            Tier::of(cast, nodes, width, is_flat, true)
+        };
+        Arrangement { tiers: tiers.iter().map(tier).collect(), in_rows: true, merit }
+    }
+
+    fn extent(&self, place: &Place) -> Point {
+        turned(self.in_rows, (place.card.w, place.card.h))
+    }
+
+    fn depth(&self, tier: &Tier) -> f64 {
+        most(tier.cards.iter().map(|it| self.extent(it).0))
+    }
+
+    fn breadth(&self, tier: &Tier, between: f64) -> f64 {
+        tier.cards.iter().map(|it| self.extent(it).1 + between).sum::<f64>() - between
+    }
+
+    /// Returns the least room after a tier: enough for an envelope.
+    fn gap(&self, nth: usize) -> f64 {
+        let wires = if nth + 1 == self.tiers.len() {
+            0.0
+        } else if self.in_rows {
+            46.0
+        } else {
+            124.0
+        };
+        (self.tiers[nth].bow + wires / 3.0).max(wires)
+    }
+
+    fn length(&self) -> f64 {
+        self.tiers.iter().enumerate().map(|(nth, tier)| self.depth(tier) + self.gap(nth)).sum()
+    }
+
+    fn zoom(&self, room: Point) -> f64 {
+        let breadth = most(self.tiers.iter().map(|tier| self.breadth(tier, tier.between)));
+        let (w, h) = turned(self.in_rows, (self.length(), breadth));
+        (room.0 / (w + if self.in_rows { 12.0 } else { 40.0 })).min(room.1 / (h + 32.0))
+    }
+
+    /// Spreads the cards over a window of this size.
+    fn spread(&self, size: Point) -> Vec<Place> {
+        let (length, breadth) = turned(self.in_rows, size);
+        let gaps = self.tiers.len().saturating_sub(1) as f64;
+        let extra = ((length - self.length() - 48.0) / gaps.max(1.0))
+            .clamp(0.0, if self.in_rows { 50.0 } else { 130.0 });
+        let mut along = (length - self.length() - extra * gaps) / 2.0;
+        let mut places = Vec::new();
+        for (nth, tier) in self.tiers.iter().enumerate() {
+            let free = (breadth - self.breadth(tier, 0.0)) / (tier.cards.len() as f64 + 1.0);
+            let between = free.clamp(tier.between, 90.0);
+            let mut across = (breadth - self.breadth(tier, between)) / 2.0;
+            for card in &tier.cards {
+                let (deep, wide) = self.extent(card);
+                // The outer tiers keep close to their wires.
+                let inset = (self.depth(tier) - deep) * (1.0 - nth as f64 / gaps.max(1.0));
+                places.push(card.moved(turned(self.in_rows, (along + inset, across)), nth));
+                across += wide + between;
+            }
+            along += self.depth(tier) + self.gap(nth) + extra;
+        }
+        places
+    }
+}
+
+impl Layout {
+    /// Lays the machines out in a window of so many pixels.
+    pub fn of(cast: &Cast, room: Point) -> Layout {
+        let mut all = Vec::new();
+        for (nth, tiers) in cast.tierings().iter().enumerate() {
+            let first = all.len();
+            all.extend(Arrangement::all(cast, tiers, room));
+            all[first..].iter_mut().filter(|_| nth > 0).for_each(|it| it.merit *= 0.88);
+        }
+        Layout::best(cast, &all, room)
+    }
+
+    /// Lays the machines out again, for other cards or another height, in the same direction and order.
+    pub fn rearranged(&self, cast: &Cast, room: Point) -> Layout {
+        let mut all = Arrangement::all(cast, &cast.tiers_like(&self.tiers), room);
+        all.retain(|arrangement| arrangement.in_rows == self.in_rows);
+        let shape = |place: &Place| (place.card.w, place.head.w);
+        for arrangement in &mut all {
+            let cards = arrangement.tiers.iter().flat_map(|tier| &tier.cards);
+            if cards.map(shape).eq(self.places.iter().map(shape)) {
+                arrangement.merit *= WORTH_RESHAPING;
+            }
+        }
+        Layout::best(cast, &all, room)
+    }
+
+    /// Lays some machines out in two columns that stand close, in a window that just holds them.
+    pub(super) fn close_up(cast: &Cast, columns: &[Vec<NodeId>; 2]) -> Layout {
+        /// The room around a card, for its tags and its label.
+        const MARGIN: f64 = 20.0;
+        const WIRES: f64 = 56.0;
+        let sized = |node: &NodeId| Place::sized(cast, &[*node], *node, MEDIUM, false);
+        let height =
+            |nodes: &Vec<NodeId>| nodes.iter().map(|node| sized(node).card.h + MARGIN).sum::<f64>();
+        let size =
+            (2.0 * (WIDTHS[MEDIUM] + MARGIN) + WIRES, most(columns.iter().map(height)) + MARGIN);
+        let mut layout = Layout { size, ..Layout::default() };
+        for (tier, nodes) in columns.iter().enumerate() {
+            let x = MARGIN + tier as f64 * (WIDTHS[MEDIUM] + WIRES);
+            let mut y = (size.1 - height(nodes) + MARGIN) / 2.0;
+            for place in nodes.iter().map(sized) {
+                layout.places.push(place.moved((x, y), tier));
+                y += place.card.h + MARGIN;
+            }
+        }
+        layout.wires = layout.connect(cast);
+        layout
+    }
+
+    fn best(cast: &Cast, all: &[Arrangement], room: Point) -> Layout {
+        let best = all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(1.0)) as i32);
+        let Some(best) = best else { return Layout::default() };
+        // Spare room goes to the wires first.
+        let zoom = best.zoom(room).min((0.88 * best.zoom(room)).clamp(1.0, MOST_ZOOM));
+        let size = (room.0 / zoom, room.1 / zoom);
+        let name = |place: &Place| cast.names[place.node.index()].clone();
+        let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();
+        let mut layout = Layout {
+            size,
+            places: best.spread(size),
+            wires: Vec::new(),
+            in_rows: best.in_rows,
+            tiers,
+        };
+        layout.wires = layout.connect(cast);
+        layout
+    }
+
+    pub fn place(&self, node: NodeId) -> Option<&Place> {
+        self.places.iter().find(|it| it.node == node)
+    }
+}

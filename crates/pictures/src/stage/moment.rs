@@ -1,0 +1,199 @@
+//! Everything that the stage shows after one step, before it has a place.
+
+use super::content::{self, Locking, Piece, Wait};
+use super::mail::{self, Envelope};
+use super::past::Past;
+use super::pen::{DANGER, WRONG};
+use super::survey::{Survey, cards, claims};
+use super::{Layout, Wall, damage};
+use crate::engine::Timeline;
+use crate::engine::partition::{Cut, Partition};
+use crate::engine::slow::Slow;
+use crate::kernel::{Action, Jump, NodeId, Rate, Span};
+use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::damage::Mark;
+use crate::protocols::simulation::{Health, TimerView};
+use crate::protocols::wording::Phrase;
+use crate::scene::claims::Says;
+use crate::scene::labels::Rect;
+
+pub struct Moment {
+    pub step: usize,
+    pub time: Span,
+    pub nodes: Vec<NodeState>,
+    pub cuts: Vec<(NodeId, NodeId)>,
+    pub slow_wires: Vec<Slow>,
+    pub(super) partitions: Vec<Partition>,
+    pub(super) actor: Option<NodeId>,
+    pub(super) waits: Vec<Wait>,
+    pub(super) mail: Vec<Envelope>,
+    marks: Vec<Mark>,
+    pub past: Past,
+}
+
+pub struct NodeState {
+    pub health: Health,
+    /// The time at which its health last changed.
+    pub(super) since: Span,
+    pub(super) role: Option<Phrase>,
+    pub(super) status: Option<Phrase>,
+    /// The timer that ends next, and its full length.
+    pub(crate) timer: Option<(TimerView, Span)>,
+    /// `Some` for a leader: whether another has taken over.
+    pub(super) crown: Option<bool>,
+    pub(super) clock: Clock,
+    /// For a crashed node, what it has lost.
+    pub(super) memory: Vec<Piece>,
+    pub(super) disk: Vec<Piece>,
+}
+
+/// A node's clock. Worlds hold no dates, so it is worked out from the run's faults.
+#[derive(Clone, Copy)]
+pub(super) struct Clock {
+    /// The sum of its jumps.
+    pub(super) set_ms: i64,
+    /// The time that it has gained by running fast.
+    pub(super) gained_ms: i64,
+    pub(super) rate: Rate,
+}
+
+impl Moment {
+    pub(super) fn marks(&self, node: NodeId) -> impl Iterator<Item = &Mark> {
+        self.marks.iter().filter(move |mark| mark.node == node)
+    }
+
+    /// Returns the colour of whatever is wrong: red only while a law is broken.
+    pub(super) fn alarm(&self) -> &'static str {
+        if self.marks.is_empty() { DANGER } else { WRONG }
+    }
+
+    /// Lists the areas of the cards, with their labels, and with tags that are the only sign of a fault.
+    pub fn covered(&self, layout: &Layout) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for place in &layout.places {
+            let label = self.marks(place.node).next().map_or(0.0, |_| damage::OVERHANG);
+            areas.push(Rect { h: place.card.h + label, ..place.card });
+            let NodeState { clock, health, .. } = self.nodes[place.node.index()];
+            if clock.set_ms != 0 || !self.past.tags(place.node, health).is_empty() {
+                areas.push(Rect { y: place.head.y - 14.0, h: 14.0, ..place.head });
+            }
+        }
+        for slow in &self.slow_wires {
+            let wire = layout.wire(slow.from, slow.to);
+            areas.extend(wire.map(|wire| Rect::around(wire.clock_at(slow.from), 22.0, 22.0)));
+        }
+        areas
+    }
+
+    pub fn walls(&self, layout: &Layout) -> Vec<Wall> {
+        self.partitions.iter().map(|it| Wall::of(layout, it)).collect()
+    }
+
+    /// Lists the cuts that no wall stands for.
+    pub fn lone_cuts(&self) -> Vec<Cut> {
+        let is_walled =
+            |(from, to): &Cut| self.partitions.iter().any(|it| it.separates(*from, *to));
+        self.cuts.iter().copied().filter(|it| !is_walled(it)).collect()
+    }
+
+    /// Reads the run where it stands, and has the survey make room for that.
+    pub fn of(run: &Timeline, survey: &mut Survey) -> Moment {
+        let (world, step) = (run.world(), run.position());
+        let (cards, claims) = (cards(world), claims(run.index(), step));
+        let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
+        let state = |(node, mut card): (NodeId, Card)| {
+            count(run, node, &mut card);
+            let health = world.health(node).unwrap_or(Health::Down);
+            let changes = run.index().health_changes();
+            let changes = &changes[..changes.partition_point(|(at, _)| *at as usize <= step)];
+            let same = changes.iter().rev().take_while(|(_, all)| all[node.index()] == health);
+            let since = same.last().map_or(0, |(at, _)| *at as usize);
+            let memory = match health {
+                Health::Down => lost(run, node, since.saturating_sub(1), survey),
+                _ => {
+                    let readings = survey.readings(run, step, node, &card);
+                    content::memory(node, &card, readings, &claims, &locking, &survey.names)
+                }
+            };
+            let disk = content::disk(&card, world.durable_card(node).as_ref());
+            survey.measure(step, node, Some(health), [&memory, &disk]);
+            // A lease has its own ring, and the timers of a server only tidy up.
+            let is_server = matches!(survey.cast.kind(node), Machine::Server | Machine::Cache);
+            let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
+            let timer = world.timers(node).into_iter().min_by_key(|it| it.remaining);
+            let timer =
+                timer.filter(|_| health == Health::Up && !has_lease && !is_server).map(|timer| {
+                    let whole = survey.whole(node, &timer.name, timer.remaining);
+                    (timer, whole)
+                });
+            let mut own = claims.iter().filter(|(of, whose, _)| *of == node && *whose == node);
+            let crown = own.find_map(|(.., says)| match says {
+                Says::Leads(_) => Some(false),
+                Says::Replaced(..) => Some(true),
+                _ => None,
+            });
+            let Card { role, status, .. } = card;
+            let status = status.or_else(|| role.is_none().then(|| world.badge(node))?);
+            let (since, clock) = (run.index().time(since), clocks[node.index()]);
+            NodeState { health, since, role, status, timer, crown, clock, memory, disk }
+        };
+        let nodes = (0..).map(NodeId).zip(cards).map(state).collect();
+        let mail = mail::envelopes(run, survey);
+        for envelope in &mail {
+            survey.cast.connect(envelope.at.from, envelope.at.to);
+        }
+        Moment {
+            step,
+            time: run.now(),
+            nodes,
+            partitions: Partition::among(&world.cuts(), &survey.cast.machines),
+            cuts: world.cuts(),
+            slow_wires: run.slow_wires(),
+            actor: run.index().node(step),
+            waits: locking.waits,
+            mail,
+            marks: damage::marks(run),
+            past: Past::of(run, &survey.cast.machines),
+        }
+    }
+}
+
+/// Fills in how often a node has done what its card counts.
+fn count(run: &Timeline, node: NodeId, card: &mut Card) {
+    for item in card.memory.iter_mut().chain(&mut card.disk) {
+        if let Item::Count(label, verb) = item {
+            let events = run.index().events_between(1, run.position()).iter();
+            let times = events.filter(|(_, it)| it.node == node && it.verb == *verb).count();
+            *item = Item::fact(label.clone(), times);
+        }
+    }
+}
+
+/// Lists what a node had in memory at the last step before its crash.
+fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut Survey) -> Vec<Piece> {
+    let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    count(run, node, &mut card);
+    let (readings, claims) = (survey.readings(run, step, node, &card), claims(run.index(), step));
+    content::memory(node, &card, readings, &claims, &Locking::default(), &survey.names)
+}
+
+fn clocks(run: &Timeline, nodes: usize) -> Vec<Clock> {
+    let mut clocks = vec![Clock { set_ms: 0, gained_ms: 0, rate: Rate::TRUE }; nodes];
+    for (step, entry) in (1..).zip(&run.branch().log()[..run.position()]) {
+        match entry.step.action {
+            Action::Jump(node, Jump::Forward(by)) => {
+                clocks[node.index()].set_ms += by.as_ms() as i64
+            }
+            Action::Jump(node, Jump::Back(by)) => clocks[node.index()].set_ms -= by.as_ms() as i64,
+            Action::Skew(node, rate) => {
+                let clock = &mut clocks[node.index()];
+                let faster = i64::from(rate.as_permille()) - i64::from(clock.rate.as_permille());
+                let since = run.now().minus(run.index().time(step));
+                clock.gained_ms += (since.as_s() * faster as f64) as i64;
+                clock.rate = rate;
+            }
+            _ => {}
+        }
+    }
+    clocks
+}

@@ -1,0 +1,83 @@
+//! Faults that are over. Worlds do not remember them, so they are read from the run.
+
+use super::pen::{FAULT, Pen, Shape};
+use super::{Icon, Layout, Wall};
+use crate::engine::Timeline;
+use crate::engine::partition::{Cut, Partition};
+use crate::kernel::{Action, NodeId};
+use crate::protocols::card::Machine;
+use crate::protocols::simulation::Health;
+use crate::words::{Text, stage as words};
+
+#[derive(Default)]
+pub struct Past {
+    /// The nodes that have come back, and from what.
+    absences: Vec<(NodeId, Health)>,
+    /// The partitions that have healed, the latest last.
+    partitions: Vec<Partition>,
+    /// The links that were cut, and are whole now.
+    cuts: Vec<Cut>,
+}
+
+impl Past {
+    pub(super) fn of(run: &Timeline, machines: &[Machine]) -> Past {
+        let mut past = Past::default();
+        let changes = run.index().health_changes().windows(2);
+        for change in changes.take_while(|change| change[1].0 as usize <= run.position()) {
+            for (node, before) in (0..).map(NodeId).zip(&change[0].1) {
+                if *before != Health::Up && change[1].1[node.index()] == Health::Up {
+                    past.absences.push((node, *before));
+                }
+            }
+        }
+        let (mut cuts, mut has_grown) = (Vec::new(), false);
+        for entry in &run.branch().log()[..run.position()] {
+            match entry.step.action {
+                Action::Cut(from, to) => {
+                    cuts.push((from, to));
+                    has_grown = true;
+                }
+                Action::Heal(from, to) => {
+                    if std::mem::take(&mut has_grown) {
+                        past.partitions.extend(Partition::among(&cuts, machines));
+                    }
+                    cuts.retain(|cut| *cut != (from, to));
+                    past.cuts.push((from, to));
+                }
+                _ => {}
+            }
+        }
+        past.partitions.retain(|partition| !partition.cuts().all(|cut| cuts.contains(&cut)));
+        past.cuts.retain(|&(from, to)| !cuts.contains(&(from, to)) && !cuts.contains(&(to, from)));
+        past
+    }
+
+    /// Lists what a node has been through, except for what it suffers again now.
+    pub(super) fn tags(&self, node: NodeId, now: Health) -> Vec<(Icon, Text)> {
+        let was = |health| health != now && self.absences.contains(&(node, health));
+        let was_cut_off = self.partitions.iter().any(|partition| partition.0[0].contains(&node));
+        let tags = [
+            was(Health::Down).then_some((Icon::POWER, words::RESTARTED)),
+            was(Health::Paused).then_some((Icon::PAUSE, words::WAS_PAUSED)),
+            was_cut_off.then_some((Icon::SCISSORS, words::WAS_CUT_OFF)),
+        ];
+        tags.into_iter().flatten().collect()
+    }
+
+    /// Draws a dotted line where the latest wall stood, and hollow scissors on other wires that were cut.
+    pub fn shapes(&self, layout: &Layout) -> Vec<Shape> {
+        let mut pen = Pen { colour: FAULT, ..Pen::default() };
+        if let Some(partition) = self.partitions.last() {
+            pen.draw("s-healed", Wall::of(layout, partition).figure());
+        }
+        for wire in &layout.wires {
+            let [one, other] = wire.ends;
+            let was_walled = self.partitions.iter().any(|wall| wall.separates(one, other));
+            if !was_walled && let Some((from, share)) = wire.cut_at(&self.cuts) {
+                pen.disc("s-outlined", wire.at(from, share), 9.0);
+                pen.icon("s-own", Icon::SCISSORS, wire.at(from, share), 12.0);
+            }
+        }
+        pen.shapes
+    }
+}

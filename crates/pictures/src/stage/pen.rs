@@ -1,0 +1,247 @@
+//! Shapes, and a pen that collects them. static/stage.css paints them by their classes.
+
+use super::Icon;
+use crate::kernel::Span;
+use crate::scene::digits::{decimal, tenths};
+use crate::scene::duration;
+use crate::scene::labels::{Face, Rect, TEXT, shorten, width};
+
+pub type Point = (f64, f64);
+
+/// The colour of whatever the shape is part of.
+pub(super) const INHERITED: &str = "";
+/// Red: something is not as it should be.
+pub(super) const WRONG: &str = "s-wrong";
+/// Amber in place of red, while no law is broken yet.
+pub(super) const DANGER: &str = "s-danger";
+/// Amber: somebody has interfered.
+pub(super) const FAULT: &str = "s-fault";
+
+/// A text shrinks to this share of its size before it is cut.
+const LEAST: f64 = 0.8;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Shape {
+    pub figure: Figure,
+    pub paint: &'static str,
+    pub colour: &'static str,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Figure {
+    Box {
+        rect: Rect,
+        radius: f64,
+    },
+    Path(String),
+    Icon {
+        icon: Icon,
+        centre: Point,
+        size: f64,
+    },
+    /// A share of a circle, clockwise from the top.
+    Arc {
+        centre: Point,
+        radius: f64,
+        share: f64,
+    },
+    Text {
+        text: String,
+        at: Point,
+        font: Font,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Font {
+    pub size: f64,
+    pub is_bold: bool,
+    /// SVG's `text-anchor`.
+    pub anchor: &'static str,
+}
+
+pub(super) const fn plain(size: f64) -> Font {
+    Font { size, is_bold: false, anchor: "start" }
+}
+
+pub(super) const fn bold(size: f64) -> Font {
+    Font { is_bold: true, ..plain(size) }
+}
+
+impl Font {
+    pub(super) const fn centred(self) -> Font {
+        Font { anchor: "middle", ..self }
+    }
+
+    pub(super) const fn right(self) -> Font {
+        Font { anchor: "end", ..self }
+    }
+
+    fn face(self) -> Face {
+        if self.is_bold { Face::Strong } else { Face::Sans }
+    }
+
+    pub(super) fn width(self, text: &str) -> f64 {
+        width(text, self.face()) * self.size / TEXT
+    }
+
+    /// Tells whether a text fits without being cut.
+    pub(super) fn fits(self, text: &str, room: f64) -> bool {
+        self.width(text) * LEAST <= room
+    }
+
+    /// Breaks a text that does not fit into two lines of similar length.
+    pub(super) fn lines(self, text: &str, room: f64) -> Vec<&str> {
+        let breaks = text
+            .char_indices()
+            .filter(|(_, it)| *it == ' ' || it.is_alphabetic() && !it.is_ascii());
+        let longer = |at: &usize| self.width(&text[..*at]).max(self.width(&text[*at..])) as u32;
+        if self.fits(text, room) {
+            return vec![text];
+        }
+        let best = breaks.map(|(at, _)| at).min_by_key(longer);
+        best.map_or(vec![text], |at| vec![text[..at].trim(), text[at..].trim()])
+    }
+}
+
+pub fn around((x, y): Point, w: f64, h: f64) -> Rect {
+    Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
+}
+
+/// Prints a time that is running out, with no more digits than one can follow.
+pub(super) fn countdown(span: Span) -> String {
+    match span.as_ms() {
+        ms @ 0..1_000 => duration(Span::ms(ms)),
+        ms @ 1_000..10_000 => format!("{} s", decimal((ms as i64 + 50) / 100, 1)),
+        ms => duration(Span::s((ms + 500) / 1_000)),
+    }
+}
+
+/// Prints points for an SVG path.
+pub(super) fn coordinates(points: &[Point]) -> String {
+    points.iter().fold(String::new(), |all, (x, y)| all + &tenths(*x) + " " + &tenths(*y) + " ")
+}
+
+#[derive(Default)]
+pub(super) struct Pen {
+    pub(super) shapes: Vec<Shape>,
+    /// The colour of the next shapes.
+    pub(super) colour: &'static str,
+    /// Everything that was written, uncut, for screen readers.
+    pub(super) spoken: Vec<String>,
+}
+
+impl Pen {
+    pub(super) fn draw(&mut self, paint: &'static str, figure: Figure) {
+        self.shapes.push(Shape { figure, paint, colour: self.colour });
+    }
+
+    pub(super) fn rect(&mut self, paint: &'static str, rect: Rect, radius: f64) {
+        self.draw(paint, Figure::Box { rect, radius });
+    }
+
+    /// Draws a box behind all shapes since the `first`, whose height was not known before.
+    pub(super) fn behind(&mut self, first: usize, paint: &'static str, rect: Rect, radius: f64) {
+        self.shapes.insert(
+            first,
+            Shape { figure: Figure::Box { rect, radius }, paint, colour: self.colour },
+        );
+    }
+
+    pub(super) fn disc(&mut self, paint: &'static str, centre: Point, radius: f64) {
+        self.rect(paint, around(centre, 2.0 * radius, 2.0 * radius), radius);
+    }
+
+    pub(super) fn polygon(&mut self, paint: &'static str, points: &[Point]) {
+        self.draw(paint, Figure::Path(format!("M{}z", coordinates(points))));
+    }
+
+    pub(super) fn icon(&mut self, paint: &'static str, icon: Icon, centre: Point, size: f64) {
+        self.draw(paint, Figure::Icon { icon, centre, size });
+    }
+
+    /// Draws a ring that drains as time runs out.
+    pub(super) fn ring(
+        &mut self,
+        paint: &'static str,
+        centre: Point,
+        radius: f64,
+        left: Span,
+        whole: Span,
+    ) {
+        let share = left.as_s() / whole.max(left).max(Span::us(1)).as_s();
+        self.disc("s-track", centre, radius);
+        self.draw(paint, Figure::Arc { centre, radius, share: (share * 200.0).round() / 200.0 });
+    }
+
+    /// Draws the head of an arrow that comes `from` there.
+    pub(super) fn arrowhead(&mut self, from: Point, (x, y): Point) {
+        let length = (x - from.0).hypot(y - from.1).max(0.01);
+        let (dx, dy) = (5.0 * (x - from.0) / length, 5.0 * (y - from.1) / length);
+        let (back_x, back_y) = (x - 2.0 * dx, y - 2.0 * dy);
+        self.polygon("s-own", &[(x, y), (back_x - dy, back_y + dx), (back_x + dy, back_y - dx)]);
+    }
+
+    /// Writes a line whose middle is at the height of `at`: smaller if it is wider than `room`, and then cut.
+    pub(super) fn text(
+        &mut self,
+        paint: &'static str,
+        font: Font,
+        at: Point,
+        room: f64,
+        text: &str,
+    ) {
+        if text.is_empty() {
+            return;
+        }
+        self.say(text);
+        let size = font.size * (room / font.width(text)).clamp(LEAST, 1.0);
+        let text =
+            shorten(text, font.face(), room * TEXT / size + 0.01).unwrap_or_else(|| "…".into());
+        self.draw(
+            paint,
+            Figure::Text { text, at: (at.0, at.1 + 0.35 * size), font: Font { size, ..font } },
+        );
+    }
+
+    /// Writes an icon and a text in the middle of an area.
+    pub(super) fn caption(
+        &mut self,
+        paint: &'static str,
+        font: Font,
+        icon: Icon,
+        area: Rect,
+        text: &str,
+    ) {
+        let wide = font.width(text).min(area.w - 28.0);
+        let (x, y) = (area.x + area.w / 2.0, area.y + area.h / 2.0);
+        self.icon(paint, icon, (x - wide / 2.0 - 2.0, y), 16.0);
+        self.text(paint, font.centred(), (x + 9.0, y), wide, text);
+    }
+
+    /// Paints the plain texts and slips since the `first` shape red.
+    pub(super) fn redden(&mut self, first: usize) {
+        for shape in &mut self.shapes[first..] {
+            shape.paint = match shape.paint {
+                "s-ink" | "s-quiet" => "s-own",
+                "s-slip" => "s-tinted",
+                _ => continue,
+            };
+            shape.colour = WRONG;
+        }
+    }
+
+    /// Tells screen readers what a shape means.
+    pub(super) fn say(&mut self, text: &str) {
+        self.spoken.push(text.to_owned());
+    }
+
+    /// Draws a filled pill with an icon and a text, which ends at `right`. Returns its width.
+    pub(super) fn tag(&mut self, icon: Icon, text: &str, (right, y): Point, room: f64) -> f64 {
+        let w = (bold(12.0).width(text) + 30.0).min(room);
+        self.rect("s-own", Rect { x: right - w, y: y - 10.5, w, h: 21.0 }, 10.5);
+        self.icon("s-on", icon, (right - w + 12.0, y), 14.0);
+        self.text("s-on", bold(12.0).centred(), (right - w / 2.0 + 8.0, y), w - 26.0, text);
+        w
+    }
+}

@@ -1,0 +1,111 @@
+//! A server that runs SQL: what it believes, the statement that it is at, and the button that runs it.
+
+use super::content::Piece;
+use super::items::{Column, GAP};
+use super::layout::{Layout, Place};
+use super::pen::{Pen, Shape, bold, plain};
+use super::{Icon, Moment, Survey};
+use crate::engine::Timeline;
+use crate::kernel::NodeId;
+use crate::listings::{Reading, Tracker};
+use crate::protocols::card::{Card, Code, Item, Progress};
+use crate::protocols::simulation::Health;
+use crate::scene::labels::Rect;
+use crate::words::narrate::phrase;
+use crate::words::stage as words;
+
+/// The height of a statement, and of its button.
+const HEIGHT: f64 = 32.0;
+/// The most values that each get a bubble. Among more, only the untrue ones do.
+const MOST_BUBBLES: usize = 2;
+
+impl Survey {
+    /// Lists the values that a server has after a step, as its listing judges them. Other machines have none.
+    pub(super) fn readings(
+        &mut self,
+        run: &Timeline,
+        step: usize,
+        node: NodeId,
+        card: &Card,
+    ) -> Vec<Piece> {
+        if !matches!(card.memory[..], [Item::Code(_)]) {
+            return Vec::new();
+        }
+        self.tracker.take_if(|tracker| tracker.setup() != run.setup());
+        let tracker = self.tracker.get_or_insert_with(|| Tracker::new(run));
+        tracker.follow(run, step, usize::MAX);
+        let position = tracker.position(node, step);
+        let piece = |reading: &Reading| {
+            let Reading { name, value, is_stale, .. } = reading;
+            if !is_stale && position.readings.len() > MOST_BUBBLES {
+                return Piece::Item(Item::fact(name, value));
+            }
+            let Some(truth) = &reading.truth else {
+                return Piece::Item(Item::Thought(format!("{name} = {value}").into()));
+            };
+            let (text, but) = if position.has_ended || reading.lookup.is_none() {
+                (words::HAS_READ, words::BUT_IT_BECAME)
+            } else {
+                (words::VALUE_IS, words::BUT_NOW)
+            };
+            Piece::Belief {
+                icon: is_stale.then_some(Icon::WARNING),
+                text: text.with([name.into(), value.into()]),
+                remark: is_stale.then(|| but.with([truth.into()])),
+                is_wrong: *is_stale,
+            }
+        };
+        let mut pieces: Vec<Piece> = position.readings.iter().map(piece).collect();
+        if pieces.is_empty() && !position.has_ended {
+            pieces.extend(card.vacant.map(Piece::Vacant));
+        }
+        pieces
+    }
+}
+
+impl Column<'_> {
+    /// Returns the statement's place. It is at the foot of the memory, so that its button stays under the pointer.
+    fn foot(&self) -> Rect {
+        Rect { y: self.y.max(self.floor - HEIGHT - GAP - 5.0), ..self.area(HEIGHT) }
+    }
+
+    /// Draws how far a call has come. While the server can go on, its button covers this.
+    pub(super) fn statement(&mut self, Code { progress }: &Code) -> f64 {
+        let (area, quiet) = (self.foot(), ("s-quiet", plain(13.0)));
+        let (icon, text, (paint, font)) = match progress {
+            Progress::Before(next) => (Icon::RESUME, words::NEXT.with([next.into()]), quiet),
+            Progress::Sent(sent) => (Icon::DOTS, words::SENT.with([sent.into()]), quiet),
+            Progress::Idle(text) => (Icon::DOTS, text.clone(), quiet),
+            Progress::Committed => (Icon::TICK, words::COMMITTED.into(), ("s-ink", bold(14.0))),
+            Progress::RolledBack(why) => (Icon::CROSS, why.clone(), ("s-ink", bold(14.0))),
+        };
+        let text = self.said(&text);
+        if font.fits(&text, area.w - 28.0) {
+            self.pen.caption(paint, font, icon, area, &text);
+        } else {
+            self.centred(paint, plain(12.0), area.y - self.y + 2.0, &text);
+        }
+        HEIGHT
+    }
+}
+
+/// Draws a button on each server that may run its next statement.
+pub fn turns(survey: &Survey, layout: &Layout, moment: &Moment) -> Vec<(NodeId, Vec<Shape>)> {
+    let button = |&Place { node, memory, .. }: &Place| {
+        let state = &moment.nodes[node.index()];
+        let (Health::Up, Piece::Item(Item::Code(Code { progress: Progress::Before(next) }))) =
+            (state.health, state.memory.last()?)
+        else {
+            return None;
+        };
+        let mut pen = Pen { colour: survey.colour(node), ..Pen::default() };
+        let column = Column::new(&mut pen, survey, node, (memory.x, memory.y), memory.w);
+        let area = Column { floor: memory.y + memory.h, ..column }.foot();
+        let (long, font) = (phrase(survey.lang, &words::RUN_NEXT.with([next.into()])), bold(14.0));
+        let fitting = [long.as_str(), next].into_iter().find(|text| font.fits(text, area.w - 28.0));
+        pen.rect("s-own", area, 8.0);
+        pen.caption("s-on", font, Icon::RESUME, area, fitting.unwrap_or_default());
+        Some((node, pen.shapes))
+    };
+    layout.places.iter().filter_map(button).collect()
+}

@@ -1,0 +1,298 @@
+//! A look through a run before it is drawn: who talks to whom, and how much room each card needs at most.
+//!
+//! A survey only grows. So cards keep their places while a run plays, and when it goes back.
+//!
+//! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
+
+use super::content::{self, Piece};
+use super::items::Column;
+use super::pen::Pen;
+use crate::engine::{By, Index, Timeline, Until};
+use crate::kernel::{Action, NodeId, Span};
+use crate::ledger::{Cents, Claimed};
+use crate::listings::Tracker;
+use crate::protocols::card::{Card, Cell, Item, Machine};
+use crate::protocols::simulation::{Health, Simulation};
+use crate::protocols::wording::Phrase;
+use crate::scene::claims::{Content, contents};
+use crate::scene::palette;
+use crate::words::Lang;
+
+/// The widths that a card's content can have. The survey measures it at each.
+pub(super) const WIDTHS: [f64; 8] = [70.0, 88.0, 118.0, 150.0, 182.0, 226.0, 300.0, 430.0];
+
+/// Steps that are looked at beforehand. Later ones are measured when they are shown.
+const MOST_STEPS: usize = 400;
+/// Steps of the run without faults, which shows what the cards are for.
+const USUAL_STEPS: u32 = 80;
+
+/// The room for a card.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Need {
+    /// The heights of memory and disk at each of the [`WIDTHS`].
+    pub(super) heights: [[f64; 2]; WIDTHS.len()],
+    /// The length of its log, or of one that is as wide as its tables.
+    pub(super) cells: usize,
+    pub(super) takes_part: bool,
+}
+
+/// The part of a survey that decides the layout.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cast {
+    pub machines: Vec<Machine>,
+    pub(super) names: Vec<String>,
+    pub(super) needs: Vec<Need>,
+    /// Pairs of nodes, the lower one first.
+    pairs: Vec<(NodeId, NodeId)>,
+}
+
+impl Cast {
+    pub(super) fn named(&self, name: &str) -> Option<NodeId> {
+        self.names.iter().position(|known| known == name).map(|at| NodeId(at as u8))
+    }
+
+    /// Adds the room and the wires that machines of the same names have in another run.
+    pub fn include(&mut self, other: &Cast) {
+        for (name, theirs) in other.names.iter().zip(&other.needs) {
+            let Some(node) = self.named(name) else { continue };
+            let need = &mut self.needs[node.index()];
+            let heights = need.heights.as_flattened_mut().iter_mut();
+            for (height, their_height) in heights.zip(theirs.heights.as_flattened()) {
+                *height = height.max(*their_height);
+            }
+            need.cells = need.cells.max(theirs.cells);
+            need.takes_part |= theirs.takes_part;
+        }
+        for (one, another) in &other.pairs {
+            let ends = [one, another].map(|end| self.named(&other.names[end.index()]));
+            if let [Some(one), Some(another)] = ends {
+                self.connect(one, another);
+            }
+        }
+    }
+
+    pub(super) fn talks(&self, one: NodeId, other: NodeId) -> bool {
+        self.pairs.contains(&(one.min(other), one.max(other)))
+    }
+
+    pub(super) fn connect(&mut self, one: NodeId, other: NodeId) {
+        if one != other && !self.talks(one, other) {
+            self.pairs.push((one.min(other), one.max(other)));
+            self.needs[one.index()].takes_part = true;
+            self.needs[other.index()].takes_part = true;
+        }
+    }
+}
+
+/// The yardsticks of one node's rings and coins.
+#[derive(Default)]
+pub(super) struct Scales {
+    pub(super) longest_lease: Span,
+    /// The first amount under each label.
+    pub(super) opening: Vec<(Phrase, Cents)>,
+}
+
+pub struct Survey {
+    pub lang: Lang,
+    pub names: Vec<String>,
+    pub cast: Cast,
+    pub(super) colours: Vec<&'static str>,
+    pub(super) scales: Vec<Scales>,
+    /// The longest time that each timer was set for, by its node and name.
+    timers: Vec<(NodeId, String, Span)>,
+    /// The worth of a coin.
+    pub(super) coin: Cents,
+    /// The payments that logs have had in this branch, and since which step.
+    pub(super) logged: Vec<(usize, NodeId, Cell)>,
+    /// The memory and disk of each node that were measured last.
+    measured: Vec<[Vec<Piece>; 2]>,
+    /// The branch that was looked through, and how often somebody had interfered with it.
+    followed: Option<(usize, usize)>,
+    /// The history of what servers have read, for a run of SQL.
+    pub(super) tracker: Option<Tracker>,
+}
+
+impl Survey {
+    pub(super) fn blank(run: &Timeline, lang: Lang) -> Survey {
+        let (world, names) = (run.world(), run.world().names());
+        let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
+        Survey {
+            lang,
+            cast: Cast {
+                machines: world.machines(),
+                names: names.clone(),
+                needs: vec![Need::default(); names.len()],
+                pairs: Vec::new(),
+            },
+            colours: palette(world),
+            scales: names.iter().map(|_| Scales::default()).collect(),
+            timers: Vec::new(),
+            coin: amounts.fold(Cents::whole(100), common_divisor),
+            logged: Vec::new(),
+            measured: vec![Default::default(); names.len()],
+            followed: None,
+            tracker: None,
+            names,
+        }
+    }
+
+    pub fn of(run: &Timeline, lang: Lang) -> Survey {
+        let mut survey = Survey::blank(run, lang);
+        let mut usual = run.undisturbed(0, run.setup().seed);
+        // It may end sooner.
+        let _ = usual.play(Until::Steps(USUAL_STEPS));
+        survey.look_through(&usual);
+        survey.follow(run);
+        survey
+    }
+
+    /// Makes room for what the same machines show in another run.
+    pub fn make_room_for(&mut self, run: &Timeline) {
+        let mut other = Survey::blank(run, self.lang);
+        other.look_through(run);
+        self.cast.include(&other.cast);
+    }
+
+    /// Looks through the run again if it has taken another course, and plays a copy of it on.
+    pub fn follow(&mut self, run: &Timeline) {
+        let first = run.branch().log().iter().take(MOST_STEPS);
+        let by_hand = first.filter(|it| matches!(it.by, By::Hand { .. })).count();
+        let course = (run.current().0, by_hand);
+        if self.followed.replace(course) == Some(course) {
+            return;
+        }
+        if run.len() >= MOST_STEPS {
+            return self.look_through(run);
+        }
+        let mut ahead = run.clone();
+        ahead.seek(run.len());
+        ahead.limit(MOST_STEPS);
+        // It may never be quiet.
+        let _ = ahead.play(Until::Quiet);
+        self.look_through(&ahead);
+    }
+
+    pub(super) fn look_through(&mut self, run: &Timeline) {
+        let branch = run.branch();
+        for message in branch.index().messages() {
+            self.cast.connect(message.from, message.to);
+        }
+        self.logged.clear();
+        self.scales.iter_mut().for_each(|it| it.opening.clear());
+        self.measured.fill(Default::default());
+        let mut world = branch.world(0);
+        let mut cards = cards(&world);
+        for step in 0..=branch.len().min(MOST_STEPS) {
+            branch.replay(&mut world, step.saturating_sub(1), step);
+            let actor = branch.index().node(step);
+            if let Some(node) = actor {
+                cards[node.index()] = world.card(node).unwrap_or_default();
+                let is_own = matches!(branch.log()[step - 1].step.action, Action::Fire { .. });
+                self.cast.needs[node.index()].takes_part |= !is_own;
+            }
+            let (claims, locking) = (claims(branch.index(), step), content::locking(&cards));
+            for (node, card) in (0..).map(NodeId).zip(&cards) {
+                if actor.is_none_or(|actor| actor == node) {
+                    for timer in world.timers(node) {
+                        self.whole(node, &timer.name, timer.remaining);
+                    }
+                }
+                let readings = self.readings(run, step, node, card);
+                let memory = content::memory(node, card, readings, &claims, &locking, &self.names);
+                self.measure(step, node, world.health(node), [&memory, &content::disk(card, None)]);
+            }
+        }
+    }
+
+    /// Notes what is left of a timer, and returns its full length.
+    pub(super) fn whole(&mut self, node: NodeId, timer: &str, left: Span) -> Span {
+        let Some((.., whole)) = self.timers.iter_mut().find(|it| it.0 == node && it.1 == timer)
+        else {
+            self.timers.push((node, timer.to_owned(), left));
+            return left;
+        };
+        *whole = left.max(*whole);
+        *whole
+    }
+
+    pub fn longest_timer(&self) -> Span {
+        self.timers.iter().map(|it| it.2).max().unwrap_or_default()
+    }
+
+    /// Makes room for what a node has in memory and on disk at a step.
+    pub(super) fn measure(
+        &mut self,
+        step: usize,
+        node: NodeId,
+        health: Option<Health>,
+        mut parts: [&[Piece]; 2],
+    ) {
+        // A disk that only shows after a crash takes the memory's place.
+        if health == Some(Health::Down) && self.cast.needs[node.index()].heights[0][1] == 0.0 {
+            parts = [parts[1], &[]];
+        }
+        for (part, pieces) in parts.into_iter().enumerate() {
+            if self.measured[node.index()][part] == pieces {
+                continue;
+            }
+            for piece in pieces {
+                if let Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item) = piece {
+                    self.note(step, node, item);
+                }
+            }
+            for (nth, width) in WIDTHS.into_iter().enumerate() {
+                let height =
+                    Column::new(&mut Pen::default(), self, node, (0.0, 0.0), width).pieces(pieces);
+                let most = &mut self.cast.needs[node.index()].heights[nth][part];
+                *most = most.max(height);
+            }
+            self.measured[node.index()][part] = pieces.to_vec();
+        }
+    }
+
+    fn note(&mut self, step: usize, node: NodeId, item: &Item) {
+        let scales = &mut self.scales[node.index()];
+        match item {
+            Item::Lock(lock) => {
+                scales.longest_lease = scales.longest_lease.max(lock.left.unwrap_or_default())
+            }
+            Item::Amount(label, amount) if scales.opening.iter().all(|it| it.0 != *label) => {
+                scales.opening.push((label.clone(), *amount));
+            }
+            Item::Table(_) => self.cast.needs[node.index()].cells = 1,
+            Item::Log(cells) => {
+                let need = &mut self.cast.needs[node.index()];
+                need.cells = need.cells.max(cells.len().min(super::log::MOST_CELLS));
+                for cell in cells.iter().filter(|it| it.is_payment) {
+                    if !self.logged.iter().any(|(_, of, known)| *of == node && known == cell) {
+                        self.logged.push((step, node, cell.clone()));
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub fn name(&self, node: NodeId) -> &str {
+        self.names.get(node.index()).map_or("?", String::as_str)
+    }
+
+    pub(super) fn colour(&self, node: NodeId) -> &'static str {
+        self.colours.get(node.index()).copied().unwrap_or_default()
+    }
+}
+
+pub(super) fn cards(world: &Simulation) -> Vec<Card> {
+    (0..).map_while(|id| world.card(NodeId(id))).collect()
+}
+
+/// Judges the claims after a step.
+pub(super) fn claims(index: &Index, step: usize) -> Vec<Content> {
+    let mut first = index.claim_changes().iter().take(64);
+    let served = first.any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some());
+    contents(index.claims(step), served)
+}
+
+fn common_divisor(one: Cents, other: Cents) -> Cents {
+    if other.0 == 0 { one } else { common_divisor(other, Cents(one.0 % other.0)) }
+}

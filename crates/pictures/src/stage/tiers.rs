@@ -1,0 +1,123 @@
+//! Sorts machines into tiers by their distance from the customer, so that wires only join neighbouring tiers.
+
+use super::survey::Cast;
+use crate::kernel::NodeId;
+use crate::protocols::card::Machine;
+
+pub(super) type Tiers = Vec<Vec<NodeId>>;
+
+impl Cast {
+    pub fn kind(&self, node: NodeId) -> Machine {
+        self.machines[node.index()]
+    }
+
+    /// Tells whether a wire joins two nodes. Workers and replicas can stand in for each other, so each has the wires of
+    /// its like: a missing one would give away how the run ends.
+    pub(super) fn is_wired(&self, one: NodeId, other: NodeId) -> bool {
+        let is_idle = |node: NodeId| !self.needs[node.index()].takes_part;
+        let would_talk = |one: NodeId, other: NodeId| match (self.kind(one), self.kind(other)) {
+            (Machine::Worker, Machine::Bank) if is_idle(other) => true,
+            (Machine::Worker, Machine::Shop | Machine::Worker) if !is_idle(one) => false,
+            (kind @ (Machine::Worker | Machine::Replica), _) => {
+                self.nodes().any(|it| self.kind(it) == kind && self.talks(it, other))
+            }
+            _ => false,
+        };
+        one != other && (self.talks(one, other) || would_talk(one, other) || would_talk(other, one))
+    }
+
+    /// Returns how many places apart two wired nodes of a tier are at most.
+    pub(super) fn longest_wire(&self, tier: &[NodeId]) -> Option<usize> {
+        (1..tier.len())
+            .rfind(|apart| tier.iter().zip(&tier[*apart..]).any(|(a, b)| self.is_wired(*a, *b)))
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.machines.len() as u8).map(NodeId)
+    }
+
+    /// Lists the ways to sort the machines, the plain one first. In the others, one kind stands two tiers nearer.
+    pub(super) fn tierings(&self) -> Vec<Tiers> {
+        let plain = self.tiers();
+        let mut all = vec![plain.clone()];
+        for (at, tier) in plain.iter().enumerate().skip(2) {
+            for kin in tier.chunk_by(|one, other| self.kind(*one) == self.kind(*other)) {
+                let mut beyond = plain[at..].iter().flatten().filter(|it| !kin.contains(it));
+                if kin.len() == 1 && !beyond.any(|other| self.is_wired(kin[0], *other)) {
+                    let mut moved = plain.clone();
+                    moved[at].retain(|it| *it != kin[0]);
+                    moved[at - 2].push(kin[0]);
+                    moved.retain(|tier| !tier.is_empty());
+                    all.push(moved);
+                }
+            }
+        }
+        all
+    }
+
+    /// Sorts the machines as their namesakes stood before. If others take part, or a wire would skip a tier, it
+    /// returns the tiering in which the fewest change their tier.
+    pub(super) fn tiers_like(&self, before: &[Vec<String>]) -> Tiers {
+        let known =
+            |names: &Vec<String>| names.iter().filter_map(|name| self.named(name)).collect();
+        let (kept, all): (Tiers, _) = (before.iter().map(known).collect(), self.tierings());
+        let tier_of = |tiers: &Tiers, node| tiers.iter().position(|tier| tier.contains(&node));
+        let fits = |node| {
+            let own = tier_of(&kept, node);
+            let beyond = kept.iter().skip(own.map_or(kept.len(), |own| own + 2));
+            own.is_some() == tier_of(&all[0], node).is_some()
+                && beyond.flatten().all(|other| !self.is_wired(node, *other))
+        };
+        if self.nodes().all(fits) && kept.iter().all(|tier| !tier.is_empty()) {
+            return kept;
+        }
+        let moved = |tiers: &Tiers| {
+            self.nodes().filter(|node| tier_of(tiers, *node) != tier_of(&kept, *node)).count()
+        };
+        all.into_iter().min_by_key(moved).unwrap_or_default()
+    }
+
+    fn tiers(&self) -> Tiers {
+        // A bank that customers talk to themselves stands with them, outside the system.
+        let serves_phones =
+            |node| self.nodes().any(|it| self.kind(it) == Machine::Phone && self.talks(it, node));
+        let asks = |node: &NodeId| match self.kind(*node) {
+            Machine::Bank => serves_phones(*node),
+            kind => matches!(kind, Machine::Phone | Machine::Shop),
+        };
+        // Customers who never ask and watchers who never look would only take room.
+        let is_silent = self.needs.iter().all(|it| !it.takes_part);
+        let is_extra = |node: &NodeId| self.kind(*node).is_outside();
+        let cast = self
+            .nodes()
+            .filter(|it| is_silent || self.needs[it.index()].takes_part || !is_extra(it));
+        let mut rest: Vec<NodeId> = Vec::new();
+        for node in cast {
+            rest.insert(rest.partition_point(|it| self.kind(*it) <= self.kind(node)), node);
+        }
+        let mut tiers = Tiers::new();
+        while let Some(&first) = rest.first() {
+            let is_near = |node: &&NodeId| match tiers.last() {
+                Some(last) => last.iter().any(|other| self.is_wired(**node, *other)),
+                None => asks(node),
+            };
+            let mut kinds: Vec<Machine> =
+                rest.iter().filter(is_near).map(|it| self.kind(*it)).collect();
+            if kinds.is_empty() {
+                kinds.push(self.kind(first));
+            }
+            let (mut tier, others): (Vec<_>, _) =
+                rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
+            // One who talks to both others stands between them.
+            if let [a, b, c] = tier[..]
+                && self.is_wired(a, c)
+                && !self.is_wired(b, c)
+            {
+                tier.swap(0, 1);
+            }
+            tiers.push(tier);
+            rest = others;
+        }
+        tiers
+    }
+}

@@ -1,0 +1,107 @@
+//! Walls: a partition is one line between its two groups, in place of scissors on every wire.
+
+use super::layout::Layout;
+use super::pen::{FAULT, Figure, Pen, Point, Shape, coordinates};
+use super::wire::Wire;
+use crate::engine::partition::Partition;
+use crate::kernel::NodeId;
+use crate::protocols::card::Machine;
+use crate::scene::labels::Rect;
+use crate::sorted;
+
+/// A wall reaches so far beyond cards and wires.
+const MARGIN: f64 = 12.0;
+/// A stroke also divides cards whose middles are so far beyond its ends.
+const REACH: f64 = 40.0;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Wall {
+    pub partition: Partition,
+    lines: Vec<[Point; 2]>,
+}
+
+impl Wall {
+    /// Draws straight lines between the groups where there is a way, and otherwise around each card of the smaller one.
+    pub(super) fn of(layout: &Layout, partition: &Partition) -> Wall {
+        let cards = partition.0.each_ref().map(|group| {
+            group.iter().filter_map(|it| Some(layout.place(*it)?.card)).collect::<Vec<_>>()
+        });
+        let walled = layout.wires.iter().filter(|it| partition.separates(it.ends[0], it.ends[1]));
+        let points: Vec<Point> = walled.flat_map(Wire::points).collect();
+        let ways =
+            [false, true].into_iter().filter_map(|upright| straight(&cards, &points, upright));
+        let lines =
+            ways.min_by_key(Vec::len).unwrap_or_else(|| cards[0].iter().flat_map(fence).collect());
+        Wall { partition: partition.clone(), lines }
+    }
+
+    /// Returns the share of a wire, from one end, at which it meets the wall.
+    pub(super) fn stops(&self, wire: &Wire, from: NodeId) -> Option<f64> {
+        let is_walled = self.partition.separates(wire.ends[0], wire.ends[1]);
+        let shares = self.lines.iter().filter_map(|line| wire.crossing(from, *line));
+        is_walled.then(|| shares.reduce(f64::min).unwrap_or(0.5))
+    }
+
+    pub fn middle(&self) -> Point {
+        let [from, to] = self.lines.first().copied().unwrap_or_default();
+        ((from.0 + to.0) / 2.0, (from.1 + to.1) / 2.0)
+    }
+
+    pub(super) fn figure(&self) -> Figure {
+        Figure::Path(self.lines.iter().map(|line| format!("M{}", coordinates(line))).collect())
+    }
+
+    pub fn shapes(&self) -> Vec<Shape> {
+        let mut pen = Pen { colour: FAULT, ..Pen::default() };
+        for paint in ["s-along", "s-wall", "s-joints"] {
+            pen.draw(paint, self.figure());
+        }
+        pen.shapes
+    }
+}
+
+/// Finds lines of one direction that pass between the cards, and have the groups on different sides.
+fn straight(cards: &[Vec<Rect>; 2], wires: &[Point], upright: bool) -> Option<Vec<[Point; 2]>> {
+    let turn = |point| super::layout::turned(upright, point);
+    let corners = |it: &Rect| [turn((it.x, it.y)), turn((it.x + it.w, it.y + it.h))];
+    let mut all: Vec<_> =
+        (0..2).flat_map(|side| cards[side].iter().map(move |it| (side, corners(it)))).collect();
+    sorted::sort_by(&mut all, |one, other| one.1[0].1.total_cmp(&other.1[0].1));
+    let along =
+        all.iter().flat_map(|it| it.1).chain(wires.iter().map(|it| turn(*it))).map(|it| it.0);
+    let (start, end) = (along.clone().reduce(f64::min)? - MARGIN, along.reduce(f64::max)? + MARGIN);
+    let bands: Vec<_> = all.chunk_by(|one, next| one.0 == next.0).collect();
+    let between = bands.windows(2).map(|pair| {
+        let (above, below) =
+            (pair[0].iter().map(|it| it.1[1].1).reduce(f64::max)?, pair[1][0].1[0].1);
+        let middle = (above + below) / 2.0;
+        (above < below).then(|| [turn((start, middle)), turn((end, middle))])
+    });
+    between.collect()
+}
+
+fn fence(&Rect { x, y, w, h }: &Rect) -> [[Point; 2]; 4] {
+    let (left, top, right, bottom) = (x - 4.0, y - 4.0, x + w + 4.0, y + h + 4.0);
+    let corners = [(left, top), (right, top), (right, bottom), (left, bottom)];
+    [0, 1, 2, 3].map(|nth| [corners[nth], corners[(nth + 1) % 4]])
+}
+
+impl Layout {
+    /// Divides the cards beside a stroke by its sides, if that makes a partition.
+    pub fn divided(&self, [from, to]: [Point; 2], machines: &[Machine]) -> Option<Partition> {
+        let length = (to.0 - from.0).hypot(to.1 - from.1);
+        let (dx, dy) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
+        let mut groups = [Vec::new(), Vec::new()];
+        for place in &self.places {
+            let (x, y) = (
+                place.card.x + place.card.w / 2.0 - from.0,
+                place.card.y + place.card.h / 2.0 - from.1,
+            );
+            if (-REACH..length + REACH).contains(&(x * dx + y * dy)) {
+                groups[usize::from(dx * y > dy * x)].push(place.node);
+            }
+        }
+        groups.iter_mut().for_each(|group| sorted::sort(group));
+        Partition::of(groups, machines)
+    }
+}

@@ -1,0 +1,81 @@
+//! Prepares what the protocols take from other files: their `NOTES` from the glossary, and the wallet's SQL.
+
+#[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]
+#[path = "src/glossary/format.rs"]
+mod glossary;
+
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+use faultline_kernel::text;
+use faultline_sql::{Engine, Recipe, read};
+
+fn main() -> io::Result<()> {
+    let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
+    let is_page = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
+    let is_loaded_later = is_page && env::var_os("CARGO_FEATURE_BROWSER").is_some();
+    // `small`: the page's release, as opposed to its laboratory's.
+    println!("cargo::rustc-check-cfg=cfg(small)");
+    if is_loaded_later && env::var("OPT_LEVEL").is_ok_and(|level| level == "z") {
+        println!("cargo::rustc-cfg=small");
+    }
+    write_glossary(&out, is_loaded_later)?;
+    fs::write(out.join("recipes.rs"), recipes()?)
+}
+
+/// Joins the `.terms` files, and lists each module's limits and terms for its `NOTES`.
+fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
+    println!("cargo::rerun-if-changed=src/glossary");
+    let mut joined = String::new();
+    for path in paths("src/glossary")? {
+        if path.extension().is_some_and(|extension| extension == "terms") {
+            joined += &fs::read_to_string(path)?;
+        }
+    }
+    fs::write(out.join("glossary.terms"), if is_loaded_later { "" } else { &joined })?;
+    let mut lists = BTreeMap::<&str, [String; 2]>::new();
+    let glossary = glossary::read(joined.leak());
+    for (module, limit) in glossary.limits {
+        let _ = writeln!(lists.entry(module).or_default()[0], "{limit:?},");
+    }
+    for term in glossary.terms {
+        let list = &mut lists.entry(term.module).or_default()[1];
+        let _ = writeln!(list, "({:?}, {:?}),", term.name, term.meaning);
+    }
+    for (module, lists) in lists {
+        let [limits, terms] = if is_loaded_later { Default::default() } else { lists };
+        let folder = out.join("terms").join(module);
+        fs::create_dir_all(&folder)?;
+        let notes = format!("Notes {{ limits: &[{limits}], glossary: &[{terms}] }}");
+        fs::write(folder.join("notes.rs"), notes)?;
+    }
+    Ok(())
+}
+
+/// Lists the files of SQL in the arena Wallet, each with what it means to both engines. So the page runs them
+/// without the parser.
+fn recipes() -> io::Result<String> {
+    const FOLDER: &str = "src/protocols/wallet/recipes";
+    println!("cargo::rerun-if-changed={FOLDER}");
+    let mut list = String::from("&[\n");
+    for file in paths(FOLDER)? {
+        let name = file.file_name().unwrap_or_default();
+        let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".sql")) else { continue };
+        let text = fs::read_to_string(&file)?;
+        let [postgres, mysql] = Engine::ALL.map(|engine| Recipe::to_bytes(&read(&text, engine)));
+        let read = format!("[&{postgres:?}, &{mysql:?}]");
+        let _ = writeln!(list, "File {{ name: {name:?}, text: {text:?}, read: {read} }},");
+    }
+    Ok(list + "]")
+}
+
+/// Lists the files and folders in a folder, in order.
+fn paths(folder: impl AsRef<Path>) -> io::Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
+    let mut paths = entries.collect::<io::Result<Vec<_>>>()?;
+    paths.retain(|path| !path.file_name().unwrap_or_default().to_string_lossy().starts_with('.'));
+    paths.sort();
+    Ok(paths)
+}

@@ -1,0 +1,56 @@
+//! Reads a `.terms` file; see `docs/glossary.md`. `build.rs` uses this reader too.
+
+use crate::text::Text;
+
+/// One sense of a word.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Term {
+    pub name: Text,
+    /// The field's other names for it.
+    pub also: Text,
+    pub meaning: Text,
+    /// The spellings that lessons mark, with commas between them. An everyday word has none.
+    pub forms: Text,
+    /// The beginnings of the protocols' names in whose lessons the word has this sense. Empty: in all.
+    pub scope: &'static str,
+    /// The module below `protocols` whose `NOTES` list it.
+    pub module: &'static str,
+}
+
+/// The contents of a `.terms` file.
+pub struct Glossary {
+    pub terms: Vec<Term>,
+    /// What is not modelled, each with its module.
+    pub limits: Vec<(&'static str, Text)>,
+}
+
+pub fn read(file: &'static str) -> Glossary {
+    const NONE: Text = Text::new("", "");
+    let (mut terms, mut limits, mut module) = (Vec::<Term>::new(), Vec::new(), "");
+    for (key, value) in file.lines().filter_map(|line| line.split_once(' ')) {
+        let (en, zh) = value.split_once(" // ").unwrap_or((value, ""));
+        let both = Text::new(en, zh);
+        match (key, terms.last_mut()) {
+            ("#", _) => {}
+            ("module", _) => module = value,
+            ("limit", _) => limits.push((module, both)),
+            ("term", _) => {
+                terms.push(Term {
+                    name: both,
+                    also: NONE,
+                    meaning: NONE,
+                    forms: NONE,
+                    scope: "",
+                    module,
+                });
+            }
+            ("also", Some(term)) => term.also = both,
+            ("marks", Some(term)) => term.forms = both,
+            ("in", Some(term)) => term.scope = value,
+            ("means", Some(term)) => term.meaning.en = value,
+            ("zh", Some(term)) => term.meaning.zh = value,
+            _ => debug_assert!(false, "not a line of the glossary: {key} {value}"),
+        }
+    }
+    Glossary { terms, limits }
+}

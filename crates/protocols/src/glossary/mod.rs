@@ -1,0 +1,25 @@
+//! The glossary: the field's terms, and what each protocol leaves out. `build.rs` makes the protocols' `NOTES` of it.
+
+mod format;
+
+pub use format::{Glossary, Term, read};
+
+use crate::text::{Lang, Text, labelled};
+
+/// All `.terms` files in one. It is empty in the page's program.
+pub const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/glossary.terms"));
+
+impl Term {
+    /// Says what else the field calls the term.
+    pub fn other_names(&self, lang: Lang) -> Option<String> {
+        let names = self.also.say(lang);
+        (!names.is_empty())
+            .then(|| labelled(lang, Text::new("Also called", "也叫").say(lang), names))
+    }
+
+    /// Tells whether the word has this sense in one of the protocols that a script runs.
+    pub fn fits(&self, script: &str) -> bool {
+        self.scope.is_empty()
+            || self.scope.split(' ').any(|protocol| script.contains(&format!("run {protocol}")))
+    }
+}

@@ -1,0 +1,27 @@
+//! The text of a program that an actor interprets, and the actor's place in it.
+
+use crate::protocols::wording::Phrase;
+
+/// The SQL or Python that a node runs.
+#[derive(Clone, Debug)]
+pub struct Source {
+    #[doc(hidden)]
+    pub title: Phrase,
+    /// Each line with its number in the file.
+    #[doc(hidden)]
+    pub lines: Vec<(u32, String)>,
+}
+
+/// A node's place in its [`Source`].
+#[derive(Clone, Debug)]
+pub struct Cursor {
+    /// The line's number in the file.
+    #[doc(hidden)]
+    pub line: u32,
+    /// Whether that line has yet to run.
+    #[doc(hidden)]
+    pub is_ready: bool,
+    /// The variables of Python: name and value. Those of SQL are in each step's `Trail`.
+    #[doc(hidden)]
+    pub values: Vec<(String, String)>,
+}

@@ -1,0 +1,151 @@
+//! The actors of a run and what links them: the one protocol that the kernel knows.
+
+use std::fmt;
+use std::sync::Arc;
+
+use super::World;
+use super::erased::AnyActor;
+use super::opaque::{Memory, Message, Stored, Timer};
+use crate::kernel::{Clock, Context, Input, Link, NodeId, NodeOf, Protocol, Rule};
+use crate::ledger::{Cents, Law, Score};
+use crate::protocols::dialect::Dialect;
+use crate::protocols::event::Happening;
+use crate::protocols::settings::Settings;
+use crate::protocols::{Glance, Role};
+
+/// A node: its name in scripts, its role, and the actor that runs on it.
+#[derive(Clone)]
+pub struct Member {
+    /// Lower case, unique.
+    pub name: String,
+    pub role: Role,
+    pub actor: Arc<dyn AnyActor>,
+}
+
+impl Member {
+    /// Puts `actor` on a node. The name must be lower case and unique.
+    pub fn new(name: impl Into<String>, role: Role, actor: impl AnyActor + 'static) -> Member {
+        Member { name: name.into(), role, actor: Arc::new(actor) }
+    }
+}
+
+#[derive(Clone)]
+pub struct System {
+    /// What all the rest was made from.
+    settings: Settings,
+    pub members: Vec<Member>,
+    /// From each node to each, in order.
+    pub links: Vec<Link>,
+    /// What somebody outside can ask for, and of which node.
+    pub commands: Vec<(NodeId, Message)>,
+    pub laws: &'static [Law],
+    /// See [`System::interleaving`].
+    #[doc(hidden)]
+    pub interleaves: bool,
+    pub(crate) dialect: &'static Dialect,
+    /// The requests' own names, such as `redeem(7)`. Empty where the arena numbers them.
+    pub(crate) calls: Vec<String>,
+}
+
+impl System {
+    pub fn new(
+        settings: &Settings,
+        laws: &'static [Law],
+        members: Vec<Member>,
+        commands: Vec<(NodeId, Message)>,
+        link: impl Fn(&Member, &Member) -> Link,
+    ) -> System {
+        let links = members.iter().flat_map(|from| members.iter().map(move |to| (from, to)));
+        let links = links.map(|(from, to)| link(from, to)).collect();
+        System {
+            settings: settings.clone(),
+            members,
+            links,
+            commands,
+            laws,
+            interleaves: false,
+            dialect: &Dialect::PLAIN,
+            calls: Vec::new(),
+        }
+    }
+
+    /// Makes the order of timers that are due together a free choice: of a search, or of a person who schedules.
+    pub(crate) fn interleaving(self) -> System {
+        System { interleaves: true, ..self }
+    }
+}
+
+impl PartialEq for System {
+    fn eq(&self, other: &Self) -> bool {
+        self.settings == other.settings
+    }
+}
+
+impl Eq for System {}
+
+impl fmt::Debug for System {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.members.iter().map(|member| &member.name)).finish()
+    }
+}
+
+impl Protocol for System {
+    type Memory = Memory;
+    type Disk = Stored;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Message;
+    type Event = Happening;
+
+    fn nodes(&self) -> Vec<String> {
+        self.members.iter().map(|member| member.name.clone()).collect()
+    }
+
+    fn new_disk(&self, node: NodeId) -> Stored {
+        self.members[node.index()].actor.new_disk()
+    }
+
+    fn boot(&self, cx: &mut Context<'_, Self>) -> Memory {
+        self.members[cx.me().index()].actor.boot(self, cx)
+    }
+
+    fn handle(&self, memory: &mut Memory, input: Input<Self>, cx: &mut Context<'_, Self>) -> Rule {
+        self.members[cx.me().index()].actor.handle(self, memory, input, cx)
+    }
+
+    fn link(&self, from: NodeId, to: NodeId) -> Link {
+        self.links[from.index() * self.members.len() + to.index()]
+    }
+
+    fn clock(&self, node: NodeId, timer: &Timer) -> Clock {
+        self.members[node.index()].actor.clock(timer)
+    }
+
+    fn commands(&self) -> Vec<(NodeId, Message)> {
+        self.commands.clone()
+    }
+}
+
+impl System {
+    pub fn glance(&self, id: NodeId, node: &NodeOf<Self>) -> Glance {
+        self.members[id.index()].actor.glance(id, node)
+    }
+}
+
+/// What all nodes report.
+pub fn score(world: &World) -> Score {
+    let under_way = world.network().flights().next().is_some();
+    let mut score = Score { under_way, ..Score::default() };
+    for (id, node) in world.nodes() {
+        world.protocol().members[id.index()].actor.report(id, node, &mut score);
+    }
+    if under_way && score.books.drift() != Cents(0) {
+        for (id, node) in world.nodes() {
+            let actor = &world.protocol().members[id.index()].actor;
+            for (_, flight) in world.network().flights().filter(|(at, _)| at.to == id) {
+                actor.report_arriving(id, node, &flight.message, &mut score);
+            }
+        }
+    }
+    score
+}

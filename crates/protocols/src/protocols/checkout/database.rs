@@ -1,0 +1,223 @@
+//! The shop's PostgreSQL as a node, with the tables `orders`, `events` and `parcels`. A row of `parcels` is a parcel that has left.
+
+use litemap::LiteMap;
+
+use super::order::Status;
+use super::wire::{Query, Response, Transaction};
+use super::{ORDER, PRICE, event, laws};
+use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::ledger::{Booked, Booking, Cents, Score};
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
+use crate::protocols::connection::{self, Ticket};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, idle_in_transaction, phrase};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::sql::{
+    Database, Isolation, Replies, Reply, Session, SqlError, Statement, Table, Value, Waits,
+};
+use crate::text::Text;
+
+/// `idle_in_transaction_session_timeout`
+const IDLE: Span = Span::s(10);
+
+pub(super) const ORDER_42: Text = Text::new("order 42", "订单 42");
+
+pub(super) struct ShopDatabase;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Memory {
+    database: Database,
+    /// The sessions that wait for a reply.
+    asked: LiteMap<Session, Option<Ticket>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Stored {
+    database: Database,
+    /// The status from which the order has gone back, if it ever has. Only the laws read it.
+    gone_back_from: Option<Status>,
+}
+
+impl Dated for Stored {}
+
+impl Stored {
+    fn rows(&self, table: &str) -> impl Iterator<Item = &[Value]> {
+        self.database.tables().iter().filter(move |it| it.name == table).flat_map(Table::committed)
+    }
+
+    fn status(&self) -> Option<Status> {
+        Status::of(&self.rows("orders").next()?[1])
+    }
+
+    fn parcels(&self) -> usize {
+        self.rows("parcels").count()
+    }
+
+    fn slips(&self) -> Vec<Slip> {
+        let order = self.status().map(|it| Slip::new(ORDER_42, it.word(), it.stamp()).about(ORDER));
+        let earlier = Text::new("was before", "之前是");
+        let earlier = self.gone_back_from.map(|it| Slip::new(earlier, it.word(), Stamp::Wrong));
+        let parcel = |nth: usize| {
+            let stamp = if nth == 1 { Stamp::Done } else { Stamp::Wrong };
+            Slip::new(phrase!("parcel {}", "包裹 {}", nth), Text::new("shipped", "已发出"), stamp)
+        };
+        order.into_iter().chain(earlier).chain((1..=self.parcels()).map(parcel)).collect()
+    }
+}
+
+/// A session has been idle in its transaction for too long.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Idle(Session);
+
+impl Timed for Idle {
+    fn words(&self) -> TimerWords {
+        idle_in_transaction(self.0.0)
+    }
+}
+
+/// Waits without a time-out. Every transaction locks its event before its order, so there is no deadlock to look for.
+struct Endless;
+
+impl Waits for Endless {
+    fn begin(&mut self, _: Session, _: Option<u64>) {}
+
+    fn end(&mut self, _: Session) {}
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, ShopDatabase>;
+
+impl Actor for ShopDatabase {
+    type Memory = Memory;
+    type Disk = Stored;
+    type Timer = Idle;
+
+    fn new_disk(&self) -> Stored {
+        let tables = vec![
+            Table::new("orders", &["id", "status"], &["id"]),
+            Table::new("events", &["id"], &["id"]),
+            Table::new("parcels", &["order_id"], &[]),
+        ];
+        Stored { database: Database::new(tables, &[]), gone_back_from: None }
+    }
+
+    fn boot(&self, cx: &mut Context) -> Memory {
+        Memory { database: cx.disk().database.clone(), asked: LiteMap::new() }
+    }
+
+    fn on_message(
+        &self,
+        memory: &mut Memory,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        let Some((ticket, query)) = connection::read(message) else { return Rule("ignore") };
+        rule!(execute(memory, Session(from.0.into()), ticket, query, cx))
+    }
+
+    fn on_timer(&self, memory: &mut Memory, Idle(session): Idle, cx: &mut Context) -> Rule {
+        rule!(close_idle(memory, session, cx))
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let seen =
+            |row: &[Value]| Row::new(Text::new("event", "回调记录"), format!("({})", row[0]));
+        let slips = node.disk.slips().into_iter().map(|it| Row::new(it.label, it.value));
+        Glance::of([], slips.chain(node.disk.rows("events").map(seen)))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let mut items: Vec<Item> = node.disk.slips().into_iter().map(Item::Slip).collect();
+        // Room for the damage, so that the card does not tell how the run ends.
+        items.resize(items.len().max(3), Item::Space);
+        let ids: Vec<(Phrase, _)> = (node.disk.rows("events"))
+            .map(|row| (row[0].to_string().trim_matches('\'').into(), None))
+            .collect();
+        items.extend((!ids.is_empty()).then(|| Item::Queue(phrase!("ids", "已处理"), ids)));
+        Card::of([], items)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        let booking = |state| Booking { at: node.id, amount: Cents(0), state };
+        let is_cancelled = node.disk.status().is_some_and(|it| it.stamp() == Stamp::Refused);
+        let bookings = &mut score.books.payment(ORDER, PRICE).bookings;
+        bookings.extend(node.disk.rows("parcels").map(|_| booking(Booked::Done)));
+        bookings.extend(is_cancelled.then(|| booking(Booked::Refused)));
+        score.claims.extend(node.disk.gone_back_from.map(|_| laws::GONE_BACK));
+    }
+}
+
+/// Executes a statement. One that continues no transaction ends whatever its client has left open.
+fn execute(
+    memory: &mut Memory,
+    session: Session,
+    ticket: Option<Ticket>,
+    query: &Query,
+    cx: &mut Context,
+) {
+    let Memory { database, asked } = memory;
+    cx.cancel_timer(Idle(session));
+    asked.insert(session, ticket);
+    let mut replies = Replies::new();
+    if query.transaction != Transaction::Continues {
+        replies = database.disconnect(&mut Endless, session);
+    } else if !database.is_idle_in_transaction(session) {
+        return reply(memory, vec![(session, Reply::Error(SqlError::IdleInTransaction))], cx);
+    }
+    if query.transaction == Transaction::Begins {
+        let begun =
+            database.execute(&mut Endless, session, Statement::Begin(Isolation::ReadCommitted));
+        replies.extend(begun.into_iter().filter(|it| it.0 != session));
+    }
+    replies.extend(database.execute(&mut Endless, session, query.statement.clone()));
+    reply(memory, replies, cx);
+}
+
+/// Rolls back a transaction whose client says nothing any more.
+fn close_idle(memory: &mut Memory, session: Session, cx: &mut Context) {
+    cx.happens(event::ROLLS_BACK.of([session.0.into()]));
+    let replies = memory.database.disconnect(&mut Endless, session);
+    reply(memory, replies, cx);
+}
+
+/// Saves what is committed, and then replies.
+fn reply(memory: &mut Memory, replies: Replies, cx: &mut Context) {
+    save(memory.database.durable(), cx);
+    for (session, reply) in replies {
+        if memory.database.is_idle_in_transaction(session) {
+            cx.set_timer(Idle(session), IDLE);
+        }
+        if let Some(ticket) = memory.asked.remove(&session) {
+            connection::send(NodeId(session.0 as u8), ticket, Response::Sql(reply), cx);
+        }
+    }
+}
+
+fn save(database: Database, cx: &mut Context) {
+    let old = cx.disk().clone();
+    let mut new = Stored { database, ..old };
+    if let Some(status) = new.status().filter(|it| Some(*it) != old.status()) {
+        let before = old.status().filter(|it| !it.leads_to(status));
+        new.gone_back_from = new.gone_back_from.or(before);
+        let verb = match status {
+            _ if before.is_some() => &event::GOES_BACK,
+            Status::Open => &event::KEEPS,
+            Status::Processing => &event::PROCESSES,
+            Status::Paid => &event::COMPLETES,
+            Status::Cancelled => &event::CANCELS,
+            Status::Refunded => &event::NOTES_REFUND,
+        };
+        cx.happens(verb.of([]));
+    }
+    if new.parcels() > old.parcels() {
+        cx.happens(event::SHIPS.of([new.parcels() as u64]));
+    }
+    if new != old {
+        cx.save(new);
+    }
+}

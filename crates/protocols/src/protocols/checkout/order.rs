@@ -1,0 +1,91 @@
+//! An order's status at the shop, and its payment's state at the provider.
+
+use crate::protocols::card::Stamp;
+use crate::sql::Value;
+use crate::text::Text;
+
+/// The column `orders.status`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Status {
+    Open,
+    Processing,
+    Paid,
+    Cancelled,
+    Refunded,
+}
+
+impl Status {
+    const ALL: [Status; 5] =
+        [Status::Open, Status::Processing, Status::Paid, Status::Cancelled, Status::Refunded];
+
+    /// Returns its word. The database has the English one.
+    pub(super) const fn word(self) -> Text {
+        match self {
+            Status::Open => Text::new("open", "待支付"),
+            Status::Processing => Trade::Processing.word(),
+            Status::Paid => Trade::Paid.word(),
+            Status::Cancelled => Text::new("cancelled", "已取消"),
+            Status::Refunded => Trade::Refunded.word(),
+        }
+    }
+
+    pub(super) fn value(self) -> Value {
+        self.word().en.into()
+    }
+
+    pub(super) fn of(value: &Value) -> Option<Status> {
+        Status::ALL.into_iter().find(|status| status.value() == *value)
+    }
+
+    /// Tells whether an order may go from this status to another.
+    pub(super) fn leads_to(self, next: Status) -> bool {
+        use Status::{Cancelled, Open, Paid, Processing, Refunded};
+        matches!(
+            (self, next),
+            (Open, Processing) | (Open | Processing, Paid | Cancelled) | (Cancelled, Refunded)
+        )
+    }
+
+    pub(super) fn stamp(self) -> Stamp {
+        match self {
+            Status::Open | Status::Processing => Stamp::Open,
+            Status::Paid => Stamp::Done,
+            Status::Cancelled | Status::Refunded => Stamp::Refused,
+        }
+    }
+}
+
+/// The state of a payment at the provider.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Trade {
+    /// The shop has not created it.
+    #[default]
+    Unknown,
+    Unpaid,
+    /// The customer has confirmed, and the money has not come yet.
+    Processing,
+    Paid,
+    Closed,
+    Refunded,
+}
+
+impl Trade {
+    pub(super) const fn word(self) -> Text {
+        match self {
+            Trade::Unknown => Text::new("unknown", "不存在"),
+            Trade::Unpaid => Text::new("unpaid", "未支付"),
+            Trade::Processing => Text::new("processing", "支付中"),
+            Trade::Paid => Text::new("paid", "已支付"),
+            Trade::Closed => Text::new("closed", "已关闭"),
+            Trade::Refunded => Text::new("refunded", "已退款"),
+        }
+    }
+
+    pub(super) fn stamp(self) -> Stamp {
+        match self {
+            Trade::Unknown | Trade::Unpaid | Trade::Processing => Stamp::Open,
+            Trade::Paid => Stamp::Done,
+            Trade::Closed | Trade::Refunded => Stamp::Refused,
+        }
+    }
+}

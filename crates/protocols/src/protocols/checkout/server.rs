@@ -1,0 +1,312 @@
+//! A process that runs the shop's code, one task at a time: a shop server for requests, or the job for its rounds.
+
+use super::handler::{Heard, Shop, Step, Task, Work};
+use super::notification::Attempt;
+use super::order::{Status, Trade};
+use super::wire::{Api, Http, Query, Response, SetId, Transaction};
+use super::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::Score;
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::connection::{self, Connection, Numbering, Starts};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase, reply_timeout};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::sql::{Locking, Reply, SqlError};
+use crate::text::Text;
+
+/// The time for which it waits for the database, Redis or the provider.
+const PATIENCE: Span = Span::s(4);
+/// The times of [`Step::Pack`] and [`Step::Finish`].
+const PACKING: Span = Span::ms(500);
+const FINISHING: Span = Span::s(6);
+/// The wait before the job repeats a round that has failed.
+const REPEAT_AFTER: Span = Span::s(60);
+const MOST_REPEATS: u8 = 3;
+
+pub(super) struct Server {
+    pub(super) shop: Shop,
+    /// The job's rounds, each with its time. A shop server has none.
+    pub(super) rounds: Vec<(Task, Span)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Memory {
+    work: Option<Work>,
+    /// The tasks that have not begun, each once.
+    waiting: Vec<Task>,
+    database: Connection,
+    /// The requests to the provider and to Redis. A task has one open at a time.
+    calls: Connection,
+    /// The number of rounds whose time has not come.
+    planned: usize,
+    /// The failures since the job last finished a round.
+    failures: u8,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Timer {
+    ReplyTimeout,
+    Finished,
+    Round(Task),
+}
+
+impl Timed for Timer {
+    fn words(&self) -> TimerWords {
+        let due = Text::new("It is time for {it} to run", "到了 {it}运行的时间");
+        match self {
+            Timer::ReplyTimeout => reply_timeout(),
+            Timer::Finished => TimerWords::new(
+                "finished",
+                Text::new("other work", "其他处理"),
+                Text::new(
+                    "{it} has done the other work of its request",
+                    "{it}做完了这个请求的其他处理",
+                ),
+            ),
+            Timer::Round(Task::Ask) => TimerWords::new("ask", title(Task::Ask), due),
+            Timer::Round(Task::Expire) => TimerWords::new("expire", title(Task::Expire), due),
+            Timer::Round(task) => TimerWords::new("reconcile", title(*task), due),
+        }
+    }
+}
+
+fn title(task: Task) -> Text {
+    match task {
+        Task::Order => Text::new("new order", "下单"),
+        Task::Return => Text::new("customer’s return", "顾客返回"),
+        Task::Notification(attempt) if attempt.of.trade == Trade::Paid => {
+            Text::new("notification “paid”", "“已支付”回调")
+        }
+        Task::Notification(_) => Text::new("notification “processing”", "“支付中”回调"),
+        Task::Ask => Text::new("open orders", "主动查单"),
+        Task::Expire => Text::new("unpaid orders", "超时取消"),
+        Task::Reconcile => Text::new("reconciliation", "对账"),
+    }
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, Server>;
+
+impl Actor for Server {
+    type Memory = Memory;
+    type Disk = Starts;
+    type Timer = Timer;
+
+    fn new_disk(&self) -> Starts {
+        Starts::default()
+    }
+
+    fn boot(&self, cx: &mut Context) -> Memory {
+        let epoch = cx.disk().0 + 1;
+        cx.save(Starts(epoch));
+        self.rounds.iter().for_each(|(task, after)| cx.set_timer(Timer::Round(*task), *after));
+        Memory {
+            work: None,
+            waiting: Vec::new(),
+            database: Connection::new(Numbering::InOrder, epoch),
+            calls: Connection::new(Numbering::Unordered, epoch),
+            planned: self.rounds.len(),
+            failures: 0,
+        }
+    }
+
+    fn on_message(
+        &self,
+        memory: &mut Memory,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        match (message.get(), connection::read(message)) {
+            (Some(Http::Order), _) => rule!(self.take_on(memory, Task::Order, cx)),
+            (Some(Http::Return), _) => rule!(self.take_on(memory, Task::Return, cx)),
+            (Some(Http::Notify(attempt)), _) => rule!(self.on_notification(memory, *attempt, cx)),
+            (_, Some((Some(ticket), Response::Payment(trade)))) if memory.calls.accept(ticket) => {
+                rule!(self.on_provider(memory, *trade, cx))
+            }
+            (_, Some((Some(ticket), Response::Sql(reply)))) if memory.database.accept(ticket) => {
+                rule!(self.on_database(memory, reply, cx))
+            }
+            (_, Some((Some(ticket), Response::IsNew(is_new)))) if memory.calls.accept(ticket) => {
+                rule!(self.on_redis(memory, *is_new, cx))
+            }
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(&self, memory: &mut Memory, timer: Timer, cx: &mut Context) -> Rule {
+        match timer {
+            Timer::ReplyTimeout => rule!(self.end(memory, false, cx)),
+            Timer::Finished => rule!(self.go_on(memory, Heard::Changed(true), cx)),
+            Timer::Round(task) => {
+                memory.planned -= 1;
+                rule!(self.take_on(memory, task, cx))
+            }
+        }
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let waiting = node.memory.into_iter().flat_map(|it| &it.waiting);
+        let waiting = waiting.map(|task| Row::new(title(*task), Text::new("waits", "排队中")));
+        Glance::of(waiting, []).busy_with(node.memory.and_then(|it| Some(title(it.work?.task))))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let work = node.memory.and_then(|it| it.work).filter(|it| it.trade >= Trade::Processing);
+        let belief =
+            work.map(|it| phrase!("order 42: {}", "订单 42：{}", Phrase::from(it.trade.word())));
+        Card::of(belief.map(Item::Thought), [])
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        (!self.rounds.is_empty()).then_some(Machine::Watcher)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        let planned = node.memory.map_or(self.rounds.len(), |it| it.planned);
+        let is_busy = node.memory.is_some_and(|it| it.work.is_some());
+        score.under_way |= is_busy || planned > 0 && self.shop.reconciles;
+    }
+}
+
+impl Server {
+    /// Takes a notification on. A shop that answers first has it only in memory. Of attempts that wait for their turn,
+    /// only the latest is kept: the provider has hung up on the others.
+    fn on_notification(&self, memory: &mut Memory, attempt: Attempt, cx: &mut Context) {
+        if self.shop.answers_first {
+            answer(attempt, true, cx);
+        }
+        for task in &mut memory.waiting {
+            if let Task::Notification(waiting) = task
+                && waiting.of == attempt.of
+            {
+                waiting.number = waiting.number.max(attempt.number);
+                return;
+            }
+        }
+        self.take_on(memory, Task::Notification(attempt), cx);
+    }
+
+    /// Begins a task, or lets it wait for its turn.
+    fn take_on(&self, memory: &mut Memory, task: Task, cx: &mut Context) {
+        if memory.work.is_none() {
+            self.perform(memory, self.shop.begin(task), cx);
+        } else if !memory.waiting.contains(&task) {
+            memory.waiting.push(task);
+        }
+    }
+
+    /// Goes on with the provider's answer. A new payment's link goes to the customer.
+    fn on_provider(&self, memory: &mut Memory, trade: Trade, cx: &mut Context) {
+        let Some(work) = &mut memory.work else { return };
+        work.trade = trade;
+        match work.step {
+            Step::Call(Api::Create) => cx.send(CUSTOMER, Http::Link),
+            Step::Call(Api::Close) if !self.shop.asks => {}
+            _ if trade == Trade::Paid => cx.happens(event::LEARNS.of([])),
+            _ => {}
+        }
+        self.go_on(memory, Heard::Payment(trade), cx);
+    }
+
+    /// Goes on with the result of a statement. Any error but a duplicate key ends the task.
+    fn on_database(&self, memory: &mut Memory, reply: &Reply, cx: &mut Context) {
+        let heard = match reply {
+            Reply::Done(_, rows) => Heard::Changed(*rows != Some(0)),
+            Reply::Rows(rows) => Heard::Order(rows.first().and_then(|row| Status::of(&row[1]))),
+            Reply::Error(SqlError::UniqueViolation(_)) => Heard::Changed(false),
+            Reply::Error(_) => return self.end(memory, false, cx),
+        };
+        match (memory.work.map(|it| (it.step, it.trade)), heard) {
+            (Some((Step::Remember, _)), Heard::Changed(false)) => {
+                cx.happens(event::RECOGNISES.of([]))
+            }
+            (Some((Step::Set(Status::Processing), _)), Heard::Changed(false)) => {
+                cx.happens(event::SKIPS.of([]));
+            }
+            (Some((_, Trade::Paid)), Heard::Order(status)) => {
+                let verb = match status {
+                    Some(Status::Open | Status::Processing) => &event::READS,
+                    Some(Status::Paid) => &event::FINDS_PAID,
+                    Some(Status::Cancelled | Status::Refunded) => &event::FINDS_CANCELLED,
+                    None => &event::MISSES,
+                };
+                cx.happens(verb.of([]));
+            }
+            _ => {}
+        }
+        self.go_on(memory, heard, cx);
+    }
+
+    /// Goes on with the answer of Redis. A known id tells that somebody began the work, not that it was done.
+    fn on_redis(&self, memory: &mut Memory, is_new: bool, cx: &mut Context) {
+        self.go_on(memory, Heard::Changed(is_new), cx);
+    }
+
+    /// Takes the next step of the task.
+    fn go_on(&self, memory: &mut Memory, heard: Heard, cx: &mut Context) {
+        let Some(work) = memory.work else { return };
+        cx.cancel_timer(Timer::ReplyTimeout);
+        self.perform(memory, Work { step: self.shop.next(work, heard), ..work }, cx);
+    }
+
+    fn perform(&self, memory: &mut Memory, mut work: Work, cx: &mut Context) {
+        memory.work = Some(work);
+        match (work.step, self.shop.statement(work)) {
+            (step, Some(statement)) => {
+                let transaction = match step {
+                    _ if work.in_transaction => Transaction::Continues,
+                    Step::Read(Locking::No) => Transaction::None,
+                    _ => Transaction::Begins,
+                };
+                let ends = matches!(step, Step::Commit(_) | Step::Rollback(_));
+                work.in_transaction = transaction != Transaction::None && !ends;
+                memory.work = Some(work);
+                let ticket = memory.database.ask(Timer::ReplyTimeout, PATIENCE, cx);
+                connection::send(DATABASE, Some(ticket), Query { transaction, statement }, cx);
+            }
+            (Step::Call(api), _) => {
+                let ticket = memory.calls.ask(Timer::ReplyTimeout, PATIENCE, cx);
+                connection::send(PROVIDER, Some(ticket), api, cx);
+            }
+            (Step::SetId(notification), _) => {
+                let ticket = memory.calls.ask(Timer::ReplyTimeout, PATIENCE, cx);
+                connection::send(REDIS, Some(ticket), SetId(notification), cx);
+            }
+            (Step::Pack, _) => cx.set_timer(Timer::Finished, PACKING),
+            (Step::Finish, _) => cx.set_timer(Timer::Finished, FINISHING),
+            (step, _) => self.end(memory, step == Step::Done, cx),
+        }
+    }
+
+    /// Ends the task, and begins the next. A transaction that is left open ends with the next one, or by the database's time-out.
+    fn end(&self, memory: &mut Memory, is_done: bool, cx: &mut Context) {
+        let Some(Work { task, .. }) = memory.work.take() else { return };
+        cx.cancel_timer(Timer::ReplyTimeout);
+        for connection in [&mut memory.database, &mut memory.calls] {
+            if connection.is_open() {
+                connection.abandon();
+            }
+        }
+        match task {
+            Task::Notification(attempt) if !self.shop.answers_first => answer(attempt, is_done, cx),
+            Task::Order | Task::Return | Task::Notification(_) => {}
+            _ if is_done || memory.failures == MOST_REPEATS => memory.failures = 0,
+            round => {
+                memory.failures += 1;
+                memory.planned += usize::from(!cx.is_set(Timer::Round(round)));
+                cx.set_timer(Timer::Round(round), REPEAT_AFTER);
+            }
+        }
+        if !memory.waiting.is_empty() {
+            let next = memory.waiting.remove(0);
+            self.take_on(memory, next, cx);
+        }
+    }
+}
+
+fn answer(attempt: Attempt, is_taken: bool, cx: &mut Context) {
+    cx.happens(if is_taken { &event::ANSWERS } else { &event::FAILS }.of([]));
+    cx.send(PROVIDER, Http::Answer(attempt, is_taken));
+}

@@ -1,0 +1,224 @@
+//! The transaction manager: the transfer service.
+
+use super::Packet;
+use crate::kernel::{NodeId, Rule, Span, Undated};
+use crate::ledger::PaymentId;
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine, Stamp};
+use crate::protocols::commit::wire::Request;
+use crate::protocols::commit::words::{UNANSWERED, banks_late};
+use crate::protocols::commit::{Workload, back_off, event, items};
+use crate::protocols::wording::{Timed, TimerWords};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::text::Text;
+
+/// How long the manager waits at first for the answers to Confirm or Cancel.
+const TIMEOUT: Span = Span::s(3);
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Manager {
+    pub(super) workload: Workload,
+    pub(super) transfer: PaymentId,
+    pub(super) try_timeout: Span,
+}
+
+/// How far the transfer is. It is on disk before anything follows from it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Phase {
+    Trying,
+    Confirming,
+    Confirmed,
+    Cancelling,
+    Cancelled,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Calls {
+    /// The banks that have not answered in this phase.
+    missing: Vec<NodeId>,
+    retries: u8,
+}
+
+/// Some bank is late.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Late;
+
+type Context<'a, 'w> = Cx<'a, 'w, Manager>;
+
+impl Undated for Phase {}
+
+impl Phase {
+    fn what(self) -> Text {
+        match self {
+            Phase::Trying => Text::new("trying", "Try 阶段"),
+            Phase::Confirming => Text::new("confirming", "Confirm 阶段"),
+            Phase::Confirmed => Text::new("confirmed", "已 Confirm"),
+            Phase::Cancelling => Text::new("cancelling", "Cancel 阶段"),
+            Phase::Cancelled => Text::new("cancelled", "已 Cancel"),
+        }
+    }
+}
+
+impl Timed for Late {
+    fn words(&self) -> TimerWords {
+        banks_late()
+    }
+}
+
+impl Actor for Manager {
+    type Memory = Calls;
+    type Disk = Option<Phase>;
+    type Timer = Late;
+
+    fn new_disk(&self) -> Option<Phase> {
+        None
+    }
+
+    /// Goes on from the log. Nobody knows which Try has succeeded, so that is to cancel.
+    fn boot(&self, cx: &mut Context) -> Calls {
+        let mut calls = Calls::default();
+        match cx.disk() {
+            Some(Phase::Trying) => self.decide(&mut calls, Phase::Cancelling, cx),
+            Some(Phase::Confirming | Phase::Cancelling) => self.call_all(&mut calls, cx),
+            _ => {}
+        }
+        calls
+    }
+
+    fn on_message(
+        &self,
+        calls: &mut Calls,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        if message.get::<Request>().is_some() {
+            return rule!(self.on_transfer(calls, cx));
+        }
+        match (message.get(), cx.disk()) {
+            (Some(Packet::Tried(_, true)), Some(Phase::Trying)) => {
+                rule!(self.on_tried(calls, from, cx))
+            }
+            (Some(Packet::Tried(_, false)), Some(Phase::Trying)) => {
+                rule!(self.decide(calls, Phase::Cancelling, cx))
+            }
+            (Some(Packet::Confirmed(_)), Some(Phase::Confirming)) => {
+                rule!(self.on_ended(calls, from, Phase::Confirmed, cx))
+            }
+            (Some(Packet::Cancelled(_)), Some(Phase::Cancelling)) => {
+                rule!(self.on_ended(calls, from, Phase::Cancelled, cx))
+            }
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(&self, calls: &mut Calls, _: Late, cx: &mut Context) -> Rule {
+        match cx.disk() {
+            Some(Phase::Trying) => rule!(self.decide(calls, Phase::Cancelling, cx)),
+            _ => rule!(self.retry(calls, cx)),
+        }
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let missing = node.memory.map_or(0, |calls| calls.missing.len());
+        let busy = missing > 0;
+        let phase = node.disk.map(Phase::what);
+        let transaction = phase.map(|phase| Row::new(Text::new("transaction", "事务"), phase));
+        Glance::of(busy.then(|| Row::new(UNANSWERED, missing)), transaction)
+            .busy_with(phase.filter(|_| busy))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let (label, stamp) = match node.disk {
+            Some(Phase::Confirming | Phase::Confirmed) => (items::ACKS, Stamp::Done),
+            Some(Phase::Cancelling | Phase::Cancelled) => (items::ACKS, Stamp::Refused),
+            Some(Phase::Trying) | None => (Text::new("holds", "预留"), Stamp::Open),
+        };
+        let calls = node.memory.filter(|calls| !calls.missing.is_empty());
+        let answers = calls.map(|calls| items::answers(label, self.workload, &calls.missing));
+        let record = node.disk.map(|phase| items::transfer(self.transfer, phase.what(), stamp));
+        Card::of(answers, record).role(items::COORDINATOR)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Coordinator)
+    }
+}
+
+impl Manager {
+    /// A customer wants the transfer. If it was decided before, the answer is known.
+    fn on_transfer(&self, calls: &mut Calls, cx: &mut Context) {
+        if cx.disk().is_some() {
+            return self.answer(cx);
+        }
+        log(Phase::Trying, cx);
+        self.call_all(calls, cx);
+    }
+
+    fn on_tried(&self, calls: &mut Calls, from: NodeId, cx: &mut Context) {
+        calls.missing.retain(|bank| *bank != from);
+        if calls.missing.is_empty() {
+            self.decide(calls, Phase::Confirming, cx);
+        }
+    }
+
+    /// Confirms if every Try has succeeded. Cancels if a bank has refused, or is late.
+    fn decide(&self, calls: &mut Calls, phase: Phase, cx: &mut Context) {
+        log(phase, cx);
+        let verb = if phase == Phase::Confirming { &event::COMMITS } else { &event::ABORTS };
+        cx.happens(verb.of([self.transfer.into()]));
+        self.answer(cx);
+        self.call_all(calls, cx);
+    }
+
+    /// A bank has confirmed or cancelled.
+    fn on_ended(&self, calls: &mut Calls, from: NodeId, end: Phase, cx: &mut Context) {
+        calls.missing.retain(|bank| *bank != from);
+        if calls.missing.is_empty() {
+            cx.cancel_timer(Late);
+            log(end, cx);
+        }
+    }
+
+    fn retry(&self, calls: &mut Calls, cx: &mut Context) {
+        self.call(calls, cx);
+    }
+
+    fn call_all(&self, calls: &mut Calls, cx: &mut Context) {
+        *calls = Calls { missing: self.workload.banks().collect(), retries: 0 };
+        self.call(calls, cx);
+    }
+
+    /// Tells the customer, once it is decided.
+    fn answer(&self, cx: &mut Context) {
+        let answer = match cx.disk() {
+            None | Some(Phase::Trying) => return,
+            Some(Phase::Confirming | Phase::Confirmed) => Request::Done(self.transfer),
+            Some(Phase::Cancelling | Phase::Cancelled) => Request::Declined(self.transfer),
+        };
+        cx.send(self.workload.gateway_of(self.transfer), answer);
+    }
+
+    /// Asks the banks that have not answered for what the phase needs.
+    fn call(&self, calls: &mut Calls, cx: &mut Context) {
+        let phase = *cx.disk();
+        for bank in &calls.missing {
+            let part = self.workload.part(self.transfer, *bank);
+            cx.send(
+                *bank,
+                match phase {
+                    Some(Phase::Trying) => Packet::Try(self.transfer, part),
+                    Some(Phase::Confirming) => Packet::Confirm(self.transfer, part),
+                    _ => Packet::Cancel(self.transfer),
+                },
+            );
+        }
+        let timeout = if phase == Some(Phase::Trying) { self.try_timeout } else { TIMEOUT };
+        cx.set_timer(Late, back_off(timeout, &mut calls.retries));
+    }
+}
+
+fn log(phase: Phase, cx: &mut Context) {
+    cx.save(Some(phase));
+}

@@ -1,0 +1,161 @@
+//! The private part of a built-in protocol's definition. Other crates build [`Entry`]s, so that type cannot gain fields.
+//!
+//! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, and its arena lists them.
+
+use super::dialect::Dialect;
+use super::fault::Fault;
+use super::program::Language;
+use super::settings::{Setting, Settings};
+use super::{Arena, DESCRIPTORS, Entry};
+use crate::ledger::Law;
+
+/// A protocol's language and dialect, and how its mistakes show.
+pub struct Descriptor {
+    id: &'static str,
+    /// The language of the program that somebody brings for it to run.
+    pub(crate) language: Option<Language>,
+    /// The workloads for mistakes that the usual search does not show: one fault, with the default settings.
+    pub workloads: &'static [Workload],
+    /// The mistakes that cost messages or time, but break no law.
+    pub only_costly: &'static [&'static str],
+    pub dialect: Option<&'static Dialect>,
+}
+
+impl Descriptor {
+    pub(super) const fn of(id: &'static str) -> Descriptor {
+        Descriptor { id, language: None, workloads: &[], only_costly: &[], dialect: None }
+    }
+
+    pub(super) const fn running(self, language: Language) -> Descriptor {
+        Descriptor { language: Some(language), ..self }
+    }
+
+    pub(super) const fn speaking(self, dialect: &'static Dialect) -> Descriptor {
+        Descriptor { dialect: Some(dialect), ..self }
+    }
+
+    pub(super) const fn workloads(self, workloads: &'static [Workload]) -> Descriptor {
+        Descriptor { workloads, ..self }
+    }
+
+    pub(super) const fn only_costly(self, only_costly: &'static [&'static str]) -> Descriptor {
+        Descriptor { only_costly, ..self }
+    }
+
+    fn all() -> impl Iterator<Item = (&'static Arena, &'static Descriptor)> {
+        DESCRIPTORS.iter().flat_map(|(arena, modules)| {
+            modules.iter().copied().flatten().map(|descriptor| (*arena, descriptor))
+        })
+    }
+
+    fn entry_in(&self, arena: &Arena) -> Option<&'static Entry> {
+        arena.protocols.iter().copied().flatten().find(|entry| entry.id == self.id)
+    }
+}
+
+impl Entry {
+    /// Returns the protocol's descriptor, or an empty one.
+    #[doc(hidden)]
+    pub fn descriptor(&self) -> &'static Descriptor {
+        const EMPTY: &Descriptor = &Descriptor::of("");
+        Descriptor::all()
+            .find(|(arena, descriptor)| *arena == self.arena && descriptor.id == self.id)
+            .map_or(EMPTY, |(_, descriptor)| descriptor)
+    }
+}
+
+/// Mistakes that do no harm beside another setting, each with that setting.
+const MADE_UP_FOR: [(&str, &str); 1] = [("fencing off", "key per-order")];
+
+impl Settings {
+    /// Finds the setting that makes a mistake harmless.
+    #[doc(hidden)]
+    pub fn making_up_for(&self, mistake: Setting) -> Option<Setting> {
+        self.iter().find(|other| MADE_UP_FOR.contains(&(&mistake.to_string(), &other.to_string())))
+    }
+}
+
+/// Lists the built-in protocols that run somebody's program, each with its language.
+pub(super) fn languages() -> impl Iterator<Item = (Language, &'static Entry)> {
+    Descriptor::all()
+        .filter_map(|(arena, descriptor)| Some((descriptor.language?, descriptor.entry_in(arena)?)))
+}
+
+/// The way to show a mistake: with it the law breaks, and without it the law holds.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Workload {
+    /// A switch and its value, as scripts write them. So are the settings. Empty if the protocol itself is the mistake.
+    pub mistake: &'static str,
+    pub law: Law,
+    pub settings: &'static [&'static str],
+    /// All faults of the search.
+    pub faults: &'static [Fault],
+    /// The nodes that may suffer them; none: all.
+    pub victims: &'static [&'static str],
+    /// The moves of a script to begin after, where the mistake needs more faults than a search can try.
+    pub opening: &'static str,
+}
+
+/// Begins a workload in which `mistake` breaks `law`, with the default settings and no faults.
+pub(super) const fn shows(mistake: &'static str, law: Law) -> Workload {
+    Workload { mistake, law, settings: &[], faults: &[], victims: &[], opening: "" }
+}
+
+impl Workload {
+    pub(super) const fn with(self, settings: &'static [&'static str]) -> Workload {
+        Workload { settings, ..self }
+    }
+
+    pub(super) const fn under(self, faults: &'static [Fault]) -> Workload {
+        Workload { faults, ..self }
+    }
+
+    pub(super) const fn of(self, victims: &'static [&'static str]) -> Workload {
+        Workload { victims, ..self }
+    }
+
+    pub(super) const fn after(self, opening: &'static str) -> Workload {
+        Workload { opening, ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::settings::{Knobs, SHORTEST_SLEEP, Settings, Value};
+    use crate::protocols::{ARENAS, cache};
+
+    #[test]
+    fn a_descriptor_names_one_protocol_and_its_mistakes() {
+        let mut others = Vec::new();
+        for (arena, descriptor) in Descriptor::all() {
+            let entry = descriptor.entry_in(arena).expect(descriptor.id);
+            let is_mistake = |setting: &str| {
+                let (switch, value) = setting.split_once(' ').expect(setting);
+                let mut settings = Settings::defaults(entry.knobs);
+                settings.set(switch, value).expect(setting);
+                matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake)
+            };
+            let shown = descriptor.workloads.iter().map(|workload| workload.mistake);
+            let named = shown.chain(descriptor.only_costly.iter().copied());
+            others.extend(named.filter(|setting| !setting.is_empty() && !is_mistake(setting)));
+        }
+        // Raft's leases are sound while clocks keep their speed. Their workload tests that limit.
+        assert_eq!(others, ["reads lease"]);
+    }
+
+    #[test]
+    fn a_protocol_of_the_same_name_in_another_arena_has_no_descriptor() {
+        let (_, python) = languages().next().unwrap();
+        assert_eq!(Entry { arena: &cache::ARENA, ..*python }.descriptor().language, None);
+    }
+
+    #[test]
+    fn a_protocols_knobs_tell_its_language() {
+        for entry in ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten() {
+            assert_eq!(entry.knobs.language(), entry.descriptor().language, "{}", entry.id);
+        }
+        let of_another_crate = Knobs { switches: &[], quantities: &[SHORTEST_SLEEP] };
+        assert_eq!(of_another_crate.language(), Some(Language::Python));
+    }
+}

@@ -1,0 +1,191 @@
+//! Arena Lock: two or more workers race to charge one order.
+//!
+//! A customer submits an order at the **gateway**, which asks one worker after the other until one says
+//! that the order is paid. So a gateway that retries makes two workers race. A **worker** takes the
+//! lock, asks the bank whether the order is paid, does its work (a fraud check, say), charges, releases
+//! the lock and answers. The **bank** keeps the books. A protocol brings the [`Lock`] that workers use, and its
+//! servers if it has any.
+//!
+//! # What is not modelled
+//! There is one lock, that of the order. A worker handles one order at a time. Its job numbers survive
+//! crashes, as random identifiers would.
+
+mod bank;
+pub mod call;
+mod cards;
+pub mod client;
+pub mod deadlock;
+pub mod etcd;
+pub mod event;
+pub mod file;
+mod laws;
+pub mod ledger;
+pub mod none;
+pub mod peers;
+pub(super) mod playground;
+pub mod python;
+mod record;
+pub mod redis;
+pub mod redis_failover;
+pub mod redis_server;
+pub mod redisson;
+pub mod redlock;
+mod short;
+pub mod sql;
+mod timers;
+mod trials;
+pub mod wire;
+mod words;
+pub mod worker;
+#[doc(hidden)]
+pub mod workload;
+pub mod zookeeper;
+
+use std::sync::Arc;
+
+use crate::kernel::{Delivery, Link, NodeId, Span};
+use crate::ledger::{Cents, Payment, PaymentId, Settlement};
+use crate::protocols::actor::{AnyActor, Member, Message, System};
+use crate::protocols::descriptor::Descriptor;
+use crate::protocols::entry::protocols;
+use crate::protocols::gateway::{Gateway, Submit};
+use crate::protocols::settings::Settings;
+use crate::protocols::simulation::Simulation;
+use crate::protocols::{Arena, Outcome, Role};
+use crate::text::Text;
+
+use bank::Bank;
+pub use client::{Cx, IGNORED, Job, JobId, Lock, Progress, released};
+pub use laws::LAWS;
+use wire::ERRAND;
+use worker::Worker;
+pub use workload::{
+    FENCING, KEY, LEASE, REPLY_TIMEOUT, WATCHDOG, WORKLOAD, Workload, longest_hold, third_of,
+    with_workload,
+};
+
+protocols! {
+    none = ("none", "No lock", "不加锁");
+    redis = ("redis", "Redis lock", "Redis 锁");
+    python = ("python", "Your own worker", "你自己的 worker");
+    redisson = ("redisson", "Redisson lock", "Redisson 锁");
+    redis_failover = ("redis-failover", "Redis lock with a replica", "带从节点的 Redis 锁");
+    redlock = ("redlock", "Redlock", "Redlock 多数锁");
+    file = ("file", "Lock file", "锁文件");
+    sql = ("row", "Database row", "数据库行"),
+        ("pessimistic", "Pessimistic row lock", "悲观行锁"),
+        ("optimistic", "Optimistic version", "乐观版本号");
+    zookeeper = ("zookeeper-ephemeral", "ZooKeeper node", "ZooKeeper 临时节点"),
+        ("zookeeper-sequential", "ZooKeeper queue", "ZooKeeper 排队锁");
+    deadlock = ("deadlock", "Deadlock policies", "死锁策略");
+    peers = ("ricart-agrawala", "Ricart–Agrawala", "Ricart–Agrawala 算法"),
+        ("lamport", "Lamport’s queue", "Lamport 队列"),
+        ("maekawa", "Maekawa’s quorums", "Maekawa 法定人数");
+    etcd = ("etcd", "etcd lease", "etcd 租约锁");
+}
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
+    none::DESCRIPTORS,
+    redis::DESCRIPTORS,
+    python::DESCRIPTORS,
+    redisson::DESCRIPTORS,
+    redis_failover::DESCRIPTORS,
+    file::DESCRIPTORS,
+    sql::DESCRIPTORS,
+    etcd::DESCRIPTORS,
+];
+
+/// The arena in which several workers race to charge one order.
+pub static ARENA: Arena = Arena {
+    id: "lock",
+    title: Text::new("Lock: one order, several workers", "锁：一个订单，多个 worker"),
+    laws: &laws::LAWS,
+    verbs: &event::ALL,
+    payment: Text::new("Order {id}", "订单 {id}"),
+    account: Text::new("{owner}", "{owner}"),
+    bars: Text::new(
+        "Bars show who has the lock on record, and who believes they hold it.",
+        "横条：锁服务登记的持有者，以及谁认为自己持有锁。",
+    ),
+    outcome: charged,
+    trials: &trials::TRIALS,
+    sources: &["worker.rs", "../gateway.rs", "bank.rs"],
+    names: NAMES,
+    protocols: PROTOCOLS,
+    notes: NOTES,
+};
+
+/// What has become of an order.
+fn charged(order: &Payment) -> Outcome {
+    let given_up = order.settlement == Settlement::GivenUp;
+    let text = match (given_up, order.times()) {
+        (false, 0) => Text::new("not charged yet", "尚未扣款"),
+        (false, 1) => Text::new("charged once", "被扣款一次"),
+        (false, 2) => Text::new("charged twice", "被扣款两次"),
+        (false, _) => Text::new("charged {times} times", "被扣款 {times} 次"),
+        (true, 0) => Text::new("given up, not charged", "已放弃，没有扣款"),
+        (true, 1) => Text::new("given up, yet charged", "已放弃，却扣了款"),
+        (true, _) => {
+            Text::new("given up, yet charged {times} times", "已放弃，却被扣款 {times} 次")
+        }
+    };
+    Outcome { text, is_bad: given_up || order.times() > 1 }
+}
+
+/// Workers follow the gateway, which is node 0.
+fn worker_letter(worker: NodeId) -> char {
+    char::from(b'a' + worker.0.saturating_sub(1) % 26)
+}
+
+/// The worker that wrote its [`JobId`] into a lock.
+fn worker_of(job: &[u8]) -> Option<NodeId> {
+    Some(NodeId(1 + job.first()?.checked_sub(b'a')?))
+}
+
+/// The one order that is submitted.
+pub const ORDER: PaymentId = PaymentId(42);
+/// What it costs.
+const PRICE: Cents = Cents::whole(100);
+/// What the customer has.
+const FUNDS: Cents = Cents::whole(500);
+
+/// Builds a simulation of the gateway, workers that use `lock`, its `servers`, and the bank.
+///
+/// Call it from [`Entry::open`](super::Entry::open). Give each server [`Role::Server`].
+pub fn open(
+    settings: &Settings,
+    lock: impl Lock,
+    servers: impl IntoIterator<Item = Member>,
+) -> Simulation {
+    let workload = Workload::of(settings);
+    let workers = (1..=workload.workers).map(NodeId);
+    let gateway = Gateway {
+        payment: ORDER,
+        amount: PRICE,
+        asks: workers.clone().collect(),
+        patience: workload.ask_again,
+        errand: &ERRAND,
+        call: None,
+        tells: None,
+    };
+    let link = lock.link();
+    let laws = if lock.is_absent() { &none::LAWS } else { &LAWS };
+    let worker: Arc<dyn AnyActor> = Arc::new(Worker { lock, workload });
+    let mut members = vec![Member::new("gateway", Role::Gateway, gateway)];
+    members.extend(workers.map(|id| Member {
+        name: format!("worker-{}", worker_letter(id)),
+        role: Role::Worker,
+        actor: worker.clone(),
+    }));
+    members.extend(servers);
+    let keeps_key = settings.is_at(&KEY, "per-order");
+    members.push(Member::new("bank", Role::Bank, Bank { keeps_key }));
+
+    let commands = vec![(NodeId(0), Message::new(Submit(ERRAND.noun, ORDER)))];
+    Simulation::new(System::new(settings, laws, members, commands, |from, to| {
+        match (from.role, to.role) {
+            (Role::Server, _) | (_, Role::Server) | (Role::Worker, Role::Worker) => link,
+            _ => Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) },
+        }
+    }))
+}

@@ -1,0 +1,307 @@
+//! The database server as a node of the arena. It writes its log before it answers.
+
+use litemap::LiteMap;
+
+use super::{Ask, Connection, Message, PessimisticLock, marked};
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::Score;
+use crate::protocols::actor::{self, Actor, Seen};
+use crate::protocols::card::{Card, Item, LockState, Machine};
+use crate::protocols::lock::{JobId, ORDER, cards, record};
+use crate::protocols::wording::{Timed, TimerWords, idle_in_transaction, phrase};
+use crate::protocols::{Glance, Role, Row};
+use crate::rule;
+use crate::sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
+use crate::text::Text;
+
+/// PostgreSQL's default.
+const DEADLOCK_TIMEOUT: Span = Span::s(1);
+
+#[derive(Clone, Debug)]
+pub(super) struct Server {
+    /// Its tables before the first start.
+    pub tables: Database,
+    pub limits: Limits,
+    /// Finds the lock's holder in the tables.
+    pub holder: fn(&Database) -> Option<NodeId>,
+    /// The clients' recipe, if they lock rows in a transaction. The card takes from it who waits for which row.
+    pub row_locks: Option<PessimisticLock>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Limits {
+    /// Whether it checks for deadlocks.
+    pub detection: bool,
+    /// `idle_in_transaction_session_timeout`
+    pub idle: Option<Span>,
+}
+
+impl Limits {
+    /// Enough where no transaction lasts longer than a statement.
+    pub(super) const SHORT: Limits = Limits { detection: true, idle: None };
+}
+
+/// Each session has a connection and at most one request under way.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Memory {
+    database: Database,
+    open: LiteMap<Session, Connection>,
+    asked: LiteMap<Session, (JobId, Ask)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Timer {
+    /// A session has waited long enough to check for a deadlock.
+    Deadlock(Session),
+    /// A session has waited for a lock for too long.
+    Lock(Session),
+    /// A session has been idle in its transaction for too long.
+    Idle(Session),
+}
+
+impl Timed for Timer {
+    fn words(&self) -> TimerWords {
+        match self {
+            Timer::Deadlock(session) => TimerWords::new(
+                "deadlock-timeout-",
+                Text::new("deadlock check", "检测死锁"),
+                Text::new(
+                    "At {it} a session has waited long enough to check for a deadlock",
+                    "{it}上有会话等锁太久，开始检测死锁",
+                ),
+            )
+            .of(session.0),
+            Timer::Lock(session) => TimerWords::new(
+                "lock-timeout-",
+                Text::new("lock time-out", "锁超时"),
+                Text::new("At {it} a session times out waiting for a lock", "{it}上有会话等锁超时"),
+            )
+            .of(session.0),
+            Timer::Idle(session) => idle_in_transaction(session.0),
+        }
+    }
+}
+
+type Cx<'a, 'w> = actor::Cx<'a, 'w, Server>;
+
+impl Actor for Server {
+    type Memory = Memory;
+    type Disk = Database;
+    type Timer = Timer;
+
+    fn new_disk(&self) -> Database {
+        self.tables.clone()
+    }
+
+    fn boot(&self, cx: &mut Cx) -> Memory {
+        Memory { database: cx.disk().clone(), open: LiteMap::new(), asked: LiteMap::new() }
+    }
+
+    fn on_message(
+        &self,
+        memory: &mut Memory,
+        from: NodeId,
+        message: &actor::Message,
+        cx: &mut Cx,
+    ) -> Rule {
+        let before = (self.holder)(&memory.database);
+        let session = Session(u32::from(from.0));
+        let rule = match message.get() {
+            Some(Message::Connect(connection)) => {
+                rule!(self.connect(memory, session, *connection, cx))
+            }
+            Some(Message::Request { connection, job, ask, statement }) => {
+                if memory.open.get(&session) == Some(connection) {
+                    rule!(self.execute(memory, session, (*job, *ask), statement, cx))
+                } else {
+                    rule!(refuse(from, *connection, cx))
+                }
+            }
+            _ => Rule("ignore"),
+        };
+        self.settle(memory, before, cx);
+        rule
+    }
+
+    fn on_timer(&self, memory: &mut Memory, timer: Timer, cx: &mut Cx) -> Rule {
+        let before = (self.holder)(&memory.database);
+        let rule = match timer {
+            Timer::Deadlock(session) => rule!(self.look_for_deadlock(memory, session, cx)),
+            Timer::Lock(session) => rule!(self.end_wait(memory, session, cx)),
+            Timer::Idle(session) => rule!(self.close_idle(memory, session, cx)),
+        };
+        self.settle(memory, before, cx);
+        rule
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let row = |row: &[Value]| {
+            let values: Vec<String> = row.iter().map(Value::to_string).collect();
+            Row::new(Text::new("row", "行"), format!("({})", values.join(",")))
+        };
+        Glance::of([], node.disk.tables().iter().flat_map(|table| table.committed().map(row)))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let rows = node.disk.tables().iter().flat_map(|table| table.committed());
+        if let Some(recipe) = &self.row_locks {
+            return Card::of(rows.filter_map(|row| row_lock(recipe, row.first()?, node)), []);
+        }
+        let mut disk = Vec::new();
+        for row in rows {
+            if let [_, owner, version, ..] = row {
+                let version = phrase!("version {}", "版本 {}", version);
+                disk.push(cards::lock(marked(owner), None, Some(version)));
+            }
+        }
+        if disk.is_empty() {
+            disk.push(cards::lock(None, None, None));
+        }
+        Card::of([], disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        let holder = node.memory.and_then(|memory| (self.holder)(&memory.database));
+        record::report(node.id, holder, score);
+    }
+}
+
+/// Shows who has locked a row, and who waits for it.
+fn row_lock(recipe: &PessimisticLock, row: &Value, server: &Seen<Server>) -> Option<Item> {
+    let (Memory { database, asked, .. }, Value::Text(name)) = (server.memory?, row) else {
+        return None;
+    };
+    let holder = database.tables().first()?.holder(row);
+    let mut waiting = Vec::new();
+    for (&session, &(_, ask)) in asked.iter() {
+        let ahead = database.waits_for(session);
+        if ahead.is_some() && recipe.row_name(node(session), ORDER, ask) == *row {
+            waiting.insert(if ahead == holder { 0 } else { waiting.len() }, node(session));
+        }
+    }
+    let left = holder.and_then(|session| server.remaining(&Timer::Idle(session)));
+    let (name, holder) = (Some(name.into()), holder.map(node));
+    Some(Item::Lock(LockState { name, holder, left, note: None, waiting }))
+}
+
+impl Server {
+    /// A client opens a new connection. What it left open over the last one is rolled back.
+    fn connect(&self, memory: &mut Memory, session: Session, connection: Connection, cx: &mut Cx) {
+        if memory.open.get(&session) != Some(&connection) {
+            self.hang_up(memory, session, cx);
+            memory.open.insert(session, connection);
+        }
+    }
+
+    /// Ends a session, and rolls back what it left open.
+    fn hang_up(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
+        memory.open.remove(&session);
+        memory.asked.remove(&session);
+        let replies = memory.database.disconnect(&mut self.waits(cx), session);
+        memory.reply(replies, cx);
+    }
+
+    /// Executes a statement, and answers every session that this concerns.
+    fn execute(
+        &self,
+        memory: &mut Memory,
+        session: Session,
+        asked: (JobId, Ask),
+        statement: &Statement,
+        cx: &mut Cx,
+    ) {
+        cx.cancel_timer(Timer::Idle(session));
+        memory.asked.insert(session, asked);
+        let replies = memory.database.execute(&mut self.waits(cx), session, statement.clone());
+        memory.reply(replies, cx);
+    }
+
+    /// A session has waited for a second. If it is part of a deadlock, it is ended.
+    fn look_for_deadlock(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
+        let replies = memory.database.deadlock_timeout(&mut self.waits(cx), session);
+        memory.reply(replies, cx);
+    }
+
+    /// A session has waited for a lock for too long.
+    fn end_wait(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
+        let replies = memory.database.lock_timeout(&mut self.waits(cx), session);
+        memory.reply(replies, cx);
+    }
+
+    /// A session holds locks and does nothing: closes its connection.
+    fn close_idle(&self, memory: &mut Memory, session: Session, cx: &mut Cx) {
+        let connection = memory.open.get(&session).copied();
+        self.hang_up(memory, session, cx);
+        if let Some(connection) = connection {
+            let error = Some(SqlError::IdleInTransaction);
+            cx.send(node(session), Message::Closed(connection, error));
+        }
+    }
+
+    /// Writes the log, sets the idle time-outs, and reports a new holder.
+    fn settle(&self, memory: &Memory, before: Option<NodeId>, cx: &mut Cx) {
+        cx.save(memory.database.durable());
+        for worker in cx.nodes(Role::Worker) {
+            let session = Session(u32::from(worker.0));
+            let is_idle = memory.database.is_idle_in_transaction(session);
+            match (self.limits.idle.filter(|_| is_idle), cx.is_set(Timer::Idle(session))) {
+                (Some(idle), false) => cx.set_timer(Timer::Idle(session), idle),
+                (None, true) => cx.cancel_timer(Timer::Idle(session)),
+                _ => {}
+            }
+        }
+        record::changes(before, (self.holder)(&memory.database), cx);
+    }
+
+    fn waits<'c, 'a, 'w>(&self, cx: &'c mut Cx<'a, 'w>) -> Timers<'c, 'a, 'w> {
+        Timers { detection: self.limits.detection, cx }
+    }
+}
+
+impl Memory {
+    fn reply(&mut self, replies: Replies, cx: &mut Cx) {
+        for (session, reply) in replies {
+            let connection = self.open.get(&session).copied();
+            if let (Some(connection), Some((job, ask))) = (connection, self.asked.remove(&session))
+            {
+                cx.send(node(session), Message::Reply { connection, job, ask, reply });
+            }
+        }
+    }
+}
+
+/// Nobody is at the other end of this connection any more.
+fn refuse(to: NodeId, connection: Connection, cx: &mut Cx) {
+    cx.send(to, Message::Closed(connection, None));
+}
+
+/// A session has the number of its worker's node.
+fn node(session: Session) -> NodeId {
+    NodeId(session.0 as u8)
+}
+
+/// A session's waits, as timers.
+struct Timers<'c, 'a, 'w> {
+    detection: bool,
+    cx: &'c mut Cx<'a, 'w>,
+}
+
+impl Waits for Timers<'_, '_, '_> {
+    fn begin(&mut self, session: Session, lock_timeout_ms: Option<u64>) {
+        if self.detection {
+            self.cx.set_timer(Timer::Deadlock(session), DEADLOCK_TIMEOUT);
+        }
+        if let Some(ms) = lock_timeout_ms {
+            self.cx.set_timer(Timer::Lock(session), Span::ms(ms));
+        }
+    }
+
+    fn end(&mut self, session: Session) {
+        self.cx.cancel_timer(Timer::Deadlock(session));
+        self.cx.cancel_timer(Timer::Lock(session));
+    }
+}

@@ -1,0 +1,227 @@
+//! ZooKeeper as a node of the arena. It saves its state before it answers.
+
+use std::ops::RangeInclusive;
+
+use super::{Message, lock_path};
+use crate::kernel::{NodeId, Rule, Span};
+use crate::ledger::Score;
+use crate::protocols::actor::{self, Actor, Seen};
+use crate::protocols::card::Card;
+use crate::protocols::connection::{self, Ticket};
+use crate::protocols::lock::{ORDER, cards, record, worker_of};
+use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::services::zookeeper::{
+    ConnectionId, Path, Request, Server, SessionId, State, Timeouts, ToClient, ToServer, Txn, Zxid,
+};
+use crate::text::Text;
+
+/// What a server grants of the time-out that a client asks for: 2 to 20 ticks of 2 s.
+pub(super) const TIMEOUTS_MS: RangeInclusive<u32> = 4_000..=40_000;
+
+pub struct ZooKeeper {
+    /// The folders that an operator has created.
+    pub folders: Vec<Path>,
+}
+
+/// A session's time-out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Expiry(SessionId);
+
+impl Timed for Expiry {
+    fn words(&self) -> TimerWords {
+        TimerWords::new(
+            "session-",
+            Text::new("session {} expires", "会话 {} 过期"),
+            Text::new(
+                "{it} has not heard from session {} in time",
+                "{it}没有及时收到会话 {} 的心跳",
+            ),
+        )
+        .of(self.0)
+        .ends_lease()
+    }
+}
+
+type Cx<'a, 'w> = actor::Cx<'a, 'w, ZooKeeper>;
+
+/// The sessions' time-outs, as timers.
+struct Clocks<'c, 'a, 'w>(&'c mut Cx<'a, 'w>);
+
+impl Timeouts for Clocks<'_, '_, '_> {
+    fn start(&mut self, session: SessionId, ms: u32) {
+        self.0.set_timer(Expiry(session), Span::ms(ms.into()));
+    }
+
+    fn stop(&mut self, session: SessionId) {
+        self.0.cancel_timer(Expiry(session));
+    }
+}
+
+impl Actor for ZooKeeper {
+    type Memory = Server;
+    type Disk = State;
+    type Timer = Expiry;
+
+    fn new_disk(&self) -> State {
+        let mut state = State::new(SessionId(1));
+        for path in self.folders.iter().cloned() {
+            let txn = Txn::Create { path, data: None, owner: None, with_stat: false };
+            state.apply(&txn, &mut Vec::new());
+        }
+        state
+    }
+
+    fn boot(&self, cx: &mut Cx) -> Server {
+        Server::start(cx.disk().clone(), TIMEOUTS_MS, &mut Clocks(cx))
+    }
+
+    fn on_message(
+        &self,
+        server: &mut Server,
+        from: NodeId,
+        message: &actor::Message,
+        cx: &mut Cx,
+    ) -> Rule {
+        match connection::read(message) {
+            Some((ticket, Message::ToServer(connection, packet))) => {
+                rule!(receive(server, number(from, *connection), ticket, packet, cx))
+            }
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(&self, server: &mut Server, Expiry(session): Expiry, cx: &mut Cx) -> Rule {
+        rule!(expire(server, session, cx))
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let Some(server) = node.memory else { return Glance::default() };
+        let state = server.state();
+        let nodes = state.paths().filter_map(|path| {
+            let stat = state.stat(path)?;
+            let data = state.data(path)?.as_ref()?;
+            let owner = stat.ephemeral_owner?;
+            let session = Text::new("{}, session {}", "{}，会话 {}");
+            let data = String::from_utf8_lossy(data);
+            Some(Row::new(&**path, session.with([data.into(), owner.into()])))
+        });
+        let sessions = state.sessions().filter_map(|(session, _)| {
+            let left = node.remaining(&Expiry(session))?;
+            let expires = Text::new("expires in {}", "{}后过期");
+            let session = Text::new("session {}", "会话 {}").with([session.into()]);
+            Some(Row::new(session, expires.with([Phrase::Time(left)])))
+        });
+        let watches =
+            server.watches().map(|(_, path)| Row::new(Text::new("watched", "被监听"), &**path));
+        Glance::of(nodes.chain(sessions).chain(watches), [])
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let state = node.memory.map_or(node.disk, Server::state);
+        // The lock's own node, or those of its queue, the first one first.
+        let mut nodes: Vec<(Option<u64>, _, _)> = Vec::new();
+        for path in state.paths() {
+            if let Some(session) = state.stat(path).and_then(|stat| stat.ephemeral_owner) {
+                let worker = state.data(path).and_then(|data| worker_of(data.as_ref()?));
+                let at = nodes.partition_point(|(number, ..)| *number < sequence(path));
+                nodes.insert(at, (sequence(path), worker, session));
+            }
+        }
+        let left = nodes.first().and_then(|&(.., session)| node.remaining(&Expiry(session)));
+        let queue = nodes.iter().filter_map(|&(number, worker, _)| Some((number?.into(), worker)));
+        let watches = node.memory.into_iter().flat_map(Server::watches).map(|(by, path)| {
+            (sequence(path).map_or(phrase!("all", "全部"), Phrase::from), Some(self::node(by)))
+        });
+        let mut items = vec![cards::lock(holder(state), left, None)];
+        items.extend(cards::queue(cards::QUEUE, queue.collect()));
+        items.extend(cards::queue(cards::WATCHES, watches.collect()));
+        cards::server(node.memory.is_some(), items)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        record::report(node.id, node.memory.and_then(|server| holder(server.state())), score);
+    }
+}
+
+/// Handles a client's packet.
+fn receive(
+    server: &mut Server,
+    from: ConnectionId,
+    ticket: Option<Ticket>,
+    packet: &ToServer,
+    cx: &mut Cx,
+) {
+    let before = Watched::of(server);
+    let mut out = server.receive(from, packet, &mut Clocks(cx));
+    if matches!(packet, ToServer::Request { request: Request::Close, .. }) {
+        // The client has closed the connection itself.
+        out.retain(|(_, packet)| *packet != ToClient::HangUp);
+    }
+    publish(server, before, record::deletes, out, ticket, cx);
+}
+
+/// A session's time-out is over.
+fn expire(server: &mut Server, session: SessionId, cx: &mut Cx) {
+    let before = Watched::of(server);
+    let out = server.expire(session, &mut Clocks(cx));
+    publish(server, before, record::expires, out, None, cx);
+}
+
+/// What may have changed in a step.
+struct Watched {
+    zxid: Zxid,
+    holder: Option<NodeId>,
+}
+
+impl Watched {
+    fn of(server: &Server) -> Watched {
+        Watched { zxid: server.state().zxid(), holder: holder(server.state()) }
+    }
+}
+
+/// Reports a new holder, saves the state, and only then sends. An answer gets the `ticket` of its request.
+fn publish(
+    server: &Server,
+    before: Watched,
+    goes: fn(NodeId, &mut Cx),
+    out: Vec<(ConnectionId, ToClient)>,
+    ticket: Option<Ticket>,
+    cx: &mut Cx,
+) {
+    let after = Watched::of(server);
+    record::advances(before.holder, after.holder, goes, cx);
+    if after.zxid != before.zxid {
+        cx.save(server.state().clone());
+    }
+    for (to, packet) in out {
+        let ticket = ticket.filter(|_| !matches!(packet, ToClient::Event(_) | ToClient::HangUp));
+        connection::send(node(to), ticket, Message::ToClient(to.0 as u32, packet), cx);
+    }
+}
+
+/// Numbers a worker's connection among those of all workers.
+fn number(worker: NodeId, connection: u32) -> ConnectionId {
+    ConnectionId(u64::from(worker.0) << 32 | u64::from(connection))
+}
+
+fn node(connection: ConnectionId) -> NodeId {
+    NodeId((connection.0 >> 32) as u8)
+}
+
+/// The number that ZooKeeper has added to a name.
+pub(super) fn sequence(name: &str) -> Option<u64> {
+    name.get(name.len().checked_sub(10)?..)?.parse().ok()
+}
+
+/// The data of the lock's node, or of the first node in its queue, names the holder.
+fn holder(state: &State) -> Option<NodeId> {
+    let lock = lock_path(ORDER);
+    let first = state.children(&lock).min_by_key(|name| sequence(name));
+    let data = match first {
+        Some(name) => state.data(&format!("{lock}/{name}")),
+        None => state.data(&lock),
+    };
+    worker_of(data?.as_ref()?)
+}

@@ -1,0 +1,126 @@
+//! Free play in an arena: what its customers can ask for, and things to try.
+//!
+//! A workload grows on demand: a customer's button raises a count and retraces the run. So a protocol opens without
+//! idle machines.
+
+use super::Arena;
+use super::card::Machine;
+use super::settings::{Quantity, Settings};
+use super::simulation::{Health, Simulation};
+use crate::kernel::NodeId;
+use crate::ledger::{Claimed, Settlement};
+use crate::text::Text;
+
+pub struct Playground {
+    pub arena: &'static Arena,
+    /// One for each protocol.
+    pub guarantees: &'static [Guarantee],
+    /// The customer's own request comes first.
+    pub requests: &'static [Request],
+    /// A protocol offers the first three that are possible in its run.
+    pub tries: &'static [Try],
+    /// A task in which a delay alone does damage, and its script.
+    pub delay: Option<(Text, &'static str)>,
+}
+
+/// One line on what a protocol guarantees with its default settings, and under which condition.
+pub struct Guarantee {
+    pub protocol: &'static str,
+    /// Whether it guarantees nothing. The text then follows "No guarantee:", and says what goes wrong.
+    pub is_none: bool,
+    pub text: Text,
+}
+
+impl Guarantee {
+    pub(super) const fn of(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
+        Guarantee { protocol, is_none: false, text: Text::new(en, zh) }
+    }
+
+    pub(super) const fn none(protocol: &'static str, en: &'static str, zh: &'static str) -> Self {
+        Guarantee { is_none: true, ..Guarantee::of(protocol, en, zh) }
+    }
+}
+
+/// A kind of command.
+pub struct Request {
+    /// The button's text. `{}` is the replica that a routed request asks.
+    pub label: Text,
+    /// The first words of its commands in scripts.
+    pub command: &'static str,
+    pub further: Further,
+}
+
+/// The way in which a run gets further requests of a kind.
+#[derive(Clone, Copy, Debug)]
+pub enum Further {
+    None,
+    /// The customer repeats the request while it is open.
+    Retry,
+    /// A setting counts the requests.
+    Counted(&'static Quantity),
+    /// Each replica has a button. `route` takes the arguments of [`Further::provide`].
+    Routed {
+        most: usize,
+        route: fn(&mut Settings, usize, usize, u8),
+    },
+}
+
+impl Further {
+    /// Changes a workload so that it has its `nth` request, from 0. The others of the first `kept` stay as they are.
+    pub fn provide(self, settings: &mut Settings, kept: usize, nth: usize, replica: u8) {
+        match self {
+            Further::Counted(count) if settings.offers(count.name) => {
+                let needed = settings.count_of(count).max(nth as u64 + 1);
+                // A count beyond the range changes nothing.
+                let _ = settings.set(count.name, &needed.to_string());
+            }
+            Further::Routed { route, .. } => route(settings, kept, nth, replica),
+            _ => {}
+        }
+    }
+}
+
+pub struct Try {
+    pub text: Text,
+    pub deed: Deed,
+    /// Lists the nodes that it can be done to now.
+    pub targets: fn(&Simulation) -> Vec<NodeId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deed {
+    Crash,
+    Pause,
+    CutOff,
+    /// Lose a message that the target has sent.
+    LoseFrom,
+    /// Make a further request.
+    Ask,
+    /// Make a request while the network is split.
+    AskDivided,
+}
+
+/// Lists the running machines of a kind.
+fn all(world: &Simulation, kind: Machine) -> Vec<NodeId> {
+    let nodes = (0..).map(NodeId).zip(world.machines());
+    let nodes = nodes.filter(|(node, it)| *it == kind && world.health(*node) == Some(Health::Up));
+    nodes.map(|(node, _)| node).collect()
+}
+
+pub(super) fn busy_workers(world: &Simulation) -> Vec<NodeId> {
+    let mut workers = all(world, Machine::Worker);
+    workers.retain(|node| world.node(*node).is_some_and(|it| it.busy));
+    workers
+}
+
+/// Lists the nodes that claim something of themselves.
+pub(super) fn claiming(world: &Simulation, is_it: fn(Claimed) -> bool) -> Vec<NodeId> {
+    let claims = world.score().claims.into_iter();
+    claims.filter(|it| it.lane == it.whose && is_it(it.kind)).map(|it| it.lane).collect()
+}
+
+/// Lists the customers, while one of them waits for an answer.
+pub(super) fn waiting_customers(world: &Simulation) -> Vec<NodeId> {
+    let waits = world.books().payments.iter().any(|it| it.settlement == Settlement::Open);
+    if waits { all(world, Machine::Shop) } else { Vec::new() }
+}

@@ -1,0 +1,377 @@
+//! Somebody's own program, as part of a run.
+//!
+//! A worker remembers only its [`Place`] in the program. A place remembers where each reply led, so a search
+//! interprets a few hundred steps and looks up the rest.
+//!
+//! A real Python is found by the program's text, in one global. Scripts are printed and read again, and a [`Program`]
+//! that owned its engine would lose it.
+
+pub(crate) mod answers;
+pub mod call;
+mod compat;
+mod coverage;
+mod http;
+pub mod recipes;
+#[doc(hidden)]
+pub mod recording;
+#[doc(hidden)]
+pub mod settings;
+
+use std::collections::HashMap;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+
+use crate::python::{self, Data, Paused, Reply};
+use crate::services::redis::lua;
+use call::{Channel, Need, Start};
+#[allow(deprecated)]
+pub use compat::{Call, is_awaited};
+#[doc(hidden)]
+pub use coverage::{Coverage, Lines};
+#[doc(hidden)]
+pub use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
+use recording::Recording;
+
+/// None while it has not been loaded.
+type Interpreter = fn(&str, &[Reply]) -> Option<Paused>;
+
+/// Natively it is part of this program. A browser loads it only for those who bring a program.
+static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
+/// By [`Language`].
+static AWAITED: [AtomicBool; 2] = [AtomicBool::new(false), AtomicBool::new(false)];
+
+/// The language of a program that somebody brings. A browser loads the code for each when it is needed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Language {
+    Python,
+    Sql,
+}
+
+impl Language {
+    pub fn is_loaded(self) -> bool {
+        match self {
+            Language::Python => can_run(),
+            Language::Sql => super::wallet::source::can_read(),
+        }
+    }
+}
+
+/// `scripts` runs those in Lua that programs send to Redis.
+pub fn connect(interpreter: Interpreter, scripts: lua::Interpreter) {
+    let _ = INTERPRETER.set(interpreter);
+    lua::connect(scripts);
+}
+
+/// Returns the language of a program that was run before its code had been loaded.
+#[doc(hidden)]
+pub fn awaited() -> Option<Language> {
+    let mut all = [Language::Python, Language::Sql].into_iter();
+    all.find(|it| AWAITED[*it as usize].load(Ordering::Relaxed))
+}
+
+#[doc(hidden)]
+pub fn note_awaited(language: Language, is_awaited: bool) {
+    AWAITED[language as usize].store(is_awaited, Ordering::Relaxed);
+}
+
+pub fn can_run() -> bool {
+    run("", &[]).is_some()
+}
+
+fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
+    #[cfg(not(target_arch = "wasm32"))]
+    let interpreter = INTERPRETER.get_or_init(|| |text, replies| Some(python::run(text, replies)));
+    #[cfg(target_arch = "wasm32")]
+    let interpreter = INTERPRETER.get()?;
+    interpreter(text, replies)
+}
+
+/// A real Python that runs programs in place of our interpreter.
+#[doc(hidden)]
+pub trait RealPython: Send + Sync {
+    fn run(&self, replies: &[Reply]) -> Paused;
+
+    /// Names itself and the libraries of the program.
+    fn versions(&self) -> String;
+}
+
+/// The source that the command line was told to run in a real Python.
+static REAL: OnceLock<(String, Arc<dyn RealPython>)> = OnceLock::new();
+
+/// Runs this source in `python` from now on.
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
+    let _ = REAL.set((source.trim_end().into(), python));
+}
+
+/// Names that read the time of day, besides those of the module `time`.
+const CLOCKS: [&str; 6] = ["now", "utcnow", "today", "uuid1", "uuid7", "time_ns"];
+
+/// The order with which a program is tried first.
+const FIRST_ORDER: i64 = 42;
+
+/// How a worker tells the gateway that `pay` returned `False`.
+pub const NOT_PAID: &str = "409 not paid";
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Ending {
+    Paid,
+    NotPaid,
+    Raised { error: String, line: u32 },
+}
+
+/// Where a reply leads.
+#[derive(Clone)]
+pub struct Next {
+    pub place: Arc<Place>,
+    /// If the reply ended the work on an order.
+    pub ended: Option<Ending>,
+}
+
+pub struct Place {
+    /// Equal if the program goes on alike.
+    state: u128,
+    /// The call for a walk with [`Program::after`]. Only the places of such a walk have it.
+    #[allow(deprecated)]
+    #[deprecated(note = "use `python::Paused::call`")]
+    pub call: Call,
+    pub(crate) need: Need,
+    /// The requests and timers that the program begins before it waits.
+    pub(crate) starts: Vec<(Channel, Start)>,
+    /// Of the program; 0 if it waits for an order.
+    pub line: u32,
+    /// Names and values, for people.
+    pub variables: Vec<(String, String)>,
+    /// Those that lead here, from the start.
+    replies: Vec<Reply>,
+    next: Mutex<HashMap<Reply, (Next, Lines)>>,
+}
+
+impl PartialEq for Place {
+    fn eq(&self, other: &Place) -> bool {
+        self.state == other.state
+    }
+}
+
+impl Eq for Place {}
+
+impl Hash for Place {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.state.hash(hasher);
+    }
+}
+
+impl fmt::Debug for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {} {:?}", self.line, self.need)
+    }
+}
+
+pub struct Program {
+    text: String,
+    places: Mutex<HashMap<u128, Arc<Place>>>,
+    start: OnceLock<Arc<Place>>,
+    recording: Option<Recording>,
+    coverage: Mutex<Coverage>,
+}
+
+impl PartialEq for Program {
+    fn eq(&self, other: &Program) -> bool {
+        self.text == other.text
+    }
+}
+
+impl Eq for Program {}
+
+impl fmt::Debug for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
+    }
+}
+
+impl Program {
+    /// The program with this text. The last one is kept: a script is read again and again.
+    pub fn of(text: &str) -> Arc<Program> {
+        static LAST: Mutex<Option<Arc<Program>>> = Mutex::new(None);
+        let mut last = lock(&LAST);
+        let known = last.take().filter(|program| program.text == text);
+        let program = known.unwrap_or_else(|| Program::anew(text));
+        *last = Some(Arc::clone(&program));
+        program
+    }
+
+    /// Makes a program that remembers no step yet.
+    #[doc(hidden)]
+    pub fn anew(text: &str) -> Arc<Program> {
+        Arc::new(Program {
+            text: text.into(),
+            places: Mutex::default(),
+            start: OnceLock::new(),
+            recording: Recording::in_text(text),
+            coverage: Mutex::default(),
+        })
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// Returns the text without the calls that were recorded below it.
+    #[doc(hidden)]
+    pub fn source(&self) -> &str {
+        recording::source(&self.text)
+    }
+
+    fn real_python(&self) -> Option<&dyn RealPython> {
+        REAL.get()
+            .filter(|(source, _)| source == self.source().trim_end())
+            .map(|(_, python)| &**python)
+    }
+
+    /// Names the real Python that runs the program, or whose calls were recorded.
+    #[doc(hidden)]
+    pub fn versions(&self) -> Option<String> {
+        let recorded = || self.recording.as_ref().map(|it| it.versions.clone());
+        self.real_python().map(RealPython::versions).or_else(recorded)
+    }
+
+    /// Returns what the program has done since [`Program::forget_coverage`].
+    #[doc(hidden)]
+    pub fn coverage(&self) -> Coverage {
+        lock(&self.coverage).clone()
+    }
+
+    #[doc(hidden)]
+    pub fn forget_coverage(&self) {
+        *lock(&self.coverage) = Coverage::default();
+    }
+
+    pub(crate) fn note_key(&self, order: u32, line: u32, key: &str, terms: Option<u64>) {
+        lock(&self.coverage).note_key(order, line, key, terms);
+    }
+
+    /// Tells, without running it, whether the program may have a request that the module `bank` does not send.
+    #[doc(hidden)]
+    pub fn may_use_http(&self) -> bool {
+        self.versions().is_some() || self.source().contains("requests")
+    }
+
+    pub(crate) fn note_repeated_draw(&self) {
+        lock(&self.coverage).repeats_draws = true;
+    }
+
+    /// Returns a line by its number from 1, without white space around it.
+    pub fn line(&self, number: u32) -> &str {
+        let at = usize::try_from(number).ok().and_then(|number| number.checked_sub(1));
+        at.and_then(|at| self.text.lines().nth(at)).map_or("", str::trim)
+    }
+
+    /// Whether it may read the time of day. Only then do runs differ by when something happens. A program that reads
+    /// it although its text does not look so needs the setting `time-of-day`.
+    pub fn reads_clock(&self) -> bool {
+        let code = self.source().lines().filter(|line| !line.trim_start().starts_with('#'));
+        code.map(str::trim).filter(|line| *line != "import time").any(|line| {
+            let harmless = ["time.sleep", "time.monotonic", "from time import sleep"];
+            let line = harmless.iter().fold(line.to_owned(), |line, it| line.replace(it, ""));
+            let mut names = line.split(|c: char| !c.is_alphanumeric() && c != '_');
+            let lists_modules = line.starts_with("import ") && !line.contains(" as ");
+            names.any(|name| name == "time" && !lists_modules || CLOCKS.contains(&name))
+        })
+    }
+
+    /// Why it cannot even begin, after the line: it is no Python, imports what there is not, or has no `pay`.
+    pub fn trouble(&self) -> Option<(u32, String)> {
+        let Paused { call, ended, .. } = self.paused(&[Reply::Value(Data::Int(FIRST_ORDER))])?;
+        match ended? {
+            python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
+                Some((line, error))
+            }
+            _ => None,
+        }
+    }
+
+    /// A process that has started. It loads the program with its first order.
+    pub fn start(&self) -> Arc<Place> {
+        Arc::clone(self.start.get_or_init(|| {
+            let start = Place {
+                state: 0,
+                #[allow(deprecated)]
+                call: Call::Order,
+                need: Need::Order,
+                starts: Vec::new(),
+                line: 0,
+                variables: Vec::new(),
+                replies: Vec::new(),
+                next: Mutex::default(),
+            };
+            Arc::new(start)
+        }))
+    }
+
+    /// Answers what a program needs at a place.
+    pub(crate) fn step(&self, place: &Place, reply: Reply) -> Next {
+        if let Some((next, lines)) = lock(&place.next).get(&reply) {
+            lock(&self.coverage).note(next, lines);
+            return next.clone();
+        }
+        let found = self.run(place.replies.iter().chain([&reply]).cloned().collect());
+        note_awaited(Language::Python, found.is_none());
+        let Some((next, lines)) = found else {
+            let error = "the Python interpreter has not been loaded".into();
+            return Next { place: self.start(), ended: Some(Ending::Raised { error, line: 0 }) };
+        };
+        lock(&self.coverage).note(&next, &lines);
+        lock(&place.next).insert(reply, (next.clone(), lines));
+        next
+    }
+
+    fn paused(&self, replies: &[Reply]) -> Option<Paused> {
+        match (self.real_python(), &self.recording) {
+            (Some(python), _) => Some(python.run(replies)),
+            // Its scripts in Lua need the interpreters all the same.
+            (None, Some(recording)) => can_run().then(|| recording.run(replies)),
+            (None, None) => run(self.source(), replies),
+        }
+    }
+
+    fn run(&self, replies: Vec<Reply>) -> Option<(Next, Lines)> {
+        let Paused { call, line, state, ended, variables, .. } = self.paused(&replies)?;
+        let ended = ended.map(ending);
+        let Some(python::Call { name, mut arguments }) = call else {
+            return Some((Next { place: self.start(), ended }, Lines::default()));
+        };
+        let lines = Lines::take_from(&mut arguments);
+        let mut places = lock(&self.places);
+        let place = places.entry(state).or_insert_with(|| {
+            let ((need, starts), next) = (call::read(&name, &arguments), Mutex::default());
+            Arc::new(Place {
+                state,
+                #[allow(deprecated)]
+                call: Call::Order,
+                need,
+                starts,
+                line,
+                variables,
+                replies,
+                next,
+            })
+        });
+        Some((Next { place: Arc::clone(place), ended }, lines))
+    }
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn ending(ending: python::Ending) -> Ending {
+    match ending {
+        python::Ending::Returned(Data::Bool(false)) => Ending::NotPaid,
+        python::Ending::Returned(_) => Ending::Paid,
+        python::Ending::Raised { error, line } => Ending::Raised { error, line },
+    }
+}

@@ -1,0 +1,57 @@
+//! The calls that a program made in CPython, kept in comments below its text, so that its run plays without CPython.
+//!
+//! The first line is [`HEAD`] with the versions. The others are JSON, deflated and in Base64: a hash of the source, and
+//! for each list of replies its hash and the [`Paused`] that it led to.
+
+#[cfg(not(target_arch = "wasm32"))]
+mod write;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD_NO_PAD;
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use xxhash_rust::xxh3::xxh3_64;
+
+use crate::python::{Call, Data, Paused, Reply};
+
+const HEAD: &str = "\n# faultline: calls recorded with ";
+const MOST_BYTES: usize = 8 << 20;
+
+const NOT_RECORDED: &str = "this run was recorded in CPython, and this step is not in the recording; \
+    on the command line, --python runs any step";
+
+pub struct Recording {
+    pub versions: String,
+    steps: Vec<(u64, Paused)>,
+}
+
+/// Returns a program's text without its recording.
+pub(crate) fn source(text: &str) -> &str {
+    text.rsplit_once(HEAD).map_or(text, |(source, _)| source)
+}
+
+fn hash(replies: &[Reply]) -> u64 {
+    xxh3_64(&serde_json::to_vec(replies).unwrap_or_default())
+}
+
+impl Recording {
+    /// Reads the recording in a text, unless the source has been edited since.
+    pub(super) fn in_text(text: &str) -> Option<Recording> {
+        let (source, rest) = text.rsplit_once(HEAD)?;
+        let (versions, lines) = rest.split_once('\n')?;
+        let deflated = STANDARD_NO_PAD.decode(lines.replace(['#', ' ', '\n'], "")).ok()?;
+        let json = decompress_to_vec_with_limit(&deflated, MOST_BYTES).ok()?;
+        let (of, steps): (u64, _) = serde_json::from_str(str::from_utf8(&json).ok()?).ok()?;
+        (of == xxh3_64(source.trim_end().as_bytes()))
+            .then(|| Recording { versions: versions.into(), steps })
+    }
+
+    pub(super) fn run(&self, replies: &[Reply]) -> Paused {
+        let hash = hash(replies);
+        let paused = self.steps.iter().find(|(known, _)| *known == hash).map(|(_, it)| it.clone());
+        let paused = paused.unwrap_or_else(|| {
+            let gap = Call { name: "gap".into(), arguments: vec![Data::Str(NOT_RECORDED.into())] };
+            Paused { call: Some(gap), ended: None, ..Paused::dead("") }
+        });
+        Paused { state: hash.into(), ..paused }
+    }
+}

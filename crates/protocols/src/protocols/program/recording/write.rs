@@ -1,0 +1,93 @@
+//! Makes a recording, which only the command line does.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD_NO_PAD;
+use miniz_oxide::deflate::compress_to_vec;
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::{HEAD, Recording, hash};
+use crate::python::{Data, Paused, Reply};
+
+/// Letters of Base64 in a line.
+const LINE: usize = 116;
+
+impl Recording {
+    pub fn new(versions: String) -> Recording {
+        Recording { versions, steps: Vec::new() }
+    }
+
+    pub fn add(&mut self, replies: &[Reply], paused: &Paused) {
+        let hash = hash(replies);
+        if self.steps.iter().all(|(known, _)| *known != hash) {
+            let mut paused = Paused { state: 0, printed: String::new(), ..paused.clone() };
+            paused.call.iter_mut().flat_map(|call| &mut call.arguments).for_each(drop_credentials);
+            self.steps.push((hash, paused));
+        }
+    }
+
+    /// Writes `source` with this recording below it.
+    pub fn below(&self, source: &str) -> String {
+        let source = source.trim_end();
+        let json =
+            serde_json::to_vec(&(xxh3_64(source.as_bytes()), &self.steps)).unwrap_or_default();
+        let letters = STANDARD_NO_PAD.encode(compress_to_vec(&json, 9));
+        let lines = letters.as_bytes().chunks(LINE).map(String::from_utf8_lossy);
+        lines.fold(format!("{source}\n{HEAD}{}\n", self.versions), |text, line| {
+            text + "# " + &line + "\n"
+        })
+    }
+}
+
+/// Empties the headers of a request that may hold a secret. The bank does not read them, and scripts are passed on.
+fn drop_credentials(item: &mut Data) {
+    let Data::List(item) = item else { return };
+    let [Data::Str(kind), _, _, _, _, headers @ ..] = &mut item[..] else { return };
+    for header in headers.chunks_exact_mut(2).filter(|_| kind == "http") {
+        let is_secret =
+            |name: &str| ["auth", "api", "cookie", "secret"].iter().any(|it| name.contains(it));
+        if matches!(&header[0], Data::Str(name) if is_secret(&name.to_ascii_lowercase())) {
+            header[1] = Data::Str(String::new());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::source;
+    use super::*;
+
+    #[test]
+    fn credentials_are_not_recorded() {
+        let request = |secret: &str| {
+            let words = [
+                "http",
+                "0",
+                "POST",
+                "/charges",
+                "",
+                "Authorization",
+                secret,
+                "Idempotency-Key",
+                "k",
+            ];
+            Data::List(words.map(|word| Data::Str(word.into())).into())
+        };
+        let mut sent = request("Bearer 123");
+        drop_credentials(&mut sent);
+        assert_eq!(sent, request(""));
+    }
+
+    #[test]
+    fn a_recording_answers_for_its_own_source_and_replies() {
+        let order = [Reply::Value(Data::Int(42))];
+        let mut recording = Recording::new("CPython 3.11.7".into());
+        recording.add(&order, &Paused { line: 7, ..Paused::dead("KeyError") });
+        let text = recording.below("import stripe\n");
+        assert_eq!(source(&text), "import stripe\n");
+
+        let read = Recording::in_text(&text).expect("a recording");
+        assert_eq!((read.run(&order).line, &*read.versions), (7, "CPython 3.11.7"));
+        assert_eq!(read.run(&[]).call.map(|call| call.name).as_deref(), Some("gap"));
+        assert!(Recording::in_text(&text.replace("stripe", "httpx")).is_none());
+    }
+}

@@ -1,0 +1,348 @@
+//! An application server: makes one call of a transaction, a statement at a time.
+
+use std::sync::Arc;
+
+use super::laws::not_simulated;
+use super::wire::{Locking, Query, Reply};
+use super::{Cast, app_name, event, payment_of};
+use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
+use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use crate::protocols::card::{Card, Code, Item, Progress};
+use crate::protocols::gateway::Submit;
+use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phrase, reply_timeout};
+use crate::protocols::{Glance, Row};
+use crate::rule;
+use crate::services::redis::{self, Script};
+use crate::sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
+use crate::text::Text;
+
+/// The time before a statement is this, and up to half as much again. So two servers take turns.
+const THINKING: Span = Span::ms(400);
+/// How often a call is made while its result is unknown.
+const MOST_ATTEMPTS: u8 = 3;
+
+pub(super) struct App {
+    pub(super) recipe: Arc<Recipe>,
+    pub(super) level: Level,
+    pub(super) cast: Cast,
+    pub(super) amount: Cents,
+    /// Whether it makes a call again whose result is unknown.
+    pub(super) retries: bool,
+    pub(super) patience: Span,
+    pub(super) lease: Span,
+}
+
+/// The customer's request. It is on disk, since a customer without an answer asks again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Request {
+    settlement: Settlement,
+    pub(super) attempt: u8,
+    /// The code of the error that ended it.
+    pub(super) error: Option<&'static str>,
+    pub(super) refusal: Option<Refusal>,
+}
+
+impl Dated for Request {}
+
+/// An attempt that has not ended.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Running {
+    pub(super) call: Call,
+    awaits: Awaits,
+    is_connected: bool,
+}
+
+impl Running {
+    fn progress(&self, recipe: &Recipe) -> Progress {
+        let statement = match self.call.next(recipe) {
+            Next::Send(statements) => statements.last().map_or("", Sql::keyword),
+            Next::Lock(_) => "redis_lock",
+            Next::Unlock(_) => "redis_unlock",
+            Next::End(_) | Next::Refused(_) => "RETURN",
+        };
+        match self.awaits {
+            Awaits::Turn => Progress::Before(statement),
+            Awaits::Database | Awaits::Redis => Progress::Sent(statement),
+            Awaits::Release => Progress::Idle(phrase!("waits for the lock", "正在等锁")),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Awaits {
+    /// The moment for its next statement.
+    Turn,
+    Database,
+    Redis,
+    /// The release of a lock in Redis.
+    Release,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Timer {
+    Turn,
+    ReplyTimeout,
+    /// A lock that it waits for must have expired.
+    OtherLease,
+}
+
+impl Timed for Timer {
+    fn words(&self) -> TimerWords {
+        match self {
+            Timer::Turn => next_statement(),
+            Timer::ReplyTimeout => reply_timeout(),
+            Timer::OtherLease => TimerWords::new(
+                "other-lease",
+                Text::new("holder’s lease over", "持有者租约到期"),
+                Text::new("{it} has waited for a whole lease", "{it}已经等了一整个租约"),
+            ),
+        }
+    }
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, App>;
+
+impl Actor for App {
+    type Memory = Option<Running>;
+    type Disk = Request;
+    type Timer = Timer;
+
+    fn new_disk(&self) -> Request {
+        Request::default()
+    }
+
+    fn boot(&self, cx: &mut Context) -> Option<Running> {
+        let mut running = None;
+        if cx.disk().settlement == Settlement::Open {
+            self.on_unknown(&mut running, cx);
+        }
+        running
+    }
+
+    fn on_message(
+        &self,
+        running: &mut Option<Running>,
+        _: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        if message.get::<Submit>().is_some() {
+            return rule!(self.on_submit(running, cx));
+        }
+        let (awaits, attempt) = (running.as_ref().map(|it| it.awaits), cx.disk().attempt);
+        match (awaits, message.get(), message.get()) {
+            (Some(Awaits::Database), Some(Reply::Answer(to, answer)), _) if *to == attempt => {
+                rule!(self.on_answer(running, answer, cx))
+            }
+            (Some(Awaits::Database), Some(Reply::Closed(to)), _) if *to == attempt => {
+                rule!(self.on_unknown(running, cx))
+            }
+            (Some(Awaits::Redis), _, Some(Locking::Reply(to, reply))) if *to == attempt => {
+                rule!(self.on_redis(running, reply, cx))
+            }
+            (Some(Awaits::Release), _, Some(Locking::Free)) => rule!(on_free(running, cx)),
+            _ => Rule("ignore"),
+        }
+    }
+
+    fn on_timer(&self, running: &mut Option<Running>, timer: Timer, cx: &mut Context) -> Rule {
+        match timer {
+            Timer::Turn => rule!(self.take_turn(running, cx)),
+            Timer::ReplyTimeout => rule!(self.on_unknown(running, cx)),
+            Timer::OtherLease => rule!(on_free(running, cx)),
+        }
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let running = node.memory.and_then(Option::as_ref);
+        let variables = running.into_iter().flat_map(|it| it.call.variables(&self.recipe));
+        let memory = variables.map(|(name, value)| Row::new(format!(":{name}"), value));
+        let request = Row::new(self.recipe.title(node.id.index()), standing(node.disk));
+        let disk = (node.disk.settlement != Settlement::NotSubmitted).then_some(request);
+        let line = running.and_then(|it| it.call.line(&self.recipe));
+        Glance::of(memory, disk).busy_with(line.map(|line| phrase!("line {}", "第 {} 行", line)))
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let Some(running) = node.memory.map(Option::as_ref) else { return Card::default() };
+        let progress = match (running, node.disk.settlement) {
+            (Some(running), _) => running.progress(&self.recipe),
+            (None, Settlement::Acknowledged) => Progress::Committed,
+            (None, Settlement::Declined) => Progress::RolledBack(standing(node.disk)),
+            (None, _) => Progress::Idle(standing(node.disk)),
+        };
+        let keeps_values = self.recipe.keeps_values(node.id.index());
+        Card {
+            status: (running.is_some() && node.disk.attempt > 1).then(|| standing(node.disk)),
+            vacant: keeps_values.then_some(Text::new("no value yet", "还没有取到值")),
+            ..Card::of([Item::Code(Code { progress })], []).role(self.recipe.title(node.id.index()))
+        }
+    }
+
+    fn source(&self, node: NodeId) -> Option<Source> {
+        let name = self.recipe.title(node.index()).split('(').next()?;
+        Some(Source { title: name.into(), lines: self.recipe.listing(node.index()) })
+    }
+
+    fn cursor(&self, node: &Seen<'_, Self>) -> Option<Cursor> {
+        let Running { call, awaits, .. } = node.memory?.as_ref()?;
+        let is_ready = *awaits == Awaits::Turn;
+        Some(Cursor { line: call.line(&self.recipe)?, is_ready, values: Vec::new() })
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        let payment = score.books.payment(payment_of(node.id), self.amount);
+        payment.settlement = node.disk.settlement;
+        let failed = Booking { at: node.id, amount: Cents(0), state: Booked::Refused };
+        payment.bookings.extend(node.disk.error.map(|_| failed));
+        score.claims.extend(node.disk.refusal.as_ref().map(|_| not_simulated(node.id)));
+    }
+}
+
+fn standing(request: &Request) -> Phrase {
+    match (request.settlement, request.error) {
+        _ if request.refusal.is_some() => phrase!("not simulated", "无法模拟"),
+        (_, Some(code)) => phrase!("error {}", "错误 {}", code),
+        (Settlement::NotSubmitted, _) => phrase!("not begun", "未开始"),
+        (Settlement::Open, _) if request.attempt > 1 => {
+            phrase!("attempt {}", "第 {} 次执行", request.attempt)
+        }
+        (Settlement::Open, _) => phrase!("running", "执行中"),
+        (Settlement::Acknowledged, _) => phrase!("committed", "已提交"),
+        (Settlement::Declined, _) => phrase!("declined", "已拒绝"),
+        (Settlement::GivenUp, _) => phrase!("result unknown", "结果未知"),
+    }
+}
+
+impl App {
+    fn on_submit(&self, running: &mut Option<Running>, cx: &mut Context) {
+        cx.happens(event::SUBMITS.of([payment_of(cx.me()).into()]));
+        self.begin(running, cx);
+    }
+
+    /// Begins an attempt, over a new connection.
+    fn begin(&self, running: &mut Option<Running>, cx: &mut Context) {
+        let attempt = cx.disk().attempt + 1;
+        cx.save(Request { settlement: Settlement::Open, attempt, ..Request::default() });
+        let call = self.recipe.racing_call(cx.me().index(), self.level);
+        *running = Some(Running { call, awaits: Awaits::Turn, is_connected: false });
+        self.go_on(running, cx);
+    }
+
+    /// Ends the call, or waits for the moment of its next statement.
+    fn go_on(&self, running: &mut Option<Running>, cx: &mut Context) {
+        cx.cancel_timer(Timer::ReplyTimeout);
+        let Some(Running { call, awaits, .. }) = running else { return };
+        let request = cx.disk().clone();
+        let (verb, settlement, error) = match call.next(&self.recipe) {
+            Next::End(Ending::Committed) => (&event::PAYS, Settlement::Acknowledged, None),
+            // An earlier attempt may have committed, and be the reason.
+            Next::End(_) if request.attempt > 1 => (&event::GIVES_UP, Settlement::GivenUp, None),
+            Next::End(Ending::RolledBack) => (&event::DECLINES, Settlement::Declined, None),
+            Next::End(Ending::Failed(why)) => {
+                (&event::FAILS, Settlement::Declined, Some(why.code()))
+            }
+            Next::Refused(refusal) => return refuse(running, refusal, cx),
+            Next::Send(_) | Next::Lock(_) | Next::Unlock(_) => {
+                *awaits = Awaits::Turn;
+                // With the least draws no time passes, so that a search can choose every order.
+                let more = cx.draw(Span::ZERO, Span::us(THINKING.as_us() / 2));
+                return cx
+                    .set_timer(Timer::Turn, if more.is_zero() { more } else { THINKING + more });
+            }
+        };
+        *running = None;
+        cx.save(Request { settlement, error, ..request });
+        cx.happens(verb.of([payment_of(cx.me()).into()]));
+    }
+
+    /// Sends the next statement to the database, or the next command to Redis.
+    fn take_turn(&self, running: &mut Option<Running>, cx: &mut Context) {
+        let Some(Running { call, awaits, is_connected }) = running else { return };
+        let attempt = cx.disk().attempt;
+        let token = format!("{}:{attempt}", app_name(cx.me()));
+        *awaits = Awaits::Redis;
+        match call.next(&self.recipe) {
+            Next::Send(statements) => {
+                *awaits = Awaits::Database;
+                let connects = !std::mem::replace(is_connected, true);
+                cx.send(self.cast.database(), Query { attempt, connects, statements });
+            }
+            Next::Lock(name) => {
+                let lease = self.lease.as_ms().to_string();
+                let set = redis::Request::new(
+                    ["SET", &name, &token, "NX", "PX", &lease].map(str::to_owned),
+                );
+                cx.send(self.cast.redis(), Locking::Lock(attempt, name, set));
+            }
+            Next::Unlock(name) => {
+                let delete = redis::Request::eval(
+                    Script::CompareAndDelete,
+                    &[name.clone().into()],
+                    &[token.into()],
+                );
+                cx.send(self.cast.redis(), Locking::Unlock(attempt, name, delete));
+            }
+            Next::End(_) | Next::Refused(_) => return self.go_on(running, cx),
+        }
+        cx.set_timer(Timer::ReplyTimeout, self.patience);
+    }
+
+    /// Takes the answer into its variables, and decides the `IF`s that follow.
+    fn on_answer(&self, running: &mut Option<Running>, answer: &Answer, cx: &mut Context) {
+        let Some(Running { call, .. }) = running else { return };
+        let line = u64::from(call.line(&self.recipe).unwrap_or(0));
+        call.hear(&self.recipe, answer);
+        match answer {
+            _ if call.has_only_snapshot() => cx.happens(event::SNAPSHOTS.of([line])),
+            Answer::Rows(_) => cx.happens(event::READS.of([line])),
+            Answer::Done(_, Some(rows)) => cx.happens(event::WRITES.of([line, *rows])),
+            Answer::Refused(refusal) => return refuse(running, refusal.clone(), cx),
+            Answer::Done(_, None) | Answer::Failed(_) => {}
+        }
+        self.go_on(running, cx);
+    }
+
+    /// Goes on, unless somebody else has the lock. It goes on, too, if its own lock had expired before the release.
+    fn on_redis(&self, running: &mut Option<Running>, reply: &redis::Reply, cx: &mut Context) {
+        let Some(Running { call, awaits, .. }) = running else { return };
+        if *reply == redis::Reply::NIL {
+            *awaits = Awaits::Release;
+            cx.cancel_timer(Timer::ReplyTimeout);
+            return cx.set_timer(Timer::OtherLease, self.lease);
+        }
+        let locks = matches!(call.next(&self.recipe), Next::Lock(_));
+        cx.happens(if locks { &event::LOCKS } else { &event::UNLOCKS }.of([]));
+        call.locked(&self.recipe);
+        self.go_on(running, cx);
+    }
+
+    /// The connection or the process is gone, so the transaction may have committed, or not.
+    fn on_unknown(&self, running: &mut Option<Running>, cx: &mut Context) {
+        let payment = payment_of(cx.me()).into();
+        if self.retries && cx.disk().attempt < MOST_ATTEMPTS {
+            cx.happens(event::RETRIES.of([payment]));
+            return self.begin(running, cx);
+        }
+        *running = None;
+        cx.cancel_timer(Timer::ReplyTimeout);
+        cx.save(Request { settlement: Settlement::GivenUp, ..cx.disk().clone() });
+        cx.happens(event::GIVES_UP.of([payment]));
+    }
+}
+
+/// Asks for the lock again at once.
+fn on_free(running: &mut Option<Running>, cx: &mut Context) {
+    running.iter_mut().for_each(|it| it.awaits = Awaits::Turn);
+    cx.cancel_timer(Timer::OtherLease);
+    cx.set_timer(Timer::Turn, Span::ZERO);
+}
+
+/// Stops at SQL that is not simulated.
+fn refuse(running: &mut Option<Running>, refusal: Refusal, cx: &mut Context) {
+    *running = None;
+    cx.cancel_timer(Timer::ReplyTimeout);
+    let request = cx.disk().clone();
+    cx.save(Request { settlement: Settlement::GivenUp, refusal: Some(refusal), ..request });
+}

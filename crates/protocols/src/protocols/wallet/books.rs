@@ -1,0 +1,132 @@
+//! The money in a built-in recipe's tables: for the score, and for the database's card.
+
+use super::database::app_of;
+use super::view::{NOT_COMMITTED, STILL_SEES, View, name_of};
+use crate::kernel::NodeId;
+use crate::ledger::{Account, Cents, Claim, Claimed, Score};
+use crate::protocols::card::{Item, Slip, Stamp};
+use crate::protocols::wording::phrase;
+use crate::sql::{Datum, RowView, Server, TableView};
+
+/// Where a recipe keeps its money. Of somebody's own SQL that is not known.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Books {
+    pub(super) accounts: &'static [Sum],
+    /// The sum that the accounts must keep, if they have all the money.
+    pub(super) total: Option<Cents>,
+    /// The table whose rows stand for wallets. The card shows their locks even while they are free.
+    pub(super) wallets: &'static str,
+}
+
+/// An account, as the sum of a column.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sum {
+    pub(super) owner: &'static str,
+    pub(super) table: &'static str,
+    pub(super) column: &'static str,
+    /// The column and the value that tell its rows from those of others.
+    pub(super) of: Option<(&'static str, i64)>,
+    /// Whether the card lists its committed rows.
+    pub(super) is_itemised: bool,
+}
+
+impl Books {
+    /// Reads the amount of a built-in call, which is its last argument: `withdraw(1, 80)`.
+    pub(super) fn amount(self, call: &str) -> Option<Cents> {
+        self.accounts.first()?;
+        call.trim_end_matches(')').rsplit([' ', '(']).next()?.parse().ok().map(Cents::whole)
+    }
+
+    pub(super) fn report(self, at: NodeId, server: &Server, score: &mut Score) {
+        if self.accounts.is_empty() {
+            return;
+        }
+        let tables = server.tables();
+        let account = |sum: &Sum| Account { owner: sum.owner, balance: sum.committed(&tables) };
+        let accounts = &mut score.books.accounts;
+        accounts.extend(self.accounts.iter().map(account));
+        score.claims.push(Claim { lane: at, kind: Claimed::Shows(accounts[0].balance), whose: at });
+        score.books.opening =
+            self.total.unwrap_or(Cents(accounts.iter().map(|it| it.balance.0).sum()));
+    }
+
+    /// Lists each account's committed balance with its slips. `start` is the server before any payment.
+    pub(super) fn items(self, tables: &[TableView], views: &[View], start: &Server) -> Vec<Item> {
+        let mut items = Vec::new();
+        for sum in self.accounts {
+            items.push(Item::amount(sum.owner, sum.committed(tables)));
+            items.extend(sum.version(tables));
+            let slips = sum.slips(tables, views);
+            items.extend(slips.is_empty().then_some(Item::Space));
+            items.extend(slips.into_iter().map(Item::from));
+        }
+        // Neither a row nor another account shows the money that left.
+        if let [wallet @ Sum { is_itemised: false, .. }] = self.accounts {
+            let debited = wallet.committed(&start.tables()).0 - wallet.committed(tables).0;
+            items.push(Item::amount(phrase!("paid out", "已付出"), Cents(debited)));
+        }
+        items
+    }
+}
+
+impl Sum {
+    /// Returns the money in a row, if the row is this account's.
+    fn share(&self, table: &TableView, row: &[Datum]) -> Option<Cents> {
+        let cents = |name| row[table.columns.iter().position(|column| column == name)?].cents();
+        let is_own = self.of.is_none_or(|(name, is)| cents(name) == Some(100 * is));
+        if is_own { cents(self.column).map(Cents) } else { None }
+    }
+
+    fn total<'r>(&self, table: &TableView, rows: impl Iterator<Item = &'r Vec<Datum>>) -> Cents {
+        Cents(rows.filter_map(|row| Some(self.share(table, row)?.0)).sum())
+    }
+
+    fn committed(&self, tables: &[TableView]) -> Cents {
+        tables.iter().find(|table| table.name == self.table).map_or(Cents(0), |table| {
+            self.total(table, table.rows.iter().filter_map(|row| row.committed.as_ref()))
+        })
+    }
+
+    /// Shows the committed version of the account's row, if its table has such a column.
+    fn version(&self, tables: &[TableView]) -> Option<Item> {
+        let table = tables.iter().find(|table| table.name == self.table)?;
+        let column = table.columns.iter().position(|column| column == "version")?;
+        let mut rows = table.rows.iter().filter_map(|row| row.committed.as_ref());
+        let row = rows.find(|row| self.share(table, row).is_some())?;
+        Some(Item::fact(phrase!("version", "版本号"), row[column].to_string()))
+    }
+
+    /// Lists the account's rows and uncommitted writes, and the old balances that snapshots have of it.
+    fn slips(&self, tables: &[TableView], views: &[View]) -> Vec<Slip> {
+        let (mut slips, mut writers) = (Vec::new(), Vec::new());
+        let Some(table) = tables.iter().find(|table| table.name == self.table) else {
+            return slips;
+        };
+        let signed = |amount: Cents| format!("{}{amount}", if amount.0 > 0 { "+" } else { "" });
+        for RowView { committed, pending, .. } in &table.rows {
+            if self.is_itemised
+                && let Some(row) = committed
+                && let Some(amount) = self.share(table, row)
+            {
+                slips.push(Slip::new(name_of(self.table, row), signed(amount), Stamp::Done));
+            }
+            if let Some((writer, Some(row))) = pending
+                && let Some(amount) = self.share(table, row)
+            {
+                let value =
+                    if committed.is_some() { format!("→ {amount}") } else { signed(amount) };
+                slips.push(Slip::new(NOT_COMMITTED, value, Stamp::Tentative).by(app_of(*writer)));
+                writers.push(app_of(*writer));
+            }
+        }
+        for (app, seen) in views.iter().filter(|(app, _)| !writers.contains(app)) {
+            let rows =
+                seen.iter().filter(|(name, _)| name == self.table).flat_map(|(_, rows)| rows);
+            let seen = self.total(table, rows);
+            if seen != self.committed(tables) {
+                slips.push(Slip::new(STILL_SEES, seen, Stamp::Tentative).by(*app));
+            }
+        }
+        slips
+    }
+}

@@ -1,0 +1,339 @@
+//! The database as a node. [`Server`] executes the statements; this file has its connections and its clocks.
+
+use std::sync::Arc;
+
+use litemap::LiteMap;
+
+use super::books::Books;
+use super::wire::{Query, Reply};
+use super::{app_name, event, laws, payment_of, view};
+use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::ledger::{Booked, Booking, Cents, Law, Score};
+use crate::protocols::Glance;
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Machine};
+use crate::protocols::wording::{Timed, TimerWords};
+use crate::rule;
+use crate::sql::{
+    Abort, Answer, Engine, Level, Recipe, Refusal, SerialOrders, Server, Session, Unhashed,
+};
+use crate::text::Text;
+
+/// PostgreSQL's `deadlock_timeout`. InnoDB looks for a deadlock at once.
+const DEADLOCK_TIMEOUT: Span = Span::s(1);
+/// `innodb_lock_wait_timeout`. PostgreSQL's `lock_timeout` is off.
+const LOCK_WAIT_TIMEOUT: Span = Span::s(50);
+
+pub(super) struct Database {
+    pub(super) recipe: Arc<Recipe>,
+    /// The server after the recipe's setup.
+    pub(super) start: Server,
+    /// `None` without the serial check.
+    pub(super) serial_orders: Option<Arc<SerialOrders>>,
+    pub(super) engine: Engine,
+    pub(super) level: Level,
+    /// How long a transaction may be silent. Zero: for ever.
+    pub(super) idle: Span,
+    pub(super) laws: &'static [Law],
+    pub(super) books: Books,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Memory {
+    pub(super) server: Server,
+    /// The attempt that each application server is connected with.
+    pub(super) connections: LiteMap<NodeId, u8>,
+    /// The timers among which chance decides.
+    choices: Vec<Timer>,
+}
+
+/// What is committed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Stored {
+    pub(super) server: Server,
+    /// The application servers that have committed a change, in order of their names.
+    pub(super) writers: Vec<NodeId>,
+    /// The names of the `never` queries that find a row.
+    pub(super) found: Vec<String>,
+    /// The reason why one of them cannot be answered.
+    pub(super) refusal: Option<Refusal>,
+    /// The database's own, for those who have only a world.
+    pub(super) serial_orders: Unhashed<Option<Arc<SerialOrders>>>,
+}
+
+impl Dated for Stored {}
+
+/// Of several wake-ups or victims that are due together, the likeliest has the lowest rank, and so comes first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Timer {
+    Wake {
+        rank: u8,
+        app: NodeId,
+    },
+    Deadlock {
+        rank: u8,
+        app: NodeId,
+    },
+    LockWait(NodeId),
+    Idle(NodeId),
+    /// A lock timeout that the session has set itself. Unlike the default one, it is tried in every order.
+    OwnLockWait(NodeId),
+}
+
+impl Timed for Timer {
+    fn words(&self) -> TimerWords {
+        let (app, name, title, fired) = match *self {
+            Timer::Wake { app, .. } => (
+                app,
+                "choose-to-wake-",
+                Text::new("wakes {}", "唤醒 {}"),
+                Text::new("{it} lets {} go on first", "{it}先唤醒 {}"),
+            ),
+            Timer::Deadlock { app, .. } => (
+                app,
+                "choose-victim-",
+                Text::new("deadlock ends {}", "死锁：终止 {}"),
+                Text::new("{it} looks for a deadlock at {}", "{it}检查 {} 是否陷入死锁"),
+            ),
+            Timer::LockWait(app) | Timer::OwnLockWait(app) => (
+                app,
+                if *self == Timer::LockWait(app) { "lock-wait-" } else { "choose-timeout-" },
+                Text::new("{} stops waiting", "{} 等锁超时"),
+                Text::new("{} has waited too long for a lock at {it}", "{} 在 {it}等锁超时"),
+            ),
+            Timer::Idle(app) => (
+                app,
+                "idle-",
+                Text::new("session of {} closed", "关闭 {} 的会话"),
+                Text::new(
+                    "{it} has heard nothing from {} for too long",
+                    "{it}太久没有收到 {} 的语句",
+                ),
+            ),
+        };
+        TimerWords::new(name, title, fired).of(app_name(app))
+    }
+}
+
+pub(super) fn session(app: NodeId) -> Session {
+    Session(app.0.into())
+}
+
+pub(super) fn app_of(Session(number): Session) -> NodeId {
+    NodeId(number as u8)
+}
+
+type Context<'a, 'w> = Cx<'a, 'w, Database>;
+
+impl Actor for Database {
+    type Memory = Memory;
+    type Disk = Stored;
+    type Timer = Timer;
+
+    fn new_disk(&self) -> Stored {
+        self.stored(self.start.durable())
+    }
+
+    fn boot(&self, cx: &mut Context) -> Memory {
+        let server = cx.disk().server.clone();
+        Memory { server, connections: LiteMap::new(), choices: Vec::new() }
+    }
+
+    fn on_message(
+        &self,
+        memory: &mut Memory,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Context,
+    ) -> Rule {
+        let Some(query) = message.get() else { return Rule("ignore") };
+        let rule = rule!(self.execute(memory, from, query, cx));
+        self.settle(memory, cx);
+        rule
+    }
+
+    fn on_timer(&self, memory: &mut Memory, timer: Timer, cx: &mut Context) -> Rule {
+        let rule = match timer {
+            Timer::Wake { app, .. } => rule!(self.resume(memory, app, cx)),
+            Timer::Deadlock { app, .. } => rule!(self.abort(memory, app, Abort::Deadlock, cx)),
+            Timer::LockWait(app) | Timer::OwnLockWait(app) => {
+                rule!(self.abort(memory, app, Abort::LockTimeout, cx))
+            }
+            Timer::Idle(app) => rule!(close_session(memory, app, cx)),
+        };
+        self.settle(memory, cx);
+        rule
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        view::glance(node.memory, node.disk)
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        view::card(self, node.memory, node.disk)
+    }
+
+    fn machine(&self) -> Option<Machine> {
+        Some(Machine::Database)
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        self.books.report(node.id, &node.disk.server, score);
+        let has_written = |app: &NodeId| {
+            node.disk.writers.contains(app) || node.disk.server.writers() >> app.0 & 1 == 1
+        };
+        for app in (0..node.id.0).map(NodeId).filter(has_written) {
+            let written = Booking { at: node.id, amount: Cents(0), state: Booked::Done };
+            score.books.payment(payment_of(app), Cents(0)).bookings.push(written);
+        }
+        let found = node.disk.found.iter().map(|query| laws::finds(node.id, query, self.laws));
+        let refused = node.disk.refusal.as_ref().map(|_| laws::not_simulated(node.id));
+        score.claims.extend(found.chain(refused));
+        // The application servers have reported before.
+        if node.disk.anomaly(score).is_some() {
+            score.claims.push(laws::not_serializable(node.id));
+        }
+    }
+}
+
+impl Database {
+    /// Executes the statements of a query, up to the first that waits or fails.
+    fn execute(&self, memory: &mut Memory, app: NodeId, query: &Query, cx: &mut Context) {
+        if memory.connections.get(&app) != Some(&query.attempt) {
+            if !query.connects {
+                return cx.send(app, Reply::Closed(query.attempt));
+            }
+            close_session(memory, app, cx);
+            memory.connections.insert(app, query.attempt);
+        }
+        let mut answer = None;
+        for statement in &query.statements {
+            answer = memory.server.execute(session(app), statement);
+            if !matches!(answer, Some(Answer::Done(..) | Answer::Rows(_))) {
+                break;
+            }
+        }
+        match answer {
+            Some(answer) => self.reply(memory, app, answer, cx),
+            None => self.wait(memory, app, cx),
+        }
+    }
+
+    fn wait(&self, memory: &Memory, app: NodeId, cx: &mut Context) {
+        cx.happens(event::WAITS.of([app.into()]));
+        cx.cancel_timer(Timer::Idle(app));
+        if let Some(millis) = memory.server.lock_timeout(session(app)) {
+            cx.set_timer(Timer::OwnLockWait(app), Span::ms(millis.into()));
+        } else if self.engine == Engine::MySql {
+            cx.set_timer(Timer::LockWait(app), LOCK_WAIT_TIMEOUT);
+        }
+    }
+
+    /// Lets a statement go on whose lock is free. It may meet another one.
+    fn resume(&self, memory: &mut Memory, app: NodeId, cx: &mut Context) {
+        if let Some(answer) = memory.server.resume(session(app)) {
+            self.reply(memory, app, answer, cx);
+        }
+    }
+
+    /// Ends a waiting statement with an error.
+    fn abort(&self, memory: &mut Memory, app: NodeId, why: Abort, cx: &mut Context) {
+        let answer = memory.server.abort(session(app), why);
+        self.reply(memory, app, answer, cx);
+    }
+
+    /// Answers a statement. What is committed is on disk before anybody hears of it.
+    fn reply(&self, memory: &Memory, app: NodeId, answer: Answer, cx: &mut Context) {
+        let durable = memory.server.durable();
+        if cx.disk().server.has_rows_of(&durable) {
+            if cx.disk().server != durable {
+                cx.save(Stored { server: durable, ..cx.disk().clone() });
+            }
+        } else {
+            let mut writers = cx.disk().writers.clone();
+            if let Err(at) = writers.binary_search(&app)
+                && view::committed(&durable) != view::committed(&cx.disk().server)
+            {
+                writers.insert(at, app);
+            }
+            cx.save(Stored { writers, ..self.stored(durable) });
+        }
+        match &answer {
+            Answer::Done("COMMIT", _) => cx.happens(event::COMMITS.of([app.into()])),
+            Answer::Failed(why) if why.is_deadlock() => {
+                cx.happens(event::DEADLOCKS.of([app.into()]))
+            }
+            Answer::Failed(why) if why.is_serialization() => {
+                cx.happens(event::CONFLICTS.of([app.into()]));
+            }
+            _ => {}
+        }
+        cx.cancel_timer(Timer::LockWait(app));
+        cx.cancel_timer(Timer::OwnLockWait(app));
+        if memory.server.in_transaction(session(app)) && !self.idle.is_zero() {
+            cx.set_timer(Timer::Idle(app), self.idle);
+        } else {
+            cx.cancel_timer(Timer::Idle(app));
+        }
+        if let Some(&attempt) = memory.connections.get(&app) {
+            cx.send(app, Reply::Answer(attempt, answer));
+        }
+    }
+
+    /// Wakes those who can go on. Where a real server could wake or end any of several, each gets a timer.
+    fn settle(&self, memory: &mut Memory, cx: &mut Context) {
+        let mut runnable = memory.server.runnable();
+        while let [only] = runnable[..] {
+            self.resume(memory, app_of(only), cx);
+            runnable = memory.server.runnable();
+        }
+        let ranked = |sessions: Vec<Session>| (0..).zip(sessions.into_iter().map(app_of));
+        let (choices, wait): (Vec<Timer>, _) = if runnable.is_empty() {
+            let victims = ranked(memory.server.deadlocked());
+            let wait = if self.engine == Engine::Postgres { DEADLOCK_TIMEOUT } else { Span::ZERO };
+            (victims.map(|(rank, app)| Timer::Deadlock { rank, app }).collect(), wait)
+        } else {
+            (ranked(runnable).map(|(rank, app)| Timer::Wake { rank, app }).collect(), Span::ZERO)
+        };
+        for old in memory.choices.iter().filter(|it| !choices.contains(it)) {
+            cx.cancel_timer(old.clone());
+        }
+        for new in &choices {
+            if !cx.is_set(new.clone()) {
+                cx.set_timer(new.clone(), wait);
+            }
+        }
+        memory.choices = choices;
+    }
+
+    /// Puts the `never` queries to committed rows.
+    fn stored(&self, server: Server) -> Stored {
+        let mut stored = Stored {
+            server,
+            writers: Vec::new(),
+            found: Vec::new(),
+            refusal: None,
+            serial_orders: Unhashed(self.serial_orders.clone()),
+        };
+        for never in self.recipe.nevers() {
+            match stored.server.finds(never) {
+                Ok(rows) => stored.found.extend(rows.first().map(|_| never.name.clone())),
+                Err(refusal) => stored.refusal = Some(refusal),
+            }
+        }
+        stored
+    }
+}
+
+/// Rolls back what a connection has left open. Its client learns of that with its next statement.
+fn close_session(memory: &mut Memory, app: NodeId, cx: &mut Context) {
+    if memory.connections.remove(&app).is_some() {
+        if memory.server.in_transaction(session(app)) {
+            cx.happens(event::CLOSES.of([app.into()]));
+        }
+        memory.server.disconnect(session(app));
+        cx.cancel_timer(Timer::Idle(app));
+        cx.cancel_timer(Timer::LockWait(app));
+        cx.cancel_timer(Timer::OwnLockWait(app));
+    }
+}

@@ -1,0 +1,268 @@
+//! Arena Wallet: payments from one wallet at the same time, written in SQL.
+//!
+//! Each **application server** makes one call of a transaction, over a connection of its own, to one **database**:
+//! PostgreSQL or MySQL. If the transaction takes a lock outside, there is a **Redis**, too. A protocol is a file of SQL, a
+//! [`Recipe`]: tables, transactions, their calls, and queries that must never find a row.
+//!
+//! A server waits a moment before each statement. Whoever ends those waits by hand is the scheduler, and a search tries them
+//! in every order.
+//!
+//! The database waits too, where a real one could wake or end any of several sessions. All these waits are timers, so
+//! the learner's buttons, `engine::grid` and the search with faults choose who runs next in the same way.
+//!
+//! # What is not modelled
+//! A call that the database refuses, such as after a deadlock, is not repeated. There is no pool of connections, and a
+//! server that connects again ends its old session.
+
+mod app;
+mod books;
+#[doc(hidden)]
+pub mod coverage;
+mod database;
+#[doc(hidden)]
+pub mod event;
+#[doc(hidden)]
+pub mod ids;
+mod laws;
+#[doc(hidden)]
+pub mod observer;
+mod own;
+pub(super) mod playground;
+mod recipes;
+mod redis;
+mod refunds;
+mod serial;
+#[doc(hidden)]
+pub mod source;
+#[doc(hidden)]
+pub mod transcript;
+mod trials;
+mod unread;
+mod view;
+mod wire;
+mod words;
+
+use std::sync::Arc;
+
+use crate::kernel::{Delivery, Link, NodeId, Span};
+use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
+use crate::protocols::actor::{Member, Message, System, World};
+use crate::protocols::descriptor::Descriptor;
+use crate::protocols::entry::protocols;
+use crate::protocols::gateway::Submit;
+use crate::protocols::settings::Settings;
+use crate::protocols::simulation::Simulation;
+use crate::protocols::{Arena, Outcome, Role};
+use crate::sql::{Engine, Level, Recipe, SerialOrders};
+use crate::text::Text;
+
+#[doc(hidden)]
+pub use crate::sql::{Anomaly, Marked, Refusal};
+pub use laws::LAWS;
+#[doc(hidden)]
+pub use own::begins_call;
+#[doc(hidden)]
+pub use recipes::{OWN, text_of};
+#[doc(hidden)]
+pub use serial::{SERIAL_CHECK, anomaly};
+pub use source::connect;
+#[doc(hidden)]
+pub use words::{ENGINE, ISOLATION, ROW_COUNT};
+
+use app::App;
+use books::Books;
+use database::Database;
+
+protocols! {
+    recipes = ("check-then-debit", "Check, then debit", "先查余额，再扣款"),
+        ("read-check-write", "Read, check, write back", "读出、检查、写回"),
+        ("guarded-update", "The check in the UPDATE", "把检查写进 UPDATE"),
+        ("for-update", "SELECT … FOR UPDATE", "用 FOR UPDATE 加锁读"),
+        ("version-column", "A version column", "版本号乐观锁"),
+        ("check-constraint", "A CHECK constraint", "CHECK 约束"),
+        ("process-mutex", "A mutex in the process", "进程内互斥锁"),
+        ("ledger-sum", "The balance as a sum", "用流水求和得出余额"),
+        ("lock-then-sum", "Lock the wallet, then sum", "先锁钱包，再求和"),
+        ("one-statement", "Check and insert in one statement", "一条语句完成检查和插入"),
+        ("check-then-insert", "Look for the request, then insert", "先查请求，再插入"),
+        ("unique-request", "A unique key for each request", "用唯一键防重"),
+        ("two-refunds", "Two refunds of one payment", "同一笔付款退款两次"),
+        ("opposite-transfers", "Two customers pay each other", "两位顾客互相转账"),
+        ("unlock-before-commit", "Unlock, then commit", "先解锁，后提交"),
+        ("unlock-after-commit", "Commit, then unlock", "先提交，后解锁"),
+        ("sql", "Your own SQL", "你自己的 SQL");
+}
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[recipes::DESCRIPTORS, refunds::DESCRIPTORS];
+
+pub static ARENA: Arena = Arena {
+    id: "wallet",
+    title: Text::new("Wallet: two payments at once, in SQL", "钱包：用 SQL 同时处理两笔付款"),
+    laws: &laws::ALL,
+    verbs: &event::VERBS,
+    payment: Text::new("Payment {id}", "付款 {id}"),
+    account: Text::new("{owner}", "{owner}"),
+    bars: Text::new(
+        "A bar shows the committed balance in the database.",
+        "横条表示数据库中已提交的余额。",
+    ),
+    outcome,
+    trials: &trials::TRIALS,
+    sources: &["database.rs", "redis.rs"],
+    names: NAMES,
+    protocols: PROTOCOLS,
+    notes: NOTES,
+};
+
+/// The most calls in a recipe.
+const MOST_CALLS: usize = 4;
+
+const PAYMENT: Text = Text::new("payment", "付款");
+
+/// Says what has become of a call.
+fn outcome(payment: &Payment) -> Outcome {
+    let has_failed = payment.booked(Booked::Refused).next().is_some();
+    let text = match payment.settlement {
+        Settlement::Acknowledged => Text::new("committed", "已提交"),
+        Settlement::Declined if has_failed => Text::new("failed with an error", "因错误回滚"),
+        Settlement::Declined => Text::new("declined", "已拒绝"),
+        Settlement::GivenUp => Text::new("has an unknown result", "结果未知"),
+        Settlement::Open if payment.times() > 0 => Text::new("committed", "已提交"),
+        Settlement::Open | Settlement::NotSubmitted => Text::new("not done", "未完成"),
+    };
+    Outcome { text, is_bad: false }
+}
+
+/// The places of the nodes: the application servers come first.
+#[derive(Clone, Copy, Debug)]
+struct Cast {
+    calls: u8,
+}
+
+impl Cast {
+    fn database(self) -> NodeId {
+        NodeId(self.calls)
+    }
+
+    fn redis(self) -> NodeId {
+        NodeId(self.calls + 1)
+    }
+}
+
+fn app_name(app: NodeId) -> String {
+    format!("app-{}", char::from(b'a' + app.0))
+}
+
+fn payment_of(app: NodeId) -> PaymentId {
+    PaymentId(u32::from(app.0) + 1)
+}
+
+fn engine(settings: &Settings) -> Engine {
+    if settings.choice_of(&ENGINE) == "mysql" { Engine::MySql } else { Engine::Postgres }
+}
+
+fn level(settings: &Settings) -> Level {
+    match settings.choice_of(&ISOLATION) {
+        "repeatable-read" => Level::RepeatableRead,
+        "serializable" => Level::Serializable,
+        _ => Level::ReadCommitted,
+    }
+}
+
+/// Builds a simulation of the SQL in `text`. If that cannot be read, its nodes only say so.
+fn open(settings: &Settings, text: &str, laws: &'static [Law], books: Books) -> Simulation {
+    let read = source::recipe(text, engine(settings));
+    let recipe = read.iter().flatten().next().map(Arc::as_ref);
+    let laws = serial::laws_with_check(settings, recipe).unwrap_or(laws);
+    let (laws, calls) = match recipe {
+        Some(recipe) if books.accounts.is_empty() => (own::laws(laws, recipe), own::calls(recipe)),
+        _ => (laws, Vec::new()),
+    };
+    let members = match read {
+        Some(Ok(recipe)) => members(settings, &recipe, laws, books).unwrap_or_else(unread::members),
+        Some(Err(refusal)) => unread::members(refusal),
+        None => unread::members(None),
+    };
+    let apps = (0..).map(NodeId).zip(&members).filter(|(_, it)| it.role == Role::Worker);
+    let commands =
+        apps.map(|(app, _)| (app, Message::new(Submit(PAYMENT, payment_of(app))))).collect();
+    let link = Link { delivery: Delivery::Fifo, latency: (Span::ZERO, Span::ms(4)) };
+    let mut system = System::new(settings, laws, members, commands, |_, _| link).interleaving();
+    system.calls = calls;
+    Simulation::new(system)
+}
+
+fn members(
+    settings: &Settings,
+    recipe: &Arc<Recipe>,
+    laws: &'static [Law],
+    books: Books,
+) -> Result<Vec<Member>, Refusal> {
+    let cast = Cast { calls: recipe.calls() as u8 };
+    let lease = settings.time_of(&words::LEASE);
+    let app = |nth| {
+        let app = App {
+            recipe: Arc::clone(recipe),
+            level: level(settings),
+            cast,
+            amount: books.amount(recipe.title(usize::from(nth))).unwrap_or(Cents(0)),
+            retries: settings.is_at(&words::NO_REPLY, "call-again"),
+            patience: settings.time_of(&words::REPLY_TIMEOUT),
+            lease,
+        };
+        Member::new(app_name(NodeId(nth)), Role::Worker, app)
+    };
+    let is_checked = laws.contains(&Law::A_SERIAL_ORDER_GIVES_THE_RESULT);
+    let start = recipe
+        .server(level(settings))?
+        .counting_matched(settings.is_at(&ROW_COUNT, "matched"))
+        .noting_writers(is_checked);
+    let database = Database {
+        serial_orders: is_checked
+            .then(|| Arc::new(SerialOrders::new(Arc::clone(recipe), start.clone()))),
+        start,
+        recipe: Arc::clone(recipe),
+        engine: engine(settings),
+        level: level(settings),
+        idle: settings.time_of(&words::IDLE_TIMEOUT),
+        laws,
+        books,
+    };
+    let mut members: Vec<Member> = (0..cast.calls).map(app).collect();
+    members.push(Member::new("database", Role::Bank, database));
+    members
+        .extend(recipe.locks_in_redis().then(|| Member::new("redis", Role::Server, redis::Redis)));
+    Ok(members)
+}
+
+/// Returns the SQL of a protocol as its engine reads it, unless that is refused.
+#[doc(hidden)]
+pub fn recipe_of(id: &str, settings: &Settings) -> Option<Arc<Recipe>> {
+    source::recipe(text_of(id, settings), engine(settings))?.ok()
+}
+
+/// Lists the disks of one type.
+fn disks<T: 'static>(world: &World) -> impl Iterator<Item = &T> {
+    world.nodes().filter_map(|(_, node)| node.disk.read().get())
+}
+
+/// Finds the reason why the SQL of a world is not simulated, or not from here on.
+#[doc(hidden)]
+pub fn refusal(world: &World) -> Option<&Refusal> {
+    let mut all = (disks::<unread::Unread>(world).map(|it| &it.0))
+        .chain(disks::<app::Request>(world).map(|it| &it.refusal))
+        .chain(disks::<database::Stored>(world).map(|it| &it.refusal));
+    all.find_map(Option::as_ref)
+}
+
+/// Lists the names of the `never` queries that find a committed row.
+#[doc(hidden)]
+pub fn found(world: &World) -> impl Iterator<Item = &String> {
+    disks::<database::Stored>(world).flat_map(|it| &it.found)
+}
+
+/// Lists the application servers that have committed a change.
+#[doc(hidden)]
+pub fn writers(world: &World) -> impl Iterator<Item = NodeId> {
+    disks::<database::Stored>(world).flat_map(|it| it.writers.iter().copied())
+}

@@ -1,0 +1,134 @@
+//! The recipes: the files of SQL in this folder, and somebody's own. Each file's first comment says what it does.
+//!
+//! `tests/data/sql/truth.tsv` has what PostgreSQL 15.18 and MySQL 8.4.2 make of ten of them, in every interleaving.
+
+use super::books::{Books, Sum};
+use super::source::FILES;
+use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
+use super::{ARENA, open, own, refunds};
+use crate::ledger::{Cents, Law};
+use crate::protocols::descriptor::Descriptor;
+use crate::protocols::program::Language;
+use crate::protocols::settings::Settings;
+use crate::protocols::{Entry, Notes};
+use crate::text::Text;
+
+pub(super) const NOTES: Notes = Notes::NONE;
+
+const OVERDRAFT: &[Law] = &[Law::NO_WALLET_IS_OVERDRAWN];
+const OVERDRAFT_OR_LOSS: &[Law] = &[Law::NO_WALLET_IS_OVERDRAWN, Law::NO_UPDATE_IS_LOST];
+const TWICE: &[Law] = &[Law::NOTHING_IS_PAID_TWICE];
+const TWICE_OR_LOSS: &[Law] = &[Law::NO_UPDATE_IS_LOST, Law::NOTHING_IS_PAID_TWICE];
+const ANY: &[Law] = &[Law::NO_NEVER_QUERY_FINDS_A_ROW, Law::EVERY_STATEMENT_IS_SIMULATED];
+
+const ALICE: Sum = Sum {
+    owner: "alice",
+    table: "accounts",
+    column: "balance",
+    of: Some(("id", 1)),
+    is_itemised: false,
+};
+const SHOPS: Sum = Sum { owner: "shops", table: "payouts", column: "amount", of: None, ..ALICE };
+const ENTRIES_OF_ALICE: Sum =
+    Sum { table: "ledger", column: "amount", of: Some(("account", 1)), is_itemised: true, ..ALICE };
+
+const BALANCE: Books = Books { accounts: &[ALICE], total: None, wallets: "accounts" };
+const PAYOUTS: Books =
+    Books { accounts: &[ALICE, SHOPS], total: Some(Cents::whole(100)), ..BALANCE };
+const TRANSFERS: Books = Books {
+    accounts: &[ALICE, Sum { owner: "bob", of: Some(("id", 2)), ..ALICE }],
+    total: Some(Cents::whole(200)),
+    ..BALANCE
+};
+const LEDGER: Books = Books { accounts: &[ENTRIES_OF_ALICE], total: None, wallets: "wallets" };
+const REFUNDS: Books =
+    Books { accounts: &[Sum { table: "refunds", of: None, ..ENTRIES_OF_ALICE }], ..LEDGER };
+
+/// The name of the protocol that runs somebody's own SQL.
+pub const OWN: &str = "sql";
+
+fn file(name: &str) -> Option<&'static str> {
+    FILES.iter().find(|file| file.name == name).map(|file| file.text)
+}
+
+/// Returns the SQL that people begin their own from.
+fn example() -> &'static str {
+    file(ENTRIES[0].id).unwrap_or_default()
+}
+
+/// Returns the SQL that a protocol of this arena runs.
+pub fn text_of<'s>(id: &str, settings: &'s Settings) -> &'s str {
+    settings.program().map_or(file(id).unwrap_or_else(example), |program| program.text())
+}
+
+/// Lists recipes: each with its name, settings, laws and books, and what it does in English and Chinese.
+/// `in` names a reworded arena.
+macro_rules! entries {
+    ($($id:literal $(in $arena:path)?: $knobs:ident, $laws:ident, $books:expr, $en:literal, $zh:literal;)+) => {
+        &[$(Entry {
+            arena: [$(&$arena,)? &ARENA][0],
+            id: $id,
+            gloss: Text::new($en, $zh),
+            knobs: $knobs,
+            sources: &["app.rs"],
+            open: |settings| open(settings, text_of($id, settings), $laws, $books),
+        }),+]
+    };
+}
+
+pub(super) static ENTRIES: &[Entry] = entries! {
+    "check-then-debit": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "Each server reads the balance, checks it, and subtracts its payment. If both read first, the wallet is spent twice.",
+        "每台服务器先读余额，检查后再扣款。如果两边都先读，同一笔钱就会花两次。";
+    "read-check-write": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "Each server computes the new balance and writes it back, as an ORM’s save() does. One write can overwrite the other.",
+        "每台服务器自己算出新余额再写回，ORM 的 save() 就是这样。后一次写入可能覆盖前一次。";
+    "guarded-update": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "The UPDATE itself checks the balance. If it changes no row, the payment is declined.",
+        "由 UPDATE 自己检查余额。没有更新任何行，就拒绝付款。";
+    "for-update": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "Reading the balance locks its row, so the second server waits until the first has committed.",
+        "读余额时就锁住这一行，第二台服务器要等第一台提交。";
+    "version-column": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "Optimistic locking: the UPDATE names the version that was read. If another payment came first, it changes no row.",
+        "乐观锁：UPDATE 带上读到的版本号。如果另一笔付款抢先了，就一行也更新不到。";
+    "check-constraint": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "The table has CHECK (balance >= 0). An UPDATE that would overdraw the wallet fails with an error.",
+        "表上有 CHECK (balance >= 0)。会造成透支的 UPDATE 直接报错。";
+    "process-mutex": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+        "The transaction runs under a mutex, as in a synchronized method. But each server has a mutex of its own.",
+        "事务在互斥锁里执行，就像 synchronized 方法。但每台服务器各有各的锁。";
+    "ledger-sum": KNOBS, OVERDRAFT, LEDGER,
+        "The balance is the sum of a ledger, and a payment adds a row. Two payments write no row in common.",
+        "余额是流水之和，付款就是插入一行。两笔付款不会写同一行。";
+    "lock-then-sum": KNOBS, OVERDRAFT, LEDGER,
+        "Each server locks the wallet’s row before it sums the ledger. That is safe only if the sum sees the latest rows.",
+        "每台服务器先锁住钱包那一行，再对流水求和。只有求和能看到最新的行，这样做才安全。";
+    "one-statement": KNOBS, OVERDRAFT, LEDGER,
+        "A single INSERT … SELECT checks the sum and adds the row. One statement is not the same as one at a time.",
+        "一条 INSERT … SELECT 同时完成求和检查和插入。但一条语句并不等于串行执行。";
+    "check-then-insert": KNOBS, TWICE, PAYOUTS,
+        "The same request comes twice. Each server looks for it with FOR UPDATE, and finds no row to lock.",
+        "同一个请求来了两次。两台服务器都用 FOR UPDATE 查它，却没有行可锁。";
+    "unique-request": KNOBS, TWICE_OR_LOSS, PAYOUTS,
+        "The same request comes twice. Its number is a unique key, so only one INSERT succeeds.",
+        "同一个请求来了两次。请求号是唯一键，所以只有一次 INSERT 能成功。";
+    "two-refunds" in refunds::ARENA: KNOBS, TWICE, REFUNDS,
+        "Two people refund the same payment of 100.00. Each checks that the refunds so far leave enough.",
+        "两个人给同一笔 100.00 的付款退款。各自都会先检查剩余的可退金额。";
+    "opposite-transfers": KNOBS, OVERDRAFT_OR_LOSS, TRANSFERS,
+        "Alice pays Bob while Bob pays Alice. No money is lost, but they lock their rows in opposite orders.",
+        "Alice 和 Bob 同时给对方转账。钱不会出错，但两边加锁的顺序相反。";
+    "unlock-before-commit": LOCKING_KNOBS, OVERDRAFT, BALANCE,
+        "A lock in Redis is taken and released inside the transaction, as with Redisson in a @Transactional method.",
+        "在事务内部获取并释放 Redis 锁，就像在 @Transactional 方法里使用 Redisson。";
+    "unlock-after-commit": LOCKING_KNOBS, OVERDRAFT, BALANCE,
+        "A lock in Redis surrounds the whole transaction. That is safe for as long as its lease lasts.",
+        "Redis 锁包住整个事务。只要租约没有到期，就是安全的。";
+    "sql" in own::ARENA: OWN_KNOBS, ANY, Books::default(),
+        "Your own tables and transactions, run by two application servers or more.",
+        "你自己的表和事务，由两台或更多应用服务器同时执行。";
+};
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("sql").running(Language::Sql).speaking(&own::DIALECT)];

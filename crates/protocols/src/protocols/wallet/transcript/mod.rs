@@ -1,0 +1,267 @@
+//! A run as its database sessions saw it: each statement, in the order of execution, with its result.
+
+mod words;
+
+use std::sync::Arc;
+
+pub use words::{Exchange, Passage, Told, plain_markdown};
+
+use super::app::Request;
+use super::database::{Memory, Stored, app_of, session};
+use super::wire::{Locking, Query, Reply};
+use super::{ARENA, ROW_COUNT, disks, found, level, recipe_of};
+use crate::kernel::{Action, Fate, NodeId, Rng, Step};
+use crate::protocols::Entry;
+use crate::protocols::actor::{Message, World};
+use crate::protocols::settings::Settings;
+use crate::services::redis;
+use crate::sql::{Answer, Datum, Level, Recipe, Sql};
+
+/// One thing that a call does, or that happens to it.
+enum Turn {
+    Answered(Sql, Answer),
+    /// A statement, and the calls whose locks it waits for.
+    Waits(Sql, Vec<usize>),
+    /// The end of a wait.
+    GoesOn(Sql, Answer),
+    Locks(String),
+    FindsLocked(String),
+    Unlocks(String),
+    /// The lease of its lock in Redis has ended, or Redis has crashed.
+    LosesLock(String),
+    LosesRequest,
+    LosesReply,
+    Crashes,
+    Pauses,
+    Disconnects,
+    BeginsAgain,
+}
+
+pub struct Transcript {
+    recipe: Arc<Recipe>,
+    level: Level,
+    counts_matched: bool,
+    /// Each with its call.
+    turns: Vec<(usize, Turn)>,
+    /// The `never` queries that find rows after the last turn, each with its name.
+    found: Vec<(String, Sql, Vec<Vec<Datum>>)>,
+    /// Whether several statements could go on at the same moment.
+    has_race: bool,
+    /// Whether a deadlock's victim was not the one that a real server most likely chooses.
+    has_rare_victim: bool,
+}
+
+impl Transcript {
+    /// Replays steps until a `never` query finds a row. `None` for a protocol that is not written in SQL.
+    pub fn of(
+        entry: &Entry,
+        settings: &Settings,
+        mut world: World,
+        steps: impl Iterator<Item = (Step, Rng)>,
+    ) -> Option<Transcript> {
+        let mut transcript = Transcript {
+            recipe: (*entry.arena == ARENA).then(|| recipe_of(entry.id, settings))??,
+            level: level(settings),
+            counts_matched: settings.is_at(&ROW_COUNT, "matched"),
+            turns: Vec::new(),
+            found: Vec::new(),
+            has_race: false,
+            has_rare_victim: false,
+        };
+        for (step, mut rng) in steps {
+            transcript.follow(&mut world, &step, &mut rng)?;
+            if found(&world).next().is_some() {
+                break;
+            }
+        }
+        let Stored { server, .. } = disks(&world).next()?;
+        for never in transcript.recipe.nevers() {
+            if let Some(rows) = server.finds(never).ok().filter(|rows| !rows.is_empty()) {
+                transcript.found.push((never.name.clone(), Sql::new(&never.query, &[]), rows));
+            }
+        }
+        Some(transcript)
+    }
+
+    /// Tells whether a `BEGIN` is shown that the file does not have.
+    fn adds_begin(&self) -> bool {
+        self.turns.iter().any(|(_, turn)| turn.is_implied("BEGIN"))
+    }
+
+    fn has_statement(&self, test: &dyn Fn(&Sql) -> bool) -> bool {
+        self.turns.iter().any(
+            |(_, turn)| matches!(turn, Turn::Answered(sql, _) | Turn::Waits(sql, _) if test(sql)),
+        )
+    }
+
+    /// Tells whether a statement has the name of a table or a column in double quotes.
+    fn quotes_names(&self) -> bool {
+        let is_name = |word: &str| {
+            self.recipe.schema.tables.iter().any(|table| {
+                table.name.eq_ignore_ascii_case(word)
+                    || table.columns.iter().any(|column| column.name.eq_ignore_ascii_case(word))
+            })
+        };
+        self.has_statement(&|sql| sql.to_string().split('"').any(is_name))
+    }
+
+    /// Lists the values in all results.
+    fn values(&self) -> impl Iterator<Item = &Datum> {
+        let results = self.turns.iter().filter_map(|(_, turn)| match turn {
+            Turn::Answered(_, Answer::Rows(rows)) | Turn::GoesOn(_, Answer::Rows(rows)) => {
+                Some(rows)
+            }
+            _ => None,
+        });
+        results.chain(self.found.iter().map(|(.., rows)| rows)).flatten().flatten()
+    }
+
+    fn follow(&mut self, world: &mut World, step: &Step, rng: &mut Rng) -> Option<()> {
+        let before = world.clone();
+        let outcome = world.apply(step, rng).ok()?;
+        let sent = outcome.sent.iter().map(|sent| (sent.at.to, &sent.message));
+        let sent: Vec<_> =
+            sent.chain(outcome.unsent.iter().map(|(to, lost)| (*to, lost))).collect();
+        self.note_faults(&before, step.action, world);
+        match &outcome.arrived {
+            Some((at, message, Fate::Handled)) => {
+                let reply = sent.iter().find(|(to, _)| *to == at.from).map(|(_, reply)| *reply);
+                self.note_request(at.from, message, reply, world);
+            }
+            Some((at, ..)) if at.to.index() < self.recipe.calls() => {
+                self.turns.push((at.to.index(), Turn::LosesReply));
+            }
+            Some((at, ..)) => self.turns.push((at.from.index(), Turn::LosesRequest)),
+            None => self.note_lost_locks(&before, world),
+        }
+        for (app, message) in sent {
+            let Some(Reply::Answer(_, answer)) = message.get() else { continue };
+            if matches!(answer, Answer::Failed(why) if why.is_deadlock()) {
+                let victims = memory::<Memory>(&before)?.server.deadlocked();
+                self.has_rare_victim |= victims.first() != Some(&session(app));
+            }
+            self.note_answer(app.index(), answer.clone());
+        }
+        self.note_closed_sessions(&before, world, false);
+        self.has_race |= memory::<Memory>(world).is_some_and(|now| now.server.runnable().len() > 1);
+        Some(())
+    }
+
+    fn apps(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.recipe.calls() as u8).map(NodeId)
+    }
+
+    fn note_faults(&mut self, before: &World, action: Action, after: &World) {
+        for app in self.apps() {
+            let is_up =
+                |world: &World| world.node(app).and_then(|node| node.life.process()).is_some();
+            let attempt =
+                |world: &World| Some(world.node(app)?.disk.read().get::<Request>()?.attempt);
+            if action == Action::Pause(app) {
+                self.turns.push((app.index(), Turn::Pauses));
+            } else if is_up(before) && !is_up(after) {
+                self.turns.push((app.index(), Turn::Crashes));
+            } else if attempt(after) > attempt(before).max(Some(1)) {
+                self.turns.push((app.index(), Turn::BeginsAgain));
+            }
+        }
+        self.note_closed_sessions(before, after, true);
+    }
+
+    /// Notes the connections that a step has ended. The database closes one before it executes anything, but crashes afterwards.
+    fn note_closed_sessions(&mut self, before: &World, after: &World, is_up: bool) {
+        for app in self.apps() {
+            let [old, new] =
+                [before, after].map(|world| memory::<Memory>(world)?.connections.get(&app));
+            if old.is_some() && old != new && memory::<Memory>(after).is_some() == is_up {
+                self.turns.push((app.index(), Turn::Disconnects));
+            }
+        }
+    }
+
+    fn note_lost_locks(&mut self, before: &World, after: &World) {
+        let [old, new] = [before, after]
+            .map(|world| memory(world).map(super::redis::Memory::locks).unwrap_or_default());
+        let lost = old.into_iter().filter(|lock| !new.contains(lock));
+        self.turns.extend(lost.map(|(name, app)| (app.index(), Turn::LosesLock(name))));
+    }
+
+    /// Notes a request that has arrived. A statement counts as waiting until its answer is noted.
+    fn note_request(
+        &mut self,
+        app: NodeId,
+        request: &Message,
+        reply: Option<&Message>,
+        after: &World,
+    ) {
+        let mut note = |turn| self.turns.push((app.index(), turn));
+        match (request.get(), reply.and_then(|reply| reply.get())) {
+            (Some(Locking::Lock(_, name, _)), Some(Locking::Reply(_, reply))) => {
+                let turn =
+                    if *reply == redis::Reply::NIL { Turn::FindsLocked } else { Turn::Locks };
+                note(turn(name.clone()));
+            }
+            (Some(Locking::Unlock(_, name, _)), _) => note(Turn::Unlocks(name.clone())),
+            _ => {}
+        }
+        if let Some(Query { statements, .. }) = request.get()
+            && let Some((last, opening)) = statements.split_last()
+            && !matches!(reply.and_then(|reply| reply.get()), Some(Reply::Closed(_)))
+        {
+            for sql in opening {
+                note(Turn::Answered(sql.clone(), Answer::Done(sql.keyword(), None)));
+            }
+            let holders = memory::<Memory>(after).map(|now| now.server.waits_for(session(app)));
+            let holders = holders.into_iter().flatten().map(|holder| app_of(holder).index());
+            note(Turn::Waits(last.clone(), holders.collect()));
+        }
+    }
+
+    fn note_answer(&mut self, call: usize, answer: Answer) {
+        let waiting = self.turns.iter().rev().enumerate().find_map(|(later, turn)| match turn {
+            (whose, Turn::Waits(sql, _)) if *whose == call => Some((later, sql.clone())),
+            _ => None,
+        });
+        match waiting {
+            Some((0, sql)) => {
+                self.turns.pop();
+                // A snapshot is shown only if something comes between it and its statement.
+                self.turns.pop_if(|(whose, turn)| *whose == call && turn.is_snapshot());
+                self.turns.push((call, Turn::Answered(sql, answer)));
+                self.fold_autocommit(call);
+            }
+            Some((_, sql)) => self.turns.push((call, Turn::GoesOn(sql, answer))),
+            None => {}
+        }
+    }
+
+    /// Shows a write outside a transaction as it was written, if nothing came before its commit.
+    fn fold_autocommit(&mut self, call: usize) {
+        if let Some(last @ [(_, begin), (_, Turn::Answered(write, _)), (_, commit)]) =
+            self.turns.last_chunk()
+            && last.iter().all(|(whose, _)| *whose == call)
+            && begin.is_implied("BEGIN")
+            && write.writes()
+            && commit.is_implied("COMMIT")
+        {
+            self.turns.pop();
+            self.turns.remove(self.turns.len() - 2);
+        }
+    }
+}
+
+impl Turn {
+    fn is_snapshot(&self) -> bool {
+        matches!(self, Turn::Answered(sql, _) if sql.is_snapshot())
+    }
+
+    /// Tells whether this is a statement that the file does not spell out, and that has succeeded.
+    fn is_implied(&self, keyword: &str) -> bool {
+        matches!(self, Turn::Answered(sql, Answer::Done(tag, _)) if *tag == keyword && sql.command.step.is_none())
+    }
+}
+
+/// Finds the memory of the database or of Redis, unless that has crashed.
+fn memory<T: 'static>(world: &World) -> Option<&T> {
+    world.nodes().find_map(|(_, node)| node.life.process()?.memory.get())
+}

@@ -1,0 +1,130 @@
+//! What application servers say to the database and to Redis. A message has the number of its attempt, which stands for a
+//! connection.
+
+use crate::kernel::Dated;
+use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
+use crate::services::redis::{Reply as RedisReply, Request};
+use crate::sql::{Answer, Sql};
+use crate::text::Text;
+
+/// A statement, with the `BEGIN` or `SET` before it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Query {
+    pub(super) attempt: u8,
+    /// Whether it is the first of its connection.
+    pub(super) connects: bool,
+    pub(super) statements: Vec<Sql>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Reply {
+    Answer(u8, Answer),
+    /// The database does not know this connection.
+    Closed(u8),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Locking {
+    Lock(u8, String, Request),
+    Unlock(u8, String, Request),
+    Reply(u8, RedisReply),
+    /// A lock that the server waits for is free.
+    Free,
+}
+
+impl Dated for Query {}
+impl Dated for Reply {}
+impl Dated for Locking {}
+
+impl Query {
+    fn keyword(&self) -> &'static str {
+        self.statements.last().map_or("", Sql::keyword)
+    }
+}
+
+impl Worded for Query {
+    fn words(&self) -> MessageWords {
+        let texts: Vec<String> = self.statements.iter().map(Sql::to_string).collect();
+        let means = match self.keyword() {
+            "SELECT" => Text::new("sends {} a query", "向 {} 发出查询"),
+            "COMMIT" => Text::new("tells {} to commit", "让 {} 提交事务"),
+            "ROLLBACK" => Text::new("tells {} to roll back", "让 {} 回滚事务"),
+            _ => Text::new("sends {} its next statement", "向 {} 发出下一条语句"),
+        };
+        MessageWords::new(texts.join("; "), means)
+    }
+
+    fn short(&self) -> Phrase {
+        self.keyword().into()
+    }
+}
+
+impl Worded for Reply {
+    fn words(&self) -> MessageWords {
+        let Reply::Answer(_, answer) = self else {
+            return says!(
+                "connection closed",
+                "tells {} that its session is gone",
+                "告诉 {} 会话已不存在"
+            );
+        };
+        let means = match answer {
+            Answer::Rows(_) => Text::new("gives {} the result", "把查询结果交给 {}"),
+            Answer::Done(..) => Text::new("tells {} that it is done", "告诉 {} 已执行"),
+            Answer::Failed(_) => Text::new("answers {} with an error", "向 {} 返回错误"),
+            Answer::Refused(_) => {
+                Text::new("tells {} that this is not simulated", "告诉 {} 这条语句无法模拟")
+            }
+        };
+        MessageWords::of(answer, Some(means))
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Reply::Answer(_, Answer::Rows(rows)) => match &rows[..] {
+                [] => phrase!("no row", "没有行"),
+                [row] if row.len() == 1 => Phrase::from(&row[0]),
+                [_] => phrase!("1 row", "1 行"),
+                rows => phrase!("{} rows", "{} 行", rows.len()),
+            },
+            Reply::Answer(_, Answer::Done(_, Some(1))) => phrase!("1 row", "1 行"),
+            Reply::Answer(_, Answer::Done(_, Some(rows))) => phrase!("{} rows", "{} 行", rows),
+            Reply::Answer(_, Answer::Done(..)) => "OK".into(),
+            Reply::Answer(_, Answer::Failed(why)) if why.is_deadlock() => {
+                phrase!("deadlock", "死锁")
+            }
+            Reply::Answer(_, Answer::Failed(why)) => phrase!("error {}", "错误 {}", why.code()),
+            Reply::Answer(_, Answer::Refused(_)) => phrase!("not simulated", "无法模拟"),
+            Reply::Closed(_) => phrase!("closed", "已断开"),
+        }
+    }
+}
+
+impl Worded for Locking {
+    fn words(&self) -> MessageWords {
+        match self {
+            Locking::Lock(.., request) => {
+                MessageWords::of(request, Some(Text::new("asks {} for the lock", "向 {} 申请锁")))
+            }
+            Locking::Unlock(.., request) => MessageWords::of(
+                request,
+                Some(Text::new("releases the lock at {}", "在 {} 释放锁")),
+            ),
+            Locking::Reply(_, reply) => reply.to_string().into(),
+            Locking::Free => {
+                says!("message unlocked", "tells {} that the lock is free", "告诉 {} 锁已释放")
+            }
+        }
+    }
+
+    fn short(&self) -> Phrase {
+        match self {
+            Locking::Lock(..) => phrase!("lock?", "申请锁"),
+            Locking::Unlock(..) => phrase!("unlock", "解锁"),
+            Locking::Reply(_, RedisReply::Bulk(None)) => phrase!("taken", "已被占用"),
+            Locking::Reply(_, RedisReply::Integer(0)) => phrase!("not yours", "不是你的"),
+            Locking::Reply(..) => "OK".into(),
+            Locking::Free => phrase!("free", "已释放"),
+        }
+    }
+}

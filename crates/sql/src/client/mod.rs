@@ -1,0 +1,341 @@
+//! One call of a recipe's transaction, as an application runs it. It does no input or output.
+//!
+//! `BEGIN` goes with the next statement. A write outside a transaction takes two steps, because
+//! others can act between it and its automatic commit. An error rolls back, unlocks and ends the call.
+
+mod checks;
+mod snapshot;
+mod trail;
+
+pub use checks::Check;
+use snapshot::Snapshots;
+pub use trail::{Lookup, Trail};
+
+use super::server::{Answer, Failure, Fault};
+use super::tree::{Action, Datum, Engine, Expr, Program, ROW_COUNT, Recipe, Refusal, Sql, Step};
+
+/// The step that a call takes next.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Next {
+    /// A statement, with the `BEGIN` or `SET` before it. Only the last can wait.
+    Send(Vec<Sql>),
+    Lock(String),
+    Unlock(String),
+    /// The call is over. Its connection should be closed, which releases its advisory locks.
+    End(Ending),
+    Refused(Refusal),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Ending {
+    /// At least one transaction committed.
+    Committed,
+    /// The call gave up by its own `ROLLBACK` or `RETURN`, and wrote nothing.
+    RolledBack,
+    Failed(Failure),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum Phase {
+    Running,
+    /// A write outside a transaction is done, and its commit comes next.
+    Committing,
+    /// The call rolls back what is open; after a failure it also unlocks.
+    Closing(Option<Failure>),
+    Ended(Ending),
+    Refused(Refusal),
+    /// The [snapshot] is taken, and its statement comes next. The call's other fields change with that statement's answer.
+    Snapshotted,
+}
+
+/// The progress of one `-- run:` line.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Call {
+    program: usize,
+    at: usize,
+    phase: Phase,
+    variables: Vec<Option<Datum>>,
+    /// The `BEGIN` and `SET` that go with the next statement.
+    deferred: Vec<Sql>,
+    /// Whether the server has a transaction open; a deferred `BEGIN` does not count.
+    is_open: bool,
+    autocommits: bool,
+    has_committed: bool,
+    redis_locks: Vec<String>,
+    snapshots: Snapshots,
+}
+
+impl Recipe {
+    /// Starts a call, up to its first step.
+    pub fn call(&self, call: usize) -> Call {
+        let mut call = self.unstarted(call);
+        call.advance(self);
+        call
+    }
+
+    fn unstarted(&self, call: usize) -> Call {
+        let variables = vec![None; self.programs.get(call).map_or(0, |it| it.variables.len())];
+        Call::new(call, variables, Phase::Running)
+    }
+}
+
+impl Call {
+    fn new(program: usize, variables: Vec<Option<Datum>>, phase: Phase) -> Call {
+        Call {
+            program,
+            at: 0,
+            phase,
+            variables,
+            deferred: Vec::new(),
+            is_open: false,
+            autocommits: true,
+            has_committed: false,
+            redis_locks: Vec::new(),
+            snapshots: Snapshots::default(),
+        }
+    }
+
+    pub fn next(&self, recipe: &Recipe) -> Next {
+        let mut next = self.whole_step(recipe);
+        if let Next::Send(batch) = &mut next {
+            let last = batch.len() - 1;
+            if self.has_only_snapshot() {
+                *batch = vec![batch[last].clone()];
+            } else if self.snapshot_comes_first(batch) {
+                batch[last] = Sql::snapshot(batch[last].line());
+            }
+        }
+        next
+    }
+
+    /// Returns the next step as if a snapshot were never a step of its own.
+    fn whole_step(&self, recipe: &Recipe) -> Next {
+        let line = self.line(recipe).unwrap_or(0);
+        let implied = |action, text| Sql::implied(action, text, line);
+        let named = |name, next: fn(String) -> Next| {
+            self.lock_name(recipe, name)
+                .map_or_else(|refusal| Next::Refused(refusal.at(line)), next)
+        };
+        match (&self.phase, self.step(recipe)) {
+            (Phase::Ended(ending), _) => Next::End(ending.clone()),
+            (Phase::Refused(refusal), _) => Next::Refused(refusal.clone()),
+            (Phase::Committing, _) => Next::Send(vec![implied(Action::Commit, "COMMIT")]),
+            (Phase::Closing(_), _) => match self.redis_locks.last() {
+                Some(name) if !self.is_open => Next::Unlock(name.clone()),
+                _ => Next::Send(vec![implied(Action::Rollback, "ROLLBACK")]),
+            },
+            (Phase::Running | Phase::Snapshotted, Some(Step::Send(command, _))) => {
+                let (sql, mut batch) = (Sql::new(command, &self.variables), self.deferred.clone());
+                if self.implies_begin(&sql) {
+                    batch.push(implied(
+                        Action::Begin { level: None, takes_snapshot: false, is_read_only: None },
+                        "BEGIN",
+                    ));
+                }
+                batch.push(sql);
+                Next::Send(batch)
+            }
+            (Phase::Running, Some(Step::Lock(name))) => named(name, Next::Lock),
+            (Phase::Running, Some(Step::Unlock(name))) => named(name, Next::Unlock),
+            (Phase::Running | Phase::Snapshotted, _) => Next::End(Ending::RolledBack),
+        }
+    }
+
+    /// Returns the line of the next step. An implied commit or rollback has that of its cause.
+    pub fn line(&self, recipe: &Recipe) -> Option<u32> {
+        let steps = &self.program(recipe)?.steps;
+        match &self.phase {
+            Phase::Ended(_) => None,
+            Phase::Refused(refusal) => Some(refusal.line),
+            _ => steps.get(self.at).or(steps.last()).map(|(line, _)| *line),
+        }
+    }
+
+    /// Takes the answer to the last statement of [`Next::Send`], or to the first that failed.
+    pub fn hear(&mut self, recipe: &Recipe, answer: &Answer) {
+        self.take_answer(recipe, answer);
+        self.advance(recipe);
+    }
+
+    fn take_answer(&mut self, recipe: &Recipe, answer: &Answer) {
+        let Next::Send(batch) = self.whole_step(recipe) else { return };
+        let Some(sql) = batch.last() else { return };
+        if self.has_only_snapshot() {
+            self.phase = Phase::Running;
+        } else if matches!(answer, Answer::Rows(_)) && self.snapshot_comes_first(&batch) {
+            self.phase = Phase::Snapshotted;
+            return;
+        }
+        self.snapshots = self.snapshots.after(&batch);
+        let commits_next = self.autocommits && self.implies_begin(sql);
+        let ends = matches!(sql.command.action, Action::Commit | Action::Rollback);
+        let was_open = self.is_open || batch.iter().any(|sql| sql.keyword() == "BEGIN");
+        self.is_open = was_open && !ends;
+        self.has_committed |= was_open && *answer == Answer::Done("COMMIT", None);
+        self.deferred.clear();
+        match (answer, &self.phase) {
+            (Answer::Refused(refusal), _) => self.phase = Phase::Refused(refusal.clone()),
+            (_, Phase::Closing(_)) => {}
+            (Answer::Failed(failure), _) => self.fail(recipe, sql, failure, commits_next),
+            (_, Phase::Committing) => (self.phase, self.at) = (Phase::Running, self.at + 1),
+            _ => {
+                self.keep(recipe, answer);
+                if commits_next {
+                    self.phase = Phase::Committing;
+                } else {
+                    self.at += 1;
+                }
+            }
+        }
+    }
+
+    /// Goes to a routine's handler for the error, or else ends the call.
+    fn fail(&mut self, recipe: &Recipe, sql: &Sql, failure: &Failure, commits_next: bool) {
+        let handles = |prefix: &String| failure.code().starts_with(prefix.as_str());
+        let Some(nth) = sql.command.caught.iter().position(handles) else {
+            self.phase = Phase::Closing(Some(failure.clone()));
+            return;
+        };
+        self.is_open &= recipe.engine() == Engine::Postgres || failure.fault != Fault::Deadlock;
+        self.at += 1 + nth;
+        if failure.fault == Fault::ManyRowsInto {
+            // MySQL has stored the first row by then.
+            self.phase = Phase::Refused(Refusal::unmodelled("HANDLER + ERROR 1172").at(sql.line()));
+        } else if commits_next && self.is_open {
+            self.phase = Phase::Committing;
+        } else {
+            self.at += 1;
+        }
+    }
+
+    /// Notes that [`Next::Lock`] or [`Next::Unlock`] is done.
+    pub fn locked(&mut self, recipe: &Recipe) {
+        match self.next(recipe) {
+            Next::Lock(name) => self.redis_locks.push(name),
+            Next::Unlock(name) => self.redis_locks.retain(|held| *held != name),
+            _ => return,
+        }
+        self.at += usize::from(self.phase == Phase::Running);
+        self.advance(recipe);
+    }
+
+    /// Lists the variables that `INTO` and `SET` have set so far.
+    pub fn variables(&self, recipe: &Recipe) -> Vec<(String, Datum)> {
+        let names = self.program(recipe).map_or(&[][..], |program| &program.variables);
+        let named = names.iter().zip(&self.variables).skip(ROW_COUNT + 1);
+        named.filter_map(|(name, value)| Some((name.clone(), value.clone()?))).collect()
+    }
+
+    fn program<'r>(&self, recipe: &'r Recipe) -> Option<&'r Program> {
+        recipe.programs.get(self.program)
+    }
+
+    fn step<'r>(&self, recipe: &'r Recipe) -> Option<&'r Step> {
+        self.program(recipe)?.steps.get(self.at).map(|(_, step)| step)
+    }
+
+    fn has_begun(&self) -> bool {
+        self.is_open || self.deferred.iter().any(|sql| sql.keyword() == "BEGIN")
+    }
+
+    fn implies_begin(&self, sql: &Sql) -> bool {
+        let is_manual = !self.autocommits
+            && matches!(sql.command.action, Action::Select(_) | Action::Savepoint(_));
+        !self.has_begun() && (sql.writes() || is_manual)
+    }
+
+    fn lock_name(&self, recipe: &Recipe, name: &Expr) -> Result<String, Refusal> {
+        match recipe.schema.compute(name, &self.variables)? {
+            Datum::Text(name) => Ok(name),
+            value if value == Datum::Null || value.is_reading() => {
+                Err(Refusal::unmodelled(&format!("redis_lock({value})")))
+            }
+            value => Ok(value.to_string()),
+        }
+    }
+
+    fn set(&mut self, slot: usize, value: Datum) {
+        if let Some(variable) = self.variables.get_mut(slot) {
+            *variable = Some(value);
+        }
+    }
+
+    /// Stores the count, and the first row for `INTO`. No row gives NULL, except in MySQL's `@name`.
+    fn keep(&mut self, recipe: &Recipe, answer: &Answer) {
+        let (count, first) = match answer {
+            Answer::Done(_, Some(count)) => (*count, None),
+            Answer::Rows(rows) => (rows.len() as u64, rows.first()),
+            _ => return,
+        };
+        if self.program(recipe).is_some_and(|program| program.reads_row_count) {
+            self.set(ROW_COUNT, Datum::whole(count.into()));
+        }
+        if let Some(Step::Send(command, into)) = self.step(recipe)
+            && (first.is_some() || !command.sets_user_variables)
+        {
+            for (nth, &slot) in into.iter().enumerate() {
+                self.set(slot, first.and_then(|row| row.get(nth)).cloned().unwrap_or(Datum::Null));
+            }
+        }
+    }
+
+    /// Runs up to the next step that others can notice.
+    fn advance(&mut self, recipe: &Recipe) {
+        while self.phase == Phase::Running {
+            match self.step_alone(recipe) {
+                Ok(true) => {}
+                Ok(false) => return,
+                Err(refusal) => {
+                    self.phase = Phase::Refused(refusal.at(self.line(recipe).unwrap_or(0)))
+                }
+            }
+        }
+        let ending = match &self.phase {
+            _ if self.is_open => return,
+            Phase::Closing(Some(failure)) if self.redis_locks.is_empty() => {
+                Ending::Failed(failure.clone())
+            }
+            Phase::Closing(None) if self.has_committed => Ending::Committed,
+            Phase::Closing(None) => Ending::RolledBack,
+            _ => return,
+        };
+        *self = Call::new(self.program, Vec::new(), Phase::Ended(ending));
+    }
+
+    /// Takes the next step if it needs no server. Returns whether it did.
+    fn step_alone(&mut self, recipe: &Recipe) -> Result<bool, Refusal> {
+        match self.step(recipe) {
+            None | Some(Step::Return) => {
+                self.deferred.clear();
+                self.phase = Phase::Closing(None);
+                return Ok(true);
+            }
+            Some(Step::Unless(condition, target)) => {
+                if recipe.schema.compute(condition, &self.variables)?.truth() != Some(true) {
+                    self.at = *target;
+                    return Ok(true);
+                }
+            }
+            Some(Step::Assign(slot, value)) => {
+                self.set(*slot, recipe.schema.compute(value, &self.variables)?)
+            }
+            Some(Step::Mutex) => {}
+            Some(Step::Autocommit(true)) if self.has_begun() => {
+                return Err(Refusal::unmodelled("BEGIN; SET autocommit = 1"));
+            }
+            Some(Step::Autocommit(is_on)) => self.autocommits = *is_on,
+            Some(Step::Send(command, _)) => match command.action {
+                Action::Begin { takes_snapshot: false, .. }
+                | Action::SetTransaction { .. }
+                | Action::SetLockTimeout { .. }
+                | Action::SetSession(_) => {
+                    self.deferred.push(Sql::new(command, &[]));
+                }
+                _ => return Ok(false),
+            },
+            Some(Step::Lock(_) | Step::Unlock(_)) => return Ok(false),
+        }
+        self.at += 1;
+        Ok(true)
+    }
+}

@@ -1,0 +1,366 @@
+//! The value of an expression whose variables and subqueries are already filled in.
+
+use std::cmp::Ordering;
+
+use super::answer::Fault;
+use super::clock;
+use super::rows::Row;
+use super::run::{Attempt, Stop, fail};
+use crate::tree::{Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, Schema, Type};
+
+const MAX_TEXT_BYTES: usize = 4096;
+const MAX_SCALE: u8 = 30;
+
+fn too_large() -> Stop {
+    Stop::Refuse(Refusal::new(
+        "A value is too large. The model has numbers of 38 digits, and texts of 4,096 bytes.",
+        "值超出了模型的范围：数字最多 38 位，文本最多 4096 字节。",
+        &[],
+    ))
+}
+
+fn unpredictable(value: &Datum) -> Stop {
+    Stop::Refuse(Refusal::new(
+        "The result depends on the value of {}, which the model does not know. Use a fixed value or a counter.",
+        "结果取决于 {} 的值，而模型不知道这个值。请改用固定值或计数器。",
+        &[if value.relative().is_some() { "NOW()" } else { "UUID()" }],
+    ))
+}
+
+/// Writes a value as `CONCAT` does.
+fn plain_text(value: &Datum) -> Attempt<String> {
+    match value {
+        Datum::Text(text) => Ok(text.clone()),
+        _ if value.relative().is_some() || matches!(value, Datum::Uuid(..)) => {
+            Err(unpredictable(value))
+        }
+        _ => Ok(value.number().ok_or_else(too_large)?.to_string()),
+    }
+}
+
+impl Schema {
+    /// Evaluates an expression of the client, which has variables but no row.
+    pub(crate) fn compute(
+        &self,
+        expr: &Expr,
+        variables: &[Option<Datum>],
+    ) -> Result<Datum, Refusal> {
+        // Variables do not inherit a column's quirks, such as that all emoji are equal.
+        let collation = Collation::default();
+        if self.collation.ignores_case() && self.collation != collation {
+            let client =
+                Schema { collation, tables: Vec::new(), dates: self.dates.clone(), ..*self };
+            return client.compute(expr, variables);
+        }
+        let filled = replaced(expr, &|part| match part {
+            Expr::Variable(slot) => {
+                Some(Expr::Value(variables.get(*slot).cloned().flatten().unwrap_or(Datum::Null)))
+            }
+            _ => None,
+        });
+        self.value(&filled, &[], &[]).map_err(|stop| match stop {
+            Stop::Refuse(refusal) => refusal,
+            _ => Refusal::new(
+                "A value does not fit the type of its CAST.",
+                "值超出了 CAST 目标类型的范围。",
+                &[],
+            ),
+        })
+    }
+
+    pub(super) fn holds(&self, condition: &Expr, row: &[Datum]) -> Attempt<bool> {
+        Ok(self.value(condition, row, &[])?.truth() == Some(true))
+    }
+
+    /// Evaluates `expr` on a row; its aggregates range over `group`.
+    pub(super) fn value(&self, expr: &Expr, row: &[Datum], group: &[Row]) -> Attempt<Datum> {
+        let (op, parts) = match expr {
+            Expr::Value(value) => return Ok(value.clone()),
+            Expr::Column(column) => return Ok(row.get(*column).cloned().unwrap_or(Datum::Null)),
+            Expr::Apply(op, parts) => (op, parts),
+            _ => return Err(Refusal::unmodelled("(SELECT …)").into()),
+        };
+        let of = |part| self.value(part, row, group);
+        let mut values = Vec::new();
+        match op {
+            Op::And | Op::Or => {
+                let decisive = *op == Op::Or;
+                let mut result = Datum::Bool(!decisive);
+                for part in parts {
+                    match of(part)?.truth() {
+                        Some(truth) if truth == decisive => return Ok(Datum::Bool(decisive)),
+                        Some(_) => {}
+                        None => result = Datum::Null,
+                    }
+                }
+                return Ok(result);
+            }
+            Op::Case | Op::Coalesce => {
+                for pair in parts.chunks(if *op == Op::Case { 2 } else { 1 }) {
+                    match (of(&pair[0])?, pair.get(1)) {
+                        (Datum::Null, _) => {}
+                        (value, None) => return Ok(value),
+                        (value, Some(result)) if value.truth() == Some(true) => return of(result),
+                        _ => {}
+                    }
+                }
+                return Ok(Datum::Null);
+            }
+            _ if op.is_aggregate() => {
+                for member in group {
+                    values.push(self.value(&parts[0], member, &[])?);
+                }
+            }
+            _ => {
+                for part in parts {
+                    values.push(of(part)?);
+                }
+            }
+        }
+        let skips_nulls = matches!(op, Op::Greatest | Op::Least) && self.engine == Engine::Postgres;
+        if skips_nulls || op.is_aggregate() {
+            values.retain(|value| *value != Datum::Null);
+        }
+        self.apply(op, &values)
+    }
+
+    fn apply(&self, op: &Op, values: &[Datum]) -> Attempt<Datum> {
+        let has_null = values.contains(&Datum::Null);
+        Ok(match (op, values) {
+            (Op::IsNull, _) => Datum::Bool(has_null),
+            (Op::Count, _) => Datum::whole(values.len() as i128),
+            (Op::CountDistinct, _) => {
+                let mut count = 0;
+                for (nth, value) in values.iter().enumerate() {
+                    count += i128::from(!self.is_among(value, &values[..nth])?);
+                }
+                Datum::whole(count)
+            }
+            (Op::In, [_]) => Datum::Bool(false),
+            (Op::In, [value, list @ ..]) if self.is_among(value, list)? => Datum::Bool(true),
+            (_, []) => Datum::Null,
+            _ if has_null => Datum::Null,
+            (Op::In, _) => Datum::Bool(false),
+            (Op::Not, [value]) => Datum::Bool(value.truth() == Some(false)),
+            (Op::Eq | Op::Ne, [a, b]) => Datum::Bool(self.same(a, b)? == (*op == Op::Eq)),
+            (Op::Lt | Op::Le | Op::Gt | Op::Ge, [a, b]) => {
+                Datum::Bool(satisfies(op, self.compare(a, b)?))
+            }
+            (Op::Greatest | Op::Max | Op::Least | Op::Min, [first, rest @ ..]) => {
+                let wants_larger = matches!(op, Op::Greatest | Op::Max);
+                let mut best = first;
+                for value in rest {
+                    let is_tie = value == best && value.relative().is_some();
+                    if !is_tie && self.compare(value, best)?.is_gt() == wants_larger {
+                        best = value;
+                    }
+                }
+                best.clone()
+            }
+            (Op::Length, [text]) => match plain_text(text)? {
+                // `CHAR` does not count spaces at the end.
+                text if text.ends_with(' ') => {
+                    return Err(Refusal::unmodelled("CHAR_LENGTH('… ')").into());
+                }
+                text => Datum::whole(text.chars().count() as i128),
+            },
+            (Op::Concat, _) => {
+                let mut text = String::new();
+                for value in values {
+                    text += &plain_text(value)?;
+                }
+                if text.len() > MAX_TEXT_BYTES {
+                    return Err(too_large());
+                }
+                Datum::Text(text)
+            }
+            (Op::Shift, [time, months, seconds]) => clock::shifted(time, months, seconds)?,
+            (Op::Cast(target), [value]) => self.converted(target, value, "")?,
+            (_, [first, rest @ ..]) => {
+                let number = |value: &Datum| value.number().ok_or_else(too_large);
+                let mut result = number(first)?;
+                for value in rest {
+                    result = arithmetic(op, result, number(value)?)?;
+                }
+                Datum::Number(match op {
+                    Op::Unsigned if result.units < 0 => return fail(Fault::BelowZero, ""),
+                    Op::Abs => Decimal { units: result.units.saturating_abs(), ..result },
+                    Op::Round(scale) => result.rescaled(*scale).ok_or_else(too_large)?,
+                    _ => result,
+                })
+            }
+        })
+    }
+
+    fn is_among(&self, value: &Datum, list: &[Datum]) -> Attempt<bool> {
+        for member in list {
+            if *member != Datum::Null && self.same(value, member)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Tests equality as `GROUP BY` does: NULL is the same as NULL.
+    fn same(&self, a: &Datum, b: &Datum) -> Attempt<bool> {
+        if let Some(order) = self.by_clock(a, b) {
+            return Ok(order?.is_eq());
+        }
+        for (value, other) in [(a, b), (b, a)] {
+            if *value == Datum::UNDRAWN && *other != Datum::Null {
+                return Err(unpredictable(value));
+            }
+        }
+        Ok(self.collated(a) == self.collated(b))
+    }
+
+    pub(super) fn same_rows(&self, a: &[Datum], b: &[Datum]) -> Attempt<bool> {
+        for (a, b) in a.iter().zip(b) {
+            if !self.same(a, b)? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Orders two values. NULL is last in PostgreSQL, and first in MySQL.
+    fn compare(&self, a: &Datum, b: &Datum) -> Attempt<Ordering> {
+        match (a, b) {
+            (Datum::Null, _) | (_, Datum::Null) if self.engine == Engine::Postgres => Ok(b.cmp(a)),
+            (Datum::Null, _) | (_, Datum::Null) => Ok(a.cmp(b)),
+            (value @ Datum::Uuid(..), _) | (_, value @ Datum::Uuid(..)) => {
+                Err(unpredictable(value))
+            }
+            _ => self.by_clock(a, b).unwrap_or_else(|| Ok(self.collated(a).cmp(&self.collated(b)))),
+        }
+    }
+
+    /// Sorts rows by the keys beside them. Rows with equal keys keep their order.
+    pub(super) fn sorted(
+        &self,
+        rows: Vec<(Vec<Datum>, Row)>,
+        order: &[Order],
+    ) -> Attempt<Vec<Row>> {
+        let mut sorted: Vec<(Vec<Datum>, Row)> = Vec::new();
+        for (keys, row) in rows {
+            let (mut low, mut high) = (0, sorted.len());
+            while low < high {
+                let middle = (low + high) / 2;
+                let mut is_before = false;
+                for ((a, b), order) in keys.iter().zip(&sorted[middle].0).zip(order) {
+                    let ordering = self.compare(a, b).map_err(|stop| clock::in_sort(stop, a, b))?;
+                    if ordering.is_ne() {
+                        is_before = ordering.is_lt() != order.descends;
+                        break;
+                    }
+                }
+                (low, high) = if is_before { (low, middle) } else { (middle + 1, high) };
+            }
+            sorted.insert(low, (keys, row));
+        }
+        Ok(sorted.into_iter().map(|(_, row)| row).collect())
+    }
+
+    pub(super) fn sort_keys(
+        &self,
+        order: &[Order],
+        row: &[Datum],
+        group: &[Row],
+    ) -> Attempt<Vec<Datum>> {
+        order.iter().map(|order| self.value(&order.by, row, group)).collect()
+    }
+
+    pub(super) fn ordered(&self, rows: Vec<Row>, order: &[Order]) -> Attempt<Vec<Row>> {
+        let mut keyed = Vec::new();
+        for row in rows {
+            keyed.push((self.sort_keys(order, &row, &[])?, row));
+        }
+        self.sorted(keyed, order)
+    }
+
+    /// Converts a value for the column `name`, as PostgreSQL and MySQL's strict mode do.
+    pub(super) fn converted(&self, target: &Type, value: &Datum, name: &str) -> Attempt<Datum> {
+        let number = || value.number().ok_or_else(too_large);
+        let within = |number: Option<Decimal>, min: i128, max: i128| match number {
+            Some(number) if (min..=max).contains(&number.units) => Ok(Datum::Number(number)),
+            _ => fail(Fault::OutOfRange, name),
+        };
+        match (target, value) {
+            (Type::Date, _) if let Some(time) = value.relative() => Ok(time.midnight().datum()),
+            (_, Datum::Null | Datum::Now | Datum::Uuid(..)) => Ok(value.clone()),
+            (Type::Integer { min, max }, _) => within(number()?.rescaled(0), *min, *max),
+            (Type::Decimal { digits, is_unsigned }, _) => {
+                let (precision, scale) = digits.unwrap_or((u8::MAX, number()?.scale));
+                let max = 10_i128.saturating_pow(precision.into()) - 1;
+                let scaled = number()?.rescaled(scale).ok_or_else(too_large)?;
+                within(Some(scaled), if *is_unsigned { 0 } else { -max }, max)
+            }
+            (Type::Text { max_chars }, _) => match plain_text(value)? {
+                text if max_chars.is_some_and(|max| text.chars().count() > max) => {
+                    fail(Fault::TooLong, name)
+                }
+                text => Ok(Datum::Text(text)),
+            },
+            (Type::Enum(labels), _) => {
+                let mut labels = labels.iter().map(|label| Datum::Text(label.clone()));
+                let label = labels.find(|label| self.collated(label) == self.collated(value));
+                label.map_or_else(|| fail(Fault::NotInEnum, name), Ok)
+            }
+            (Type::Date, Datum::Time(time)) => {
+                Ok(Datum::Time(format!("{} 00:00:00", time.get(..10).unwrap_or(time))))
+            }
+            _ => Ok(value.clone()),
+        }
+    }
+}
+
+pub(super) fn satisfies(op: &Op, ordering: Ordering) -> bool {
+    match op {
+        Op::Lt => ordering.is_lt(),
+        Op::Le => ordering.is_le(),
+        Op::Gt => ordering.is_gt(),
+        _ => ordering.is_ge(),
+    }
+}
+
+fn arithmetic(op: &Op, a: Decimal, b: Decimal) -> Attempt<Decimal> {
+    // MySQL gives a quotient four more places than its dividend, and PostgreSQL at least as many.
+    let scale = match op {
+        Op::Mul => a.scale + b.scale,
+        Op::Div => a.scale + 4,
+        _ => a.scale.max(b.scale),
+    };
+    let at =
+        |number: Decimal, scale| number.rescaled(scale).map(|it| it.units).ok_or_else(too_large);
+    let units = match op {
+        Op::Div | Op::IntDiv | Op::Rem if b.units == 0 => {
+            return Err(Refusal::unmodelled(&format!("{a} / 0")).into());
+        }
+        Op::Mul => a.units.checked_mul(b.units),
+        Op::Div if at(a, scale + b.scale)?.checked_rem(b.units) != Some(0) => {
+            return Err(Stop::Refuse(Refusal::new(
+                "{} / {} is not exact, and the model does not round quotients. Multiply by a decimal instead.",
+                "{} / {} 除不尽，而模型不会对商做舍入。请改为乘以一个小数。",
+                &[&a.to_string(), &b.to_string()],
+            )));
+        }
+        Op::Div => at(a, scale + b.scale)?.checked_div(b.units),
+        Op::IntDiv => a.units.checked_div(b.units),
+        Op::Rem => at(a, scale)?.checked_rem(at(b, scale)?),
+        Op::Sub => at(a, scale)?.checked_sub(at(b, scale)?),
+        _ => at(a, scale)?.checked_add(at(b, scale)?),
+    };
+    let result =
+        Decimal { units: units.filter(|_| scale <= MAX_SCALE).ok_or_else(too_large)?, scale };
+    Ok(if *op == Op::Div { result.trimmed(a.scale) } else { result })
+}
+
+/// Copies an expression, with those parts replaced for which `replacement` has one.
+pub(super) fn replaced(expr: &Expr, replacement: &dyn Fn(&Expr) -> Option<Expr>) -> Expr {
+    replacement(expr).unwrap_or_else(|| match expr {
+        Expr::Apply(op, parts) => {
+            Expr::Apply(op.clone(), parts.iter().map(|part| replaced(part, replacement)).collect())
+        }
+        _ => expr.clone(),
+    })
+}

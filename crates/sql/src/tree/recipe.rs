@@ -1,0 +1,157 @@
+//! A whole file: the setup, the calls, and the queries that must never find a row.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Action, Command, Engine, Expr, Refusal, Schema, Shared, Sql, Timing};
+
+/// The variable that holds `ROW_COUNT()`.
+pub(crate) const ROW_COUNT: usize = 0;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Step {
+    /// A statement, and the variables for its first row.
+    Send(Shared<Command>, Vec<usize>),
+    Assign(usize, Expr),
+    /// A jump to a later step, unless the condition is true.
+    Unless(Expr, usize),
+    Return,
+    Lock(Expr),
+    Unlock(Expr),
+    Autocommit(bool),
+    /// Takes or releases a mutex of the server's process. Each call has its own server, so it never waits.
+    Mutex,
+}
+
+/// A transaction with the arguments of one `-- run:` line in place.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Program {
+    pub title: String,
+    pub listing: Vec<(u32, String)>,
+    pub variables: Vec<String>,
+    pub reads_row_count: bool,
+    pub timing: Timing,
+    /// The steps with their lines.
+    pub steps: Vec<(u32, Step)>,
+}
+
+/// A query that must find no committed row.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Never {
+    pub name: String,
+    /// The line on which the query begins.
+    pub line: u32,
+    #[doc(hidden)]
+    pub query: Shared<Command>,
+}
+
+/// A file, read for one engine.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recipe {
+    #[doc(hidden)]
+    pub schema: Shared<Schema>,
+    pub(crate) setup: Vec<Shared<Command>>,
+    #[doc(hidden)]
+    pub programs: Vec<Program>,
+    pub(crate) nevers: Vec<Never>,
+    /// The lines and names of the transactions that no `-- run:` line calls.
+    #[doc(hidden)]
+    pub unused: Vec<(u32, String)>,
+    /// The lines of the reads whose result nothing uses.
+    #[doc(hidden)]
+    pub unused_reads: Vec<u32>,
+    /// The lines of a log that set a column to a fixed number.
+    #[doc(hidden)]
+    pub logged_values: Vec<u32>,
+    /// Sentences about the parts of the setup that were left out.
+    #[doc(hidden)]
+    pub passed_over: Vec<Refusal>,
+    /// The sentences that say what is assumed about the clock and the collation, where these count.
+    #[doc(hidden)]
+    pub assumption: Option<Refusal>,
+}
+
+impl Recipe {
+    pub fn to_bytes(read: &Result<Recipe, Refusal>) -> Vec<u8> {
+        postcard::to_allocvec(read).unwrap_or_default()
+    }
+
+    /// Restores what [`Recipe::to_bytes`] of the same build wrote. The tree is not checked again, so
+    /// links and files must carry the SQL instead.
+    pub fn from_bytes(bytes: &[u8]) -> Option<Result<Recipe, Refusal>> {
+        postcard::from_bytes(bytes).ok()
+    }
+
+    pub fn engine(&self) -> Engine {
+        self.schema.engine
+    }
+
+    /// Counts the `-- run:` lines.
+    pub fn calls(&self) -> usize {
+        self.programs.len()
+    }
+
+    /// Returns a call as its line has it, such as `withdraw(1, 80)`.
+    pub fn title(&self, call: usize) -> &str {
+        self.programs.get(call).map_or("", |program| &program.title)
+    }
+
+    /// Lists the lines of a call's transaction that are for this engine, with their numbers.
+    pub fn listing(&self, call: usize) -> Vec<(u32, String)> {
+        self.programs.get(call).map(|program| program.listing.clone()).unwrap_or_default()
+    }
+
+    /// Tells whether a call keeps any result in a variable, or looks at a row count.
+    #[doc(hidden)]
+    pub fn keeps_values(&self, call: usize) -> bool {
+        self.programs[call].reads_row_count || self.programs[call].variables.len() > ROW_COUNT + 1
+    }
+
+    pub fn nevers(&self) -> &[Never] {
+        &self.nevers
+    }
+
+    pub fn locks_in_redis(&self) -> bool {
+        self.has_step(|step| matches!(step, Step::Lock(_)))
+    }
+
+    /// Tells whether a transaction chooses its isolation level, which then overrides the server's.
+    pub fn sets_level(&self) -> bool {
+        self.has_step(|step| {
+            let Step::Send(command, _) = step else { return false };
+            matches!(
+                command.action,
+                Action::Begin { level: Some(_), .. }
+                    | Action::SetTransaction { level: Some(_), .. }
+                    | Action::SetSession(_)
+            )
+        })
+    }
+
+    /// Tells whether a transaction reads a count that depends on MySQL's `CLIENT_FOUND_ROWS`.
+    #[doc(hidden)]
+    pub fn depends_on_found_rows(&self) -> bool {
+        self.engine() == Engine::MySql
+            && self.has_step(|step| {
+                let Step::Send(command, _) = step else { return false };
+                let set = match &command.action {
+                    Action::Change(change) => Some(&change.set),
+                    Action::Insert(insert) => insert.conflict.as_ref().map(|upsert| &upsert.set),
+                    _ => None,
+                };
+                command.is_counted && set.is_some_and(|set| !set.is_empty())
+            })
+    }
+
+    /// Lists the writes of a call, each with its step.
+    #[doc(hidden)]
+    pub fn writes(&self, call: usize) -> impl Iterator<Item = (usize, Sql)> {
+        self.programs[call].steps.iter().enumerate().filter_map(|(nth, (_, step))| {
+            let Step::Send(command, _) = step else { return None };
+            Some((nth, Sql::new(command, &[]))).filter(|(_, sql)| sql.writes())
+        })
+    }
+
+    fn has_step(&self, test: fn(&Step) -> bool) -> bool {
+        self.programs.iter().any(|program| program.steps.iter().any(|(_, step)| test(step)))
+    }
+}

@@ -1,0 +1,81 @@
+//! The answer to SQL that the model cannot judge.
+
+use std::hash::{Hash, Hasher};
+
+use serde::{Deserialize, Serialize};
+
+use crate::text::{Lang, Short, fill};
+
+/// The cause of a refusal, and the remedy if there is one.
+///
+/// It carries its sentences, so the parser's words load only with the parser.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refusal {
+    /// The line in the file, from 1; 0 if no line is to blame.
+    pub line: u32,
+    en: String,
+    zh: String,
+    /// The file's other refusals, in the order of their lines.
+    #[doc(hidden)]
+    pub further: Vec<Refusal>,
+    /// Whether the file is a dump of the other engine, so that an answer can leave this one out.
+    #[doc(hidden)]
+    pub is_for_other_engine: bool,
+}
+
+/// Scripts expect the fingerprints of the first refusal alone.
+impl Hash for Refusal {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.line, &self.en, &self.zh).hash(state);
+    }
+}
+
+impl Refusal {
+    /// Puts `values` into a sentence in English and in Chinese.
+    pub fn new(en: &str, zh: &str, values: &[&str]) -> Refusal {
+        Refusal {
+            line: 0,
+            en: fill(en, values),
+            zh: fill(zh, values),
+            further: Vec::new(),
+            is_for_other_engine: false,
+        }
+    }
+
+    /// Refuses a piece of SQL by its name.
+    pub(crate) fn unmodelled(sql: &str) -> Refusal {
+        Refusal::new("`{}` is not modelled.", "模型不支持 `{}`。", &[&Short(sql).to_string()])
+    }
+
+    pub(crate) fn too_many_rows(table: &str) -> Refusal {
+        Refusal::new(
+            "The table `{}` would have more than {} rows. A race needs only a few.",
+            "表 `{}` 将超过 {} 行。重现竞态只需要几行数据。",
+            &[table, &super::MAX_ROWS.to_string()],
+        )
+    }
+
+    /// Lists this refusal and the further ones.
+    #[doc(hidden)]
+    pub fn each(mut self) -> Vec<Refusal> {
+        let mut all = std::mem::take(&mut self.further);
+        all.insert(0, self);
+        all
+    }
+
+    /// Sets the line, unless a more exact one is known.
+    pub(crate) fn at(mut self, line: u32) -> Refusal {
+        if self.line == 0 {
+            self.line = line;
+        }
+        self
+    }
+
+    /// Says the cause and the remedy, without the line.
+    pub fn say(&self, lang: Lang) -> String {
+        match lang {
+            Lang::En => self.en.clone(),
+            Lang::Zh => self.zh.clone(),
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Tables, as they are at the end of the setup.
+
+use std::hash::{Hash, Hasher};
+
+use serde::{Deserialize, Serialize};
+
+use super::{Collation, Engine, Expr, Timing};
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Schema {
+    pub engine: Engine,
+    /// The collation of all text columns.
+    pub collation: Collation,
+    pub tables: Vec<Table>,
+    /// The timing of all calls and `never` queries.
+    pub timing: Timing,
+    /// The lines and texts of the fixed times that may meet the clock, for a refusal to point at.
+    pub dates: Vec<(u32, String)>,
+}
+
+/// A search hashes every state, and all its states have the same tables.
+impl Hash for Schema {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.engine.hash(state);
+    }
+}
+
+#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Table {
+    pub name: String,
+    pub columns: Vec<Column>,
+    /// Whether the last column is a row number that stands in for a missing primary key.
+    pub has_hidden_key: bool,
+    /// The primary key, then the secondary indexes.
+    pub indexes: Vec<Index>,
+    pub checks: Vec<(String, Expr)>,
+    pub foreign_keys: Vec<ForeignKey>,
+    pub serial: Option<Serial>,
+}
+
+impl Table {
+    pub(crate) fn key(&self) -> &[usize] {
+        self.indexes.first().map_or(&[], |index| &index.columns)
+    }
+
+    /// Counts the columns that `SELECT *` shows.
+    pub(crate) fn shown(&self) -> usize {
+        self.columns.len() - usize::from(self.has_hidden_key)
+    }
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Column {
+    pub name: String,
+    pub of_type: Type,
+    pub is_required: bool,
+    pub default: Expr,
+    /// `ON UPDATE CURRENT_TIMESTAMP`.
+    pub is_stamped: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Type {
+    Bool,
+    Integer {
+        min: i128,
+        max: i128,
+    },
+    /// `digits` are the precision and the scale; PostgreSQL's plain `NUMERIC` has none.
+    Decimal {
+        digits: Option<(u8, u8)>,
+        is_unsigned: bool,
+    },
+    Text {
+        max_chars: Option<usize>,
+    },
+    Enum(Vec<String>),
+    Timestamp,
+    Date,
+    /// Any value, stored as it is: JSON, or a column of a typed table.
+    Opaque,
+}
+
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Index {
+    pub name: String,
+    pub columns: Vec<usize>,
+    pub is_unique: bool,
+}
+
+/// A column that refers to the primary key of the table `parent`.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ForeignKey {
+    pub column: usize,
+    pub parent: usize,
+    /// Whether PostgreSQL looks for the parent, and locks it, only at `COMMIT`.
+    pub is_deferred: bool,
+}
+
+/// A column that numbers its rows: `SERIAL`, `IDENTITY` or `AUTO_INCREMENT`.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Serial {
+    pub column: usize,
+    pub start: i128,
+    /// Whether a given value moves the counter, and NULL and 0 ask for the next: `AUTO_INCREMENT`.
+    pub follows: bool,
+    /// `GENERATED ALWAYS`.
+    pub forbids_values: bool,
+}

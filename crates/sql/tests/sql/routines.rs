@@ -1,0 +1,128 @@
+//! Stored functions and procedures. `tests/fidelity` runs the same cases on real servers.
+
+use faultline_kernel::text::Lang;
+use faultline_sql::{Engine, Level, Next, read};
+
+use super::search::verdict;
+use super::{A, Console};
+
+const TABLES: &str = include_str!("../../../../tests/data/sql/routines/tables.sql");
+const WITHDRAW: &str = include_str!("../../../../tests/data/sql/function.sql");
+
+/// Lists an engine's cases: the title, and the whole file.
+pub(super) fn cases(engine: Engine) -> Vec<(&'static str, String)> {
+    let text = match engine {
+        Engine::Postgres => include_str!("../../../../tests/data/sql/routines/postgres.sql"),
+        Engine::MySql => include_str!("../../../../tests/data/sql/routines/mysql.sql"),
+    };
+    let cases = text.split("-- case: ").skip(1).filter_map(|case| case.split_once('\n'));
+    cases.map(|(title, routine)| (title, format!("{TABLES}{routine};\n-- run: f(80)"))).collect()
+}
+
+/// Runs the first call alone, and returns its statements with the server.
+fn run(text: &str, engine: Engine) -> (Vec<String>, Console) {
+    let recipe = read(text, engine).expect(text);
+    let (mut server, mut call) = (recipe.server(Level::ReadCommitted).unwrap(), recipe.call(0));
+    let mut sent = Vec::new();
+    while let Next::Send(batch) = call.next(&recipe) {
+        let answers: Vec<_> = batch.iter().filter_map(|sql| server.execute(A, sql)).collect();
+        call.hear(&recipe, answers.last().unwrap());
+        sent.extend(batch.iter().map(ToString::to_string));
+    }
+    assert!(matches!(call.next(&recipe), Next::End(_)), "{call:?}");
+    (sent, Console { recipe, server })
+}
+
+#[test]
+fn each_routine_leaves_what_its_title_says() {
+    for engine in Engine::ALL {
+        for (title, text) in cases(engine) {
+            let seen = run(&text, engine).1.say(A, "SELECT n FROM seen").replace("0 rows", "");
+            assert_eq!(
+                seen.replace(['(', ')', ','], ""),
+                title.split_once('→').unwrap().1.trim(),
+                "{title}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_function_that_checks_without_a_lock_overdraws() {
+    let verdicts = |text: &str| {
+        Level::ALL.map(|level| verdict(&read(text, Engine::Postgres).unwrap(), level, 999).unwrap())
+    };
+    assert_eq!(verdicts(WITHDRAW), ["overdraft", "safe_retry", "safe_retry"]);
+    assert_eq!(verdicts(&WITHDRAW.replacen("p_account;", "p_account FOR UPDATE;", 1))[0], "safe");
+}
+
+#[test]
+fn a_function_is_sent_as_plain_statements() {
+    let update = "UPDATE accounts SET balance = balance - 80 WHERE id = 1";
+    for call in ["withdraw(1, 80)", "SELECT public.withdraw(p_amount => 80, p_account => '1');"] {
+        let (sent, _) = run(&WITHDRAW.replace("withdraw(1, 80)", call), Engine::Postgres);
+        assert_eq!(sent, ["BEGIN", "SELECT * FROM accounts WHERE id = 1", update, "COMMIT"]);
+    }
+}
+
+#[test]
+fn a_procedure_may_have_a_delimiter_and_an_out_argument() {
+    for (end, call) in [("$$", "f(1)"), ("//", "CALL f(1, @result)"), (";;", "f(1, NULL)")] {
+        let text = format!(
+            "{TABLES}DELIMITER {end}\nCREATE PROCEDURE shop.f(a INT, OUT result TEXT) BEGIN
+            DELETE FROM t WHERE id = a; SET result = 'done'; SELECT result; END{end}\nDELIMITER ;\n-- run: {call}"
+        );
+        assert_eq!(run(&text, Engine::MySql).0, ["BEGIN", "DELETE FROM t WHERE id = 1", "COMMIT"]);
+    }
+}
+
+#[test]
+fn the_rest_is_refused_by_name_and_line() {
+    for (statement, named) in [
+        ("WHILE TRUE LOOP NULL; END LOOP;", "WHILE"),
+        ("DECLARE c CURSOR FOR SELECT 1; BEGIN END;", "CURSOR"),
+        ("EXECUTE 'DELETE FROM accounts';", "EXECUTE"),
+        ("RETURN charge(p_amount);", "charge"),
+        ("PERFORM withdraw(2, 1);", "-- run: withdraw"),
+        ("COMMIT;", "COMMIT"),
+        ("RAISE NOTICE 'a' DELETE FROM payouts;", "semicolon"),
+        ("DELETE FROM payouts WHERE state = auth.uid();", "parameter"),
+        ("DECLARE id INT; BEGIN DELETE FROM payouts WHERE id = 1; END;", "42702"),
+    ] {
+        let refusal =
+            read(&WITHDRAW.replace("RETURN TRUE;", statement), Engine::Postgres).unwrap_err();
+        assert!(refusal.line == 12 && refusal.say(Lang::En).contains(named), "{refusal:?}");
+    }
+    let said = |text: &str, engine| read(text, engine).unwrap_err().say(Lang::En);
+    assert!(said(WITHDRAW, Engine::MySql).contains("written for PostgreSQL"));
+    let nested = format!("{WITHDRAW}\n-- transaction: both()\nSELECT withdraw(1, 1);");
+    assert!(said(&nested, Engine::Postgres).contains("-- run: withdraw"));
+}
+
+#[test]
+fn after_a_handled_deadlock_mysql_commits_each_statement() {
+    let text = format!(
+        "{TABLES}CREATE PROCEDURE f(a INT, b INT) BEGIN
+          DECLARE failed BOOL DEFAULT FALSE;
+          DECLARE CONTINUE HANDLER FOR SQLEXCEPTION SET failed = TRUE;
+          START TRANSACTION;
+          UPDATE t SET v = v - 1 WHERE id = a;
+          UPDATE t SET v = v + 1 WHERE id = b;
+          INSERT INTO seen VALUES (a - 9 * failed);
+          IF failed THEN ROLLBACK; ELSE COMMIT; END IF;
+        END;\n-- run: f(1, 2)\n-- run: f(2, 1)\n-- never: stray\nSELECT n FROM seen WHERE n < 0"
+    );
+    let recipe = read(&text, Engine::MySql).unwrap();
+    assert_eq!(verdict(&recipe, Level::RepeatableRead, 999).unwrap(), "stray");
+}
+
+#[test]
+fn parameters_may_be_spelled_as_dumps_spell_them() {
+    let postgres = "CREATE TYPE mood AS ENUM ('two');
+        CREATE FUNCTION f(a public.mood DEFAULT 'two'::public.mood) RETURNS void LANGUAGE sql
+        AS $_$ UPDATE t SET note = a $_$;\n-- run: f()";
+    let mysql = "CREATE PROCEDURE `f`(IN `a` VARCHAR(9) CHARSET utf8mb4) UPDATE t SET note = a;\n-- run: f('two')";
+    for (engine, routine) in [(Engine::Postgres, postgres), (Engine::MySql, mysql)] {
+        assert_eq!(run(&format!("{TABLES}{routine}"), engine).0[1], "UPDATE t SET note = 'two'");
+    }
+}

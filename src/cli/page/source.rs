@@ -1,0 +1,43 @@
+//! The source that the program carries: everything that `.ci/preview` needs to build the page.
+//!
+//! A build for debugging reads the folders from the checkout, so that an edit of a style sheet rebuilds nothing.
+
+use std::borrow::Cow;
+
+use rust_embed::Embed;
+
+/// A file of the repository: its path and content.
+pub(super) type SourceFile = (Cow<'static, str>, Cow<'static, [u8]>);
+
+macro_rules! folders {
+    ($($folder:tt)*) => {
+        [$({
+            #[derive(Embed)]
+            #[folder = $folder]
+            #[prefix = $folder]
+            #[allow_missing = true] // the library also builds from a partial copy of the repository
+            struct Folder;
+            files_of::<Folder>()
+        }),*]
+    };
+}
+
+macro_rules! files {
+    ($($name:literal)*) => {
+        [$(($name.into(), include_bytes!(concat!("../../../", $name)).into())),*]
+    };
+}
+
+/// Lists the files by their paths.
+pub(super) fn all() -> Vec<SourceFile> {
+    let mut all = folders!(".ci/" "crates/" "editor/" "examples/" "src/" "static/").concat();
+    all.extend(files!("Cargo.lock" "Cargo.toml" "Trunk.toml" "index.html" "rust-toolchain.toml"));
+    all.sort();
+    all
+}
+
+/// Lists a folder's files, without hidden ones such as an editor's backups.
+fn files_of<Folder: Embed>() -> Vec<SourceFile> {
+    let names = Folder::iter().filter(|name| !name.contains("/."));
+    names.filter_map(|name| Some((name.clone(), Folder::get(&name)?.data))).collect()
+}

@@ -1,0 +1,58 @@
+//! Passes work to the interpreters and to the parser of SQL, which are programs of their own in a browser.
+
+use js_sys::{Function, Reflect, Uint8Array};
+use wasm_bindgen::closure::ScopedClosure;
+use wasm_bindgen::{JsCast, JsValue};
+
+use crate::protocols::program::{self, LuaServer, connect_lua_runner};
+use crate::protocols::wallet::{self, Marked};
+use crate::python::call::write_request;
+use crate::python::{Paused, Reply};
+use crate::words::Lang;
+
+/// The interpreters' functions, among the global ones.
+pub const PYTHON: &str = "runPython";
+pub const LUA: &str = "runLua";
+pub const SQL: &str = "readSql";
+pub const SQL_MARKERS: &str = "markSql";
+
+/// Has programs and scripts run where this page or worker has the interpreters.
+pub fn connect() {
+    program::connect(run, |task| run_lua(task, &mut |_| None));
+    connect_lua_runner(run_lua);
+    wallet::connect(|text, engine| {
+        // Of the two engines, the second is MySQL.
+        let answer =
+            function(SQL)?.call2(&JsValue::NULL, &text.into(), &(engine as u8 == 1).into());
+        Some(answer.ok()?.dyn_into::<Uint8Array>().ok()?.to_vec())
+    });
+}
+
+/// Asks the parser for the markers that a paste lacks, as `Marked::for_page` writes them.
+pub fn sql_markers(text: &str, lang: Lang) -> Option<String> {
+    if !cfg!(target_arch = "wasm32") {
+        return Some(Marked::of(text, lang)?.for_page(lang));
+    }
+    function(SQL_MARKERS)?
+        .call2(&JsValue::NULL, &text.into(), &(lang == Lang::Zh).into())
+        .ok()?
+        .as_string()
+}
+
+fn function(name: &str) -> Option<Function> {
+    Reflect::get(&js_sys::global(), &name.into()).ok()?.dyn_into().ok()
+}
+
+fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
+    let answer = function(PYTHON)?.call1(&JsValue::NULL, &write_request(text, replies).into());
+    let paused = answer.ok().and_then(|answer| Paused::read(&answer.as_string()?));
+    // It has limits of its own, so only a browser with a tiny stack gets here.
+    Some(paused.unwrap_or_else(|| Paused::dead("MemoryError: the browser stopped this program")))
+}
+
+fn run_lua(task: &[u8], server: &mut LuaServer<'_>) -> Option<Vec<u8>> {
+    let mut ask = |command: Vec<u8>| server(&command);
+    let ask = ScopedClosure::<dyn FnMut(Vec<u8>) -> Option<Vec<u8>>>::borrow_mut_aborting(&mut ask);
+    let answer = function(LUA)?.call2(&JsValue::NULL, &Uint8Array::from(task), ask.as_js_value());
+    Some(answer.ok()?.dyn_into::<Uint8Array>().ok()?.to_vec())
+}
