@@ -1,5 +1,5 @@
-//! The source code of the rules. The files are beside the page, in `source/`, and are loaded when
-//! somebody asks to see a rule.
+//! The source code of the rules. `.ci/hooks/sources` joins an arena's files into `source/ARENA.txt`, which is
+//! loaded when somebody asks to see a rule.
 
 use super::tokens::{self, Excerpt};
 use crate::catalog::Entry;
@@ -25,6 +25,16 @@ pub struct Found {
 }
 
 impl Sources {
+    /// Takes a protocol's files from its arena's, in which a form feed and its name stand before each. Returns `None` if
+    /// one is missing.
+    pub(crate) fn read(entry: &Entry, joined: &str) -> Option<Sources> {
+        let text = |file: &str| {
+            let mut parts = joined.split('\x0c');
+            parts.find_map(|part| part.strip_prefix(file)?.strip_prefix('\n')).map(str::to_owned)
+        };
+        Some(Sources { of: entry.id, texts: files(entry).map(text).collect::<Option<_>>()? })
+    }
+
     /// `None` if there is no such rule, or if these are the sources of another protocol.
     pub fn find(&self, entry: &Entry, rule: &str) -> Option<Found> {
         if self.of != entry.id {
@@ -39,6 +49,11 @@ impl Sources {
 
 #[cfg(test)]
 pub(crate) mod tests {
+    use std::collections::BTreeMap;
+    use std::process::{self, Command};
+    use std::sync::LazyLock;
+    use std::{env, fs};
+
     use super::*;
     use crate::catalog;
     use crate::engine::script::Script;
@@ -47,12 +62,22 @@ pub(crate) mod tests {
         catalog::find("lock", "none").expect("it is in the catalog")
     }
 
-    /// Reads them from the repository.
+    /// The file of each arena, as the hook writes it into the site.
+    static JOINED: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
+        let root = env!("CARGO_MANIFEST_DIR");
+        let site = env::temp_dir().join(format!("faultline-sources-{}", process::id()));
+        let mut hook = Command::new("bash");
+        hook.arg(format!("{root}/.ci/hooks/sources"));
+        hook.env("TRUNK_SOURCE_DIR", root).env("TRUNK_STAGING_DIR", &site);
+        assert!(hook.status().unwrap().success());
+        let file = |id: &str| fs::read_to_string(site.join(format!("source/{id}.txt"))).expect(id);
+        let joined = catalog::all().map(|entry| (entry.arena.id, file(entry.arena.id))).collect();
+        fs::remove_dir_all(&site).unwrap();
+        joined
+    });
+
     pub(crate) fn read(entry: &Entry) -> Sources {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/protocols");
-        let arena = entry.arena.id;
-        let text = |file| std::fs::read_to_string(format!("{folder}/{arena}/{file}")).expect(file);
-        Sources { of: entry.id, texts: files(entry).map(text).collect() }
+        Sources::read(entry, &JOINED[entry.arena.id]).expect(entry.id)
     }
 
     #[test]
@@ -72,6 +97,11 @@ pub(crate) mod tests {
             assert!(!entry.sources.is_empty(), "{}", entry.id);
             assert!(sources.texts.iter().all(|text| text.contains("fn ")), "{}", entry.id);
         }
+    }
+
+    #[test]
+    fn a_file_that_lacks_a_source_is_refused() {
+        assert_eq!(Sources::read(none(), "\x0cnone.rs\nfn acquire() {}\n"), None);
     }
 
     #[test]

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -10,7 +9,7 @@ use super::texts::fetch;
 use crate::catalog::Entry;
 use crate::engine::Timeline;
 use crate::page::code::own;
-use crate::page::sources::{Sources, files};
+use crate::page::sources::Sources;
 use crate::page::tokens::{self, Kind};
 use crate::words::{Lang, Ui};
 
@@ -52,14 +51,9 @@ pub fn use_sources(entry: &'static Entry) -> Shelf {
     Shelf { reading: (*reading).clone(), ask }
 }
 
-async fn read_all(entry: &'static Entry) -> Result<Sources, JsValue> {
-    let ask = |file| fetch(&format!("source/{}/{file}", entry.arena.id));
-    let asked: Vec<_> = files(entry).map(ask).collect();
-    let mut texts = Vec::new();
-    for text in asked {
-        texts.push(text.await?);
-    }
-    Ok(Sources { of: entry.id, texts })
+async fn read_all(entry: &'static Entry) -> Option<Sources> {
+    let joined = fetch(&format!("source/{}.txt", entry.arena.id));
+    Sources::read(entry, &joined.await.ok()?)
 }
 
 /// The rule that ran in the current step.
