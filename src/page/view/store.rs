@@ -10,8 +10,10 @@ use super::context::Shell;
 use super::texts::{are_awaited_by, use_texts};
 use super::{browser, history, memory, panic};
 use crate::page::message::Message;
+use crate::page::notice::Notice;
 use crate::page::state::{Act, State};
 use crate::page::teach::view::speaker::open_window;
+use crate::scripts;
 
 struct Store {
     state: Rc<State>,
@@ -24,6 +26,7 @@ impl Store {
         let state = Rc::make_mut(&mut self.state);
         let before = state.kept_parts();
         state.teach.today = browser::today();
+        state.notice.take_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
         for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {
             if are_awaited_by(&message, state) {
                 self.waiting.push(message);

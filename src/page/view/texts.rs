@@ -1,8 +1,10 @@
-//! Loads the lessons' texts, listings and glossary, `lessons.txt`. The page's program has only the first lesson.
+//! Loads what the first screen does not need: the second part of the page's program, and `lessons.txt` with the lessons'
+//! texts, listings and glossary. The program itself has only the first lesson.
 //!
 //! A first visit starts without them, and holds back what needs them. A link or a saved session waits for them, so that
 //! it opens whole.
 
+use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
 use yew::platform::spawn_local;
@@ -26,23 +28,38 @@ pub(super) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValu
     }
 }
 
-/// Loads the texts, and tells whether they are there.
+/// Asks `static/second-part.js` for the program's second part. The promise gives `false` if that has failed. Returns
+/// `None` if the program is one file.
+fn load_second_part() -> Option<Promise> {
+    let load = Reflect::get(&js_sys::global(), &"faultlineSecondPart".into()).ok()?;
+    Some(load.dyn_into::<Function>().ok()?.call0(&JsValue::NULL).ok()?.unchecked_into())
+}
+
+/// Loads the second part and the texts, and tells whether both are there. The texts count as loaded only then.
 pub(crate) fn load(then: Callback<bool>) {
     spawn_local(async move {
+        let second_part = load_second_part();
         let file = fetch("lessons.txt").await;
+        if let Some(second_part) = second_part
+            && !second_part.await.is_ok_and(|is_loaded| is_loaded.is_truthy())
+        {
+            return then.emit(false);
+        }
         let texts = file.ok().map(|file| &*file.leak()).filter(|texts| scripts::load(texts));
         then.emit(texts.inspect(|texts| terms::load(texts)).map(listings::files::load).is_some());
     });
 }
 
 /// Tells whether a message has to wait for the texts. Playing the first lesson and beginning it do not.
+///
+/// `tests/page/profile.mjs` must do everything that does not wait, so that its code is in the program's first part.
 pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
     let Message::Act(act) = message else { return !scripts::are_loaded() };
     match act {
         _ if scripts::are_loaded() => false,
         Act::Lesson { .. } => !state.is_at_prologue(),
         Act::Tick | Act::Rest | Act::Seek(_) | Act::Drag(_) | Act::Step | Act::Back => false,
-        Act::TogglePlay | Act::NextLang | Act::NextTheme | Act::Notice(_) => false,
+        Act::TogglePlay | Act::Lang(_) | Act::NextLang | Act::NextTheme | Act::Notice(_) => false,
         _ => true,
     }
 }
@@ -51,13 +68,21 @@ pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
 #[hook]
 pub(super) fn use_texts(waiting: usize, act: &Callback<Act>) {
     use_effect_with((waiting, act.clone()), |(waiting, act)| {
-        let (act, is_awaited) = (act.clone(), *waiting > 0);
-        // Any act lets those go on that wait.
-        let tell = Callback::from(move |is_loaded| match (is_awaited, is_loaded) {
-            (true, true) => act.emit(Act::Rest),
-            (true, false) => act.emit(Act::Notice(Some(Notice::NoLessons))),
-            (false, _) => {}
-        });
+        let tell = if *waiting > 0 { resume(act) } else { Callback::noop() };
         if scripts::are_loaded() { tell.emit(true) } else { load(tell) }
     });
+}
+
+/// Handles "Try again". A reload would lose the acts that wait, and without a network the page too.
+pub(super) fn retry(act: &Callback<Act>) -> Callback<MouseEvent> {
+    let act = act.clone();
+    Callback::from(move |_| {
+        act.emit(Act::Notice(None));
+        load(resume(&act));
+    })
+}
+
+/// Lets the waiting acts go on, which any act does, or reports that the loading failed.
+fn resume(act: &Callback<Act>) -> Callback<bool> {
+    act.reform(|is_loaded| if is_loaded { Act::Rest } else { Act::Notice(Some(Notice::NoLessons)) })
 }

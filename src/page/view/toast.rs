@@ -4,7 +4,7 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::icons::{Icon, endless, icon, information};
-use super::on_click;
+use super::{on_click, texts};
 use crate::page::notice::Notice;
 use crate::page::say;
 use crate::page::state::Act;
@@ -45,7 +45,9 @@ pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callba
                 <div class={classes!("toast", class)}>
                     { sign }
                     <p>{ say::notice(lang, names, notice) }</p>
-                    if matches!(notice, Notice::NoPython | Notice::NoSql | Notice::NoLessons) {
+                    if *notice == Notice::NoLessons {
+                        <button type="button" onclick={texts::retry(act)}>{ TRY_AGAIN.say(lang) }</button>
+                    } else if matches!(notice, Notice::NoPython | Notice::NoSql) {
                         <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>
                     }
                     <button type="button" class="quiet" aria-label={ui.dismiss} onclick={on_click(act, Act::Notice(None))}>
