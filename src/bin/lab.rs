@@ -25,11 +25,14 @@ mod worker {
         next: MessagePort,
         /// Whether such a message is on its way.
         goes_on: Cell<bool>,
+        /// The asks since the runner was last idle. The page gets their number when it is idle again.
+        asks: Cell<u32>,
     }
 
     impl Lab {
         fn receive(&self, event: &MessageEvent) {
             if let Some(text) = event.data().as_string() {
+                self.asks.set(self.asks.get() + 1);
                 let answer = self.runner.borrow_mut().ask(&text);
                 self.tell(answer);
             }
@@ -51,7 +54,9 @@ mod worker {
         }
 
         fn go_on(&self) {
-            if self.runner.borrow().is_busy() && !self.goes_on.replace(true) {
+            if !self.runner.borrow().is_busy() {
+                let _ = self.scope.post_message(&self.asks.take().into());
+            } else if !self.goes_on.replace(true) {
                 let _ = self.next.post_message(&JsValue::NULL);
             }
         }
@@ -66,6 +71,7 @@ mod worker {
             runner: RefCell::default(),
             next: channel.port1(),
             goes_on: Cell::new(false),
+            asks: Cell::new(0),
         });
         let worker = Rc::clone(&lab);
         let work = Closure::<dyn FnMut()>::new(move || worker.work());

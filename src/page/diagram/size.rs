@@ -5,6 +5,8 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
+use crate::page::view::busy;
+
 /// Width and height in CSS pixels; 0 until they are known. The layout gives the place its size, whatever is
 /// in it.
 #[hook]
@@ -16,6 +18,7 @@ pub fn use_size(place: &NodeRef, first: (i32, i32)) -> (i32, i32) {
         let measured = element.clone();
         let measure = Closure::<dyn FnMut()>::new(move || {
             if let Some(element) = &measured {
+                busy::until_drawn();
                 set.set((element.client_width(), element.client_height()));
             }
         });

@@ -1,6 +1,5 @@
 //! The panel of listings, and what a selected line offers.
 
-use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,6 +17,7 @@ use crate::page::message::Message;
 use crate::page::run::Run;
 use crate::page::state::Act;
 use crate::page::tokens::Syntax;
+use crate::page::view::busy;
 use crate::page::view::context::{use_act, use_lang, use_send};
 use crate::page::view::modal::Modal;
 use crate::page::view::named::coloured;
@@ -194,7 +194,7 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     let scrolled = roles.clone();
     use_effect(move || {
         scrolled.cast::<Element>().inspect(|roles| scroll_to(roles, &wanted));
-        let later = is_behind.then(|| Timeout::new(0, move || redraw.force_update()));
+        let later = is_behind.then(|| busy::draw_after(0, move || redraw.force_update()));
         move || drop(later)
     });
     (panel, roles)

@@ -7,6 +7,7 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use super::browser::run_script;
+use super::busy::{Activity, Busy};
 use super::{history, memory};
 pub(crate) use crate::interpreters::sql_markers;
 pub use crate::interpreters::{LUA, PYTHON, SQL, SQL_MARKERS, connect};
@@ -24,9 +25,12 @@ pub(super) fn load_language(language: Language, then: Callback<bool>) {
         Language::Python => ["python", "no-python"],
         Language::Sql => ["sql", "no-sql"],
     };
-    let waiting = Rc::new(Cell::new(Some(then)));
-    let then =
-        Callback::from(move |loaded| waiting.take().into_iter().for_each(|it| it.emit(loaded)));
+    let waiting = Rc::new(Cell::new(Some((then, Busy::with(Activity::Loading)))));
+    let then = Callback::from(move |loaded| {
+        if let Some((then, _busy)) = waiting.take() {
+            then.emit(loaded);
+        }
+    });
     let once = |target: &web_sys::EventTarget, name, loaded| {
         let then = then.clone();
         EventListener::once(target, name, move |_| then.emit(loaded)).forget();

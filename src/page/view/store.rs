@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::context::Shell;
 use super::texts::{are_awaited_by, use_texts};
-use super::{browser, history, memory, panic};
+use super::{browser, busy, history, memory, panic};
 use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::state::{Act, State};
@@ -51,6 +51,9 @@ pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
     let send = use_callback((), move |message: Message, ()| {
         if matches!(message, Message::Act(Act::Speak)) {
             open_window();
+        }
+        if !matches!(message, Message::Act(Act::Tick)) {
+            busy::until_drawn();
         }
         store.borrow_mut().dispatch(message);
         redraw.force_update();

@@ -1,7 +1,7 @@
 //! Delivers asks to the laboratory's web worker, and its answers to the page. The first ask starts the
 //! worker.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use wasm_bindgen::prelude::Closure;
@@ -9,6 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, MessageEvent, Worker};
 use yew::prelude::*;
 
+use super::busy::{Activity, Busy};
 use crate::page::state::{Act, Lab, LabAct};
 
 /// Starts the laboratory.
@@ -18,6 +19,8 @@ struct Connection {
     worker: Worker,
     /// Whether it failed or could not be loaded.
     dead: Rc<Cell<bool>>,
+    /// A guard for each ask whose work may still go on.
+    asks: Rc<RefCell<Vec<Busy>>>,
     _hear: Closure<dyn FnMut(MessageEvent)>,
     _fail: Closure<dyn FnMut(Event)>,
 }
@@ -27,9 +30,15 @@ impl Connection {
         let worker = Worker::new(STARTER).ok()?;
         let dead = Rc::new(Cell::new(false));
         let answered = act.reform(|text| Act::Lab(LabAct::Answered(text)));
+        let asks = Rc::new(RefCell::new(Vec::new()));
+        let (heard, lost) = (Rc::clone(&asks), Rc::clone(&asks));
         let hear = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
             if let Some(text) = event.data().as_string() {
                 answered.emit(text);
+            } else if let Some(finished) = event.data().as_f64() {
+                let mut asks = heard.borrow_mut();
+                let left = asks.len().saturating_sub(finished as usize);
+                asks.truncate(left);
             }
         });
         let (failed, died) = (act.reform(|()| Act::Lab(LabAct::Failed)), Rc::clone(&dead));
@@ -37,10 +46,11 @@ impl Connection {
             event.prevent_default();
             died.set(true);
             failed.emit(());
+            lost.take();
         });
         worker.set_onmessage(Some(hear.as_ref().unchecked_ref()));
         worker.set_onerror(Some(fail.as_ref().unchecked_ref()));
-        Some(Connection { worker, dead, _hear: hear, _fail: fail })
+        Some(Connection { worker, dead, asks, _hear: hear, _fail: fail })
     }
 }
 
@@ -80,7 +90,10 @@ fn tell(connection: &mut Option<Connection>, text: &str, act: &Callback<Act>) ->
     if connection.as_ref().is_none_or(|old| old.dead.get()) {
         *connection = Connection::open(act);
     }
-    connection.as_ref()?.worker.post_message(&JsValue::from_str(text)).ok()
+    let Connection { worker, asks, .. } = connection.as_ref()?;
+    worker.post_message(&JsValue::from_str(text)).ok()?;
+    asks.borrow_mut().push(Busy::with(Activity::Computing));
+    Some(())
 }
 
 /// Moves the focus to a new sheet, and back when it is closed.

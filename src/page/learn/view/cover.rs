@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::lessons::chapters::Cover;
 use crate::lessons::{self, Lecture, Side};
 use crate::page::stage::shapes::shapes;
+use crate::page::view::busy;
 use crate::page::view::context::use_lang;
 use crate::scene::digits::tenths;
 use crate::stage::CloseUp;
@@ -41,7 +41,7 @@ pub(super) fn Picture(&PictureProps { cover, turn }: &PictureProps) -> Html {
             DRAWN.with_borrow_mut(|all| all.push((wanted, drawn)));
             redraw.force_update();
         };
-        let timer = is_missing.then(|| Timeout::new(turn * TURN_MS, draw));
+        let timer = is_missing.then(|| busy::draw_after(turn * TURN_MS, draw));
         move || drop(timer)
     });
     let label = lessons::find(cover.lesson).map(|lesson| lesson.teaser(lang));

@@ -4,7 +4,6 @@ use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, File, HtmlInputElement};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::list::subtitle;
@@ -15,6 +14,7 @@ use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::State;
+use crate::page::view::busy;
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::icons::{Icon, icon};
@@ -167,5 +167,5 @@ fn open(file: File, send: Callback<Message>) {
     // One byte beyond the limit shows that a file is too large.
     let start = file.slice_with_i32_and_i32(0, file::MOST_BYTES as i32 + 1);
     let bytes = async { Some(Uint8Array::new(&start.ok()?.array_buffer().await.ok()?).to_vec()) };
-    spawn_local(async move { send.emit(Message::Learn(LearnMessage::OpenProgress(bytes.await))) });
+    busy::spawn(async move { send.emit(Message::Learn(LearnMessage::OpenProgress(bytes.await))) });
 }

@@ -1,6 +1,5 @@
 //! Says which cure has kept a run's faults from doing harm, and offers its switch.
 
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
@@ -9,6 +8,7 @@ use crate::engine::cures::{self, Harm};
 use crate::engine::interference::{Interference, Source};
 use crate::page::playground;
 use crate::page::state::{Act, PlayAct};
+use crate::page::view::busy;
 use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::on_click;
 use crate::protocols::settings::Setting;
@@ -67,7 +67,7 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
                 next();
                 redraw.force_update();
             };
-            let timer = (*left > 0).then(|| Timeout::new(0, then));
+            let timer = (*left > 0).then(|| busy::draw_after(0, then));
             move || drop(timer)
         });
     }

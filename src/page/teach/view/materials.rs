@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
@@ -17,6 +16,7 @@ use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::teach::course::course_link;
 use crate::page::view::browser;
+use crate::page::view::busy;
 use crate::page::view::context::use_lang;
 use crate::page::view::export::use_exports;
 use crate::page::view::modal::Modal;
@@ -103,7 +103,7 @@ fn use_link(plan: &Plan) -> String {
         let set = small.setter();
         move |plan| {
             let texts: Vec<String> = plan.own_lessons().map(|it| it.source.to_string()).collect();
-            spawn_local(async move {
+            busy::spawn(async move {
                 let mut all = Vec::new();
                 for text in texts {
                     all.extend(browser::deflate(&text).await.ok().map(|small| (text, small)));

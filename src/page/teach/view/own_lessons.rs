@@ -1,7 +1,6 @@
 //! The trainer's own lessons: to write, rehearse, edit, save and remove them, and to add one from a file.
 
 use gloo::events::EventListener;
-use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::CustomEvent;
 use yew::prelude::*;
@@ -12,6 +11,7 @@ use crate::page::message::Message;
 use crate::page::state::{Act, CourseAct};
 use crate::page::teach::TeachMessage;
 use crate::page::view::browser::run_script;
+use crate::page::view::busy;
 use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::jump::jump_to;
@@ -46,7 +46,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
             send.emit(Message::Teach(TeachMessage::NewLessonShown));
         };
         // The home first scrolls to where it was left.
-        let timer = has_new.then(|| Timeout::new(0, show));
+        let timer = has_new.then(|| busy::draw_after(0, show));
         move || drop(timer)
     });
     let button = |label: Text, does| html! { <button type="button" class="link" onclick={on_click(&act, Act::Course(does))}>{ label.say(lang) }</button> };

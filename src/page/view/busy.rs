@@ -1,0 +1,126 @@
+//! Lists what the page is busy with in the attribute `data-busy` of `<html>`. The browser tests wait for it.
+//!
+//! The steps of a run that plays do not count, or such a page would never be at rest.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::timers::callback::Timeout;
+use gloo::utils::{document, document_element, window};
+use js_sys::Promise;
+use wasm_bindgen::JsValue;
+use yew::platform::spawn_local;
+use yew::scheduler::{self, Runnable};
+
+#[derive(Clone, Copy)]
+pub(crate) enum Activity {
+    Drawing,
+    /// Waiting for a file or a script.
+    Loading,
+    /// Waiting for the laboratory's worker.
+    Computing,
+    Saving,
+}
+
+/// The attribute's words, in the order of [`Activity`].
+const WORDS: [&str; 4] = ["drawing ", "loading ", "computing ", "saving "];
+
+thread_local! {
+    /// The number of guards for each activity.
+    static GUARDS: Cell<[u32; WORDS.len()]> = const { Cell::new([0; WORDS.len()]) };
+}
+
+/// A guard that keeps its activity in the attribute until it is dropped.
+pub(crate) struct Busy(Activity);
+
+impl Busy {
+    pub(crate) fn with(activity: Activity) -> Busy {
+        count(activity, 1);
+        Busy(activity)
+    }
+}
+
+impl Drop for Busy {
+    fn drop(&mut self) {
+        if matches!(self.0, Activity::Loading | Activity::Computing) {
+            until_drawn();
+        }
+        count(self.0, -1);
+    }
+}
+
+fn count(activity: Activity, change: i32) {
+    let mut guards = GUARDS.get();
+    guards[activity as usize] = guards[activity as usize].saturating_add_signed(change);
+    if GUARDS.replace(guards).map(|count| count > 0) != guards.map(|count| count > 0) {
+        let words = WORDS.into_iter().zip(guards).filter(|(_, count)| *count > 0);
+        let words: String = words.map(|(word, _)| word).collect();
+        // Fails only for invalid names.
+        let _ = document_element().set_attribute("data-busy", words.trim_end());
+    }
+}
+
+/// Runs a future that loads something.
+pub(crate) fn spawn(future: impl Future<Output = ()> + 'static) {
+    let busy = Busy::with(Activity::Loading);
+    spawn_local(async move {
+        future.await;
+        drop(busy);
+    });
+}
+
+/// Starts a timer for a part of the drawing that was put off.
+pub(crate) fn draw_after(ms: u32, draw: impl FnOnce() + 'static) -> Timeout {
+    let busy = Busy::with(Activity::Drawing);
+    Timeout::new(ms, move || {
+        draw();
+        until_drawn();
+        drop(busy);
+    })
+}
+
+/// Marks the page as busy after each input: a component may answer one without a message.
+pub(super) fn watch_input() {
+    for name in ["click", "keydown", "input", "change", "pointerup", "resize"] {
+        let capture = EventListenerOptions::run_in_capture_phase();
+        EventListener::new_with_options(&window(), name, capture, |_| until_drawn()).forget();
+    }
+}
+
+/// Marks the page as busy until Yew has drawn the last change, and the browser has laid it out.
+pub(crate) fn until_drawn() {
+    let busy = Busy::with(Activity::Drawing);
+    spawn_local(async move {
+        yew_is_idle().await;
+        // A hidden page has no frames.
+        if !document().hidden() {
+            let frame = Promise::new(&mut |done, _| drop(window().request_animation_frame(&done)));
+            let _ = frame.await;
+            yew_is_idle().await;
+        }
+        drop(busy);
+    });
+}
+
+/// Waits for a task in which Yew has nothing to do.
+///
+/// An idle scheduler runs a job in the next microtask. One that has yielded in the middle of its work goes on only in
+/// a later task.
+async fn yew_is_idle() {
+    struct Probe(Rc<Cell<bool>>);
+    impl Runnable for Probe {
+        fn run(self: Box<Self>) {
+            self.0.set(true);
+        }
+    }
+    loop {
+        let _ = Promise::new(&mut |done, _| drop(window().set_timeout_with_callback(&done))).await;
+        let has_run = Rc::new(Cell::new(false));
+        scheduler::push(Box::new(Probe(Rc::clone(&has_run))));
+        let _ = Promise::resolve(&JsValue::NULL).await;
+        if has_run.get() {
+            return;
+        }
+    }
+}
