@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::busy;
 use super::texts::fetch;
 use crate::catalog::Entry;
 use crate::engine::Timeline;
@@ -39,7 +39,7 @@ pub fn use_sources(entry: &'static Entry) -> Shelf {
     let read = move || {
         let set = set.clone();
         set.set(Reading::Awaited);
-        spawn_local(async move {
+        busy::spawn(async move {
             let read = read_all(entry).await.map(|sources| Reading::Done(Rc::new(sources)));
             set.set(read.unwrap_or(Reading::Failed));
         });

@@ -7,9 +7,9 @@
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::busy;
 use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::state::{Act, State};
@@ -37,7 +37,7 @@ fn load_second_part() -> Option<Promise> {
 
 /// Loads the second part and the texts, and tells whether both are there. The texts count as loaded only then.
 pub(crate) fn load(then: Callback<bool>) {
-    spawn_local(async move {
+    busy::spawn(async move {
         let second_part = load_second_part();
         let file = fetch("lessons.txt").await;
         if let Some(second_part) = second_part
@@ -59,6 +59,7 @@ pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
         _ if scripts::are_loaded() => false,
         Act::Lesson { .. } => !state.is_at_prologue(),
         Act::Tick | Act::Rest | Act::Seek(_) | Act::Drag(_) | Act::Step | Act::Back => false,
+        Act::ToStart | Act::ToEnd | Act::Speed(_) | Act::Fit => false,
         Act::TogglePlay | Act::Lang(_) | Act::NextLang | Act::NextTheme | Act::Notice(_) => false,
         _ => true,
     }
