@@ -85,7 +85,7 @@ const views = {
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
   "the bounds of a search": asked(".tabs button:text-matches('prove|证明')", (page) => page.locator(".lab .check").first().waitFor()),
   "what a search found": asked(".laws .buttons-row button:nth-child(1)", async (page) => {
-    await page.locator(".lab p.bad").waitFor({ timeout: 60_000 });
+    await page.locator(".lab p.bad").waitFor();
   }),
   "the history of a run": asked(".laws .buttons-row button:nth-child(2)", (page) => page.locator(".lab-bars").first().waitFor()),
   "two runs side by side": asked(".runs > button", (page) => page.locator(".lab-rows").first().waitFor()),

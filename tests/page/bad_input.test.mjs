@@ -2,7 +2,7 @@
 // still steps, and the run that was there before is still there.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, openPanels, settle, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, openPanels, settle, start } from "./harness.mjs";
 import { assertSteps, goTo, leave, place, runScript, sheet, stepIs, told, walk } from "./visitor.mjs";
 
 let site;
@@ -25,7 +25,6 @@ async function sharedLink() {
   const { page, close } = await site.open(still);
   await walk(page, 6);
   const dialog = await sheet(page, "Share");
-  await page.waitForFunction(() => document.querySelector("#share-link")?.value); // it takes a moment
   const address = await dialog.getByLabel("Link to this moment of the run").inputValue();
   await close();
   return address.split("#")[1];
@@ -60,7 +59,7 @@ test("a link that is whole opens beside what was there", async () => {
 
 test("a link that is whole opens as the page's first address, too", async () => {
   const { page, close } = await site.open({ ...still, path: `#${await sharedLink()}` });
-  assert.equal(await told(page), "Opened the run from the link.");
+  await expect.poll(() => told(page)).toBe("Opened the run from the link.");
   await stepIs(page, 6);
   assert(!page.url().includes("#run"), "a reload does not open it anew");
   await close();
@@ -84,7 +83,7 @@ for (const [what, bend, says] of [
     await close();
 
     const first = await site.open({ ...still, path: `#${link}` });
-    assert.match(await told(first.page), says);
+    await expect.poll(() => told(first.page)).toMatch(says);
     await assertNothingIsLost(first.page, 0);
     await first.close();
   });
@@ -101,7 +100,7 @@ test("a link of another version: its script is played, with a warning", async ()
 
 test("a link that is none: the remedy is to copy the whole address", async () => {
   const { page, close } = await site.open({ ...still, path: "#buy-now" });
-  assert.match(await told(page), /not a link to a run: .* copy the whole address/);
+  await expect.poll(() => told(page)).toMatch(/not a link to a run: .* copy the whole address/);
   await assertNothingIsLost(page, 0);
   await close();
 });
@@ -125,11 +124,11 @@ for (const [what, line, place, says] of [
     await assertNothingIsLost(page);
     // What was written is still there, and so is the run's own script.
     const again = await sheet(page, "Script");
-    assert.match(await editorIn(again).text(), /^run lock\/redis[^]*play 6 steps/);
+    await expect.poll(() => editorIn(again).text()).toMatch(/^run lock\/redis[^]*play 6 steps/);
     const offer = again.locator(".code-notes button");
     await offer.click();
     await offer.waitFor({ state: "detached" });
-    assert.equal(await editorIn(again).text(), text);
+    await expect.poll(() => editorIn(again).text()).toBe(text);
     await close();
   });
 }
@@ -142,15 +141,13 @@ test("a script of ten megabytes: told, and nothing is lost, not even by a reload
     area.value = "# ten megabytes of the same\n".repeat(375_000);
     area.dispatchEvent(new InputEvent("input", { bubbles: true }));
   });
-  // The browser takes its time to lay such a text out.
-  await home.getByRole("button", { name: "Run this script" }).click({ timeout: 60_000 });
+  await home.getByRole("button", { name: "Run this script" }).click();
   await home.locator(".troubles").getByText(/the limit is 262144/).waitFor();
   await backToLesson(page);
   await assertNothingIsLost(page);
   // The text is too large to be kept; the run is not.
   await leave(page);
   await page.reload();
-  await started(page);
   await stepIs(page, 6);
   await close();
 });
@@ -168,14 +165,12 @@ for (const [what, kept] of [
       sessionStorage.setItem("bent", "yes");
     }, kept);
     await page.reload();
-    await started(page);
     await settle(page);
-    assert.match(await told(page), /could not be read.* aside, not deleted/);
-    assert.equal(await page.evaluate(() => localStorage.getItem("faultline-unreadable")), kept);
+    await expect.poll(() => told(page)).toMatch(/could not be read.* aside, not deleted/);
+    await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline-unreadable"))).toBe(kept);
     await assertNothingIsLost(page, 1);
     // From now on it is kept again.
     await page.reload();
-    await started(page);
     await stepIs(page, 2);
     await close();
   });
@@ -204,11 +199,11 @@ for (const [what, deny] of [
     const prepare = (context) => context.addInitScript(deny);
     const { page, close } = await site.open({ ...still, prepare });
     await page.locator(".toast").waitFor();
-    assert.match(await told(page), /a reload .* Copy the script to keep a run/);
+    await expect.poll(() => told(page)).toMatch(/a reload .* Copy the script to keep a run/);
     await page.getByRole("button", { name: "Dismiss" }).click();
     await assertNothingIsLost(page, 0);
     const home = await sheet(page, "Script");
-    assert.match(await editorIn(home).text(), /play 1 step/);
+    await expect.poll(() => editorIn(home).text()).toMatch(/play 1 step/);
     await close();
   });
 }
@@ -238,10 +233,9 @@ test("text from a link, a script or a name is never markup", async () => {
   await settings.getByRole("alert").first().waitFor();
 
   await page.reload();
-  await started(page);
   await page.getByRole("button", { name: markup }).waitFor();
-  assert.equal(await page.locator("img, [onerror]").count(), 0);
-  assert.equal(await page.evaluate(() => window.ran), undefined);
+  await expect(page.locator("img, [onerror]")).toHaveCount(0);
+  await expect.poll(() => page.evaluate(() => window.ran)).toBe(undefined);
   await close();
 });
 
@@ -261,10 +255,10 @@ for (const [what, refuse] of [
       });
     await dialog.getByRole("button", { name: "Copy", exact: true }).click();
     await dialog.getByRole("alert").getByText("Ctrl+C").waitFor();
-    assert.match(await selected(), /^http.*#run-/);
+    await expect.poll(selected).toMatch(/^http.*#run-/);
     await dialog.getByRole("button", { name: "Copy as incident report" }).click();
     await page.waitForFunction(() => document.activeElement.value?.startsWith("Incident report"));
-    assert.match(await selected(), /^Incident report: [^]*Fingerprint/);
+    await expect.poll(selected).toMatch(/^Incident report: [^]*Fingerprint/);
     await assertAccessible(page);
     await close();
   });
@@ -277,9 +271,9 @@ test("the clipboard takes the link and the report", async () => {
   const dialog = await sheet(page, "Share");
   await dialog.getByRole("button", { name: "Copy", exact: true }).click();
   await page.getByText("Copied.").waitFor();
-  assert.match(await clipboard(), /#run-/);
+  await expect.poll(clipboard).toMatch(/#run-/);
   await dialog.getByRole("button", { name: "Copy as incident report" }).click();
-  await page.waitForFunction(async () => (await navigator.clipboard.readText()).startsWith("Incident"));
+  await expect.poll(clipboard).toMatch(/^Incident/);
   await close();
 });
 
@@ -316,7 +310,6 @@ test("a panic: who starts afresh begins at the beginning", async () => {
   await page.evaluate(() => (Document.prototype.createElementNS = null));
   await page.keyboard.press("ArrowRight");
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Start afresh" }).click()]);
-  await started(page);
   await settle(page);
   await stepIs(page, 1);
   await context.close();
@@ -329,8 +322,7 @@ test("a run with which the page does not start comes back as text, and the other
   // As if the page had ended while it opened the link.
   await page.evaluate((link) => addEventListener("unload", () => sessionStorage.setItem("faultline-opening", link)), link);
   await page.reload();
-  await started(page);
-  assert.match(await told(page), /The page did not start with your last run/);
+  await expect.poll(() => told(page)).toMatch(/The page did not start with your last run/);
   await assertNothingIsLost(page);
   assert.match(await editorIn(await goTo(page, "code/script")).text(), /^run lock\/redis[^]*play 6 steps/m);
   await close();
@@ -350,9 +342,8 @@ for (const [what, said] of [
       for (const key of ["faultline", "bent"]) sessionStorage.setItem(key, kept);
     }, what);
     await page.reload();
-    await started(page);
-    assert.match(await told(page), said);
-    assert(await page.evaluate(() => localStorage.getItem("faultline-unreadable") === sessionStorage.getItem("bent")));
+    await expect.poll(() => told(page)).toMatch(said);
+    await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline-unreadable") === sessionStorage.getItem("bent"))).toBe(true);
     await page.waitForFunction(() => /"done":\["the-herd"\].*"draft":"# mine".*"timeline"/s.test(localStorage.getItem("faultline")));
     await close();
   });
@@ -364,11 +355,9 @@ test("two tabs keep their own runs", async () => {
   await stepIs(page, 6);
   const other = await context.newPage();
   await other.goto(page.url());
-  await started(other);
   await walk(other, 1);
   await other.close();
   await page.reload();
-  await started(page);
   await stepIs(page, 6);
   await close();
 });

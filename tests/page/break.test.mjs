@@ -1,7 +1,7 @@
 // "Break it yourself", from the cover of a lesson, doing only what the page suggests.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start, started } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { focusIs, headline, headlineIs } from "./visitor.mjs";
 
 let site;
@@ -17,7 +17,7 @@ function noteWaits() {
   const setTimer = window.setTimeout;
   let last = 0;
   window.waits = [];
-  window.setTimeout = (then, ms) => setTimer(() => ((last = ms), then()), ms / 4);
+  window.setTimeout = (then, ms) => setTimer(() => ((last = ms || last), then()), ms / 4);
   const steps = new MutationObserver(() => (window.waits.push(last), (last = 0)));
   steps.observe(document.querySelector(".clock .count"), { subtree: true, childList: true, characterData: true });
 }
@@ -46,7 +46,7 @@ for (const [device, how] of Object.entries(DEVICES)) {
         if (name === presses.at(-1)) await page.evaluate(noteWaits);
         await (how.touch ? target.tap() : target.click());
       }
-      await headline(page).getByText(damage).waitFor({ timeout: 30_000 });
+      await headline(page).getByText(damage).waitFor();
       const played = await page.evaluate(() => window.waits.reduce((sum, ms) => sum + ms));
       t.diagnostic(`${played} ms of playing`);
       assert(played > 3_000 && played < 17_000, `${played} ms`);
@@ -70,11 +70,10 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await onStage(page, /5 s slower from worker-a to bank/).waitFor({ state: "attached" });
   await button(page, "To the end").click();
   await headlineIs(page, "Order 42 charged once");
-  assert.equal(await page.locator(".tries .done").count(), 0, "no tick without damage");
+  await expect(page.locator(".tries .done"), "no tick without damage").toHaveCount(0);
   await page.getByLabel("How long: slow worker-a ↔ bank").selectOption("40 s");
   await headlineIs(page, "Order 42 charged twice");
   await page.reload();
-  await started(page);
   await headlineIs(page, "Order 42 charged twice");
   await page.locator(".tries .done").getByText("by a delay alone").waitFor();
   await button(page, /^As in the lesson.*This task sets: Bank time-out: 10 s/).waitFor();

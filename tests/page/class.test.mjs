@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, ignore, root, saved, start } from "./harness.mjs";
 import { goTo, headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
@@ -10,7 +10,7 @@ before(async () => (site = await start()));
 after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
-const beatIs = (page, number) => page.locator(`.dots[aria-label="${number} of 10"]`).waitFor({ state: "attached" });
+const beatIs = (page, number) => expect(page.locator(`.dots[aria-label="${number} of 10"]`)).toBeAttached();
 
 /** Whether a lane's whole name is within the diagram's place. */
 const lanesInSight = (page) =>
@@ -39,8 +39,8 @@ test("one key leaves pictures, sentence and ledger, with no text around them bel
   await page.locator(".tools").waitFor({ state: "hidden" });
   await page.keyboard.press("PageDown");
   await beatIs(page, 1);
-  for (const part of [".headline", ".stage-drawing", ".diagram-drawing", ".lesson-key"]) assert(await page.locator(part).isVisible(), part);
-  for (const part of [".lesson-text", ".lesson-nav", ".tabs"]) assert(!(await page.locator(part).isVisible()), part);
+  for (const part of [".headline", ".stage-drawing", ".diagram-drawing", ".lesson-key"]) await expect(page.locator(part), part).toBeVisible();
+  for (const part of [".lesson-text", ".lesson-nav", ".tabs"]) await expect(page.locator(part), part).toBeHidden();
   const smallest = await smallestText(page);
   assert(smallest >= 23.9, `${smallest} pixels`);
   const name = await page.locator(".s-name").first().evaluate((it) => it.getAttribute("font-size") * it.getScreenCTM().a);
@@ -59,7 +59,7 @@ test("machines stay where they are when a slide asks its question", async () => 
   const before = await places();
   await page.keyboard.press("PageDown");
   await page.locator(".question").waitFor();
-  assert.deepEqual(await places(), before);
+  await expect.poll(places).toStrictEqual(before);
   await close();
 });
 
@@ -69,7 +69,7 @@ test("presenting is in the link, and at 1280 × 720 all lanes are in sight", asy
   await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
   await assertAccessible(page, "presenting");
   await showLanes(page);
-  assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
+  await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
   await close();
 });
 
@@ -97,12 +97,11 @@ test("a slide clicker walks through the lesson to a question, and back to it fro
 test("the usual keys, a click and a swipe turn the slides, while machines stay clickable", async () => {
   const path = "?present#course-did-the-charge-go-through.double-spend";
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, touch: true, path, first: true });
-  await page.evaluate(() => import("./static/slides.js"));
   await assertAccessible(page, "the title");
   const key = (name) => () => page.keyboard.press(name);
   await key("ArrowRight")();
   await page.getByRole("heading", { name: "Did the charge go through?" }).waitFor();
-  assert(!(await page.locator(".headline").isVisible()), "the damage would answer the questions");
+  await expect(page.locator(".headline"), "the damage would answer the questions").toBeHidden();
   await key("ArrowRight")();
 
   const screen = await page.context().newCDPSession(page);
@@ -161,7 +160,6 @@ test("on a phone a course is presented by touch; a reload keeps presenting, and 
   }
   const left = page.url();
   await page.reload();
-  await started(page);
   await page.locator(".present .lesson-key").waitFor();
   await page.goBack();
   await home.getByText("Lesson 2 of 4").waitFor();
@@ -177,7 +175,7 @@ test("steps that are still to come are not listed", async () => {
   await walk(page, 6);
   await page.getByRole("slider", { name: "Step" }).fill("3");
   await stepIs(page, 3);
-  await page.waitForFunction(() => document.querySelectorAll(".steps ol > li").length === 3);
+  await expect(page.locator(".steps ol > li")).toHaveCount(3);
   await close();
 });
 
@@ -228,15 +226,13 @@ test("a script sets a task and asks; a link and a reload keep it, comments and a
   await runScript(page, OWN);
   await begins();
   const dialog = await sheet(page, "Share");
-  await page.waitForFunction(() => document.querySelector("#share-link")?.value);
   const link = await dialog.locator("#share-link").inputValue();
   await page.keyboard.press("Escape");
   await right("worker-a and worker-b", "Right: worker-a and worker-b");
   await page.getByText("How often does Alice pay?").waitFor();
   await assertAccessible(page, "a question of one's own");
-  await page.waitForTimeout(1000);
+  await saved(page);
   await page.reload();
-  await started(page);
   await page.getByText("How often does Alice pay?").waitFor();
   await right("once", "Not quite. The answer: twice");
   await headlineIs(page, "Order 42 charged twice");
@@ -244,7 +240,7 @@ test("a script sets a task and asks; a link and a reload keep it, comments and a
   await page.goto(`${page.url().split("#")[0]}#${link.split("#")[1]}`);
   await begins();
   const script = await sheet(page, "Script");
-  assert.equal(await editorIn(script).text(), OWN);
+  await expect.poll(() => editorIn(script).text()).toBe(OWN);
   await close();
 });
 
@@ -255,7 +251,7 @@ test("a mistake is to be cured: the settings do not name it, and the page says w
   await page.keyboard.press("End");
   await headlineIs(page, "Order 42 charged twice");
   const settings = await sheet(page, "Protocol and settings");
-  assert.equal(await settings.locator(".mistake").count(), 0);
+  await expect(settings.locator(".mistake")).toHaveCount(0);
   await settings.locator("input[name=fencing][value=on]").check();
   await page.getByText("Solved: under these faults, every law holds.").waitFor();
   await assertAccessible(page, "a run that was cured");
@@ -272,6 +268,7 @@ test("a question that nobody can answer here is told with its line", async () =>
 
 test("the link to a lesson is there at once, and says that phones cannot open it", async () => {
   const { page, close } = await site.open({ first: true, path: "#lesson-the-lock-that-expired-0" });
+  ignore(page, "drawing", "loading");
   const dialog = await sheet(page, "Share");
   const link = dialog.getByLabel("Link to this part of the lesson", { exact: true });
   assert.match(await link.inputValue(), /#learn\/the-lock-that-expired$/);
@@ -283,10 +280,9 @@ test("the report contains the link", async () => {
   const { page, context, close } = await site.open(still);
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const dialog = await sheet(page, "Share");
-  await page.waitForFunction(() => document.querySelector("#share-link")?.value);
   await dialog.getByRole("button", { name: "Copy as incident report" }).click();
   await dialog.getByRole("button", { name: "Copied." }).waitFor();
-  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^Incident[^]*#run-/);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^Incident[^]*#run-/);
   await close();
 });
 
@@ -295,7 +291,6 @@ const prepare = (context) => context.addInitScript(() => (window.print = () => (
 /** Prints the hand-out. Returns what is on paper. */
 async function printed(page) {
   const dialog = await sheet(page, "Share");
-  await page.waitForFunction(() => document.querySelector("#share-link")?.value);
   await dialog.getByRole("button", { name: "Print a hand-out" }).click();
   await page.waitForFunction(() => window.printed);
   await page.emulateMedia({ media: "print" });
@@ -320,8 +315,8 @@ test("a hand-out is printed with diagram, steps, laws, ledger and link, and noth
   for (const part of [/charges order 42 a second time/, /An order is charged once/, /alice/, /#run-/]) assert.match(shown, part);
   assert(!shown.includes("Playground"), "no menu");
   assert.match(shown, /def pay\(order\):/);
-  assert.equal(await page.locator("#handout .to-blame").count(), 0, "this sheet gives no answers");
-  assert(await page.locator("#handout img").isVisible());
+  await expect(page.locator("#handout .to-blame"), "this sheet gives no answers").toHaveCount(0);
+  await expect(page.locator("#handout img")).toBeVisible();
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   await page.locator("#handout").waitFor({ state: "detached" });
   await close();
@@ -329,12 +324,12 @@ test("a hand-out is printed with diagram, steps, laws, ledger and link, and noth
 
 test("embedded there are no menus, and it fits 960 × 540", async () => {
   const { page, close } = await site.open({ ...still, width: 960, height: 540, path: "?embed", first: true });
-  assert(!(await page.locator(".tools").isVisible()) && !(await page.locator(".tabs").isVisible()));
+  for (const menu of [".tools", ".tabs"]) await expect(page.locator(menu)).toBeHidden();
   const [wide, high] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   assert(wide <= 960 && high <= 540, `${wide} × ${high}`);
   await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
   await showLanes(page);
-  assert.deepEqual(await lanesInSight(page), [true, true, true, true, true]);
+  await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
   await page.getByRole("button", { name: "How could that happen?" }).click();
   await stepIs(page, 1);
   await close();
@@ -352,7 +347,7 @@ test("two embedded lessons on one page both start, each with its own link", asyn
   for (const [at, title] of Object.values(lessons).entries()) {
     const frame = page.frameLocator("iframe").nth(at);
     await frame.getByText(title).first().waitFor({ state: "attached" });
-    assert.equal(await frame.getByText("did not start last time").count(), 0);
+    await expect(frame.getByText("did not start last time")).toHaveCount(0);
   }
   await context.close();
 });

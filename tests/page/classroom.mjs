@@ -3,8 +3,7 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { createInterface } from "node:readline";
-import { chromium } from "playwright-core";
-import { chromiumArgs, chromiumPath, dist, faultline } from "./harness.mjs";
+import { atRest, dist, expect, faultline, launch } from "./harness.mjs";
 
 const saved = mkdtempSync(`${tmpdir()}/faultline-classes-`);
 process.on("exit", () => rmSync(saved, { recursive: true, force: true }));
@@ -29,13 +28,27 @@ export async function begin(port = "0", ...options) {
 
 /** Starts a browser that ends with the test `t`. Returns a function that opens an address on a new device. */
 export async function devices(t) {
-  const browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs });
+  const browser = await launch();
   t.after(() => browser.close());
   return async (address, width, height) => {
     const page = await browser.newPage({ locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block", viewport: { width, height } });
     await page.goto(address);
     return page;
   };
+}
+
+/** Waits until a phone has drawn what the trainer shows now. Only then can a test say what the phone does not show. */
+export async function catchUp(phone, trainer) {
+  await atRest(trainer);
+  // Each of the trainer's exchanges ends with such a request. The first may have begun before the last change.
+  const endsExchange = (answer) => answer.request().method() === "GET" && answer.url().endsWith("/class/now");
+  for (let exchange = 0; exchange < 2; exchange++) await trainer.waitForResponse(endsExchange);
+  // A phone asks for what comes after the version that it has drawn.
+  const isUpToDate = async () => {
+    const asked = (await phone.requests()).findLast((request) => request.url().includes("/class/now?"))?.url();
+    return asked?.includes(`after=${(await (await fetch(asked.replace(/after=[^&]*/, "after="))).json()).tag}&`);
+  };
+  await expect.poll(isUpToDate).toBe(true);
 }
 
 /** From the invitation, presents the short course at its exercise with a lock in a table. */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { begin, devices } from "./classroom.mjs";
-import { assertAccessible, root, started } from "./harness.mjs";
+import { assertAccessible, expect, root } from "./harness.mjs";
 
 const MINE = `title =Our checkout
 teaser One lost 200.
@@ -31,7 +31,6 @@ test("a course with a lesson of one's own, from its file to the results", async 
   const served = await begin();
   t.after(() => served.stop());
   const trainer = await open(served.trainer, 1920, 1080);
-  await started(trainer);
   await trainer.getByRole("button", { name: "Begin" }).click();
   await trainer.getByRole("button", { name: "Exit" }).click();
   await trainer.getByText("No class has voted yet").waitFor();
@@ -47,9 +46,9 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await trainer.evaluate(() => void (window.print = () => {}));
   await trainer.getByRole("button", { name: "Print the hand-out" }).click();
   await trainer.locator("#handout article img").nth(1).waitFor({ state: "attached" });
-  assert.match(await trainer.locator("#handout article").first().textContent(), /^Shipped twice.*What happened.*The cure.*In your system/s);
-  assert.equal(await trainer.locator("#handout article").first().locator(".printed-line.to-blame").count(), 1);
-  assert.match(await trainer.locator("#handout .printed-cure").textContent(), /\+ /);
+  await expect(trainer.locator("#handout article").first()).toHaveText(/^Shipped twice.*What happened.*The cure.*In your system/s);
+  await expect(trainer.locator("#handout article").first().locator(".printed-line.to-blame")).toHaveCount(1);
+  await expect(trainer.locator("#handout .printed-cure")).toHaveText(/\+ /);
   await trainer.keyboard.press("Escape");
   await trainer.locator(".planner").getByRole("button", { name: "Present: Your course" }).click();
 
@@ -68,7 +67,6 @@ test("a course with a lesson of one's own, from its file to the results", async 
       await trainer.getByText(/^Votes: 2/).waitFor();
     }
     await trainer.keyboard.press("PageDown");
-    await trainer.evaluate(() => new Promise(requestAnimationFrame));
     slides.push(...(await trainer.locator(".slide:not(.opening) h2").allTextContents()));
   }
   assert.deepEqual(slides, ["Your own system", "One task each for tomorrow", "Results of the class"]);
@@ -94,7 +92,6 @@ test("each class begins with the invitation and has results of its own, beside t
       for (let presses = 0; !(await goal.isVisible()); presses++) {
         assert(presses < 300, `no slide has ${goal}`);
         await trainer.keyboard.press("PageDown");
-        await trainer.evaluate(() => new Promise(requestAnimationFrame));
       }
     };
     const vote = async (choice, votes) => {
@@ -106,7 +103,7 @@ test("each class begins with the invitation and has results of its own, beside t
     const beginClass = async () => {
       await trainer.goto(server.trainer);
       await trainer.getByRole("button", { name: "Begin", exact: true }).click();
-      assert.equal(await trainer.locator(".results").count(), 0, "the new class sees no answers");
+      await expect(trainer.locator(".results"), "the new class sees no answers").toHaveCount(0);
       await turnTo(trainer.getByText("Votes: 0."));
     };
 
@@ -114,10 +111,10 @@ test("each class begins with the invitation and has results of its own, beside t
     await vote("has not been charged", 1);
     await trainer.reload();
     await trainer.getByText("Votes: 1.").waitFor();
-    assert.equal(await trainer.getByRole("dialog").count(), 0, "a reload stays in the class");
+    await expect(trainer.getByRole("dialog"), "a reload stays in the class").toHaveCount(0);
     await vote("Nothing about", 2);
     await turnTo(trainer.locator(".results"));
-    assert.deepEqual(await trainer.locator(".results caption").allTextContents(), ["Class 1, 2026-03-30"]);
+    await expect(trainer.locator(".results caption")).toHaveText(["Class 1, 2026-03-30"]);
 
     await (await open(server.students, 390, 844)).getByText("One task each for tomorrow").waitFor();
     await trainer.waitForResponse(/class\/now$/); // the server has saved that the course is over

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, dist, editorIn, start, themes } from "./harness.mjs";
+import { assertAccessible, dist, editorIn, expect, ignore, start, themes } from "./harness.mjs";
 import { focusIs, goTo, headlineIs, sheet } from "./visitor.mjs";
 
 let site;
@@ -42,13 +42,13 @@ function holdEditor() {
 
 test("the editor is loaded once, when it is first needed, and carries its licence", async () => {
   const { page, close } = await site.open(FIRST);
-  assert.equal(await loads(page), 0);
+  await expect.poll(() => loads(page)).toBe(0);
   const home = await sheet(page, "Script");
   await editorIn(home).content.and(page.getByRole("textbox", { name: "Script" })).waitFor();
   await goTo(page, "code/python");
   await editorIn(home).content.and(page.getByRole("textbox", { name: "Your worker in Python" })).waitFor();
-  assert.equal(await page.getByRole("textbox").count(), 1);
-  assert.equal(await loads(page), 1);
+  await expect(page.getByRole("textbox")).toHaveCount(1);
+  await expect.poll(() => loads(page)).toBe(1);
   assert.match(readFileSync(join(dist, "static/editor.js"), "utf8"), /Copyright .* Marijn Haverbeke[^]*Permission is hereby granted/);
   await close();
 });
@@ -57,12 +57,12 @@ for (const theme of themes) {
   test(`a script has line numbers, colours and its error at its line: ${theme}`, async () => {
     const { page, home, editor, close } = await openScript({ theme });
     await editor.fill(`${SCRIPT}at 5s crash worker-z`);
-    assert.equal(await markedLine(page, "worker-z"), "4");
-    assert.deepEqual(await numbers(page).allTextContents(), ["1", "2", "3", "4"]);
+    await expect.poll(() => markedLine(page, "worker-z")).toBe("4");
+    await expect(numbers(page)).toHaveText(["1", "2", "3", "4"]);
     const colours = await Promise.all(["run", "# a comment", "0s", "submit"].map((it) => colour(editor, it)));
     assert.equal(new Set(colours).size, 4, `${colours}`);
-    assert.equal(await editor.content.getAttribute("aria-invalid"), "true");
-    assert.match(await editor.content.evaluate((it) => it.ariaDescribedByElements[0].textContent), /no node 'worker-z'/);
+    await expect(editor.content).toHaveAttribute("aria-invalid", "true");
+    await expect.poll(() => editor.content.evaluate((it) => it.ariaDescribedByElements[0].textContent)).toMatch(/no node 'worker-z'/);
     await assertAccessible(page, "the editor with an error");
     await page.locator(".cm-lint-marker-error").hover();
     await home.locator(".cm-tooltip").getByText("no node 'worker-z'").waitFor();
@@ -70,7 +70,7 @@ for (const theme of themes) {
     await page.keyboard.press("Backspace");
     await page.keyboard.type("a");
     await page.locator(".cm-lint-marker-error").waitFor({ state: "detached" });
-    assert.equal(await editor.text(), `${SCRIPT}at 5s crash worker-a`);
+    await expect.poll(() => editor.text()).toBe(`${SCRIPT}at 5s crash worker-a`);
     await close();
   });
 }
@@ -80,13 +80,13 @@ test("Python has colours and indents, and an error far down comes into sight", a
   await goTo(page, "code/python");
   await editor.fill(`import bank${"\n".repeat(80)}`);
   await page.keyboard.type("def pay(order):\nbank.chrage(order)");
-  assert.match(await editor.text(), /:\n {4}bank\.chrage\(order\)$/);
+  await expect.poll(() => editor.text()).toMatch(/:\n {4}bank\.chrage\(order\)$/);
   assert.notEqual(await colour(editor, "def"), await colour(editor, "pay"));
   await page.keyboard.press("ControlOrMeta+Home");
   await button(page, "Watch it run").click();
   await focusIs(editor.content);
-  assert.equal(await editor.selected(), "    bank.chrage(order)");
-  assert.equal(await markedLine(page, "chrage"), "82");
+  await expect.poll(() => editor.selected()).toBe("    bank.chrage(order)");
+  await expect.poll(() => markedLine(page, "chrage")).toBe("82");
 
   await button(page, "redis-py’s Lock").click();
   await editor.content.getByText("client.lock(").waitFor();
@@ -107,8 +107,8 @@ for (const [width, height, fits] of [[1440, 900, true], [1024, 768, true], [390,
     const { page, home, editor, close } = await openScript({ width, height, touch: !fits });
     await editor.fill(`${"#".repeat(80)}\n`.repeat(120) + SCRIPT);
     const scrolls = (element) => element.scrollWidth > element.clientWidth;
-    assert.equal(await page.locator(".cm-scroller").evaluate(scrolls), !fits);
-    assert.equal(await home.evaluate(scrolls), false);
+    await expect.poll(() => page.locator(".cm-scroller").evaluate(scrolls)).toBe(!fits);
+    await expect.poll(() => home.evaluate(scrolls)).toBe(false);
     assert((await page.locator(".cm-line", { hasText: "####" }).last().boundingBox()).height < 25, "no line wraps");
     await close();
   });
@@ -120,11 +120,11 @@ test("keys edit and undo, and Tab leaves the editor", async () => {
   await page.keyboard.press("Shift+ArrowUp");
   await page.keyboard.press("Shift+ArrowUp");
   await page.keyboard.type("x");
-  assert.equal(await editor.text(), "run lock/redis\nx");
+  await expect.poll(() => editor.text()).toBe("run lock/redis\nx");
   await page.keyboard.press("ControlOrMeta+z");
-  assert.equal(await editor.text(), SCRIPT);
+  await expect.poll(() => editor.text()).toBe(SCRIPT);
   await page.keyboard.press("Tab");
-  assert.equal(await page.locator("code-area:focus-within").count(), 0);
+  await expect(page.locator("code-area:focus-within")).toHaveCount(0);
   await page.keyboard.press("Shift+Tab");
   await focusIs(editor.content);
   await close();
@@ -139,19 +139,20 @@ test("snippets are inserted below the cursor, one after the other", async () => 
     await button(home, line).click();
     await editor.content.getByText(line).waitFor();
   }
-  assert.equal(await editor.text(), `${SCRIPT}play until worker-a acquires\nask balance alice\nplay until quiet`);
+  await expect.poll(() => editor.text()).toBe(`${SCRIPT}play until worker-a acquires\nask balance alice\nplay until quiet`);
   await close();
 });
 
 test("an editor that arrives late takes over the text, the cursor and the focus", async () => {
   const { prepare, release } = holdEditor();
-  const { page, home, editor, close } = await openScript({ prepare });
+  const { page, home, editor, close } = await openScript({ prepare, ignores: ["loading"] });
   await home.getByRole("textbox").fill("run /redis");
   for (let left = "/redis".length; left > 0; left--) await page.keyboard.press("ArrowLeft");
   release();
+  ignore(page);
   await focusIs(editor.content);
   await page.keyboard.type("lock");
-  assert.equal(await editor.text(), "run lock/redis");
+  await expect.poll(() => editor.text()).toBe("run lock/redis");
   await close();
 });
 
@@ -181,9 +182,9 @@ test("Back from the player finds the editor with its cursor, its scrolling and i
   await page.goBack();
   await editor.content.getByText("# a comment").waitFor();
   await page.waitForFunction((scroller) => scroller.scrollTop > 3000, await page.locator(".cm-scroller").elementHandle());
-  assert.equal(await page.locator("textarea").evaluate((area) => area.selectionStart), text.length + 1);
+  await expect.poll(() => page.locator("textarea").evaluate((area) => area.selectionStart)).toBe(text.length + 1);
   await editor.content.press("ControlOrMeta+z");
-  assert.equal(await editor.text(), text);
+  await expect.poll(() => editor.text()).toBe(text);
   await close();
 });
 

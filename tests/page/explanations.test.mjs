@@ -1,7 +1,6 @@
 // What the page says about a run is what it shows. tests/app/ checks the same over many runs, without a browser.
-import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start, started } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { headline, headlineIs, leave, runScript } from "./visitor.mjs";
 
 let site;
@@ -19,9 +18,9 @@ test("nothing is red or “for good” once the bank is back", async () => {
     "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash bank-south\nplay until quiet\nrestart bank-south\nplay until quiet\n",
   );
   await headlineIs(page, "Transfer 7 done");
-  assert.equal(await page.locator(".board.bad").count(), 0);
-  assert.equal(await page.getByText("never settled").count(), 0);
-  assert.equal(await page.locator(".faults option:checked").textContent(), "until back");
+  await expect(page.locator(".board.bad")).toHaveCount(0);
+  await expect(page.getByText("never settled")).toHaveCount(0);
+  await expect(page.locator(".faults option:checked")).toHaveText("until back");
   await close();
 });
 
@@ -30,12 +29,12 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   await runScript(page, LATE_CHARGE);
   await page.locator(".saviour").getByText(/^No harm done.*the same idempotency key/).waitFor();
   await button(page, "What if?").click();
-  await page.getByRole("heading", { name: "These make no difference here" }).waitFor({ timeout: 60_000 });
+  await page.getByRole("heading", { name: "These make no difference here" }).waitFor();
   await page.getByText("Tried 2, 3, 4, 5, 6").waitFor();
   await page.locator(".lab-list button", { hasText: "up to 10 s" }).click();
   await headlineIs(page, "Order 42 charged twice");
   await page.getByRole("heading", { name: "Lease: 10 s", exact: true }).waitFor();
-  assert.equal(await page.getByRole("slider", { name: "Lease" }).inputValue(), "10000000");
+  await expect(page.getByRole("slider", { name: "Lease" })).toHaveValue("10000000");
   await assertAccessible(page, "what if");
   await close();
 });
@@ -46,13 +45,12 @@ test("the question about the cure stands over the cured run, also after a reload
   await button(page, "Next").click();
   const seePremise = async () => {
     await page.getByText("The same pause again, from 500.00.").waitFor();
-    assert.match(await page.locator(".board .accounts").innerText(), /alice\s+500\.00/);
-    assert.doesNotMatch(await headline(page).innerText(), /twice/);
+    await expect(page.locator(".board .accounts")).toHaveText(/alice\s+500\.00/, { useInnerText: true });
+    await expect(headline(page)).not.toHaveText(/twice/, { useInnerText: true });
   };
   await seePremise();
   await leave(page);
   await page.reload();
-  await started(page);
   await seePremise();
   await close();
 });

@@ -100,7 +100,7 @@ test("a course prints as slides, one a page, with stage and code", async () => {
   await page.getByRole("button", { name: "Link and hand-out: Your course" }).click();
   await page.evaluate(() => void (window.print = () => {}));
   await page.getByRole("button", { name: "Print the slides" }).click();
-  await page.locator("#handout").waitFor({ state: "attached", timeout: 30_000 });
+  await page.locator("#handout").waitFor({ state: "attached" });
 
   const slides = (css) => page.locator(`#handout .deck > ${css}`).allTextContents();
   assert.deepEqual(await slides(".deck-title"), ["Shipped twice", TITLE]);

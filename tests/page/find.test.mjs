@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { goTo, turnTo } from "./visitor.mjs";
 
 let site;
@@ -16,9 +16,9 @@ const lesson = (page, title) => page.locator(".map-row", { hasText: title });
 test("the map has every lesson with the core in sight, and the Playground every protocol", async () => {
   const { page, close } = await site.open({ first: true });
   const map = await goTo(page, "learn");
-  assert.equal(await map.locator(".map-chapter .map-row").count(), 65);
-  assert.equal(await map.locator(".map-row:visible").count(), 33);
-  assert.equal(await map.locator(".map-recipes .map-row").count(), 8);
+  await expect(map.locator(".map-chapter .map-row")).toHaveCount(65);
+  await expect(map.locator(".map-row:visible")).toHaveCount(33);
+  await expect(map.locator(".map-recipes .map-row")).toHaveCount(8);
   const playground = await goTo(page, "playground");
   const protocols = await playground.locator('a[href^="#playground/"]').evaluateAll((links) => links.map((link) => link.hash));
   assert.equal(new Set(protocols).size, 69);
@@ -33,7 +33,7 @@ test("the pictures take no room of their own, and follow the language", async ()
   const size = () => page.locator("main").evaluate((main) => [main.scrollWidth, main.scrollHeight]);
   const [, height] = await size();
   await page.locator(".close-up").evaluateAll((pictures) => pictures.forEach((picture) => picture.remove()));
-  assert.deepEqual(await size(), [PHONE.width, height]);
+  await expect.poll(size).toStrictEqual([PHONE.width, height]);
   await close();
 });
 
@@ -51,7 +51,7 @@ test("the Playground's finder narrows its protocols by product or symptom, and o
   const { page, close } = await site.open({ ...MAP, path: "#playground" });
   await page.getByRole("searchbox").pressSequentially("kafka");
   await page.getByText(/Kafka is not here itself/).waitFor();
-  assert.deepEqual(await page.locator(".protocols b").allInnerTexts(), ["Acknowledgements, as in Celery"]);
+  await expect(page.locator(".protocols b")).toHaveText(["Acknowledgements, as in Celery"], { useInnerText: true });
   await assertAccessible(page, "the protocols that were found");
   await page.getByRole("searchbox").fill("we had two leaders today");
   await page.reload();
@@ -78,7 +78,7 @@ test("a query and an opened chapter outlast a lesson, Back and a reload", async 
   await page.goBack();
   await page.locator(".map-found [aria-current]").getByText("Slow is not dead").waitFor();
   await page.reload();
-  assert.equal(await page.getByRole("searchbox").inputValue(), "job ran twice");
+  await expect(page.getByRole("searchbox")).toHaveValue("job ran twice");
   await page.getByRole("button", { name: "Show all chapters" }).click();
   await lesson(page, "The herd").waitFor();
   await close();
@@ -87,7 +87,7 @@ test("a query and an opened chapter outlast a lesson, Back and a reload", async 
 test("a followed course stands above the chapters until it is left", async () => {
   const { page, close } = await site.open({ ...MAP, path: "#course-the-herd.double-spend" });
   await goTo(page, "learn");
-  assert.deepEqual(await page.locator(".map-course b").allInnerTexts(), ["The herd", "Double spend"]);
+  await expect(page.locator(".map-course b")).toHaveText(["The herd", "Double spend"], { useInnerText: true });
   await page.locator(".map-continue").getByText("The herd").waitFor();
   await page.getByRole("button", { name: "Leave this course" }).click();
   await page.locator(".map-continue").getByText("Did the charge go through?").waitFor();
@@ -102,8 +102,8 @@ test("a course ends with the score, its rules, and what to take again", async ()
     await page.locator(".lesson-nav [data-next]").click();
   }
   await results.click();
-  assert.match(await page.locator(".map-course header").innerText(), /You have finished the course\s+0 of \d right/);
-  assert.notEqual(await page.locator(".map-course li p span").innerText(), "");
+  await expect(page.locator(".map-course header")).toHaveText(/You have finished the course\s+0 of \d right/, { useInnerText: true });
+  await expect(page.locator(".map-course li p span")).not.toHaveText("", { useInnerText: true });
   await page.getByRole("button", { name: "Take it again" }).click();
   await page.getByRole("link", { name: "Overview" }).click();
   await page.getByRole("button", { name: "Start over" }).click();

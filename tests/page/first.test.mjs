@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after, before, test } from "node:test";
-import { assertAccessible, faultline, languages, sizes, start, started, themes } from "./harness.mjs";
+import { ACTIVITIES, assertAccessible, expect, faultline, ignore, languages, saved, sizes, start, themes } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,8 +14,8 @@ for (const size of sizes) {
     for (const language of languages) {
       test(`mounts and is accessible: ${size.width} wide, ${theme}, ${language}`, async () => {
         const { page, close } = await site.open({ ...size, theme, language });
-        assert.equal(await page.locator("h1").first().innerText(), "Faultline");
-        assert.equal(await page.locator(".skeleton").count(), 0, "the skeleton is gone");
+        await expect(page.locator("h1").first()).toHaveText("Faultline", { useInnerText: true });
+        await expect(page.locator(".skeleton"), "the skeleton is gone").toHaveCount(0);
         const [wide, shown] = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
         assert(wide <= shown, `scrolls sideways: ${wide} in ${shown}`);
         await assertAccessible(page);
@@ -34,7 +34,6 @@ test("a second visit asks, and loads nothing again", async () => {
     if (!response.url.startsWith("data:")) answers.push(response.encodedDataLength);
   });
   await page.reload();
-  await started(page);
   await page.waitForLoadState("networkidle");
   assert(answers.reduce((a, b) => a + b, 0) < 10_000, `${answers}`);
   await close();
@@ -49,9 +48,9 @@ test("an inline script and another host are forbidden", async () => {
     const script = document.createElement("script");
     script.textContent = "window.ran = true";
     document.body.append(script);
-    await fetch("http://127.0.0.1:9/").catch(() => {});
+    await fetch(location.href.replace("127.0.0.1", "localhost")).catch(() => {}); // the same server under another name
   });
-  assert.equal(await page.evaluate(() => window.ran), undefined);
+  await expect.poll(() => page.evaluate(() => window.ran)).toBe(undefined);
   await both;
   await page.context().close();
 });
@@ -60,12 +59,13 @@ test("an inline script and another host are forbidden", async () => {
 async function held(options, path = "") {
   const context = await site.browser.newContext({ serviceWorkers: "block", ...options });
   const page = await context.newPage();
+  ignore(page, "starting");
   let release;
   const released = new Promise((done) => (release = done));
   await page.route("**/*.wasm", (route) => released.then(() => route.continue()));
   await page.goto(site.url + path);
   await page.waitForFunction(() => document.querySelector(".skeleton.drawn"));
-  return { page, release, close: () => context.close() };
+  return { page, release: () => (release(), ignore(page)), close: () => context.close() };
 }
 
 test("before the program is there, the damage is", async () => {
@@ -77,8 +77,8 @@ test("before the program is there, the damage is", async () => {
     const { page, close } = await held({ locale });
     const shown = await page.locator("body").innerText();
     assert(shown.includes(title) && shown.includes(headline), shown);
-    assert.equal(await page.locator(".stage-drawing:visible").count(), 1);
-    assert.equal(await page.locator(".diagram-drawing:visible").count(), 1);
+    await expect(page.locator(".stage-drawing:visible")).toHaveCount(1);
+    await expect(page.locator(".diagram-drawing:visible")).toHaveCount(1);
     await close();
   }
 });
@@ -87,14 +87,15 @@ test("where something else will open, the first screen is not shown", async () =
   const titles = (page) => page.locator(".skeleton .lesson-title:visible").allInnerTexts();
   for (const path of ["#run=whatever", "?present"]) {
     const { page, close } = await held({}, path);
-    assert.deepEqual(await titles(page), [], path);
+    await expect.poll(() => titles(page), path).toStrictEqual([]);
     await close();
   }
   const { page, close } = await site.open();
-  await page.waitForFunction(() => localStorage.getItem("faultline") !== null); // the run was kept
+  await saved(page);
+  ignore(page, "starting");
   await page.route("**/*.wasm", () => {}); // never answered
   await page.reload();
-  assert.deepEqual(await titles(page), [], "the last visit is gone on with");
+  await expect.poll(() => titles(page), "the last visit is gone on with").toStrictEqual([]);
   await close();
 });
 
@@ -110,7 +111,6 @@ for (const { touch, ...viewport } of [...sizes, { width: 1920, height: 1080 }, {
       );
     const before = await places();
     release();
-    await started(page);
     const after = await places();
     assert(before.length > 8, `${before}`);
     assert.deepEqual(before.map(([text]) => text), after.map(([text]) => text));
@@ -133,6 +133,7 @@ test("a button that is pressed before the program is there is obeyed when it is"
 test("without the program, the page says so", async () => {
   const context = await site.browser.newContext();
   const page = await context.newPage();
+  ignore(page, "starting");
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto(site.url);
   await page.getByRole("alert").waitFor();
@@ -141,9 +142,10 @@ test("without the program, the page says so", async () => {
 
 test("without JavaScript, the page says what it needs", async () => {
   const context = await site.browser.newContext({ javaScriptEnabled: false });
+  ignore(context, ...ACTIVITIES);
   const page = await context.newPage();
   await page.goto(site.url);
-  assert.match(await page.locator("body").innerText(), /needs JavaScript and WebAssembly/);
+  await expect(page.locator("body")).toHaveText(/needs JavaScript and WebAssembly/, { useInnerText: true });
   await context.close();
 });
 

@@ -1,7 +1,7 @@
 // Fix it: the learner picks a fix, and the search in the page attacks it.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
 import { focusIs, headlineIs, tabTo } from "./visitor.mjs";
 
 let site;
@@ -13,13 +13,12 @@ const PHONE = { width: 390, height: 844, touch: true, theme: "dark" };
 const LESSON = "#learn/the-lock-that-expired";
 const [ONCE, TWICE] = ["Order 42 charged once", "Order 42 charged twice"];
 const [LEASE, KEY] = [/lease longer/, /idempotency key/i];
-const SEARCH = { timeout: 60_000 };
 
 const open = (path, how = LAPTOP) => site.open({ first: true, reducedMotion: "reduce", path, ...how });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const title = (page, hasText) => page.locator(".fix-change > button", { hasText });
 const card = (page, name) => page.locator(".fix", { has: title(page, name) });
-const answerIs = (page, name, grade) => card(page, name).locator(`[data-grade=${grade}]`).waitFor(SEARCH);
+const answerIs = (page, name, grade) => card(page, name).locator(`[data-grade=${grade}]`).waitFor();
 
 /** Waits until nothing covers a part or cuts it off, without scrolling to it. */
 async function comesIntoSight(part) {
@@ -37,8 +36,8 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     await press(button(page, "Next"));
     await comesIntoSight(page.locator("#fix-goal"));
     assert(page.url().endsWith(`${LESSON}/fix`));
-    assert.match(await card(page, LEASE).locator(".diff").innerText(), /30[^]*60/);
-    assert.equal(await page.locator(".fix-answer").count(), 0);
+    await expect(card(page, LEASE).locator(".diff")).toHaveText(/30[^]*60/, { useInnerText: true });
+    await expect(page.locator(".fix-answer")).toHaveCount(0);
     await assertAccessible(page, "the fixes");
 
     await press(title(page, LEASE));
@@ -60,7 +59,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     await headlineIs(page, ONCE);
     if (screen.touch) await press(back);
     await answerIs(page, LEASE, "broken");
-    assert.match(await title(page, "first pick").innerText(), LEASE);
+    await expect(title(page, "first pick")).toHaveText(LEASE, { useInnerText: true });
     await close();
   });
 }

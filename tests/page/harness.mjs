@@ -9,6 +9,11 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import axe from "axe-core";
 import { chromium } from "playwright-core";
+import { expect as expectBriefly } from "playwright/test";
+import { TIMEOUT, atRest, ignore, waitForRest } from "./rest.mjs";
+
+export { ACTIVITIES, atRest, ignore, saved } from "./rest.mjs";
+export const expect = expectBriefly.configure({ timeout: TIMEOUT });
 
 export const here = dirname(fileURLToPath(import.meta.url));
 export const root = dirname(dirname(here));
@@ -31,7 +36,6 @@ export const chromiumArgs = [
 ];
 
 const SUB_PATH = "some/where";
-const PATIENCE = 10_000; // ms until what does not come about is a failure
 
 export const dist = join(root, "dist");
 export const faultline = join(process.env.CARGO_TARGET_DIR || join(root, "target"), "debug", "faultline");
@@ -57,19 +61,41 @@ export async function serve(filter = () => true) {
   throw new Error("the server ended before it served");
 }
 
+/** Starts a browser whose pages wait until they are at rest: see rest.mjs. */
+export async function launch() {
+  const browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs, timeout: TIMEOUT });
+  return browser.on("context", (context) => {
+    context.setDefaultTimeout(TIMEOUT);
+    context.on("page", waitForRest);
+  });
+}
+
+/** Installs Playwright's clock, so that `page.clock.runFor` skips time. Frames and marks stay real: rest depends on them. */
+export async function installClock(context) {
+  await context.addInitScript(() => (window.real = { requestAnimationFrame, cancelAnimationFrame, performance }));
+  await context.clock.install();
+  await context.addInitScript(() => Object.assign(window, window.real));
+}
+
+/** Runs in the page. Notices go after 6 s, which a test on a slow machine could miss, so such long timers never fire. */
+function keepNotices() {
+  const { setTimeout } = window;
+  window.setTimeout = (then, ms, ...values) => (ms >= 6000 ? 0 : setTimeout(then, ms, ...values));
+}
+
 /**
  * A server and a browser with a fresh profile. `open` gives a page; `stop` ends everything.
  * Every page that was opened is watched, and its `close` fails on what a visitor must never meet.
  */
 export async function start() {
   const server = await serve();
-  const browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs });
+  const browser = await launch();
 
   /**
    * Opens the page in a context of its own (empty storage, empty cache), and begins the lesson where motion is
    * unwanted. All panels are open; `first` leaves the page as a first visit finds it.
    * `path` is appended to the page's address, for a link's fragment; `touch` makes it a phone;
-   * `prepare` may change the browser before the page's first script runs.
+   * `prepare` may change the browser before the page's first script runs; `ignores` lists activities that are not awaited.
    */
   async function open({
     width = 1440,
@@ -81,6 +107,7 @@ export async function start() {
     path = "",
     first = false,
     prepare = async () => {},
+    ignores = [],
   } = {}) {
     const context = await browser.newContext({
       viewport: { width, height },
@@ -91,9 +118,10 @@ export async function start() {
       reducedMotion,
       serviceWorkers: "block", // offline.test.mjs is about it; elsewhere it only costs time
     });
-    context.setDefaultTimeout(PATIENCE);
+    await context.addInitScript(keepNotices);
     await prepare(context);
     const page = await context.newPage();
+    ignore(page, ...ignores);
     const troubles = watch(page, server.origin);
     await page.goto(server.url + path);
     await started(page);
@@ -103,6 +131,7 @@ export async function start() {
       context,
       troubles,
       async close() {
+        await atRest(page, "computing");
         await context.close();
         assert.deepEqual(troubles, [], "troubles seen while the page was open");
       },
@@ -121,7 +150,7 @@ export async function start() {
   };
 }
 
-/** Waits until the program runs. */
+/** Waits until the program runs, which is before the page is at rest. */
 export const started = (page) =>
   page.waitForFunction(() => performance.getEntriesByName("faultline-started").length > 0);
 
@@ -131,9 +160,8 @@ export async function settle(page) {
   if (await page.evaluate(() => matchMedia("(prefers-reduced-motion: reduce)").matches)) {
     if (await begin.isVisible()) {
       await begin.click();
-      await begin.waitFor({ state: "detached" });
       await page.keyboard.press("Home");
-      await page.waitForFunction(() => document.querySelector(".scrubber input").value === "0");
+      await expect(page.locator(".scrubber input")).toHaveValue("0");
     }
   }
   await openPanels(page);
@@ -143,18 +171,14 @@ export async function settle(page) {
 /** Shows the tools, which a lesson has behind a button. */
 export async function showTools(page) {
   const toolbox = page.locator(".toolbox[aria-expanded=false]");
-  if (!(await toolbox.isVisible())) return;
-  await toolbox.click();
-  await toolbox.waitFor({ state: "detached" });
+  if (await toolbox.isVisible()) await toolbox.click();
 }
 
 export async function openPanels(page) {
   await showTools(page);
   const closed = page.locator(".tabs button[aria-expanded=false]");
-  for (let left = await closed.count(); left > 0; left--) {
-    await closed.first().click();
-    await page.waitForFunction((left) => document.querySelectorAll(".tabs button[aria-expanded=false]").length < left, left);
-  }
+  for (let left = await closed.count(); left > 0; left--) await closed.first().click();
+  await expect(closed).toHaveCount(0);
 }
 
 /** The code editor in `scope`, a page or a part of it. Each function waits until the editor has loaded. */
@@ -212,7 +236,10 @@ function watch(page, origin) {
 /** Fails with one line a violation when axe-core finds any in the page as it is now. */
 export async function assertAccessible(page, what = "the page") {
   await page.evaluate(axe.source);
-  const { violations } = await page.evaluate(() => window.axe.run());
+  const { violations } = await page.evaluate(() => {
+    for (const animation of document.getAnimations()) animation.finish(); // colours on their way have any contrast
+    return window.axe.run();
+  });
   const lines = violations.map((v) => `${v.id}: ${v.help}\n    ${v.nodes.map((n) => n.html).join("\n    ")}`);
   assert.deepEqual(lines, [], `${what} has accessibility violations`);
 }

@@ -2,7 +2,7 @@
 // the challenge; and what is said when it cannot be had.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, sizes, start, started, themes } from "./harness.mjs";
+import { assertAccessible, expect, ignore, sizes, start, themes } from "./harness.mjs";
 import { focusIs, goTo, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
 
 let site;
@@ -34,14 +34,14 @@ async function search(page, open, begin, outcome, values = {}) {
   await openForm(page, open);
   for (const [label, value] of Object.entries(values)) await lab(page).getByLabel(label).selectOption(value);
   await inLab(page, begin).click();
-  await title(page, outcome).waitFor({ timeout: 120_000 });
+  await title(page, outcome).waitFor();
 }
 
 test("before anybody asks, nothing of it is loaded", async () => {
   const { page, close } = await site.open(still);
   const loaded = () =>
     page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("lab")).length);
-  assert.equal(await loaded(), 0);
+  await expect.poll(loaded).toBe(0);
   await close();
 });
 
@@ -50,7 +50,7 @@ test("a slider shows from which pause on Alice pays twice, and the run follows i
   await charged(page);
   await button(page, "What if?").click();
   const pause = lab(page).getByRole("slider", { name: "How long to pause worker-a" });
-  await pause.waitFor({ timeout: 60_000 });
+  await pause.waitFor();
   await lab(page).getByText("This step decided it").waitFor();
   for (const [us, said, headline] of [
     ["20000000", "20 s", "Order 42 charged once"],
@@ -60,7 +60,7 @@ test("a slider shows from which pause on Alice pays twice, and the run follows i
     await lab(page).getByRole("heading", { name: `How long to pause worker-a: ${said}`, exact: true }).waitFor();
     await headlineIs(page, headline);
   }
-  assert.equal(await openRuns(page).count(), 2);
+  await expect(openRuns(page)).toHaveCount(2);
   await assertAccessible(page, "the sliders");
   await close();
 });
@@ -69,10 +69,12 @@ test("a chance is measured, and its curve leads to one of its runs", async () =>
   const { page, close } = await site.open(still);
   await button(page, "What if?").click();
   await inLab(page, "Measured curves").click();
+  ignore(page, "computing");
   await inLab(page, "How long a pause until the customer pays twice?").click();
   await lab(page).locator("svg").getByText("chance of a double charge").waitFor();
   await lab(page).getByText(/^[1-9]\d* of 300 runs for each point/).waitFor();
   await inLab(page, "Stop here").click();
+  ignore(page);
   const counts = lab(page).getByRole("link", { name: "Save the counts" });
   const rows = decodeURIComponent(await counts.getAttribute("href"));
   assert.match(rows, /\ndouble-charge,lease 10s,40,(\d+),\1\n/, "after 40 s everybody has paid twice");
@@ -86,9 +88,9 @@ test("a chance is measured, and its curve leads to one of its runs", async () =>
 test("the double charge is found, opened where it happens, and explained", async () => {
   const { page, close } = await site.open(still);
   await button(page, "Find a way to break it").click();
-  await title(page, "It breaks").waitFor({ timeout: 60_000 });
+  await title(page, "It breaks").waitFor();
   await lab(page).getByText(/^Not safe: “An order is charged once” breaks with 1 \w+\.$/).waitFor();
-  assert.equal(await openRuns(page).count(), 2);
+  await expect(openRuns(page)).toHaveCount(2);
   await headlineIs(page, "Order 42 charged twice");
   const { step } = await place(page);
   await page.keyboard.press("ArrowLeft");
@@ -98,7 +100,7 @@ test("the double charge is found, opened where it happens, and explained", async
   await inLab(page, "Why?").click();
   await title(page, `Why “An order is charged once” broke at step ${step}`).waitFor();
   const sentences = lab(page).locator(".lab-list button");
-  assert(await sentences.count() > 3);
+  await expect.poll(() => sentences.count()).toBeGreaterThan(3);
   await lab(page).getByText("Without this, the law is not broken.").first().waitFor();
   const number = Number(await sentences.first().locator(".at").innerText());
   await sentences.first().click();
@@ -141,7 +143,7 @@ test("with another law other bounds are proposed; what was filled in stays, and 
   await isTicked("pause", false);
   await isTicked("drop", true);
   await suffer("workers");
-  assert.equal(await law.inputValue(), "every_order_is_settled");
+  await expect(law).toHaveValue("every_order_is_settled");
   await focusIs(law); // the next key is for it, too
 
   await box("cut").check();
@@ -159,7 +161,7 @@ test("with another law other bounds are proposed; what was filled in stays, and 
   await isTicked("drop", false);
   // What is ticked is what is searched.
   await inLab(page, "Check every state").click();
-  await lab(page).getByText(/: crash, cut, duplicate, delay\.$/).waitFor({ timeout: 60_000 });
+  await lab(page).getByText(/: crash, cut, duplicate, delay\.$/).waitFor();
   await close();
 });
 
@@ -169,15 +171,17 @@ test("a search can be paused, resumed and stopped", async () => {
   await lab(page).getByLabel("Maximum faults").selectOption("4");
   await lab(page).getByLabel("The law").selectOption("money_is_conserved");
   await inLab(page, "Check every state").click();
+  ignore(page, "computing");
   await lab(page).getByText(/[\d,]+ states seen, [\d,]+ to explore/).waitFor();
   const pause = inLab(page, "Pause or resume");
   await pause.press("Enter");
   await title(page, "Search paused").waitFor();
   const seen = () => lab(page).getByText(/states seen/).innerText();
   const before = await seen();
-  await page.waitForTimeout(600);
+  ignore(page); // from here on, each reading waits until the worker is idle
   assert.equal(await seen(), before, "it stands still");
-  assert(await pause.evaluate((it) => it === document.activeElement), "the focus stays where it is");
+  await expect.poll(() => pause.evaluate((it) => it === document.activeElement), "the focus stays where it is").toBe(true);
+  ignore(page, "computing");
   await page.keyboard.press("Enter");
   await title(page, "Searching …").waitFor();
   await inLab(page, "Stop here").click();
@@ -192,6 +196,7 @@ test("two presses in one turn are two", async () => {
   await lab(page).getByLabel("Maximum faults").selectOption("4");
   await lab(page).getByLabel("The law").selectOption("money_is_conserved");
   await inLab(page, "Check every state").click();
+  ignore(page, "computing");
   await lab(page).getByText(/[\d,]+ states seen/).waitFor();
   const press = (times) =>
     inLab(page, "Pause or resume").evaluate((it, times) => {
@@ -200,8 +205,8 @@ test("two presses in one turn are two", async () => {
   await press(3);
   await title(page, "Search paused").waitFor();
   await press(2);
-  await page.waitForTimeout(600);
-  await title(page, "Search paused").waitFor();
+  ignore(page);
+  await expect(title(page, "Search paused")).toBeVisible();
   await inLab(page, "Stop here").click();
   await title(page, "Not decided").waitFor();
   await close();
@@ -262,13 +267,12 @@ for (const { width, height, touch } of sizes) {
           const start = inLab(page, begin);
           await start.waitFor();
           // Nothing is scrolled for it, and nothing lies over it.
-          // The first sheet's styles may come a moment after it.
           const isSeen = (it) => {
             const { x, y, width, height } = it.getBoundingClientRect();
             const inside = y >= 0 && y + height <= innerHeight;
             return inside && it.contains(document.elementFromPoint(x + width / 2, y + height - 2));
           };
-          await page.waitForFunction(isSeen, await start.elementHandle());
+          await expect.poll(() => start.evaluate(isSeen)).toBe(true);
           await lab(page).locator(".quiet").click();
           await lab(page).waitFor({ state: "detached" });
         }
@@ -290,11 +294,11 @@ test("this run and its cure, side by side", async () => {
   const [above, below] = [await own.boundingBox(), await cured.boundingBox()];
   assert(above.y + above.height <= below.y && above.x === below.x && above.width === below.width);
   await lab(page).getByRole("heading", { name: "From here on they differ" }).waitFor();
-  assert(await lab(page).locator(".lab-rows .differs").count() > 0);
+  await expect.poll(() => lab(page).locator(".lab-rows .differs").count()).toBeGreaterThan(0);
   await assertAccessible(page, "side by side");
   // A step of the other run opens it.
   await lab(page).getByRole("table").last().locator(".differs td:last-child button").first().click();
-  await page.waitForFunction(() => document.querySelectorAll(".run-list > li").length === 2);
+  await expect(page.locator(".run-list > li")).toHaveCount(2);
   // Another design is drawn as soon as it is chosen.
   await lab(page).getByLabel("Compare with").selectOption("run lock/etcd");
   await lab(page).getByRole("img", { name: /etcd lease · / }).waitFor();
@@ -325,7 +329,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   await press(page.getByRole("button", { name: /take the challenge: The lock that expired/ }));
   const strip = page.getByRole("region", { name: "Challenge" });
   await strip.getByText("Your goal: order charged twice").waitFor();
-  await strip.getByText("Faults: 0 · possible with: 1").waitFor({ timeout: 60_000 });
+  await strip.getByText("Faults: 0 · possible with: 1").waitFor();
   for (let step = 1; step <= 4; step++) {
     await page.keyboard.press("ArrowRight");
     await stepIs(page, step);
@@ -356,14 +360,13 @@ test("a reload comes back to the challenge", async () => {
   await goTo(page, "learn");
   await page.getByRole("button", { name: /take the challenge: Whose lock did you delete/ }).click();
   const strip = page.getByRole("region", { name: "Challenge" });
-  await strip.getByText(/possible with: \d/).waitFor({ timeout: 60_000 });
+  await strip.getByText(/possible with: \d/).waitFor();
   const said = await strip.innerText();
   // Of the challenge is kept which it is, in which run, and with how many faults it can be won.
   await page.waitForFunction(() => /"lesson":"whose-lock[^"]*","run":\d+,"par":\d+/.test(localStorage.getItem("faultline")));
   await page.reload();
-  await started(page);
   await strip.getByText(/possible with: \d/).waitFor();
-  assert.equal(await strip.innerText(), said);
+  await expect(strip).toHaveText(said, { useInnerText: true });
   await close();
 });
 
@@ -372,8 +375,8 @@ test("a laboratory that cannot be had is told, and had again when it can", async
   await charged(page);
   await context.route("**/faultline-lab*", (route) => route.abort());
   await button(page, "Why?: An order is charged once").click();
-  assert.match(await told(page), /could not be loaded.*press the button again/);
-  assert.equal(await lab(page).count(), 0);
+  await expect.poll(() => told(page)).toMatch(/could not be loaded.*press the button again/);
+  await expect(lab(page)).toHaveCount(0);
   await headlineIs(page, "Order 42 charged twice");
   await context.unroute("**/faultline-lab*");
   await button(page, "Why?: An order is charged once").click();

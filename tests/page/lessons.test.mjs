@@ -1,7 +1,7 @@
 // The first lessons from start to end, by keyboard alone and by touch alone; then the others.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { headline, headlineIs, tabTo, turnTo } from "./visitor.mjs";
 
 let site;
@@ -110,16 +110,20 @@ const keyboard = (page) => ({
 const quick = (page) => ({ ...keyboard(page), press: (target) => target.press("Enter") });
 
 /** On a phone: taps, and nothing else. */
-const touch = (page) => ({
-  press: (target) => target.tap(),
-  next: () => single(page, page.locator(".lesson-nav .primary")),
-  previous: () => single(page, page.getByRole("button", { name: "Previous", exact: true })),
-});
-
-/** Faster, it would be the second half of a double tap. */
-async function single(page, button) {
-  await page.waitForTimeout(520);
-  await button.tap();
+function touch(page) {
+  let last = 0;
+  // A tap near the last one would be the second half of a double tap, so each takes the far end of its target.
+  const press = async (target) => {
+    const { x, width, height } = await target.boundingBox();
+    const across = last > x + width / 2 ? 4 : width - 4;
+    last = x + across;
+    await target.tap({ position: { x: across, y: height / 2 } });
+  };
+  return {
+    press,
+    next: () => press(page.locator(".lesson-nav .primary")),
+    previous: () => press(page.getByRole("button", { name: "Previous", exact: true })),
+  };
 }
 
 const beat = (page) => page.locator(".lesson .dots").getAttribute("aria-label");
@@ -165,7 +169,7 @@ async function open(page, hands, { title }) {
 
 async function takeLesson(page, hands, story) {
   await beatIs(page, 1);
-  assert.notEqual(await headline(page).innerText(), "Nothing has happened yet");
+  await expect(headline(page)).not.toHaveText("Nothing has happened yet", { useInnerText: true });
   const count = Number((await beat(page)).split(" ").at(-1));
 
   // Forwards: every question is answered, and every answer is seen.
@@ -179,9 +183,9 @@ async function takeLesson(page, hands, story) {
     await passFixIt(page, hands.next);
     await further.waitFor();
     if ((await choices.count()) > 0) {
-      assert.equal(await page.locator(".revealed").count(), 0, "a question has its own screen");
+      await expect(page.locator(".revealed"), "a question has its own screen").toHaveCount(0);
       asked++;
-      assert((await choices.count()) >= 2, "a question has a choice");
+      await expect.poll(() => choices.count(), "a question has a choice").toBeGreaterThanOrEqual(2);
       const choice = await choices.first().innerText();
       await hands.press(choices.first());
       await beatIs(page, number);
@@ -200,8 +204,8 @@ async function takeLesson(page, hands, story) {
   assert(headlines.some((one) => one.startsWith(story.mistake)), headlines.join("\n"));
   assert.equal(headlines.at(-1), story.cured ?? ONCE);
   const sides = page.locator(".lesson .comparison > div");
-  assert.equal(await sides.count(), 2);
-  for (const [nth, side] of story.sides.entries()) assert.match(await sides.nth(nth).innerText(), side);
+  await expect(sides).toHaveCount(2);
+  for (const [nth, side] of story.sides.entries()) await expect(sides.nth(nth)).toHaveText(side, { useInnerText: true });
   await page.getByRole("button", { name: "Next lesson" }).or(page.getByRole("button", { name: "Next", exact: true, disabled: true })).waitFor();
   return headlines;
 }
@@ -215,7 +219,7 @@ async function takeItAgain(page, hands, headlines) {
     await passFixIt(page, hands.previous);
     await headlineIs(page, headlines[number - 1]);
   }
-  assert(await page.getByRole("button", { name: "Previous", exact: true }).isDisabled());
+  await expect(page.getByRole("button", { name: "Previous", exact: true })).toBeDisabled();
   for (let number = 2; number <= count; number++) {
     await onward(page, hands, number);
     await headlineIs(page, headlines[number - 1]);

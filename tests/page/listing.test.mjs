@@ -1,7 +1,7 @@
 // The code beside the picture.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { focusIs, stepIs } from "./visitor.mjs";
 
 let site;
@@ -12,10 +12,6 @@ const open = (path, how) => site.open({ path, first: true, reducedMotion: "reduc
 const line = (page, code) => page.locator(".listing li", { hasText: code });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const DAMAGE = "#learn/the-lock-that-expired/damage";
-
-/** Waits for two frames: a new size is measured in one, and drawn in the next. */
-const drawn = (page) =>
-  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 /** Tells whether nothing cuts off or covers an element's first and last row. */
 const isInSight = (element) =>
@@ -34,18 +30,14 @@ test("each core lesson about a mistake has its line to blame in sight at the dam
   for (const lesson of lessons) {
     await page.evaluate((hash) => (location.hash = hash), lesson);
     await page.locator(".prologue").waitFor();
-    for (let press = 0; press < 30 && !(await blamed.count()); press++) {
-      await page.keyboard.press("n");
-      await drawn(page);
-    }
+    for (let press = 0; press < 30 && !(await blamed.count()); press++) await page.keyboard.press("n");
     for (const size of [
       { width: 1366, height: 650 },
       { width: 1440, height: 900 },
     ]) {
       await page.setViewportSize(size);
-      await drawn(page);
-      assert.ok(await isInSight(blamed), `${lesson} at ${size.width} px`);
-      assert.ok((await blamed.evaluate((code) => parseFloat(getComputedStyle(code).fontSize))) >= 13);
+      await expect.poll(() => isInSight(blamed), `${lesson} at ${size.width} px`).toBe(true);
+      await expect.poll(() => blamed.evaluate((code) => parseFloat(getComputedStyle(code).fontSize))).toBeGreaterThanOrEqual(13);
     }
   }
   await close();
@@ -94,7 +86,7 @@ test("the Rust of a step is one press away, and Why marks its lines", async () =
 test("a phone shows the current lines, and the rest on a tap", async () => {
   const { page, close } = await open(DAMAGE, { width: 390, height: 844, touch: true });
   await line(page, "bank.charge").waitFor();
-  assert.equal(await line(page, "prepare").isVisible(), false);
+  await expect(line(page, "prepare")).toBeHidden();
   await page.locator(".code-panel").tap();
   await line(page, "prepare").waitFor();
   await assertAccessible(page, "the open code on a phone");
@@ -103,7 +95,6 @@ test("a phone shows the current lines, and the rest on a tap", async () => {
 
 test("a projector shows the line to blame", async () => {
   const { page, close } = await open("?present#teach/the-lock-that-expired/damage", { width: 1920, height: 1080 });
-  await drawn(page);
-  assert.ok(await isInSight(page.locator(".blamed .code-text > code")));
+  await expect.poll(() => isInSight(page.locator(".blamed .code-text > code"))).toBe(true);
   await close();
 });

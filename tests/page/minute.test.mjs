@@ -2,8 +2,8 @@
 // from under the pointer.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { languages, start, started } from "./harness.mjs";
-import { headline, headlineIs, place, restingBox, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
+import { expect, installClock, languages, start } from "./harness.mjs";
+import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -43,21 +43,21 @@ const charges = (page) =>
 for (const { width, height, touch } of screens) {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     test(`at ${width} × ${height}, motion: ${reducedMotion}, Alice has paid twice without a click, on screen`, async () => {
-      const { page, close } = await site.open({ width, height, touch, reducedMotion, first: true });
+      const { page, close } = await site.open({ width, height, touch, reducedMotion, first: true, prepare: installClock });
       await headlineIs(page, "Order 42 charged twice");
       await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-      assert((await seen(how(page))).inside, "the one button is in sight");
-      assert((await seen(headline(page))).inside, "and what the ledger says");
+      await expect.poll(async () => (await seen(how(page))).inside, "the one button is in sight").toBe(true);
+      await expect.poll(async () => (await seen(headline(page))).inside, "and what the ledger says").toBe(true);
       await showLanes(page);
-      assert.equal(await charges(page), 2);
+      await expect.poll(() => charges(page)).toBe(2);
 
       // Nothing moves by itself, neither now nor when the lesson begins.
       const end = await place(page);
-      await page.waitForTimeout(700);
-      assert.deepEqual(await place(page), end);
+      await page.clock.runFor(2000);
+      await expect.poll(() => place(page)).toStrictEqual(end);
       await how(page).click();
       await stepIs(page, 1);
-      await page.waitForTimeout(700);
+      await page.clock.runFor(2000);
       await stepIs(page, 1);
       await close();
     });
@@ -71,8 +71,8 @@ for (const { width, height, touch } of screens) {
       const places = async () => Promise.all(buttons.map(async (it) => (await seen(it)).at));
       const first = await places();
       for (let beat = 1; beat < 10; beat++) {
-        assert.deepEqual(await places(), first, `beat ${beat}`);
-        assert((await seen(next(page))).inside, `Next is in sight at beat ${beat}`);
+        await expect.poll(places, `beat ${beat}`).toStrictEqual(first);
+        await expect.poll(async () => (await seen(next(page))).inside, `Next is in sight at beat ${beat}`).toBe(true);
         for (const part of [".lesson-text", ".stage-place"]) {
           const [visible, whole] = await page.locator(part).first().evaluate((it) => {
             const { top, bottom } = it.getBoundingClientRect();
@@ -90,28 +90,23 @@ for (const { width, height, touch } of screens) {
 
 test("a double click on a button of the lesson counts once", async () => {
   const { page, close } = await site.open({ ...still, first: true });
-  const beatIs = (number) => page.locator(`.lesson .dots[aria-label="${number} of 10"]`).waitFor();
+  const beatIs = (number) => expect(page.locator(`.lesson .dots[aria-label="${number} of 10"]`)).toBeVisible();
   await how(page).dblclick();
   await beatIs(1);
-  await page.waitForTimeout(100);
-  await page.waitForTimeout(600); // the browser counts quick presses on
   await next(page).dblclick();
-  await beatIs(2);
-  await page.waitForTimeout(100);
   await beatIs(2);
   await close();
 });
 
 test("the first screen has the story, the diagram and the money; panels open when asked for, and are remembered", async () => {
   const { page, close } = await site.open({ ...still, first: true });
-  assert.equal(await page.locator(".panel").count(), 2, "the lesson and the ledger");
+  await expect(page.locator(".panel"), "the lesson and the ledger").toHaveCount(2);
   await tool(page, "Laws");
   await page.locator(".laws").getByText("Two workers never have a valid lease at once").waitFor();
   await page.waitForFunction(() => localStorage.getItem("faultline")?.includes("laws"));
   await page.reload();
-  await started(page);
   await page.locator(".laws").waitFor();
-  assert.equal(await page.locator(".steps").count(), 0);
+  await expect(page.locator(".steps")).toHaveCount(0);
   await page.getByRole("button", { name: "Laws" }).click();
   await page.locator(".laws").waitFor({ state: "detached" });
   await close();
@@ -154,15 +149,14 @@ test("a name in a text has the colour of its lane, and points it out", async () 
   const ground = lane.locator(".diagram-head-ground");
   const before = await colour(ground, "stroke");
   await name.hover();
-  await page.waitForTimeout(300);
-  assert.notEqual(await colour(ground, "stroke"), before);
+  await expect.poll(() => colour(ground, "stroke")).not.toBe(before);
   await close();
 });
 
 test("a message is dragged by its label, too", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 1);
-  const { x, y, width, height } = await restingBox(page.locator(".diagram-flight .diagram-wire"));
+  const { x, y, width, height } = await page.locator(".diagram-flight .diagram-wire").boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2 + 60, y + height / 2, { steps: 4 });
@@ -219,7 +213,7 @@ test("on a phone the lanes fit beside the story, and a lane’s menu comes from 
   const { page, close } = await site.open({ ...still, width: 390, height: 844, touch: true, first: true });
   await showLanes(page);
   const lanes = page.locator(".diagram-head");
-  assert.equal(await lanes.count(), 5);
+  await expect(lanes).toHaveCount(5);
   for (const lane of await lanes.all()) assert((await seen(lane)).inside, await lane.textContent());
   await lanes.nth(1).tap();
   const menu = page.locator(".diagram-dock-open");
@@ -234,10 +228,10 @@ test("on a phone the lanes fit beside the story, and a lane’s menu comes from 
 test("in a low window, what has just happened is in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 844, height: 390, touch: true, first: true });
   await showLanes(page);
-  assert((await seen(page.locator(".diagram-head", { hasText: "bank" }))).inside);
+  await expect.poll(async () => (await seen(page.locator(".diagram-head", { hasText: "bank" }))).inside).toBe(true);
   await how(page).tap();
   await walk(page, 1);
   await showLanes(page);
-  assert((await seen(page.locator(".diagram-head", { hasText: "gateway" }))).inside);
+  await expect.poll(async () => (await seen(page.locator(".diagram-head", { hasText: "gateway" }))).inside).toBe(true);
   await close();
 });

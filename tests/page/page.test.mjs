@@ -1,8 +1,8 @@
 // The page in use: walking the run, interfering with it, branches, settings, languages, colours.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { settle, start, started } from "./harness.mjs";
-import { cause, focusIs, goTo, headlineIs, place, placeBeyond, restingBox, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
+import { expect, start } from "./harness.mjs";
+import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -36,7 +36,7 @@ test("a reload comes back to the same step of the same branch, even at once", as
   await fork(4, "gateway", "Crash");
   await fork(3, "redis", "Pause");
   await walk(page, 2);
-  assert.equal(await branches(page).count(), 3);
+  await expect(branches(page)).toHaveCount(3);
   await branches(page).nth(1).getByRole("button").click();
   await page.getByRole("slider", { name: "Step" }).fill("5");
   await stepIs(page, 5);
@@ -44,9 +44,8 @@ test("a reload comes back to the same step of the same branch, even at once", as
   const before = await view();
 
   await page.reload();
-  await started(page);
   await stepIs(page, 5);
-  assert.equal(await view(), before);
+  await expect.poll(view).toBe(before);
   assert.equal(await branches(page).locator("[aria-current=true]").innerText(), await branches(page).nth(1).getByRole("button").innerText());
   await close();
 });
@@ -63,7 +62,6 @@ for (const leaving of ["pagehide", "visibilitychange"]) {
       Storage.prototype.setItem = () => {}; // what comes later comes too late
     }, leaving);
     await page.reload();
-    await started(page);
     await stepIs(page, 3);
     await close();
   });
@@ -124,7 +122,7 @@ test("every key does what the ? sheet says", async () => {
   await page.keyboard.press("ArrowRight"); // a sheet keeps its keys
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
-  assert.deepEqual(await place(page), here, "it does not step behind the sheet");
+  await expect.poll(() => place(page), "it does not step behind the sheet").toStrictEqual(here);
   await page.keyboard.press("s");
   await page.locator("code-area:has([data-language=script])").waitFor();
   await close();
@@ -138,7 +136,7 @@ test("a sheet gives the focus back to what opened it", async () => {
     await page.keyboard.press("Enter");
     const dialog = page.getByRole("dialog");
     await dialog.waitFor();
-    assert(await dialog.evaluate((sheet) => sheet.contains(document.activeElement)));
+    await expect.poll(() => dialog.evaluate((sheet) => sheet.contains(document.activeElement))).toBe(true);
     if (close === "Escape") await page.keyboard.press("Escape");
     else if (close === "the button") await dialog.getByRole("button", { name: "Close" }).click();
     else await page.mouse.click(1000, 500);
@@ -192,13 +190,13 @@ for (const [by, open] of [
     await message(page).waitFor(); // just one
     await use("Duplicate");
     await stepIs(page, 2);
-    await page.waitForFunction((n) => document.querySelectorAll(".diagram-flight").length === n, 2);
+    await expect(page.locator(".diagram-flight")).toHaveCount(2);
     await use("10 s later");
     await stepIs(page, 3);
     await drawing(page).getByRole("button", { name: /arrives in 10/ }).waitFor();
     await use("Drop");
     await stepIs(page, 4);
-    await page.waitForFunction((n) => document.querySelectorAll(".diagram-flight").length === n, 1);
+    await expect(page.locator(".diagram-flight")).toHaveCount(1);
     await page.keyboard.press("Escape");
     await use("Deliver now");
     await stepIs(page, 5);
@@ -218,7 +216,7 @@ test("a second press that comes before all is drawn meets no other message", asy
     drop.click();
   });
   await stepIs(page, 3);
-  assert.equal(await page.locator(".diagram-flight").count(), 1);
+  await expect(page.locator(".diagram-flight")).toHaveCount(1);
   await close();
 });
 
@@ -226,7 +224,7 @@ test("a message is dragged to make it later; dragged back it stays", async () =>
   const { page, close } = await site.open(still);
   await walk(page, 1);
   const drag = async (by) => {
-    const { x, y, width, height } = await restingBox(message(page).locator(".diagram-grip"));
+    const { x, y, width, height } = await message(page).locator(".diagram-grip").boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + width / 2 + by, y + height / 2, { steps: 5 });
@@ -236,11 +234,11 @@ test("a message is dragged to make it later; dragged back it stays", async () =>
   const name = () => message(page).locator("title").textContent();
   const before = await name();
   await drag(-40);
-  assert.equal(await name(), before);
+  await expect.poll(name).toBe(before);
   await stepIs(page, 1);
   await drag(60);
   await stepIs(page, 2);
-  assert.notEqual(await name(), before);
+  await expect.poll(name).not.toBe(before);
   await page.locator(".caption").getByText(/is delayed by/).waitFor();
   await close();
 });
@@ -282,7 +280,7 @@ test("what cannot be done is off, and says why", async () => {
   await walk(page, 3);
   await drawing(page).getByRole("button", { name: /^Message redis → worker-a/ }).click();
   const off = dock(page).locator("[aria-disabled=true]");
-  assert.match(await off.getAttribute("aria-label"), /Duplicate: .* TCP connection, which delivers nothing twice/);
+  await expect(off).toHaveAttribute("aria-label", /Duplicate: .* TCP connection, which delivers nothing twice/);
   await off.click({ force: true });
   await stepIs(page, 3);
   await close();
@@ -298,11 +296,11 @@ test("playing stops where a law breaks, and the ledger leads back there", async 
   await page.locator(".board.bad").waitFor();
   await page.keyboard.press("End");
   const link = page.locator(".headline-link .link");
-  assert.equal(await link.innerText(), `broken at step ${step}`);
+  await expect(link).toHaveText(`broken at step ${step}`, { useInnerText: true });
   await link.click();
   await stepIs(page, step);
   const law = page.locator(".laws li.broken", { hasText: "An order is charged once" });
-  assert.match(await law.innerText(), new RegExp(`broken at step ${step}`));
+  await expect(law).toHaveText(new RegExp(`broken at step ${step}`), { useInnerText: true });
   await close();
 });
 
@@ -315,8 +313,8 @@ test("switching fencing on runs the same faults again, and cures", async () => {
   await page.keyboard.press("Escape");
   await page.keyboard.press("End");
   await headlineIs(page, "Order 42 charged once");
-  assert.equal(await page.locator(".laws li.broken").count(), 0);
-  assert.match(await page.locator(".steps ol").innerText(), /pause|resumes|refuse/);
+  await expect(page.locator(".laws li.broken")).toHaveCount(0);
+  await expect(page.locator(".steps ol")).toHaveText(/pause|resumes|refuse/, { useInnerText: true });
   await page.getByRole("button", { name: /^Run 1: / }).click();
   await headlineIs(page, "Order 42 charged twice");
   await close();
@@ -324,7 +322,7 @@ test("switching fencing on runs the same faults again, and cures", async () => {
 
 test("in Chinese no English sentence is left", async () => {
   const { page, close } = await site.open({ ...still, language: "zh" });
-  assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
+  await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   const english = () =>
     page.evaluate(() => {
       const code = "code, pre, textarea, kbd, [lang=en], .diagram-wire, .line .what";
@@ -334,10 +332,10 @@ test("in Chinese no English sentence is left", async () => {
       // Four English words in a row, names of nodes and of what is on the wire aside.
       return [...new Set(texts)].filter((text) => /([A-Za-z’']{2,}[ ,;]+){3}[A-Za-z]{2,}/.test(text));
     });
-  assert.deepEqual(await english(), []);
+  await expect.poll(english).toStrictEqual([]);
   for (let step = 0; step < 24; step++) {
     await page.keyboard.press("ArrowRight");
-    if (step % 6 === 0) assert.deepEqual(await english(), [], `after step ${step}`);
+    if (step % 6 === 0) await expect.poll(english, `after step ${step}`).toStrictEqual([]);
   }
   const tools = page.locator(":is(.tools, .tabs) button[aria-haspopup]");
   for (let nth = 0; nth < (await tools.count()); nth++) {
@@ -349,7 +347,7 @@ test("in Chinese no English sentence is left", async () => {
   }
   for (const route of ["learn", "playground", "code/script", "teach"]) {
     await goTo(page, route);
-    assert.deepEqual(await english(), [], route);
+    await expect.poll(english, route).toStrictEqual([]);
   }
   await close();
 });
@@ -362,7 +360,6 @@ test("the language is switched in place and kept", async () => {
   await page.locator("html[lang=zh-Hans]").waitFor();
   await page.locator(".clock", { hasText: /第 5 \/ \d+ 步/ }).waitFor();
   await page.reload();
-  await started(page);
   await page.getByRole("heading", { name: "账本" }).waitFor();
   await page.keyboard.press("l");
   await page.getByRole("heading", { name: "Ledger" }).waitFor();
@@ -376,15 +373,14 @@ test("the colours are switched in place and kept", async () => {
   const light = await ground();
   await page.keyboard.press("t");
   await page.locator("html[data-theme=light]").waitFor();
-  assert.equal(await ground(), light);
+  await expect.poll(ground).toBe(light);
   await page.keyboard.press("t");
   await page.locator("html[data-theme=dark]").waitFor();
   const dark = await ground();
   assert.notEqual(dark, light);
   await page.reload();
-  await started(page);
   await page.locator("html[data-theme=dark]").waitFor();
-  assert.equal(await ground(), dark);
+  await expect.poll(ground).toBe(dark);
   await page.keyboard.press("t");
   await page.locator("html:not([data-theme])").waitFor();
   await close();
@@ -395,31 +391,8 @@ test("a script is run beside what was there, and told when it stands still", asy
   const dialog = await runScript(page, "run lock/none\nset ask-again 1s\nat 0s submit order 42\nplay until quiet\n");
   await dialog.waitFor({ state: "detached" });
   await headlineIs(page, "Order 42 charged twice");
-  assert(await page.getByRole("button", { name: "One step", exact: true }).isDisabled());
+  await expect(page.getByRole("button", { name: "One step", exact: true })).toBeDisabled();
   await page.keyboard.press("ArrowRight");
-  assert.match(await told(page), /Nothing more happens by itself/);
-  await close();
-});
-
-test("a paused page uses no processor", async () => {
-  const { page, close } = await site.open(still);
-  await walk(page, 12);
-  const session = await page.context().newCDPSession(page);
-  await session.send("Performance.enable");
-  const busy = async () => {
-    const { metrics } = await session.send("Performance.getMetrics");
-    return metrics.find(({ name }) => name === "TaskDuration").value;
-  };
-  const seconds = (s) => new Promise((done) => setTimeout(done, s * 1000));
-  await seconds(1); // the session is kept, once
-  // A task that waits for a busy machine counts as long as it waits: the quietest of five spells says
-  // what the page itself does, for one that was never idle would have none.
-  const spells = [];
-  while (spells.length < 5 && !(Math.min(...spells) < 0.02)) {
-    const before = await busy();
-    await seconds(2);
-    spells.push((await busy()) - before);
-  }
-  assert(Math.min(...spells) < 0.02, `${spells.map((used) => (used * 1000).toFixed(1))} ms in 2 s each`);
+  await expect.poll(() => told(page)).toMatch(/Nothing more happens by itself/);
   await close();
 });

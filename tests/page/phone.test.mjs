@@ -1,13 +1,12 @@
 // A phone votes over a network that loses requests and answers. The test plays the trainer's page.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { chromium } from "playwright-core";
-import { chromiumArgs, chromiumPath, started } from "./harness.mjs";
+import { expect, launch } from "./harness.mjs";
 import { begin } from "./classroom.mjs";
 import { sheet } from "./visitor.mjs";
 
 let browser;
-before(async () => (browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs })));
+before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 const both = (text) => ({ en: text, zh: text });
@@ -49,7 +48,7 @@ for (const [name, fault] of Object.entries(FAULTS)) {
       });
       await choose(choice);
       await triedTwice;
-      assert.equal(await page.getByRole("status").innerText(), "Sending your vote…");
+      await expect(page.getByRole("status")).toHaveText("Sending your vote…", { useInnerText: true });
       assert.deepEqual(await counts(), before);
       network.fate = (route) => route.continue();
       await says("Your vote is in");
@@ -88,14 +87,12 @@ test("the trainer shares the students' address, without ?present", async (t) => 
   t.after(served.stop);
   const page = await browser.newPage({ locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
   await page.goto(served.trainer.replace("127.0.0.1", "localhost"));
-  await started(page);
   await page.getByRole("button", { name: "Begin", exact: true }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.keyboard.press("f");
   const dialog = await sheet(page, "Share");
-  await page.waitForFunction(() => document.querySelector("#share-link")?.value);
   for (const field of ["#share-link", "#lesson-link"]) {
-    assert.equal((await dialog.locator(field).inputValue()).split("#")[0], new URL("/", served.students).href);
+    await expect.poll(async () => (await dialog.locator(field).inputValue()).split("#")[0]).toBe(new URL("/", served.students).href);
   }
-  assert.equal(await dialog.locator(".local").count(), 0);
+  await expect(dialog.locator(".local")).toHaveCount(0);
 });

@@ -1,7 +1,6 @@
 // The four places: how far each is from the first screen, and what Back, Forward and a reload keep.
-import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { editorIn, start, started } from "./harness.mjs";
+import { editorIn, expect, start } from "./harness.mjs";
 import { goTo, stepIs, tool } from "./visitor.mjs";
 
 let site;
@@ -9,10 +8,6 @@ before(async () => (site = await start()));
 after(() => site.stop());
 
 const control = (page, name) => page.getByRole("link", { name }).or(page.getByRole("button", { name })).first();
-const reload = async (page) => {
-  await page.reload();
-  await started(page);
-};
 
 const WAYS = [
   ["a core lesson", [/^Learn$/, /The coordinator who never came back/], "#lesson-title:text('never came back')"],
@@ -53,7 +48,7 @@ for (const size of [
       ],
       [
         async () => editorIn(await goTo(page, "code/sql")).fill("SELECT 'mine';"),
-        async () => assert.equal(await editorIn(page).text(), "SELECT 'mine';"),
+        () => expect.poll(editorIn(page).text).toBe("SELECT 'mine';"),
       ],
       [() => press(/^Teach$/), sees("main[aria-label=Teach]")],
       [() => press(/^Present/), sees(".present .agenda")],
@@ -64,11 +59,11 @@ for (const size of [
     }
     for (const [nth, [, check]] of [...screens.entries()].reverse()) {
       await check();
-      await reload(page);
+      await page.reload();
       await check();
       if (nth > 0) await page.goBack();
     }
-    assert.equal(await page.locator(".present").count(), 0);
+    await expect(page.locator(".present")).toHaveCount(0);
     for (const [, check] of screens.slice(1)) {
       await page.goForward();
       await check();
@@ -80,7 +75,7 @@ for (const size of [
     const { page, close } = await open();
     await control(page, "How could that happen?").click();
     await page.locator(".dots").waitFor();
-    assert.deepEqual(await page.locator(".tabs button, .lesson-notes").allInnerTexts(), ["Tools"]);
+    await expect(page.locator(".tabs button, .lesson-notes")).toHaveText(["Tools"], { useInnerText: true });
     await tool(page, "Laws");
     await page.locator(".drawer").waitFor();
     await control(page, /^Tools$/).click();
@@ -105,7 +100,7 @@ test("on a phone, a cover leads to the map, and Teach stays scrolled through a r
   await page.locator(".map-next", { hasText: "Did the charge go through?" }).getByText("Start here").waitFor();
   const home = await goTo(page, "teach");
   await home.evaluate((main) => new Promise((onscroll) => Object.assign(main, { onscroll, scrollTop: 900 })));
-  await reload(page);
+  await page.reload();
   await page.waitForFunction(() => document.querySelector("main").scrollTop === 900);
   await close();
 });

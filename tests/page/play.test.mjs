@@ -1,8 +1,8 @@
 // Free play from a first visit, and a page that loses nothing.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { goTo, headline, headlineIs, leave, place, restingBox, runScript, stepIs, told, tool } from "./visitor.mjs";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
+import { goTo, headline, headlineIs, leave, place, runScript, stepIs, told, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -50,7 +50,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await press(inMenu(page, "Crash"));
     await toEnd();
     await headlineIs(page, "Transfer 7 blocked: banks in doubt");
-    assert.match(await page.locator(".tries .done").innerText(), /^Crash transfers/);
+    await expect(page.locator(".tries .done")).toHaveText(/^Crash transfers/, { useInnerText: true });
     await close();
   });
 
@@ -75,7 +75,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await toEnd();
     await press(button(page, /^Run it with/));
     await onStage(page, /^database.*alice, -60\.00/).waitFor();
-    assert.match(await headline(page).innerText(), /account overdrawn/);
+    await expect(headline(page)).toHaveText(/account overdrawn/, { useInnerText: true });
     await close();
   });
 
@@ -90,21 +90,21 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await stepUntil(onStage(page, /^replica-[bc].*deposit 3, committed/));
     const alone = await onStage(page, /^replica-a/).locator("title").textContent();
     assert.match(alone, /leader.*deposit 2(?!, committed)/);
-    assert.equal(await page.locator(".tries .done").count(), 2);
+    await expect(page.locator(".tries .done")).toHaveCount(2);
     await close();
   });
 }
 
 test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
   const { page, close } = await visit({}, "Raft");
-  const [upper, lower] = await Promise.all(["b", "c"].map((it) => restingBox(onStage(page, new RegExp(`^replica-${it}`)))));
+  const [upper, lower] = await Promise.all(["b", "c"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
   const y = (upper.y + upper.height + lower.y) / 2;
   await page.mouse.move(upper.x + 10, y);
   await page.mouse.down();
   await page.mouse.move(upper.x + upper.width - 10, y, { steps: 4 });
   await page.mouse.up();
   await page.locator(".caption").getByText("The network is split").waitFor();
-  assert.deepEqual(await faults(page).allInnerTexts(), ["partition replica-c | replica-a, replica-b"]);
+  await expect(faults(page)).toHaveText(["partition replica-c | replica-a, replica-b"], { useInnerText: true });
   await page.mouse.click(upper.x + 40, y);
   await inMenu(page, "Reconnect").click();
   await onStage(page, /^Wall/).waitFor({ state: "detached" });
@@ -120,7 +120,7 @@ test("a message that has arrived is lost after all, on the stage and on the time
   await page.locator(".diagram-drawing").getByText("lock?", { exact: true }).click({ force: true });
   await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "10 s later" }).click();
   await stepIs(page, 3, 3);
-  assert.deepEqual(await faults(page).allInnerTexts(), ["delay “lock?” worker-a → redis"]);
+  await expect(faults(page)).toHaveText(["delay “lock?” worker-a → redis"], { useInnerText: true });
   await page.getByText("It lacks what came later: lose “OK” redis → worker-a.").waitFor();
   await button(page, "Back to the old branch").click();
   await faults(page).getByText("lose “OK”").waitFor();
@@ -141,11 +141,11 @@ test("a fault is changed, removed and brought back, and other protocols are put 
   await button(page, "Undo").click();
   await button(page, "Undo").click();
   await headlineIs(page, "Order 42 charged twice");
-  assert.equal(await page.getByLabel("How long: pause worker-a").inputValue(), "40s");
+  await expect(page.getByLabel("How long: pause worker-a")).toHaveValue("40s");
   await button(page, "Compare all protocols").click();
   const row = (name) => page.locator(".lab-table").first().getByRole("row", { name });
-  await row(/^etcd lease Order 42 charged twice/).waitFor({ timeout: 60_000 });
-  assert.equal(await row(/^Redlock/).count(), 1);
+  await row(/^etcd lease Order 42 charged twice/).waitFor();
+  await expect(row(/^Redlock/)).toHaveCount(1);
   await close();
 });
 
@@ -167,8 +167,7 @@ test("address and title follow, and Back goes back", async () => {
   await page.goBack();
   await isAt("#playground/lock/redis", "Redis lock · Faultline");
   await page.reload();
-  await started(page);
-  assert.deepEqual(await faults(page).allInnerTexts(), ["gateway asks again"]);
+  await expect(faults(page)).toHaveText(["gateway asks again"], { useInnerText: true });
   await page.goForward();
   await page.goForward();
   await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");
@@ -183,7 +182,6 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
   const tab = async () => {
     const other = await context.newPage();
     await other.goto(site.url);
-    await started(other);
     return other;
   };
   const editor = async (tab) => editorIn(await goTo(tab, "code/python"));
@@ -191,7 +189,6 @@ test("typed Python survives a reload, and a second tab deletes nothing of the fi
   await (await runScript(page, "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n")).waitFor({ state: "detached" });
   await (await editor(page)).fill("def pay(order): pass");
   await page.reload();
-  await started(page);
   assert.equal(await (await editor(page)).text(), "def pay(order): pass");
   await button(second, "One step").click();
   await leave(second);
@@ -221,7 +218,7 @@ for (const file of ["faultline-python_bg.wasm", "faultline-python.js"]) {
 
     await fail();
     await page.reload();
-    assert.match(await told(page), /could not be loaded, so programs do not run/);
+    await expect.poll(() => told(page)).toMatch(/could not be loaded, so programs do not run/);
     await context.unroute(isIt);
     await button(page, "Try again").click();
     await stepIs(page, end.step, end.of);

@@ -1,7 +1,7 @@
 // The recipes in circulation are short lessons: to the broken law and on to the cure, by keyboard and by slide remote.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, openPanels, start, started } from "./harness.mjs";
+import { assertAccessible, expect, openPanels, start } from "./harness.mjs";
 import { cause, goTo, headlineIs, place, stepIs, tabTo } from "./visitor.mjs";
 
 let site;
@@ -56,8 +56,8 @@ for (const [recipe, books, again, forth, back] of [
     await page.getByText(new RegExp(`^${again}, with one change`)).waitFor();
     await go(page, forth, 5);
     await headlineIs(page, "Order 42 charged once");
-    assert.equal(await page.locator(".laws li.broken").count(), 0);
-    assert.equal(await page.locator(".lesson .comparison > div").count(), 2);
+    await expect(page.locator(".laws li.broken")).toHaveCount(0);
+    await expect(page.locator(".lesson .comparison > div")).toHaveCount(2);
     await assertAccessible(page, "the end of a cure");
     await go(page, back, 4);
     await go(page, back, 3);
@@ -87,7 +87,6 @@ test("a reload comes back to the same part; in Chinese, too", async () => {
   await go(page, "PageDown", 2);
   await page.waitForURL(/#learn\/the-owner-died\/crash$/);
   await page.reload();
-  await started(page);
   await partIs(page, 2);
   await go(page, "n", 3);
   await button(page, "简体中文").click();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, faultline, root, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, faultline, root, start } from "./harness.mjs";
 import { goTo, runScript } from "./visitor.mjs";
 
 let site;
@@ -23,7 +23,7 @@ async function openEditor(page) {
 
 test("a pasted lock runs line by line, and the search finds what breaks it", async () => {
   const { page, close } = await site.open({ first: true });
-  assert.equal(await interpreters(page), 0, "the interpreter is not part of the first visit");
+  await expect.poll(() => interpreters(page), "the interpreter is not part of the first visit").toBe(0);
   await openEditor(page);
   await assertAccessible(page, "the editor");
   await code(page).fill("import bank\n\ndef pay(order):\n    bank.chrage(order)\n");
@@ -35,7 +35,7 @@ test("a pasted lock runs line by line, and the search finds what breaks it", asy
   await assertAccessible(page, "the program beside its run");
 
   await button(page, "Find a way to break it").first().click();
-  await page.locator(".lab").getByText("An order is charged once").first().waitFor({ timeout: 60_000 });
+  await page.locator(".lab").getByText("An order is charged once").first().waitFor();
   await close();
 });
 
@@ -44,7 +44,7 @@ test("a program that passes is told what was tried and what was not, and never t
   await openEditor(page);
   await code(page).fill(readFileSync(`${root}/tests/data/workers/judged/unused-option.py`, "utf8"));
   await button(page, "Find a way to break it").click();
-  await page.locator(".lab").getByText("No double charge found").first().waitFor({ timeout: 60_000 });
+  await page.locator(".lab").getByText("No double charge found").first().waitFor();
   const answer = await page.locator(".lab").innerText();
   assert.match(answer, /Tried: crash.*\s+Partly tried: .*forgotten keys.*\s+Line 8 never ran\.\s+This is no proof\. .*delays that outlast a key/);
   assert.doesNotMatch(answer, /safe/i);
@@ -66,7 +66,7 @@ test("its scripts for Redis are Lua, and no script can stop the page", async () 
   }
   await code(page).fill(lock);
   await button(page, "Find a way to break it").first().click();
-  await page.locator(".lab").getByText("An order is charged once").first().waitFor({ timeout: 60_000 });
+  await page.locator(".lab").getByText("An order is charged once").first().waitFor();
   await close();
 });
 
@@ -81,7 +81,6 @@ test("a link brings the program along", async () => {
   assert.match(link, /#/);
   const other = await context.newPage();
   await other.goto(link);
-  await started(other);
   await other.locator(".listing").getByText('with client.lock(f"lock:order:{order}", timeout=30):').waitFor();
   await close();
 });
@@ -96,7 +95,7 @@ async function paste(program, press) {
   const visit = await site.open({ first: true });
   await openEditor(visit.page);
   await code(visit.page).fill(program);
-  await visit.page.locator(".own-code").getByRole("button", { name: press }).click({ timeout: 60_000 });
+  await visit.page.locator(".own-code").getByRole("button", { name: press }).click();
   return visit;
 }
 
@@ -125,7 +124,7 @@ test("the answer names the cure, and a gap is no verdict", async () => {
     [gap, "Cannot tell: line 7"],
   ]) {
     const { page, close } = await paste(program, "Find a way to break it");
-    await page.locator(".lab").getByText(answer).waitFor({ timeout: 60_000 });
+    await page.locator(".lab").getByText(answer).waitFor();
     await close();
   }
 });

@@ -5,7 +5,7 @@ import { createServer, request } from "node:http";
 import { pipeline } from "node:stream";
 import { test } from "node:test";
 import { begin, devices } from "./classroom.mjs";
-import { started } from "./harness.mjs";
+import { expect } from "./harness.mjs";
 import { sheet } from "./visitor.mjs";
 
 const PATH = "/team/training";
@@ -32,8 +32,7 @@ test("a class behind a proxy is told its public address, and goes on after the s
 
   served = await begin("0", "--public-url", proxy.url);
   const trainer = await open(served.trainer, 1280, 720);
-  await started(trainer);
-  assert.equal(await trainer.locator(".invitation .address").innerText(), `${proxy.url}/class`);
+  await expect(trainer.locator(".invitation .address")).toHaveText(`${proxy.url}/class`, { useInnerText: true });
   const phone = await open(served.students, 390, 844);
   await trainer.getByText("Phones here: 1").waitFor();
   await trainer.getByRole("dialog").getByRole("button", { name: /Two hours/ }).click();
@@ -42,7 +41,6 @@ test("a class behind a proxy is told its public address, and goes on after the s
     for (let presses = 0; !(await trainer.getByText(text).isVisible()); presses++) {
       assert(presses < 40, `no slide says ${text}`);
       await trainer.keyboard.press("PageDown");
-      await trainer.evaluate(() => new Promise(requestAnimationFrame));
     }
   };
   const vote = async () => {
@@ -69,13 +67,13 @@ test("a class behind a proxy is told its public address, and goes on after the s
   served = await begin(served.port, "--public-url", proxy.url, "--take-home-url", copy);
   assert.equal(served.trainer, link);
   await warning.waitFor({ state: "detached" });
-  assert.equal(await trainer.getByRole("dialog").count(), 0, "the same class needs no invitation");
-  assert.equal(await trainer.locator(".class-here").innerText(), `${proxy.url}/class`);
+  await expect(trainer.getByRole("dialog"), "the same class needs no invitation").toHaveCount(0);
+  await expect(trainer.locator(".class-here")).toHaveText(`${proxy.url}/class`, { useInnerText: true });
   await phone.goto(served.students);
   await phone.getByText(/Your score: \d of 2/).waitFor();
   const course = await phone.getByRole("link", { name: "Open the whole course" }).getAttribute("href");
   assert(course.startsWith(`${copy}#course-`), course);
   await trainer.keyboard.press("f");
   const share = await sheet(trainer, "Share");
-  assert.equal((await share.locator("#lesson-link").inputValue()).split("#")[0], copy);
+  await expect.poll(async () => (await share.locator("#lesson-link").inputValue()).split("#")[0]).toBe(copy);
 });

@@ -1,7 +1,6 @@
 // A chapter's review: mark the line, break it by hand, choose the fix.
-import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -17,7 +16,7 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
 
   await page.locator(".code-line", { hasText: "prepare(order)" }).tap();
   await says("Not that line. Work may always take long.");
-  assert.equal(await page.locator(".blamed").count(), 0);
+  await expect(page.locator(".blamed")).toHaveCount(0);
   await assertAccessible(page, "marking a line");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
@@ -39,7 +38,7 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
 
   await page.getByRole("link", { name: "3 Fix it" }).tap();
   await tap(/version to the bank/);
-  await page.getByRole("link", { name: "✓ Fix it" }).waitFor({ timeout: 60_000 });
+  await page.getByRole("link", { name: "✓ Fix it" }).waitFor();
   await page.locator(".lesson-nav .primary").tap();
   await page.waitForURL(/#learn\/locks\/table$/);
   await page.locator(".designs .crumb a").tap();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, root, start } from "./harness.mjs";
+import { assertAccessible, expect, root, start } from "./harness.mjs";
 import { focusIs, runScript } from "./visitor.mjs";
 
 let site;
@@ -22,7 +22,7 @@ const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
 const follow = (page, link) => page.evaluate((link) => (location.hash = link), link);
-const assertInSight = async (target) => assert(await target.evaluate((element) => window.isInSight(element)), `${target}`);
+const assertInSight = (target) => expect.poll(() => target.evaluate((element) => window.isInSight(element)), `${target}`).toBe(true);
 
 /** Runs in the page: an element is in sight if nothing covers or clips its edges. */
 function defineSight() {
@@ -38,7 +38,7 @@ const open = (how) => site.open({ reducedMotion: "reduce", first: true, prepare:
 async function hiddenAnswers([id, questions]) {
   const story = () => document.querySelector(".lesson").innerHTML;
   const change = async (act, seen = story) => {
-    const [old, deadline] = [seen(), Date.now() + 20_000];
+    const [old, deadline] = [seen(), Date.now() + 60_000];
     act();
     while (seen() === old) {
       if (Date.now() > deadline) throw new Error(`${id} does not go on`);
@@ -46,15 +46,19 @@ async function hiddenAnswers([id, questions]) {
     }
   };
   const press = (key) => change(() => document.dispatchEvent(new KeyboardEvent("keydown", { key })));
-  const hidden = () => [...document.querySelectorAll("#asked, .choices button")].filter((part) => !window.isInSight(part)).map((part) => `${id}: ${part.textContent}`);
+  const covered = () => [...document.querySelectorAll("#asked, .choices button")].filter((part) => !window.isInSight(part)).map((part) => `${id}: ${part.textContent}`);
+  const hidden = async () => {
+    while (covered().length > 0 && document.documentElement.dataset.busy.includes("drawing")) await new Promise((done) => setTimeout(done));
+    return covered();
+  };
   const found = [];
   const title = () => document.querySelector("#lesson-title").textContent;
   await change(() => (location.hash = `lesson-${id}-1`), title);
   for (let asked = 0; asked < questions; asked++) {
     while (!document.querySelector(".question")) await press("n");
-    found.push(...hidden());
+    found.push(...(await hidden()));
     await press("l");
-    found.push(...hidden());
+    found.push(...(await hidden()));
     await press("1");
   }
   return found;
@@ -70,7 +74,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     await names("transfers: crash");
     await follow(page, "lesson-three-phases-and-a-partition-0");
     await names("partition");
-    assert.equal(await page.locator(".diagram-lane").count(), 0);
+    await expect(page.locator(".diagram-lane")).toHaveCount(0);
     await close();
   });
 
@@ -100,7 +104,7 @@ test("on a phone, each icon of the bar has a word, and the hint and What if? are
   const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);
   const words = await Promise.all((await tools.all()).map((tool) => tool.evaluate(word)));
   assert.deepEqual(words, ["Share", "简体中文", "Colours", "Help"]);
-  assert.deepEqual(await page.locator(".places a").allInnerTexts(), ["Learn", "Playground", "Your code", "Teach"]);
+  await expect(page.locator(".places a")).toHaveText(["Learn", "Playground", "Your code", "Teach"], { useInnerText: true });
   await assertInSight(tools.last());
   for (const onward of ["Break it yourself", "What if?"]) {
     await assertInSight(page.locator(".stage p", { hasText: "Tap a machine" }));
@@ -114,7 +118,7 @@ test("on a phone, each icon of the bar has a word, and the hint and What if? are
 
 test("Enter and a digit lead through a lesson", async () => {
   const { page, close } = await open(LAPTOP);
-  assert.equal(await page.locator(":focus").count(), 0, "the first screen takes no focus");
+  await expect(page.locator(":focus"), "the first screen takes no focus").toHaveCount(0);
   await button(page, "How could that happen?").press("Enter");
   await focusIs(button(page, "Next"));
   await page.keyboard.press("2");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, root, start, started } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, root, start } from "./harness.mjs";
 import { goTo } from "./visitor.mjs";
 
 let site;
@@ -52,7 +52,7 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await drawn(page, "Run INSERT").waitFor();
   await assertAccessible(page, "two transactions on the stage");
   const untrue = page.locator(".code-panel").getByText("no longer true");
-  assert.equal(await untrue.count(), 0);
+  await expect(untrue).toHaveCount(0);
   await schedule(page, "aa");
   await drawn(page, "but now it is 20").waitFor();
   await untrue.first().waitFor();
@@ -64,16 +64,16 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await button(page, "The check in the UPDATE").click();
   await board(page).getByText("Payment 2 declined").waitFor();
   await board(page).getByText("20.00").first().waitFor();
-  assert.equal(await board(page).getByText("wallet overdrawn").count(), 0);
-  assert.equal(await hasLoaded(page, "faultline-sql"), false, "built-in SQL needs no parser");
+  await expect(board(page).getByText("wallet overdrawn")).toHaveCount(0);
+  await expect.poll(() => hasLoaded(page, "faultline-sql"), "built-in SQL needs no parser").toBe(false);
 
   await button(page, "Edit this SQL").click();
-  assert.match(await editorIn(page).text(), /AND balance >= :amount/);
+  await expect.poll(() => editorIn(page).text()).toMatch(/AND balance >= :amount/);
   await editorIn(page).fill(STOCK);
   await button(page, "Try every order").click();
   const [retries, deadlocks] = ["safe, with retries", "safe, with deadlocks"];
-  assert.deepEqual(await grid(page), ["oversold", "oversold", retries, "oversold", retries, deadlocks]);
-  assert.match(await page.locator(".transcript").innerText(), /A: buy\(\).*B: buy\(\).*left_over = -1/s);
+  await expect.poll(() => grid(page)).toStrictEqual(["oversold", "oversold", retries, "oversold", retries, deadlocks]);
+  await expect(page.locator(".transcript")).toHaveText(/A: buy\(\).*B: buy\(\).*left_over = -1/s, { useInnerText: true });
   await page.evaluate(() => void (navigator.clipboard.writeText = async (text) => (window.copied = text)));
   await button(page, "Copy as Markdown").click();
   const copied = await page.evaluate(() => window.copied);
@@ -85,11 +85,10 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await drawn(page, "oversold").waitFor();
 
   await page.reload();
-  await started(page);
   await drawn(page, "oversold").waitFor();
   await page.goBack();
-  assert.equal(await editorIn(page).text(), STOCK);
-  assert.equal((await grid(page))[3], "oversold");
+  await expect.poll(() => editorIn(page).text()).toBe(STOCK);
+  await expect.poll(async () => (await grid(page))[3]).toBe("oversold");
   await page.goForward();
   await drawn(page, "MySQL · repeatable read").waitFor();
   await close();
@@ -102,12 +101,12 @@ test("a dump has all its refusals listed, and is then answered for its engine", 
   await editorIn(page).fill(dump.replace("InnoDB", "MyISAM").replace("SET balance", "SET balanse"));
   await button(page, "Try every order").click();
   await page.locator(".troubles").getByText(/balanse/).waitFor();
-  assert.equal(await page.locator(".troubles li").count(), 2);
+  await expect(page.locator(".troubles li")).toHaveCount(2);
 
   await editorIn(page).fill(dump);
   await button(page, "Try every order").click();
   await page.getByText("MySQL – Passed over in the setup").waitFor();
-  assert.equal(await cells(page).count(), 3);
+  await expect(cells(page)).toHaveCount(3);
   await page.getByText("Only MySQL is shown").first().waitFor();
   await close();
 });
@@ -118,22 +117,22 @@ test("a paste gets its markers with one press, and its run is told in its own na
   const paste = STOCK.replace(/^-- (transaction|run):.*\n/gm, "").replaceAll("sku = 'ticket'", "sku = :sku");
   await editorIn(page).fill(paste);
   await button(page, "Add the markers").waitFor();
-  assert.ok(await page.locator("code-area:focus-within").count(), "the offer leaves the focus in the editor");
+  await expect(page.locator("code-area:focus-within"), "the offer leaves the focus in the editor").toHaveCount(true);
   await button(page, "Add the markers").click();
   await button(page, "Bring it back").click();
   await button(page, "Add the markers").waitFor();
-  assert.equal(await editorIn(page).text(), paste);
+  await expect.poll(() => editorIn(page).text()).toBe(paste);
   await button(page, "Add the markers").click();
   await page.locator(".code-checks").getByText("sku = 'ticket'").waitFor();
   await assertAccessible(page, "the notes on new markers");
 
   await button(page, "Try every order").click();
-  assert.equal((await grid(page))[0], "oversold");
-  assert.equal(await page.locator(".code-checks").count(), 0);
+  await expect.poll(async () => (await grid(page))[0]).toBe("oversold");
+  await expect(page.locator(".code-checks")).toHaveCount(0);
   await cells(page).first().click();
   await board(page).getByText("update_stock('ticket') #2 committed").waitFor();
   await drawn(page, "“oversold” finds a row").waitFor();
-  assert.doesNotMatch(await page.locator("main").innerText(), /alice|pay|paid|wallet|money|customer/i);
+  await expect(page.locator("main")).not.toHaveText(/alice|pay|paid|wallet|money|customer/i, { useInnerText: true });
   await close();
 });
 
@@ -144,11 +143,10 @@ test("SQL that is not simulated is refused at its line, and survives a reload", 
   await editorIn(page).fill(refused);
   await button(page, "Try every order").click();
   await page.locator(".troubles").getByText(/LOCK/).waitFor();
-  assert.equal(await editorIn(page).selected(), "LOCK TABLE stock;");
+  await expect.poll(() => editorIn(page).selected()).toBe("LOCK TABLE stock;");
 
   await page.reload();
-  await started(page);
-  assert.equal(await editorIn(page).text(), refused);
+  await expect.poll(() => editorIn(page).text()).toBe(refused);
   await close();
 });
 
@@ -166,7 +164,7 @@ test("the first lesson begins without the others' texts, and what needs them wai
   let release;
   const released = new Promise((resolve) => (release = resolve));
   const prepare = (context) => context.route("**/lessons.txt", (route) => released.then(() => route.continue()));
-  const { page, close } = await site.open({ ...FIRST, prepare });
+  const { page, close } = await site.open({ ...FIRST, prepare, ignores: ["loading"] });
   await button(page, "How could that happen?").click();
   await page.locator(".prologue").waitFor({ state: "detached" });
   await page.getByRole("link", { name: "Learn", exact: true }).click();
@@ -192,7 +190,7 @@ test("a session with SQL of one's own opens again, and nothing of it is set asid
   const prepare = (context) => context.addInitScript((session) => localStorage.setItem("faultline", session), session);
   const { page, close } = await site.open({ ...FIRST, prepare });
   await board(page).getByText("“used twice” finds a row").first().waitFor();
-  assert.equal(await page.evaluate(() => localStorage.getItem("faultline-unreadable")), null);
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline-unreadable"))).toBe(null);
   await close();
 });
 
@@ -201,7 +199,7 @@ test("SQL without a rule is compared with its serial orders, and its run says wh
   await goTo(page, "code/sql");
   await editorIn(page).fill(STOCK.split("-- run:")[0]);
   await button(page, "Try every order").click();
-  assert.equal((await grid(page))[0], "not serializable");
+  await expect.poll(async () => (await grid(page))[0]).toBe("not serializable");
   await cells(page).first().click();
   await drawn(page, "not serializable").waitFor();
   await page.reload();

@@ -1,8 +1,8 @@
 // The stage: watching it, and interfering by mouse, finger and keyboard.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start, started } from "./harness.mjs";
-import { focusIs, leave, place, restingBox, runScript, sheet, stepIs } from "./visitor.mjs";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
+import { focusIs, leave, place, runScript, sheet, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -23,7 +23,7 @@ async function open(how, script = PREPARING) {
 }
 
 async function middle(target) {
-  const { x, y, width, height } = await restingBox(target);
+  const { x, y, width, height } = await target.boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }
 
@@ -106,17 +106,22 @@ for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]
   test(`a step ${moves ? "moves, and then the stage rests" : "does not move where motion is unwanted"}`, async () => {
     const { page, close } = await open({ reducedMotion });
     await page.evaluate(() => {
-      const ask = window.requestAnimationFrame;
-      window.asked = 0;
-      window.requestAnimationFrame = (then) => (window.asked++, ask(then));
+      const stage = document.querySelector(".stage-drawing");
+      window.hasMoved = false;
+      new MutationObserver(() => (window.hasMoved ||= stage.matches(".s-moving"))).observe(stage, { attributes: true });
     });
     await page.keyboard.press("ArrowRight");
     await onStage(page, /: YES/).waitFor();
     await page.locator(".s-moving").waitFor({ state: "detached" });
-    const frames = await page.evaluate(() => window.asked);
-    assert.equal(frames > 0, moves);
-    await page.waitForTimeout(300);
-    assert.equal(await page.evaluate(() => window.asked), frames);
+    await expect.poll(() => page.evaluate(() => window.hasMoved)).toBe(moves);
+    const asked = await page.evaluate(async () => {
+      const ask = window.requestAnimationFrame;
+      let asked = 0;
+      window.requestAnimationFrame = (then) => (asked++, ask(then));
+      for (let frame = 0; frame < 18; frame++) await new Promise(ask);
+      return asked;
+    });
+    assert.equal(asked, 0, "a stage at rest asks for no frames");
     await close();
   });
 }
@@ -138,12 +143,11 @@ test("a script chooses the view until the viewer does, and that outlives a reloa
   const { page, close } = await open({}, PREPARING.replace("\n", "\nview timeline\n"));
   const isChosen = (name) => view(page, name).and(page.locator("[aria-pressed=true]")).waitFor();
   await isChosen("Timeline");
-  assert.equal(await page.locator(".stage-drawing").count(), 0);
+  await expect(page.locator(".stage-drawing")).toHaveCount(0);
   await view(page, "Stage").click();
   await isChosen("Stage");
   await leave(page);
   await page.reload();
-  await started(page);
   await isChosen("Stage");
   await onStage(page, /^transfers/).waitFor();
   await close();

@@ -1,7 +1,6 @@
 // A chapter's table: which design to use when.
-import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { headlineIs } from "./visitor.mjs";
 
 let site;
@@ -11,14 +10,14 @@ after(() => site?.stop());
 test("on a phone, a cell opens its run, Back returns to that cell, and the table leads to the next chapter", async () => {
   const phone = { width: 390, height: 844, touch: true };
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn", ...phone });
-  const filled = () => page.locator(".designs[aria-busy=false]").waitFor({ timeout: 60_000 });
+  const filled = () => page.locator(".designs[aria-busy=false]").waitFor();
   await page.locator("a[href='#learn/locks/table']").tap();
   await filled();
   await assertAccessible(page);
-  assert(await page.locator(".lab-table").evaluate((table) => table.scrollWidth <= table.clientWidth));
+  await expect.poll(() => page.locator(".lab-table").evaluate((table) => table.scrollWidth <= table.clientWidth)).toBe(true);
 
   const cell = page.locator("tr", { hasText: "Lease and watchdog" }).locator("[data-head*=pauses] button");
-  assert.match(await cell.innerText(), /charged twice/);
+  await expect(cell).toHaveText(/charged twice/, { useInnerText: true });
   await cell.scrollIntoViewIfNeeded();
   const place = await cell.boundingBox();
   await cell.tap();
@@ -26,7 +25,7 @@ test("on a phone, a cell opens its run, Back returns to that cell, and the table
   await page.getByRole("link", { name: "Back to the table" }).waitFor();
   await page.goBack();
   await filled();
-  assert.deepEqual(await cell.boundingBox(), place);
+  await expect.poll(() => cell.boundingBox()).toStrictEqual(place);
 
   await page.reload();
   await filled();

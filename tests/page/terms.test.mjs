@@ -1,7 +1,7 @@
 // A lesson's first use of a term opens its explanation.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -9,18 +9,17 @@ after(() => site?.stop());
 
 const LEASE = { first: true, reducedMotion: "reduce", path: "#learn/the-lock-that-expired/lease" };
 
-/** Opens the part that explains the lease, and waits for the script that shows explanations. */
+/** Opens the part that explains the lease. */
 async function open(how, word) {
   const opened = await site.open({ ...LEASE, ...how });
   const card = opened.page.locator(".term-card");
-  await card.waitFor({ state: "attached" });
   return { ...opened, card, term: opened.page.locator(".term", { hasText: word }) };
 }
 
 test("a term opens by mouse and keyboard, and closes when the lesson goes on", async () => {
   const { page, card, term, close } = await open({}, "law");
   await term.click();
-  assert.match(await card.innerText(), /must always be true.*Also called: invariant/s);
+  await expect(card).toHaveText(/must always be true.*Also called: invariant/s, { useInnerText: true });
   await assertAccessible(page, "an open term");
   for (const [key, isOpen] of [
     ["Escape", false],
@@ -29,8 +28,8 @@ test("a term opens by mouse and keyboard, and closes when the lesson goes on", a
     ["Enter", true],
   ]) {
     await page.keyboard.press(key);
-    assert.equal(await card.isVisible(), isOpen, key);
-    assert.equal(await term.getAttribute("aria-expanded"), String(isOpen), key);
+    await expect(card, key).toBeVisible({ visible: isOpen });
+    await expect(term, key).toHaveAttribute("aria-expanded", String(isOpen));
   }
   await page.keyboard.press("PageDown");
   await card.waitFor({ state: "hidden" });
@@ -40,11 +39,11 @@ test("a term opens by mouse and keyboard, and closes when the lesson goes on", a
 test("on a phone a tap opens the whole explanation, and marks take no room", async () => {
   const { page, card, term, close } = await open({ width: 390, height: 844, touch: true, language: "zh-CN" }, "租约");
   await term.tap();
-  assert.match(await card.innerText(), /有期限的锁/);
+  await expect(card).toHaveText(/有期限的锁/, { useInnerText: true });
   const { x, y, width, height } = await card.boundingBox();
   assert(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844);
   await term.tap();
-  assert(!(await card.isVisible()));
+  await expect(card).toBeHidden();
 
   const [marked, plain] = await page.locator(".lesson-text").evaluate((text) => {
     const end = text.appendChild(document.createElement("span"));

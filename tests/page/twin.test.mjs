@@ -1,7 +1,7 @@
 // "Edit and test it": from the code beside a lesson to a program that runs, and back.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -24,11 +24,11 @@ test("the lock's twin charges twice too; Back returns to the lesson, and the typ
   await begin(page, "the-lock-that-expired");
   const lesson = page.url();
   await press(page, "Edit and test it");
-  assert.match(await editor.text(), /while not redis\.set\(k, me, nx=True, px=30000\):/);
+  await expect.poll(() => editor.text()).toMatch(/while not redis\.set\(k, me, nx=True, px=30000\):/);
   await page.locator(".code-notes").getByText(/Ask again: 25\ss/).waitFor();
   await assertAccessible(page, "the twin");
   await page.locator(".code-buttons .primary").click();
-  await page.locator(".code-answer").getByText(/charges again with another idempotency key/).waitFor({ timeout: 120_000 });
+  await page.locator(".code-answer").getByText(/charges again with another idempotency key/).waitFor();
 
   await page.goBack();
   await page.locator(".code-panel").waitFor();
@@ -36,7 +36,7 @@ test("the lock's twin charges twice too; Back returns to the lesson, and the typ
   await page.goForward();
   await press(page, "Bring it back");
   await editor.content.getByText("mine").waitFor();
-  assert.equal(await editor.text(), MINE);
+  await expect.poll(() => editor.text()).toBe(MINE);
   await close();
 });
 
@@ -44,10 +44,10 @@ test("a wallet's twin runs at the lesson's isolation level, and has no twin itse
   const { page, close } = await open("#learn");
   await begin(page, "a-stricter-level-a-new-overdraft");
   await press(page, "Edit and test it");
-  assert.match(await editorIn(page).text(), /-- never: /);
+  await expect.poll(() => editorIn(page).text()).toMatch(/-- never: /);
   await page.locator(".code-notes").getByText(/repeatable read/i).waitFor();
   await page.locator(".code-buttons > button:not(.primary)").click();
   await page.locator(".stage-drawing text", { hasText: /repeatable read/i }).or(page.locator(".code-settings", { hasText: /repeatable read/i })).first().waitFor();
-  assert.equal(await page.locator(".edit-twin").count(), 0);
+  await expect(page.locator(".edit-twin")).toHaveCount(0);
   await close();
 });

@@ -2,7 +2,7 @@
 // each arena: tests/engine/explore.rs searches every protocol, by the same engine.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { settle, start, started } from "./harness.mjs";
+import { expect, settle, start } from "./harness.mjs";
 import { openForm, sheet } from "./visitor.mjs";
 
 let site;
@@ -40,7 +40,7 @@ async function choose(page, id, set) {
   const dialog = await sheet(page, "Protocol and settings");
   if (id !== "lock/redis") {
     await dialog.getByLabel("Protocol").selectOption(id);
-    await page.waitForFunction(() => document.querySelectorAll(".run-list > li").length === 2);
+    await expect(page.locator(".run-list > li")).toHaveCount(2);
   }
   await dialog.getByLabel("Protocol").and(page.locator(`:has(option[value="${id}"]:checked)`)).waitFor();
   for (const [name, value] of set) {
@@ -67,7 +67,7 @@ async function search(page, open, begin, { law, faults = 1, kinds = KINDS }, out
   for (const kind of KINDS) await lab(page).locator(`input[name=${kind}]`).setChecked(kinds.includes(kind));
   await lab(page).getByRole("button", { name: begin, exact: true }).click();
   const title = lab(page).getByRole("heading", { name: outcome, level: 2 });
-  await title.waitFor({ timeout: 60_000 });
+  await title.waitFor();
   return lab(page).locator("[role=status]").innerText();
 }
 
@@ -94,7 +94,6 @@ for (const [arena, [proved, law]] of Object.entries(PROVED)) {
     const afresh = async () => {
       await page.goto("about:blank");
       await page.goto(site.url);
-      await started(page);
       await settle(page);
     };
     for (const [id, searched] of Object.entries(PROTOCOLS).filter(([id]) => id.startsWith(`${arena}/`))) {
@@ -123,7 +122,7 @@ test("two-phase commit is safe, its headline names the blocking, and a row opens
   const { page, close } = await site.open({ ...still, prepare });
   await choose(page, "commit/two-phase", []);
   await page.getByRole("button", { name: "Find a way to break it" }).first().click();
-  await lab(page).getByRole("heading", { name: "It holds, but it can block" }).waitFor({ timeout: 60_000 });
+  await lab(page).getByRole("heading", { name: "It holds, but it can block" }).waitFor();
   await lab(page).getByText("The money is safe under 1 fault, but 1 crash of the coordinator (transfers) blocks the transfer.").waitFor();
   await lab(page).getByRole("button", { name: /^blocked/ }).click();
   await page.locator(".laws li.broken", { hasText: "Every transfer is settled" }).waitFor();
@@ -134,9 +133,9 @@ test("a bank that books without end still gets an answer, which says what is und
   const { page, close } = await site.open({ ...still, prepare });
   await choose(page, "commit/tcc", [["confirm", "not-idempotent"]]);
   await page.getByRole("button", { name: "Find a way to break it" }).first().click();
-  await lab(page).getByRole("heading", { name: "It breaks" }).waitFor({ timeout: 60_000 });
+  await lab(page).getByRole("heading", { name: "It breaks" }).waitFor();
   await lab(page).getByText("The undecided ones may break, too").waitFor();
-  assert.equal(await lab(page).getByText("undecided", { exact: true }).count(), 2);
+  await expect(lab(page).getByText("undecided", { exact: true })).toHaveCount(2);
   await close();
 });
 
@@ -149,7 +148,7 @@ test("random runs find what takes two crashes of Redis, and prove nothing of two
     await choose(page, id, [["fencing", "on"]]);
     await openForm(page, "Try to prove it");
     await lab(page).getByRole("button", { name: "Try random runs" }).click();
-    await lab(page).getByRole("heading", { name: outcome, level: 2 }).waitFor({ timeout: 60_000 });
+    await lab(page).getByRole("heading", { name: outcome, level: 2 }).waitFor();
     await lab(page).getByText(said).waitFor();
     await close();
   }

@@ -1,14 +1,13 @@
 // What a visitor sees of the page and does to it, in the words of the page.
 import assert from "node:assert/strict";
-import { isDeepStrictEqual } from "node:util";
-import { editorIn, showTools } from "./harness.mjs";
+import { ACTIVITIES, atRest, editorIn, expect, ignore, showTools } from "./harness.mjs";
 
 /** What the scoreboard says of the money. */
 export const headline = (page) => page.locator(".board .headline span");
 
 /** Waits until the scoreboard says this. */
 export async function headlineIs(page, text) {
-  await headline(page).getByText(text, { exact: true }).waitFor();
+  await expect(headline(page).getByText(text, { exact: true })).toBeVisible();
 }
 
 /** Where the run stands: `{ step, of }`. */
@@ -19,7 +18,7 @@ export async function place(page) {
 
 /** Waits until the run stands at a step, of so many if that is said. */
 export async function stepIs(page, step, of = "\\d+") {
-  await page.locator(".clock .count", { hasText: new RegExp(`^step ${step} of ${of}$`) }).waitFor({ state: "attached" });
+  await expect(page.locator(".clock .count")).toHaveText(new RegExp(`^step ${step} of ${of}$`));
 }
 
 /** Waits until the run stands elsewhere than at a step. Returns where. */
@@ -28,23 +27,9 @@ export async function placeBeyond(page, step) {
   return place(page);
 }
 
-/** Waits until something has the focus. The page gives it when it has drawn, maybe a turn later. */
+/** Waits until something has the focus. */
 export async function focusIs(target) {
-  await target.and(target.page().locator(":focus")).waitFor();
-}
-
-/**
- * Returns the box of a target that has kept its place for three frames. A picture that has just opened is redrawn for
- * its measured size: Yew starts the measuring in a later task, and the browser reports in the frame after that.
- */
-export async function restingBox(target) {
-  const boxes = [];
-  do {
-    assert(boxes.length < 200, `${target} does not come to rest`);
-    await target.page().evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-    boxes.unshift(await target.boundingBox());
-  } while (!boxes[0] || ![1, 2, 3].every((earlier) => isDeepStrictEqual(boxes[earlier], boxes[0])));
-  return boxes[0];
+  await expect(target.and(target.page().locator(":focus"))).toBeVisible();
 }
 
 /** What the page has to tell, when it has something to tell but that it is loading. */
@@ -52,13 +37,11 @@ export async function told(page) {
   return page.locator(".toast p", { hasNotText: /^(Loading|正在加载)/ }).innerText();
 }
 
-/** Takes steps with the keyboard, each seen before the next. */
+/** Takes steps with the keyboard. */
 export async function walk(page, steps) {
   const { step } = await place(page);
-  for (let taken = 1; taken <= steps; taken++) {
-    await page.keyboard.press("ArrowRight");
-    await stepIs(page, step + taken);
-  }
+  for (let taken = 1; taken <= steps; taken++) await page.keyboard.press("ArrowRight");
+  await stepIs(page, step + steps);
 }
 
 /** Has the page save its session, as when it is hidden or closed. */
@@ -134,7 +117,10 @@ export async function runScript(page, text) {
 /** Presses Tab until something has the focus, as somebody without a mouse does. */
 export async function tabTo(page, target, most = 120) {
   const has = () => target.evaluate((element) => element === document.activeElement);
+  await atRest(page);
+  ignore(page.context(), ...ACTIVITIES); // the browser moves the focus, and a frame for each press would add up to seconds
   for (let pressed = 0; pressed < most && !(await has()); pressed++) await page.keyboard.press("Tab");
+  ignore(page.context());
   assert(await has(), `the focus does not come to ${target}`);
 }
 

@@ -2,17 +2,15 @@
 // started anew in the middle.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { chromium } from "playwright-core";
-import { begin } from "./classroom.mjs";
-import { assertAccessible, chromiumArgs, chromiumPath, started } from "./harness.mjs";
+import { begin, catchUp } from "./classroom.mjs";
+import { assertAccessible, expect, launch } from "./harness.mjs";
 
 let browser;
-before(async () => (browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs })));
+before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 async function open(address, { locale = "en-US", prepare = () => {}, ...more } = {}) {
   const context = await browser.newContext({ locale, reducedMotion: "reduce", serviceWorkers: "block", ...more });
-  context.setDefaultTimeout(20_000);
   await context.addInitScript(prepare);
   const page = await context.newPage();
   await page.goto(address);
@@ -26,7 +24,6 @@ test("the class votes, the votes stand there, the run answers", async () => {
   let served = await begin();
   try {
     const trainer = await open(served.trainer, { viewport: { width: 1920, height: 1080 } });
-    await started(trainer);
     assert(!trainer.url().includes("#"), "the projector shows the address");
     await trainer.getByText(served.students).first().waitFor();
     await assertAccessible(trainer, "the invitation");
@@ -40,10 +37,7 @@ test("the class votes, the votes stand there, the run answers", async () => {
     const press = (key) => trainer.keyboard.press(key);
     await press("PageDown"); // the invitation closes
     await trainer.getByRole("dialog").waitFor({ state: "detached" });
-    for (let screen = 1; screen <= 5; screen++) {
-      await press("PageDown");
-      await trainer.waitForTimeout(100);
-    }
+    for (let screen = 1; screen <= 5; screen++) await press("PageDown");
     await trainer.getByText("Votes: 0. Phones: 3.").waitFor();
 
     const choose = async (page, choice) => {
@@ -56,7 +50,8 @@ test("the class votes, the votes stand there, the run answers", async () => {
     await choose(phones[1], "worker-a 和 worker-b");
     await choose(phones[2], "worker-b");
     await trainer.getByText("Votes: 3. Phones: 3.").waitFor();
-    assert.equal(await phones[1].locator("progress").count(), 0, "nobody sees what the others say");
+    await catchUp(phones[1], trainer);
+    await expect(phones[1].locator("progress"), "nobody sees what the others say").toHaveCount(0);
     for (const page of phones) await assertAccessible(page, "a phone that votes");
 
     // One sleeps, one is reloaded, the trainer too; then the server begins a new class, and forgets all of it.
@@ -78,7 +73,8 @@ test("the class votes, the votes stand there, the run answers", async () => {
     await press("PageDown");
     await trainer.locator(".choices progress").first().waitFor();
     await phones[0].getByText("You said: worker-a and worker-b").waitFor();
-    assert.equal(await phones[0].locator(".right").count(), 0, "the run has not answered yet");
+    await catchUp(phones[0], trainer);
+    await expect(phones[0].locator(".right"), "the run has not answered yet").toHaveCount(0);
     await press("PageUp"); // opened again
     await choose(phones[2], "worker-a and worker-b");
     await trainer.getByText("Votes: 3. Phones: 3.").waitFor();
@@ -97,7 +93,6 @@ test("without phones, hands are counted, and the run answers them, too", async (
   const served = await begin();
   try {
     const trainer = await open(`${new URL(served.trainer).origin}/?present`, { viewport: { width: 1280, height: 720 } });
-    await started(trainer);
     for (let screen = 1; screen <= 5; screen++) await trainer.keyboard.press("PageDown");
     await trainer.keyboard.press("h");
     await trainer.getByLabel("Hands: worker-a and worker-b").fill("7");
@@ -116,7 +111,6 @@ test("the speaker has the notes and the answer in a window of their own, whose k
   const served = await begin();
   try {
     const trainer = await open(`${new URL(served.trainer).origin}/?present`, { viewport: { width: 1920, height: 1080 } });
-    await started(trainer);
     const [notes] = await Promise.all([trainer.context().waitForEvent("page"), trainer.keyboard.press("v")]);
     await notes.getByRole("heading", { name: "The opening" }).waitFor();
     for (let part = 1; part <= 4; part++) {
@@ -127,10 +121,9 @@ test("the speaker has the notes and the answer in a window of their own, whose k
     await notes.getByText("worker-a and worker-b", { exact: true }).waitFor();
     await notes.keyboard.press("PageDown");
     await trainer.locator(".question").waitFor();
-    assert.equal(await trainer.getByText("The run will answer").count(), 0);
+    await expect(trainer.getByText("The run will answer")).toHaveCount(0);
     await assertAccessible(notes, "the notes");
     await trainer.reload();
-    await started(trainer);
     await trainer.locator(".question").waitFor();
     await notes.getByRole("button", { name: "Previous" }).click();
     await trainer.locator(".question").waitFor({ state: "detached" });
@@ -145,7 +138,6 @@ test("who tries the run alone is called back to vote, and no phone comes in when
   const served = await begin();
   try {
     const trainer = await open(served.trainer, { viewport: { width: 1280, height: 720 } });
-    await started(trainer);
     const student = await open(served.students, phone);
     await trainer.getByText("Phones here: 1").waitFor();
     await trainer.getByLabel("Let no more phones in").check();
@@ -153,14 +145,12 @@ test("who tries the run alone is called back to vote, and no phone comes in when
     await trainer.getByRole("dialog").waitFor({ state: "detached" });
     await trainer.keyboard.press("PageDown");
     await student.getByRole("link", { name: "Try this run yourself" }).click();
-    await started(student);
-    assert(!(await student.locator(".strip").isVisible()));
+    await student.locator(".transport").waitFor({ state: "attached" });
+    await catchUp(student, trainer);
+    await expect(student.locator(".strip")).toBeHidden();
     const late = await open(served.students, phone);
     await late.getByText("This class has no room for another phone").waitFor();
-    for (let screen = 2; screen <= 5; screen++) {
-      await trainer.waitForTimeout(100);
-      await trainer.keyboard.press("PageDown");
-    }
+    for (let screen = 2; screen <= 5; screen++) await trainer.keyboard.press("PageDown");
     await student.getByRole("link", { name: "The class is voting" }).click();
     await student.getByRole("button", { name: "worker-b", exact: true }).click();
     await trainer.getByText("Votes: 1. Phones: 1.").waitFor();
@@ -189,7 +179,7 @@ test("news from the server takes neither a press nor the focus from a choice", a
   await student.mouse.up();
   await trainer.getByText("Votes: 3. Phones: 1.").waitFor();
   await countHands("5");
-  assert.match(await student.locator(":focus").innerText(), /lease longer/);
+  await expect(student.locator(":focus")).toHaveText(/lease longer/, { useInnerText: true });
 });
 
 test("hands and phones vote on the fixes, the search attacks the winner, and then all hear the answers", async () => {
@@ -218,13 +208,13 @@ test("hands and phones vote on the fixes, the search attacks the winner, and the
     await notes.getByText("The run that breaks this fix.").waitFor();
     await press("PageDown");
     await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
-    assert.equal(await wrong.locator(".right").count(), 0, "the other fixes are still to come");
+    await catchUp(wrong, trainer);
+    await expect(wrong.locator(".right"), "the other fixes are still to come").toHaveCount(0);
 
     for (let presses = 0; !(await trainer.locator("[data-phase=answered]").isVisible()); presses++) {
       assert(presses < 8, "the answers do not come");
       await trainer.locator(".chosen [data-grade]").waitFor();
       await press("PageDown");
-      await trainer.evaluate(() => new Promise(requestAnimationFrame));
     }
     await wrong.getByText("Your score: 0 of 1 right.").waitFor();
     await right.getByText("答对了：").waitFor();

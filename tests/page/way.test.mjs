@@ -1,8 +1,8 @@
 // Nothing stands in the way: menus beside the lanes, keys for the run, links that open whatever happens.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { start, started } from "./harness.mjs";
-import { headlineIs, place, restingBox, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { expect, start } from "./harness.mjs";
+import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -31,7 +31,7 @@ for (const screen of [still, phone]) {
       await lane(page, name).click();
       await dock(page).waitFor();
       await page.waitForFunction(() => document.querySelector(".diagram").scrollHeight <= document.querySelector(".diagram").clientHeight + 1);
-      assert.equal(await lanesInSight(page), 5, name);
+      await expect.poll(() => lanesInSight(page), name).toBe(5);
     }
     await close();
   });
@@ -65,7 +65,7 @@ test("on a phone, a message is dragged as far as the finger goes", async () => {
   const { page, context, close } = await site.open(phone);
   await walk(page, 1);
   await showLanes(page);
-  const { x, y, width, height } = await restingBox(page.locator(".diagram-flight .diagram-grip"));
+  const { x, y, width, height } = await page.locator(".diagram-flight .diagram-grip").boundingBox();
   const [from, line] = [x + width / 2, y + height / 2];
   const finger = await context.newCDPSession(page);
   const touch = (type, by, down = 0) =>
@@ -83,7 +83,7 @@ for (const [what, screen] of [["the axis", still], ["the strip", phone]]) {
   test(`dragging along ${what} seeks`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
     const { of } = await place(page);
-    const { x, y, width, height } = await restingBox(page.locator(".diagram-slider"));
+    const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + 2, y - 20, { steps: 4 });
@@ -100,7 +100,7 @@ test("on a phone, a question leaves most of the diagram in sight", async () => {
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await page.locator(".question").waitFor();
   await showLanes(page);
-  assert((await lanesInSight(page)) >= 4);
+  await expect.poll(() => lanesInSight(page)).toBeGreaterThanOrEqual(4);
   await close();
 });
 
@@ -136,15 +136,14 @@ test("a link opens, and once, whenever the page is reloaded; and so does the nex
     });
   const { page, close } = await site.open({ ...still, prepare, path: `#${first}`, first: true });
   await page.waitForFunction(() => sessionStorage.reloaded);
-  await started(page);
   await stepIs(page, 5);
   const runs = page.locator(".run-list > li");
   await page.getByRole("button", { name: "Runs and branches" }).click();
-  assert.equal(await runs.count(), 2);
+  await expect(runs).toHaveCount(2);
   assert.equal(new URL(page.url()).hash, "#playground/lock/redis");
   await page.evaluate((link) => (location.hash = link), second);
   await stepIs(page, 7);
-  assert.equal(await runs.count(), 3);
+  await expect(runs).toHaveCount(3);
   await close();
 });
 
