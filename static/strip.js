@@ -26,7 +26,7 @@ function draw() {
   }
   redraw(strip, parts);
   strip.hidden = parts.length === 0;
-  document.body.classList.toggle("in-drill", isAtDrill);
+  document.body.classList.toggle("in-exercise", isAtDrill);
 }
 
 function handIn() {

@@ -2,7 +2,7 @@
 
 mod class;
 mod connections;
-mod drill;
+mod exercise;
 mod first_start;
 mod room;
 mod site;
@@ -26,7 +26,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
-use crate::page::choices::Guise;
+use crate::page::choices::DisplayMode;
 use class::Class;
 use site::Site;
 
@@ -126,7 +126,7 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
     // The browser keeps the file but asks each time whether it changed.
     say(CACHE_CONTROL, "no-cache");
     say(ETAG, &tag);
-    if Guise::of_query(uri.query().unwrap_or_default()) != Guise::Embedded {
+    if DisplayMode::of_query(uri.query().unwrap_or_default()) != DisplayMode::Embedded {
         say(CONTENT_SECURITY_POLICY, "frame-ancestors 'self'");
     }
     if listed(&asked, IF_NONE_MATCH).any(|known| known.trim_start_matches("W/") == tag) {

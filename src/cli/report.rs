@@ -12,7 +12,7 @@ use crate::engine::undone::Undone;
 use crate::engine::{By, Timeline};
 use crate::kernel::{Action, Fate, NodeId, Seed};
 use crate::ledger::{Law, PaymentId, Verdict};
-use crate::lessons::{Lecture, Lesson};
+use crate::lessons::{Lesson, LessonState};
 use crate::protocols::simulation::{Event, StepRecord, call_name};
 use crate::words::{Lang, anomaly};
 
@@ -288,7 +288,7 @@ impl<'r> RunReport<'r> {
 fn questions(script: &Script) -> Vec<QuestionReport> {
     let asks = script.task.parts.iter().any(|part| part.question.is_some());
     let lesson = asks.then(|| Lesson::new("", script.to_string()).ok()).flatten();
-    let lecture = lesson.and_then(|lesson| Lecture::new(Arc::new(lesson)).ok());
+    let lecture = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
     let answers = lecture.map(|it| it.answers(Lang::En)).unwrap_or_default().into_iter();
     answers.map(|(step, question, answer)| QuestionReport { step, question, answer }).collect()
 }

@@ -2,12 +2,12 @@
 
 use super::code::CodeMessage;
 use super::learn::LearnMessage;
-use super::learn::exam::ExamMessage;
 use super::learn::fix::FixMessage;
+use super::learn::review::ReviewMessage;
 use super::place::Place;
 use super::playground::choice::Choice;
 use super::route::{ATTACK, Route};
-use super::state::{Act, Guise, State};
+use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 
 #[derive(Clone, PartialEq)]
@@ -17,10 +17,10 @@ pub(crate) enum Message {
     Go(Route),
     Learn(LearnMessage),
     Fix(FixMessage),
-    Exam(ExamMessage),
+    Review(ReviewMessage),
     Code(CodeMessage),
     /// The address bar has changed: by Back, Forward or a pasted link.
-    Arrive(Guise, String),
+    Arrive(DisplayMode, String),
     /// Go to a step, also beyond the last one that was taken.
     GoToStep(usize),
     /// Show or hide the tools beside a lesson.
@@ -48,12 +48,12 @@ impl State {
             Message::Go(route) => self.go(&route),
             Message::Learn(message) => self.update_learn(message),
             Message::Fix(message) => self.update_fix(message),
-            Message::Exam(message) => self.update_exam(message),
+            Message::Review(message) => self.update_review(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
                 let (before, watches) = (self.route(), fragment.ends_with(ATTACK));
                 self.act(Act::Follow(fragment));
-                if self.route() == before && guise == Guise::Whole && !self.screen.is_home {
+                if self.route() == before && guise == DisplayMode::Whole && !self.screen.is_home {
                     self.watch_attack(watches);
                 }
             }
@@ -63,9 +63,9 @@ impl State {
             }
             Message::ToggleTools => self.shows_tools = !self.shows_tools,
         }
-        self.leave_drill(before != (self.route(), self.slides_turned));
+        self.leave_exercise(before != (self.route(), self.slides_turned));
         self.judge_next();
-        self.note_exam();
+        self.note_review();
         self.ask_for_table();
         self.note_stop();
     }

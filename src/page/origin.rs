@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::run::Run;
 use crate::engine::Timeline;
 use crate::engine::script::{Halt, Task};
-use crate::lessons::{Lecture, Lesson};
+use crate::lessons::{Lesson, LessonState};
 
 /// Of a run that is no lesson.
 pub struct Origin {
@@ -32,7 +32,7 @@ impl Run {
         let script = &lesson.script;
         if !script.task.parts.is_empty() {
             let has_cover = lesson.has_cover();
-            let mut lecture = Lecture::new(Arc::new(lesson))?;
+            let mut lecture = LessonState::new(Arc::new(lesson))?;
             if has_cover {
                 lecture.turn_to(0);
                 lecture.arrive();

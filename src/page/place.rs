@@ -9,7 +9,7 @@ use super::learn::table;
 use super::notice::Notice;
 use super::route::Route;
 use super::run::Run;
-use super::state::{Dialog, Guise, Lab, State};
+use super::state::{Dialog, DisplayMode, Lab, State};
 use super::teach::class::Stage;
 use crate::kernel::NodeId;
 use crate::lessons;
@@ -164,8 +164,8 @@ impl State {
         (self.screen.is_home, self.dialog) = (true, None);
         self.learn.table.hides_map = false;
         self.show_answer();
-        if self.guise == Guise::Presented {
-            self.guise = Guise::Whole;
+        if self.guise == DisplayMode::Presented {
+            self.guise = DisplayMode::Whole;
         }
     }
 
@@ -204,7 +204,7 @@ impl State {
     /// Stops a run that goes out of sight. A lesson stops where it was going.
     pub(crate) fn stop_playing(&mut self) {
         if self.is_under_way() {
-            self.runs[self.at].teach(lessons::Lecture::arrive);
+            self.runs[self.at].teach(lessons::LessonState::arrive);
         }
         (self.playing, self.stepped) = (false, false);
         self.notice.take_if(|notice| notice.is_of_a_run());

@@ -20,7 +20,7 @@ use super::playground;
 use super::run::Run;
 use crate::catalog::{self, Entry};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
-use crate::lessons::{self, Lecture};
+use crate::lessons::{self, LessonState};
 
 /// The part in the address bar while a run that breaks a fix is watched. It has an entry of its own in the history.
 pub(crate) const ATTACK: &str = "fix/attack";
@@ -45,7 +45,7 @@ impl Route {
     }
 
     /// Writes the fragment that opens a lecture's part for others. An own lesson has none: they lack its text.
-    pub(crate) fn link_to(lecture: &Lecture) -> Option<String> {
+    pub(crate) fn link_to(lecture: &LessonState) -> Option<String> {
         let lesson = lecture.lesson();
         let (id, part) = (lesson.id.into(), lecture.part_name());
         (!lesson.is_own()).then(|| Route::Lesson { place: Place::Learn, id, part }.to_string())

@@ -1,7 +1,5 @@
 //! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
 
-#[cfg(test)]
-mod exercise_tests;
 mod hint;
 mod lengths;
 mod menu;
@@ -11,6 +9,8 @@ pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
 mod touch;
+#[cfg(test)]
+mod your_turn_tests;
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use super::run::Run;
 use super::state::Act;
 use super::view::focus::{self, marked};
 use crate::scene::digits::{decimal, tenths};
-use crate::stage::{CardDrawing, Envelope, Post, Survey, Wire, deadlock, turns};
+use crate::stage::{CardDrawing, Envelope, Post, StageNeeds, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 use motion::{Frame, Motion, Moving};
@@ -51,7 +51,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =
-        if frame.is_moving { None } else { hint::exercise(&props.run, layout, &frame.picture) };
+        if frame.is_moving { None } else { hint::your_turn(&props.run, layout, &frame.picture) };
     use_effect_with(next, |_| focus::follow());
     // The hint has done its job once an envelope was touched.
     let is_known = use_mut_ref(|| false);
@@ -117,7 +117,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     }
 }
 
-fn wire(nth: usize, wire: &Wire, survey: &Survey, frame: &Frame, next: Option<Target>) -> Html {
+fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Option<Target>) -> Html {
     let names = |(from, to)| [survey.name(from), survey.name(to)];
     let directions = wire.directions();
     let (mut label, mut class) =

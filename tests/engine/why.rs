@@ -2,7 +2,7 @@
 
 use crate::common::{anything, setup, wander};
 use faultline::engine::Timeline;
-use faultline::engine::rerun::{Effort, Recipe, breach, retry};
+use faultline::engine::rerun::{Recipe, StepBudget, breach, retry};
 use faultline::engine::script::Script;
 use faultline::engine::why::causes::{Causes, Tie};
 use faultline::engine::why::{Part, why};
@@ -184,7 +184,7 @@ fn an_account_ends_at_the_breach_and_every_order_in_it_was_needed() {
             let leave_out = |steps: &[u32]| {
                 let instead: Vec<_> = steps.iter().map(|step| (*step, Action::Elapse)).collect();
                 let recipe = Recipe::of(&run, found.step as usize, &instead, &[]);
-                retry(&recipe, law, &mut Effort::steps(100_000))
+                retry(&recipe, law, &mut StepBudget::steps(100_000))
             };
             assert!(
                 leave_out(&account.spare).is_some(),

@@ -268,7 +268,7 @@ async function fixes(site) {
 async function framesUntil(text) {
   const gaps = [];
   const begun = performance.now();
-  for (let last = begun; !document.querySelector(".drill").textContent.includes(text); last = performance.now()) {
+  for (let last = begun; !document.querySelector(".exercise").textContent.includes(text); last = performance.now()) {
     if (last - begun > 60_000) throw new Error(`the slide does not say "${text}"`);
     await new Promise(requestAnimationFrame);
     gaps.push(performance.now() - last);

@@ -10,7 +10,7 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   const phone = { width: 390, height: 844, touch: true };
   const { page, close } = await site.open({ ...phone, first: true, reducedMotion: "reduce", path: "#learn" });
   const tap = (name) => page.getByRole("button", { name, exact: true }).tap();
-  const says = (hasText) => page.locator(".exam-task p", { hasText }).waitFor();
+  const says = (hasText) => page.locator(".review-task p", { hasText }).waitFor();
   const row = page.locator(".map-row", { hasText: "Review: a lock in a table" });
   await row.tap();
 

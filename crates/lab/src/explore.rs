@@ -13,11 +13,11 @@ use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
 use crate::checker;
 use crate::engine::explore::{
-    Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, Survey, Way,
+    Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, SearchPlan, Way,
     after_script, at_the_start, tries_any_time,
 };
 use crate::engine::{Script, Timeline};
-use crate::judge::Review;
+use crate::judge::Judge;
 use crate::ledger::Law;
 use crate::words::explore::{progress, round};
 use crate::words::survey::{self as say, Row, Standing};
@@ -47,7 +47,7 @@ const LONG_MS: f64 = 20_000.0;
 pub struct Search {
     /// The command behind “Other bounds”.
     again: Command,
-    review: Review,
+    judge: Judge,
     /// The states of the rounds that have ended, and the progress of the current one.
     before: u64,
     now: Option<Progress>,
@@ -139,12 +139,12 @@ impl Search {
         Some(Search::new(survey(from, bounds, &[law], &chosen), Command::Par(law.name.into())))
     }
 
-    fn new(survey: Survey, again: Command) -> Search {
-        Search { again, review: Review::of(survey), before: 0, now: None, runs: None }
+    fn new(survey: SearchPlan, again: Command) -> Search {
+        Search { again, judge: Judge::of(survey), before: 0, now: None, runs: None }
     }
 
     fn settle(&mut self) {
-        self.review.stop();
+        self.judge.stop();
         let shown = |row: Row<'_>| {
             let finding: &Finding = row.shown_by?;
             Some((
@@ -152,7 +152,7 @@ impl Search {
                 Shown::of(finding.found()?, &finding.part.from, row.law)?,
             ))
         };
-        self.runs = Some(self.review.rows(Lang::En).into_iter().filter_map(shown).collect());
+        self.runs = Some(self.judge.rows(Lang::En).into_iter().filter_map(shown).collect());
     }
 
     /// Finds the step that breaks a law, among the runs of the sheet.
@@ -164,7 +164,7 @@ impl Search {
 
     fn going_on(&self, lang: Lang, state: &Working) -> Sheet {
         let mut sheet = Sheet::new(if state.paused { PAUSED } else { SEARCHING }.say(lang));
-        if let Some((now, bounds)) = self.review.survey.progress() {
+        if let Some((now, bounds)) = self.judge.survey.progress() {
             let states = self.before + now.statistics.distinct;
             let per_second = states as f64 * 1000.0 / state.spent_ms.max(1.0);
             sheet = sheet
@@ -185,24 +185,24 @@ impl Search {
     }
 
     fn title(&self) -> (Text, Tone) {
-        if self.review.cannot_tell() {
+        if self.judge.cannot_tell() {
             return (Text::new("Cannot tell", "无法判断"), Tone::Open);
         }
-        if self.review.survey.breaches().next().is_some() {
+        if self.judge.survey.breaches().next().is_some() {
             return (BREAKS, Tone::Bad);
         }
-        if self.review.survey.loss().is_some() {
+        if self.judge.survey.loss().is_some() {
             return (Text::new("An outage can lose money", "停机可能造成资损"), Tone::Bad);
         }
-        if self.review.passes_program() {
+        if self.judge.passes_program() {
             return (Text::new("Nothing found", "没有发现问题"), Tone::Good);
         }
-        match self.review.answer().map(|answer| answer.outcome) {
-            Some(Outcome::Holds) if say::unshown_mistake(&self.review.survey).is_none() => {
+        match self.judge.answer().map(|answer| answer.outcome) {
+            Some(Outcome::Holds) if say::unshown_mistake(&self.judge.survey).is_none() => {
                 let blocks = Text::new("It holds, but it can block", "成立，但可能阻塞");
-                self.review.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
+                self.judge.survey.blocking().map_or((HOLDS, Tone::Good), |_| (blocks, Tone::Open))
             }
-            Some(Outcome::Holds) if self.review.survey.question.laws.len() == 1 => {
+            Some(Outcome::Holds) if self.judge.survey.question.laws.len() == 1 => {
                 (HOLDS, Tone::Open)
             }
             _ => (Text::new("Not decided", "尚无结论"), Tone::Open),
@@ -227,17 +227,17 @@ impl Search {
     }
 }
 
-fn survey(from: Timeline, bounds: Bounds, laws: &[Law], chosen: &Chosen) -> Survey {
+fn survey(from: Timeline, bounds: Bounds, laws: &[Law], chosen: &Chosen) -> SearchPlan {
     let is_timed = matches!(bounds.way, Way::Timed { .. });
     let any_time = is_timed && !chosen.start && tries_any_time(&from);
     let bounds = Bounds { within: Bounds::outlasting(from.setup()), any_time, ..bounds };
-    Survey::new(from, question(bounds, laws), chosen)
+    SearchPlan::new(from, question(bounds, laws), chosen)
 }
 
 impl Job for Search {
     fn work(&mut self) -> bool {
-        let is_going = self.review.go_on();
-        let now = self.review.survey.progress().map(|(progress, _)| progress);
+        let is_going = self.judge.go_on();
+        let now = self.judge.survey.progress().map(|(progress, _)| progress);
         let states = |progress: Option<Progress>| progress.map_or(0, |it| it.statistics.distinct);
         if states(now) < states(self.now) {
             self.before += states(self.now);
@@ -256,40 +256,40 @@ impl Job for Search {
     }
 
     fn visit(&self) -> Option<Place> {
-        let gap = self.review.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
-        self.place(gap.or_else(|| Some(self.review.survey.worst_breach()?.1))?, Standing::Broken)
+        let gap = self.judge.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
+        self.place(gap.or_else(|| Some(self.judge.survey.worst_breach()?.1))?, Standing::Broken)
     }
 
     fn par(&self) -> Option<u32> {
-        self.review.survey.breaches().next().map(|(_, found)| found.faults.total().into())
+        self.judge.survey.breaches().next().map(|(_, found)| found.faults.total().into())
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let Some(runs) = &self.runs else { return self.going_on(lang, state) };
         let (title, tone) = self.title();
-        let headline = self.review.headline(lang, self.review.survey.worst_breach());
+        let headline = self.judge.headline(lang, self.judge.survey.worst_breach());
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
         sheet.runs = runs.iter().map(|(_, shown)| shown.script.clone()).collect();
         sheet = self
-            .review
+            .judge
             .scope(lang)
             .into_iter()
             .fold(sheet, |sheet, line| sheet.saying(Tone::Plain, line));
         let mut buttons = vec![button(lang, OTHER, self.again.clone())];
         if let (Some((finding, law)), Some(place)) =
-            (self.review.survey.worst_breach(), self.visit())
+            (self.judge.survey.worst_breach(), self.visit())
         {
-            let remedy = self.review.remedy(lang, finding, law).into_iter();
+            let remedy = self.judge.remedy(lang, finding, law).into_iter();
             sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
             buttons.insert(0, why_button(lang, law, place.run));
-        } else if let Some(line) = self.review.doubted_line(lang) {
+        } else if let Some(line) = self.judge.doubted_line(lang) {
             sheet = sheet.saying(Tone::Plain, line);
-        } else if !self.review.cannot_tell() {
+        } else if !self.judge.cannot_tell() {
             buttons.push(random::button(lang));
         }
         let mut rows: Vec<Item> =
-            self.review.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
+            self.judge.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
         // Rows that lead to a run come first.
         rows.sort_by_key(|row| row.place.is_none());
         let bounds = Block::Heading(Text::new("Bounds", "搜索范围").say(lang).to_owned());
@@ -298,9 +298,9 @@ impl Job for Search {
             "The search uses the shortest delays and waits (seed least) and tries everything else.",
             "延迟和等待都取最小值（seed least），其他可能性全部尝试。",
         );
-        let mut notes = self.review.notes(lang);
-        if !self.review.passes_program() {
-            notes.extend(self.review.counts(lang));
+        let mut notes = self.judge.notes(lang);
+        if !self.judge.passes_program() {
+            notes.extend(self.judge.counts(lang));
         }
         let notes = notes.into_iter().chain([draws.say(lang).to_owned()]);
         notes.fold(sheet, |sheet, note| sheet.saying(Tone::Quiet, note))

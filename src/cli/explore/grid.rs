@@ -15,7 +15,7 @@ use crate::cli::real_python::PythonOption;
 use crate::cli::source::{Source, set_all};
 use crate::cli::transcript::TranscriptReport;
 use crate::cli::{Outcome, counted, interrupt, write_json};
-use crate::engine::explore::{self, Survey, Way, at_the_start};
+use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
 use crate::engine::grid::{Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells};
 use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
@@ -227,7 +227,7 @@ impl Explore {
         let mut question = self.question(&from)?;
         // That search takes a value to be as large as its encoding. Wide rows take about 15 % more.
         question.limits.bytes -= question.limits.bytes / 4;
-        let surveyed = survey(Survey::new(from, question, &self.chosen()));
+        let surveyed = survey(SearchPlan::new(from, question, &self.chosen()));
         let found = ExploreReport::of(&surveyed)?;
         if let Some(text) = &found.script {
             let run = Script::parse(text).map_err(|why| why.to_string())?.play().timeline;

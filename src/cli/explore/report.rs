@@ -8,8 +8,8 @@ use crate::checker::Why;
 use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
 use crate::engine::Timeline;
-use crate::engine::explore::{self, Finding, Found, Happened, Leaves, Purpose, Question, Way};
-use crate::judge::Review;
+use crate::engine::explore::{self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way};
+use crate::judge::Judge;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
 use crate::words::{Lang, survey as say};
@@ -157,7 +157,7 @@ pub(super) fn script(found: &Found, from: &Timeline, title: &str) -> Result<Stri
 fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, String> {
     let laws = names(&found.laws).join(", ");
     let verb = match part.purpose {
-        Purpose::Outage { leaves: Leaves::MoneyLost, .. } => "lost",
+        Purpose::Outage { leaves: OutageHarm::MoneyLost, .. } => "lost",
         Purpose::Outage { .. } => "blocked",
         _ => "broken",
     };
@@ -171,9 +171,9 @@ fn script_of(Finding { part, .. }: &Finding, found: &Found) -> Result<String, St
 }
 
 impl ExploreReport {
-    pub(super) fn of(review: &Review) -> Result<ExploreReport, String> {
-        let survey = &review.survey;
-        let answer = review.answer().ok_or("there is no law to judge")?;
+    pub(super) fn of(judge: &Judge) -> Result<ExploreReport, String> {
+        let survey = &judge.survey;
+        let answer = judge.answer().ok_or("there is no law to judge")?;
         let statistics = answer.progress.statistics;
         let nodes = survey.from.world().names();
         let asked = survey.findings.iter().filter(|it| it.part.purpose == Purpose::Asked);
@@ -191,10 +191,9 @@ impl ExploreReport {
         let run_of = |(_, outage): (NodeId, &Finding)| Some(script_of(outage, outage.found()?));
         let report = ExploreReport {
             verdict: "holds",
-            summary: review.headline(Lang::En, breach.map(|(it, found)| (it, found.laws[0]))),
-            laws: review.rows(Lang::En).into_iter().map(row).collect(),
-            notes: [review.scope(Lang::En), review.notes(Lang::En), review.counts(Lang::En)]
-                .concat(),
+            summary: judge.headline(Lang::En, breach.map(|(it, found)| (it, found.laws[0]))),
+            laws: judge.rows(Lang::En).into_iter().map(row).collect(),
+            notes: [judge.scope(Lang::En), judge.notes(Lang::En), judge.counts(Lang::En)].concat(),
             cut_off: asked.map(|it| it.cut_off.runs()).sum(),
             distinct: statistics.distinct,
             generated: statistics.generated,
@@ -207,11 +206,11 @@ impl ExploreReport {
             not_reached: unasked.flat_map(|it| names(&it.question.laws)).collect(),
             blocking: survey.blocking().and_then(run_of).transpose()?,
             losing: survey.loss().and_then(run_of).transpose()?,
-            scope: review.scope(Lang::En),
+            scope: judge.scope(Lang::En),
             ..ExploreReport::default()
         };
-        if review.cannot_tell() {
-            let script = review.gap().and_then(|(it, _)| Some(script_of(it, it.found()?)));
+        if judge.cannot_tell() {
+            let script = judge.gap().and_then(|(it, _)| Some(script_of(it, it.found()?)));
             let script = script.transpose()?;
             return Ok(ExploreReport { verdict: "cannot-tell", script, blocking: None, ..report });
         }
@@ -219,7 +218,7 @@ impl ExploreReport {
             (Some((finding, found)), _) => ExploreReport {
                 verdict: "broken",
                 law: Some(found.laws[0].name),
-                advice: review.remedy(Lang::En, finding, found.laws[0]),
+                advice: judge.remedy(Lang::En, finding, found.laws[0]),
                 faults: found.faults.total(),
                 script: Some(script_of(finding, found)?),
                 ..report

@@ -21,7 +21,7 @@ use serde::Deserialize;
 use tokio::sync::watch;
 
 use super::ClassOptions;
-use super::drill::{self, Queue};
+use super::exercise::{self, Queue};
 use super::room::Room;
 use super::store::{Saved, Store};
 use crate::page::class::{Report, Shown, site_at};
@@ -170,7 +170,7 @@ pub(super) fn routes(class: Arc<Class>) -> Router {
         .route("/class/", get(|| async { Redirect::temporary("../static/class.html") }))
         .route("/class/now", get(now).put(show))
         .route("/class/vote", post(vote))
-        .route("/class/solution", post(drill::hand_in))
+        .route("/class/solution", post(exercise::hand_in))
         .layer(DefaultBodyLimit::max(MOST_BYTES))
         .route_layer(middleware::from_fn_with_state(Arc::clone(&class), save_before_answering))
         .with_state(class)
@@ -210,7 +210,7 @@ async fn now(
     let fresh = [(CACHE_CONTROL, "no-store")];
     if class.is_trainer(&headers) {
         let counted = class.room().count(class.now());
-        let standing = class.room().drills().standing();
+        let standing = class.room().exercises().standing();
         let told = Report {
             standing,
             server: class.id.clone(),

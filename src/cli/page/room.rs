@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::drill::{Book, Progress};
+use super::exercise::{Book, Progress};
 use crate::page::class::{Both, Counted, Phase, Shown};
 
 /// No class has so many phones. Whoever makes phones up comes to an end here.
@@ -29,7 +29,8 @@ pub(super) struct Seen<'r> {
     choices: &'r [Both],
     truth: &'r [usize],
     why: &'r Both,
-    drill: Option<Progress<'r>>,
+    #[serde(rename = "drill")]
+    exercise: Option<Progress<'r>>,
     /// What this phone has chosen.
     mine: Option<usize>,
     /// Its right answers, and all that it has given.
@@ -61,20 +62,21 @@ pub(super) struct Room {
     pub(super) has_ended: bool,
     pub(super) version: u64,
     phones: HashMap<String, Phone>,
-    drills: Book,
+    #[serde(rename = "drills")]
+    exercises: Book,
     /// The number of changes to what is saved, since the server started.
     #[serde(skip)]
     pub(super) changes: u64,
 }
 
 impl Room {
-    pub(super) fn drills(&self) -> &Book {
-        &self.drills
+    pub(super) fn exercises(&self) -> &Book {
+        &self.exercises
     }
 
-    pub(super) fn drills_mut(&mut self) -> &mut Book {
+    pub(super) fn exercises_mut(&mut self) -> &mut Book {
         self.changes += 1;
-        &mut self.drills
+        &mut self.exercises
     }
 
     /// `false`: this is known already.
@@ -91,7 +93,7 @@ impl Room {
                 .answers
                 .extend(phone.choice.map(|it| (shown.question.clone(), shown.truth.contains(&it))));
         }
-        self.drills.follow(&shown);
+        self.exercises.follow(&shown);
         self.shown = shown;
         self.version += 1;
         self.changes += 1;
@@ -160,7 +162,7 @@ impl Room {
             choices,
             truth,
             why,
-            drill: self.drills.progress(device, &self.shown),
+            exercise: self.exercises.progress(device, &self.shown),
             mine,
             score,
             counts,

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::kernel::NodeId;
-use crate::lessons::{self, Lecture};
+use crate::lessons::{self, LessonState};
 use crate::page::view::written;
 
 fn part(lesson: &str, number: usize) -> Run {
-    let mut lecture = Lecture::new(lessons::find(lesson).unwrap().clone()).unwrap();
+    let mut lecture = LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap();
     lecture.turn_to(number);
     lecture.arrive();
     Run::of_lesson(lecture)

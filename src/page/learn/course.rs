@@ -2,7 +2,7 @@
 
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Guise, State};
+use crate::page::state::{DisplayMode, State};
 
 /// A lesson's id, the right answers in it, and its questions.
 pub(crate) type Score = (String, usize, usize);
@@ -78,7 +78,7 @@ impl State {
 
     /// Returns the route to the course's card, which slides and embedded lessons do not offer.
     pub(super) fn course_overview(&self) -> Option<Route> {
-        let is_alone = self.screen.place == Place::Learn && self.guise == Guise::Whole;
+        let is_alone = self.screen.place == Place::Learn && self.guise == DisplayMode::Whole;
         is_alone.then_some(Route::Home(Place::Learn))
     }
 }

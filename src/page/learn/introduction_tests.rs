@@ -7,7 +7,7 @@ use crate::engine::link::End;
 use crate::engine::script::judge;
 use crate::engine::{Script, Timeline};
 use crate::ledger::Verdict;
-use crate::lessons::{LESSONS, Lecture, Lesson, Side};
+use crate::lessons::{LESSONS, Lesson, LessonState, Side};
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::{saved, scripts};
 use crate::words::Lang;
@@ -34,7 +34,7 @@ fn place(page: &State) -> (usize, &'static str, usize) {
 fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
     assert_eq!(introductions().count(), 8);
     for lesson in introductions() {
-        let lecture = Lecture::new(Arc::clone(lesson)).unwrap();
+        let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         assert!(has_no_fault(lecture.rehearsed(Side::Cure)), "{}", lesson.id);
         for mut run in lecture.timelines()[1..].iter().cloned() {
             run.seek(run.len());
@@ -79,7 +79,7 @@ fn a_link_a_reload_and_previous_find_each_of_three_runs() {
 
 #[test]
 fn a_question_before_a_new_run_is_about_the_end_of_its_own() {
-    let lecture = Lecture::new(Arc::new(Lesson::new("", THREE_RUNS).unwrap())).unwrap();
+    let lecture = LessonState::new(Arc::new(Lesson::new("", THREE_RUNS).unwrap())).unwrap();
     assert_eq!(lecture.answers(Lang::En)[0].2, "once");
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::lessons::{self, Lecture};
+use crate::lessons::{self, LessonState};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::run::Run;
@@ -11,7 +11,7 @@ use crate::page::teach::class::{Phase, Stage};
 
 /// A lesson at its prologue: playing to the damage, or still, with the damage done.
 pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
-    let mut lecture = Lecture::new(Arc::clone(lessons::find(id)?)).ok()?;
+    let mut lecture = LessonState::new(Arc::clone(lessons::find(id)?)).ok()?;
     lecture.turn_to(usize::from(!lecture.lesson().has_cover()));
     if still {
         lecture.arrive();
@@ -131,7 +131,8 @@ impl State {
 
     /// Whether the lesson is done, for the list of lessons.
     pub(super) fn note_done(&mut self) {
-        let ended = self.run().lecture().filter(|lecture| lecture.ends() && lecture.exam.is_none());
+        let ended =
+            self.run().lecture().filter(|lecture| lecture.ends() && lecture.review.is_none());
         let id = ended.map(|lecture| lecture.lesson().id).filter(|id| !id.is_empty());
         if let Some(id) = id.filter(|id| !self.done.iter().any(|done| done == id)) {
             self.done.push(id.to_owned());
@@ -142,7 +143,7 @@ impl State {
     pub(crate) fn come_back(&mut self) {
         let Some(at) = self.lesson_at() else { return };
         self.show_run(at);
-        self.runs[at].teach(Lecture::arrive);
+        self.runs[at].teach(LessonState::arrive);
     }
 
     pub(crate) fn predict(&mut self, choice: usize) {
@@ -261,7 +262,7 @@ impl State {
             Some((at, _)) => {
                 self.keep_answers(at);
                 // What the learner did there stays, as runs of the Playground.
-                let own = self.runs[at].teach_aside(Lecture::take_own_runs).unwrap_or_default();
+                let own = self.runs[at].teach_aside(LessonState::take_own_runs).unwrap_or_default();
                 self.replace_run(at, run);
                 self.runs.splice(at + 1..at + 1, own.into_iter().map(Run::new));
                 self.show_run(at);

@@ -2,8 +2,6 @@
 
 mod challenge;
 pub(crate) mod course;
-pub(crate) mod exam;
-mod exercise;
 pub(crate) mod file;
 pub(crate) mod fix;
 #[cfg(test)]
@@ -12,10 +10,12 @@ pub(crate) mod lesson;
 pub(crate) mod progress;
 #[cfg(test)]
 mod recipe_tests;
+pub(crate) mod review;
 pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
+mod your_turn;
 
 use serde::{Deserialize, Serialize};
 

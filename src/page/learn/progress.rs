@@ -134,8 +134,8 @@ impl State {
         if lesson.id == FIRST_LESSON && !earlier.any(|listed| self.has_done(listed.id)) {
             return lessons::find(chapters::all().next()?.id);
         }
-        let exam = chapters::exam_after(lesson.id, &self.done);
-        lessons::find(exam.or_else(|| chapters::after(lesson.id, &self.done))?)
+        let review = chapters::review_after(lesson.id, &self.done);
+        lessons::find(review.or_else(|| chapters::after(lesson.id, &self.done))?)
     }
 
     /// Chooses the lesson that Continue leads to. There is none when all are done.

@@ -47,7 +47,7 @@ fn next_lesson_leads_a_newcomer_through_the_core_and_then_the_rest_each_once() {
     let way = std::iter::successors(Some(FIRST_LESSON), |id| finish(&mut state, id));
     let core = chapters::CHAPTERS
         .iter()
-        .flat_map(|chapter| chapter.level(true).map(|listed| listed.id).chain([chapter.exam()]));
+        .flat_map(|chapter| chapter.level(true).map(|listed| listed.id).chain([chapter.review()]));
     let map = core.chain(chapters::all().filter(|listed| !listed.is_core).map(|listed| listed.id));
     assert_eq!(
         way.skip(1).take(200).collect::<Vec<_>>(),

@@ -8,11 +8,11 @@ use super::rows::{Follower, Row, Rows};
 use super::sight::{move_focus, scroll_to};
 use crate::engine::{By, Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::ExamTask;
+use crate::lessons::ReviewTask;
 use crate::listings::{LineId, Listing, Listings};
 use crate::page::code::CodeMessage;
 use crate::page::diagram::use_size;
-use crate::page::learn::exam::ExamMessage;
+use crate::page::learn::review::ReviewMessage;
 use crate::page::message::Message;
 use crate::page::run::Run;
 use crate::page::state::Act;
@@ -103,12 +103,12 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let kept =
         use_mut_ref(|| Kept { follower: Follower::new(run), run: run.clone(), selected: None });
     let edit = send.reform(|_| Message::Code(CodeMessage::EditTwin));
-    let is_marking = run.exam_task() == Some(ExamTask::Mark);
+    let is_marking = run.review_task() == Some(ReviewTask::Mark);
     let on_select = use_callback((send, is_marking), {
         let kept = kept.clone();
         move |line, (send, is_marking)| {
             if *is_marking {
-                return send.emit(Message::Exam(ExamMessage::Mark(line)));
+                return send.emit(Message::Review(ReviewMessage::Mark(line)));
             }
             let step = kept.borrow_mut().select(line);
             send.emit(Message::GoToStep(step));

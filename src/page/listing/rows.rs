@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
-use crate::lessons::{ExamTask, Side};
+use crate::lessons::{ReviewTask, Side};
 use crate::listings::{LineId, Listings, Reading, Tracker};
 use crate::page::run::Run;
 use crate::protocols::simulation::Health;
@@ -84,20 +84,20 @@ impl Follower {
             return rows;
         }
         if let Some(lecture) = run.lecture()
-            && let Some((exam, task)) = lecture.exam.as_ref().zip(lecture.exam_task())
+            && let Some((review, task)) = lecture.review.as_ref().zip(lecture.review_task())
         {
-            for line in &exam.marks {
+            for line in &review.marks {
                 let row = &mut rows.of_roles[line.role][line.line];
-                row.is_to_blame = exam.is_right(*line);
-                row.is_cleared = !row.is_to_blame && task == ExamTask::Mark;
+                row.is_to_blame = review.is_right(*line);
+                row.is_cleared = !row.is_to_blame && task == ReviewTask::Mark;
             }
-            if task == ExamTask::Mark {
+            if task == ReviewTask::Mark {
                 return rows;
             }
         }
         // In a review's task, even scrolling to the culprit would give it away.
         let lecture = (run.lecture())
-            .filter(|lecture| lecture.side() == Side::Mistake && lecture.exam_task().is_none());
+            .filter(|lecture| lecture.side() == Side::Mistake && lecture.review_task().is_none());
         let culprit = lecture
             .as_ref()
             .and_then(|lecture| self.tracker.listings().to_blame(lecture.lesson().id));

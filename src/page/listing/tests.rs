@@ -1,5 +1,5 @@
 use super::rows::{Follower, Row};
-use crate::lessons::{self, Lecture};
+use crate::lessons::{self, LessonState};
 use crate::listings::LineId;
 use crate::page::run::Run;
 use crate::protocols::simulation::Health;
@@ -12,7 +12,7 @@ struct Reader {
 
 impl Reader {
     fn of(lesson: &str) -> Reader {
-        let run = Run::of_lesson(Lecture::new(lessons::find(lesson).unwrap().clone()).unwrap());
+        let run = Run::of_lesson(LessonState::new(lessons::find(lesson).unwrap().clone()).unwrap());
         Reader { follower: Follower::new(&run), run }
     }
 

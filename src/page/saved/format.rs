@@ -133,11 +133,11 @@ pub(super) struct Workspace {
     pub presented: Option<String>,
     /// The address of the part that was presented last.
     pub left_at: Option<String>,
-    /// The id of the unplanned drill that is shown.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub drill: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub drill_round: Option<u32>,
+    /// The id of the unplanned exercise that is shown.
+    #[serde(rename = "drill", skip_serializing_if = "Option::is_none")]
+    pub exercise: Option<String>,
+    #[serde(rename = "drill_round", skip_serializing_if = "Option::is_none")]
+    pub exercise_round: Option<u32>,
     pub planner_chapter: Option<String>,
     pub screen: Option<Screen>,
     #[serde(default)]

@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use super::format::{Record, SavedRecipe, Session};
 use super::run::SavedLesson;
-use crate::lessons::{self, Bookmark, Lecture, Side, released};
+use crate::lessons::{self, Bookmark, LessonState, Side, released};
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]
@@ -53,7 +53,7 @@ impl Session {
         } else {
             (Side::Mistake, published, cured)
         };
-        let lecture = Lecture::new(Arc::clone(lessons::find(&id)?)).ok()?;
+        let lecture = LessonState::new(Arc::clone(lessons::find(&id)?)).ok()?;
         let run = self.records.iter_mut().find_map(|record| match record {
             Record::Run(at, run) if *at == told && told != other => Some(run),
             _ => None,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
 use crate::engine::{BranchId, Move, Script, Timeline, Until};
-use crate::lessons::{self, Bookmark, Lecture, Lesson};
+use crate::lessons::{self, Bookmark, Lesson, LessonState};
 use crate::page::place::Place;
 use crate::page::playground::Guide;
 use crate::page::run::Run;
@@ -109,10 +109,10 @@ impl SavedRun {
 }
 
 impl SavedLesson {
-    fn restore(&self, own: Option<&Arc<Lesson>>) -> Option<Lecture> {
+    fn restore(&self, own: Option<&Arc<Lesson>>) -> Option<LessonState> {
         let lesson =
             lessons::find(&self.id).or(own).filter(|it| !it.script.task.parts.is_empty())?;
-        let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
+        let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
         lecture.open_at(&self.bookmark);
         Some(lecture)
     }

@@ -14,7 +14,7 @@ use crate::words::{Lang, Text};
 const TAP_OR_DRAG: Text = Text::new("tap or drag", "可点击或拖动");
 
 /// Finds what the lesson asks the learner to touch.
-pub(super) fn exercise(run: &Run, layout: &Layout, picture: &Picture) -> Option<Target> {
+pub(super) fn your_turn(run: &Run, layout: &Layout, picture: &Picture) -> Option<Target> {
     let wire = |from, to| {
         let mut wires = layout.wires.iter();
         wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)

@@ -13,7 +13,7 @@ use super::{StageProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::run::Run;
-use crate::stage::{Cast, Envelope, Layout, Moment, Point, Post, Survey, Wall};
+use crate::stage::{Cast, Envelope, Layout, Moment, Point, Post, StageNeeds, Wall};
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
 const TURN: f64 = 0.5;
@@ -29,7 +29,7 @@ pub(super) struct Picture {
 }
 
 pub(super) struct Motion {
-    pub(super) survey: Survey,
+    pub(super) survey: StageNeeds,
     pub(super) layout: Layout,
     pub(super) now: Rc<Picture>,
     /// The step that was drawn last: during the first beat, the one before.

@@ -2,17 +2,17 @@
 
 use crate::page::playground;
 use crate::page::run::Run;
-use crate::stage::Survey;
+use crate::stage::StageNeeds;
 use crate::words::Lang;
 
 /// Surveys a run, with room for what is to come: a lesson's other runs, or the customers' further requests.
-pub(super) fn survey(run: &Run, lang: Lang) -> Survey {
+pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     let now = run.look();
-    let mut survey = Survey::of(&now, lang);
+    let mut survey = StageNeeds::of(&now, lang);
     if let Some(lecture) = run.lecture() {
         for other in lecture.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
             if other.world().names() == survey.names {
-                survey.cast.include(&Survey::of(other, lang).cast);
+                survey.cast.include(&StageNeeds::of(other, lang).cast);
             }
         }
     } else if let Some(busiest) = playground::busiest(now.setup()) {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::engine::Instruction;
 use crate::kernel::{Action, NodeId};
-use crate::lessons::{Lecture, with_recipes};
+use crate::lessons::{LessonState, with_recipes};
 use crate::page::state::{PlayAct, State};
 use crate::scene::labels::Rect;
 
@@ -22,11 +22,11 @@ fn cards(motion: &Motion) -> Vec<Rect> {
 #[test]
 fn machines_keep_their_places_through_every_lesson_and_its_cure() {
     for lesson in with_recipes() {
-        let mut run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
+        let mut run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, DESKTOP));
         let (names, first) = (motion.survey.names.clone(), cards(&motion));
-        while run.teach(Lecture::next_page) == Some(true) {
-            run.teach(Lecture::arrive);
+        while run.teach(LessonState::next_page) == Some(true) {
+            run.teach(LessonState::arrive);
             motion.follow(&props(&run, DESKTOP));
             if motion.survey.names == names {
                 assert_eq!(cards(&motion), first, "{}", lesson.id);
@@ -38,7 +38,7 @@ fn machines_keep_their_places_through_every_lesson_and_its_cure() {
 #[test]
 fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
     for lesson in with_recipes() {
-        let run = Run::of_lesson(Lecture::new(lesson.clone()).unwrap());
+        let run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, PHONE[0]));
         let [cover, question] = PHONE.map(|size| {
             motion.follow(&props(&run, size));

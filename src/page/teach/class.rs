@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::drill::Standing;
+use super::exercise::Standing;
 use crate::words::Lang;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -89,10 +89,10 @@ pub struct Shown {
     /// The same for the whole course; empty if there is none.
     #[serde(default)]
     pub(crate) course: String,
-    /// The id of the drill whose slide is shown, or empty.
-    #[serde(default)]
-    pub(crate) drill: String,
-    /// The number that tells this class's drills from those of an earlier class.
+    /// The id of the exercise whose slide is shown, or empty.
+    #[serde(rename = "drill", default)]
+    pub(crate) exercise: String,
+    /// The number that tells this class's exercises from those of an earlier class.
     #[serde(default)]
     pub(crate) round: u32,
     pub(crate) title: Both,

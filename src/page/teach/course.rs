@@ -13,7 +13,7 @@ use crate::page::learn::file::is_progress;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Dialog, Guise, State};
+use crate::page::state::{Dialog, DisplayMode, State};
 use crate::page::{say, scripts};
 use crate::words::{Lang, Text, narrate};
 
@@ -112,7 +112,7 @@ impl State {
     /// Opens a course: at its title in Teach while presenting, or else in Learn where the learner stopped.
     fn begin_course(&mut self, plan: Plan) {
         let Some(&first) = plan.lessons.first() else { return };
-        if self.guise == Guise::Presented {
+        if self.guise == DisplayMode::Presented {
             self.enter_place(Place::Teach);
             self.teach.presented = plan;
             self.open_lesson(first);
@@ -127,7 +127,7 @@ impl State {
     }
 
     pub(super) fn present(&mut self, plan: Plan) {
-        self.guise = Guise::Presented;
+        self.guise = DisplayMode::Presented;
         self.begin_course(plan);
         self.dialog = (self.class.is_some() && self.has_class_voted()).then_some(Dialog::Class);
         self.begin_class();
@@ -135,7 +135,7 @@ impl State {
 
     /// Remembers the part that Teach is presenting, if any.
     pub(crate) fn note_presented(&mut self) {
-        if self.guise == Guise::Presented
+        if self.guise == DisplayMode::Presented
             && let route @ Route::Lesson { place: Place::Teach, .. } = self.route()
         {
             self.teach.left_at = Some(route);
@@ -145,7 +145,7 @@ impl State {
     pub(super) fn resume_presenting(&mut self) {
         if let Some(route) = self.teach.left_at.clone() {
             self.go(&route);
-            self.guise = Guise::Presented;
+            self.guise = DisplayMode::Presented;
         }
     }
 
@@ -214,7 +214,7 @@ impl State {
         }
         let plan = Plan::linked(ids);
         if let Some(plan) = &plan {
-            let presents = self.guise == Guise::Presented;
+            let presents = self.guise == DisplayMode::Presented;
             self.begin_course(if presents { self.teach.timed(plan.clone()) } else { plan.clone() });
         }
         let is_course = plan.is_some() || trouble.is_some();
@@ -224,17 +224,18 @@ impl State {
 
     /// Returns the slide that the projector shows in place of the lesson.
     pub(crate) fn slide(&self) -> Option<Slide> {
-        if let Some(drill) = self.teach.drills.unplanned {
-            let is_due = self.guise == Guise::Presented && self.teach.drills.watched.is_none();
-            return is_due.then_some(Slide::Drill(drill));
+        if let Some(exercise) = self.teach.exercises.unplanned {
+            let is_due =
+                self.guise == DisplayMode::Presented && self.teach.exercises.watched.is_none();
+            return is_due.then_some(Slide::Exercise(exercise));
         }
-        let is_due = self.guise == Guise::Presented && self.is_at_end();
+        let is_due = self.guise == DisplayMode::Presented && self.is_at_end();
         self.slides().get(self.slides_turned.checked_sub(1).filter(|_| is_due)?).copied()
     }
 
     /// Lists the slides that follow the open lesson.
     pub(super) fn slides(&self) -> Vec<Slide> {
-        let lecture = self.run().lecture().filter(|_| self.guise == Guise::Presented);
+        let lecture = self.run().lecture().filter(|_| self.guise == DisplayMode::Presented);
         let mut slides = lecture.map_or(Vec::new(), |it| self.course().slides_after(it.lesson()));
         if slides.last() == Some(&Slide::Results) {
             slides.resize(slides.len() - 1 + self.result_slides(), Slide::Results);
@@ -258,7 +259,7 @@ impl State {
             self.slides_turned += 1;
             return;
         }
-        if let Some(route) = self.table_after_exam().or_else(|| self.results_after_course()) {
+        if let Some(route) = self.table_after_review().or_else(|| self.results_after_course()) {
             return self.go(&route);
         }
         let here = self.run().lecture().map(|lecture| Arc::clone(lecture.lesson()));

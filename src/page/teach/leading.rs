@@ -5,8 +5,8 @@ use super::course::course_link;
 use super::results::{Cohort, Tally};
 use crate::engine::link;
 use crate::json;
-use crate::lessons::Lecture;
-use crate::lessons::drill::Drill;
+use crate::lessons::LessonState;
+use crate::lessons::exercise::Exercise;
 use crate::lessons::plan::Slide;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
@@ -17,7 +17,7 @@ use crate::words::Lang;
 /// The longest link to a course that phones get with its own lessons. The server takes 64 KiB in all.
 const LONGEST_LINK: usize = 48 << 10;
 
-fn tally(lecture: &Lecture, page: usize, cohort: &Cohort) -> Option<Tally> {
+fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
     let at = page.checked_sub(1)?;
     let (en, zh) = (lecture.asked(at, Lang::En)?, lecture.asked(at, Lang::Zh)?);
     Some(Tally {
@@ -133,7 +133,7 @@ impl State {
     /// Keeps the next votes apart from those before.
     pub(super) fn begin_class(&mut self) {
         self.teach.responses.clear();
-        self.teach.drills.begin_round();
+        self.teach.exercises.begin_round();
         self.teach.cohort.number = 0;
         self.teach.cohort.date.clone_from(&self.teach.today);
     }
@@ -209,8 +209,8 @@ impl State {
                 let task = self.course().slide_text(slide, lang);
                 let advice = advice(lang).collect::<Vec<_>>().join("\n");
                 match slide {
-                    Slide::Drill(_) => task,
-                    Slide::Exercise => [task, advice].join("\n"),
+                    Slide::Exercise(_) => task,
+                    Slide::OwnSystem => [task, advice].join("\n"),
                     Slide::Tomorrow => [advice, task].join("\n"),
                     _ => String::new(),
                 }
@@ -219,8 +219,8 @@ impl State {
                 ends: slide == Slide::Tomorrow,
                 phase: Phase::Reading,
                 link: String::new(),
-                drill: self.drill().map(Drill::id).unwrap_or_default(),
-                round: self.teach.drills.round,
+                exercise: self.exercise().map(Exercise::id).unwrap_or_default(),
+                round: self.teach.exercises.round,
                 title,
                 text,
                 ..shown

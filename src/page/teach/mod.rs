@@ -2,7 +2,7 @@
 
 pub mod class;
 pub(crate) mod course;
-pub(crate) mod drill;
+pub(crate) mod exercise;
 mod leading;
 pub(crate) mod results;
 pub mod speaker;
@@ -14,7 +14,7 @@ pub(crate) mod view;
 use super::route::Route;
 use super::state::{Dialog, State};
 use crate::lessons::Responses;
-use crate::lessons::drill::DrillKind;
+use crate::lessons::exercise::ExerciseKind;
 use crate::lessons::plan::Plan;
 use crate::words::Text;
 use results::{Cohort, Tally};
@@ -46,7 +46,7 @@ pub(crate) struct Teach {
     pub(crate) cohort: Cohort,
     /// That class's responses in the lessons that it has left, for going back. They are not stored.
     responses: Vec<(&'static str, Responses)>,
-    pub(crate) drills: drill::Drills,
+    pub(crate) exercises: exercise::Exercises,
     /// The local date. The view sets it before each message.
     pub(crate) today: String,
 }
@@ -85,8 +85,8 @@ pub(crate) enum TeachMessage {
     /// Begin a lesson in the script editor.
     Write,
     NewLessonShown,
-    /// Set a drill at the lesson that is presented.
-    SetDrill(DrillKind),
+    /// Set an exercise at the lesson that is presented.
+    SetExercise(ExerciseKind),
     /// Play a solution of the group at this place.
     WatchSolution(usize),
 }
@@ -100,7 +100,7 @@ impl State {
             TeachMessage::Resume => self.resume_presenting(),
             TeachMessage::Jump(item) => self.jump_to(item),
             TeachMessage::Part(number) => self.begin_part(number),
-            TeachMessage::SetDrill(kind) => self.set_drill(kind),
+            TeachMessage::SetExercise(kind) => self.set_exercise(kind),
             TeachMessage::WatchSolution(group) => _ = self.watch_solution(group),
             TeachMessage::Write => {
                 self.swap_text(Dialog::Script, FIRST_DRAFT.say(self.lang).into());

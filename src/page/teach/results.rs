@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::class::Both;
-use crate::lessons::drill::Drill;
+use crate::lessons::exercise::Exercise;
 use crate::sorted;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
@@ -39,7 +39,7 @@ impl Cohort {
     }
 }
 
-/// The votes of one class on one question, by hand and by phone, or its solutions to a drill.
+/// The votes of one class on one question, by hand and by phone, or its solutions to an exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Tally {
     #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
@@ -82,18 +82,18 @@ impl Tally {
         self.truth.iter().filter_map(|at| self.votes.get(*at)).map(|count| u64::from(*count)).sum()
     }
 
-    fn is_drill(&self) -> bool {
-        Drill::with_id(&self.question).is_some()
+    fn is_exercise(&self) -> bool {
+        Exercise::with_id(&self.question).is_some()
     }
 
     /// Returns the percentage of right votes. A poll has none.
     fn right(&self) -> Option<u64> {
         (100 * self.right_votes() + self.voters() / 2)
             .checked_div(self.voters())
-            .filter(|_| !self.truth.is_empty() || self.is_drill())
+            .filter(|_| !self.truth.is_empty() || self.is_exercise())
     }
 
-    /// Returns its cells under [`HEADS`]. The right answer of a drill is its most common solution.
+    /// Returns its cells under [`HEADS`]. The right answer of an exercise is its most common solution.
     pub(crate) fn row(&self, lang: Lang) -> [String; 5] {
         let truth =
             self.truth.iter().filter_map(|at| Some(self.choices.get(*at)?.say(lang).to_owned()));
@@ -101,7 +101,7 @@ impl Tally {
             self.title.say(lang).to_owned(),
             self.asks.say(lang).to_owned(),
             truth
-                .take(if self.is_drill() { 1 } else { usize::MAX })
+                .take(if self.is_exercise() { 1 } else { usize::MAX })
                 .collect::<Vec<_>>()
                 .join(OR.say(lang)),
             self.voters().to_string(),

@@ -1,6 +1,6 @@
 //! What the speaker reads on a screen of their own, while the class looks at the projector.
 
-use crate::lessons::Lecture;
+use crate::lessons::LessonState;
 use crate::lessons::plan::Slide;
 use crate::page::learn::fix::FixSlide;
 use crate::page::learn::fix::view::TITLE as FIX_IT;
@@ -28,9 +28,9 @@ const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程�
 pub fn prompt(state: &State) -> Vec<String> {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
-    let is_unsolved = state.unsolved_drill().is_some();
-    let at_the_drill = state.without_solution();
-    let state = at_the_drill.as_ref().unwrap_or(state);
+    let is_unsolved = state.unsolved_exercise().is_some();
+    let at_the_exercise = state.without_solution();
+    let state = at_the_exercise.as_ref().unwrap_or(state);
     let run = state.run();
     let Some(lecture) = run.lecture() else { return head(NO_LESSON.say(lang)) };
     let (lesson, slide) = (lecture.lesson(), state.slide());
@@ -91,7 +91,7 @@ pub fn prompt(state: &State) -> Vec<String> {
 }
 
 /// Lists each choice with its votes, while a class is at a question or at Fix it.
-fn votes(state: &State, lecture: &Lecture) -> String {
+fn votes(state: &State, lecture: &LessonState) -> String {
     let (lang, mut lines) = (state.lang, Vec::new());
     if !state.leads() || !state.shows_question() {
         return String::new();
@@ -110,11 +110,11 @@ fn votes(state: &State, lecture: &Lecture) -> String {
 }
 
 /// Tells what the next press shows.
-fn next(state: &State, lecture: &Lecture) -> String {
+fn next(state: &State, lecture: &LessonState) -> String {
     let lang = state.lang;
     let text = match state.fix_slide(true) {
         _ if state.names_solutions() == Some(false) => SOLUTIONS.say(lang),
-        _ if state.teach.drills.unplanned.is_some() => BEFORE.say(lang),
+        _ if state.teach.exercises.unplanned.is_some() => BEFORE.say(lang),
         Some(FixSlide::List(Phase::Answered)) => ALL_ANSWERS.say(lang),
         Some(FixSlide::List(_)) => VOTES.say(lang),
         Some(FixSlide::Attack(_)) => ATTACK.say(lang),

@@ -5,7 +5,7 @@ use super::class::Stage;
 use super::course::{built_in, course_link};
 use super::results::hardest_first;
 use crate::engine::link;
-use crate::lessons::drill::Drill;
+use crate::lessons::exercise::Exercise;
 use crate::lessons::plan::Plan;
 use crate::lessons::plan::{BUILT_IN, Slide};
 use crate::page::notice::Notice;
@@ -43,10 +43,10 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
         slides.extend(page.slide().filter(|it| slides.last() != Some(it)));
     }
     let [fix, attack] = ["review-balance/fix", "review-locks/break"]
-        .map(|id| Slide::Drill(Drill::with_id(id).unwrap()));
+        .map(|id| Slide::Exercise(Exercise::with_id(id).unwrap()));
     assert_eq!(
         slides,
-        [fix, attack, Slide::Break, Slide::Exercise, Slide::Tomorrow, Slide::Results]
+        [fix, attack, Slide::Break, Slide::OwnSystem, Slide::Tomorrow, Slide::Results]
     );
     let rows: Vec<_> = hardest_first(&page.teach.results, &page.teach.cohort)
         .into_iter()
@@ -216,7 +216,7 @@ fn a_presentation_goes_on_at_the_slide_where_it_was_left() {
     let mut page = reopened(&saved::save(&page));
     page.go_home(Place::Teach);
     page.in_teach(TeachMessage::Resume);
-    assert_eq!((page.screen.is_home, page.slide()), (false, Some(Slide::Exercise)));
+    assert_eq!((page.screen.is_home, page.slide()), (false, Some(Slide::OwnSystem)));
 }
 
 #[test]
@@ -259,5 +259,5 @@ fn rehearsing_in_a_break_does_not_move_the_presentation() {
     page.go_home(Place::Teach);
     page.act(Act::Follow("teach/double-spend".into()));
     page.in_teach(TeachMessage::Resume);
-    assert_eq!((page.route(), page.guise), (left, Guise::Presented));
+    assert_eq!((page.route(), page.guise), (left, DisplayMode::Presented));
 }

@@ -6,7 +6,7 @@
 use super::class::{Phase, Stage};
 use crate::page::learn::fix::FixSlide;
 use crate::page::place::Place;
-use crate::page::state::{Guise, State};
+use crate::page::state::{DisplayMode, State};
 
 /// The value of [`State::slides_turned`] at a course's title, which comes before the open lesson.
 pub(super) const AT_TITLE: usize = u32::MAX as usize;
@@ -19,7 +19,9 @@ pub(crate) type Item = (usize, usize);
 
 impl State {
     pub(crate) fn shows_slides(&self) -> bool {
-        self.guise == Guise::Presented && !self.screen.is_home && self.run().lecture().is_some()
+        self.guise == DisplayMode::Presented
+            && !self.screen.is_home
+            && self.run().lecture().is_some()
     }
 
     pub(crate) fn is_at_title(&self) -> bool {
@@ -180,7 +182,7 @@ impl State {
         if self.screen.place == Place::Teach || self.class.is_some() {
             self.go_home(Place::Teach);
         }
-        self.guise = Guise::Whole;
+        self.guise = DisplayMode::Whole;
     }
 }
 

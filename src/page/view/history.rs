@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use super::{browser, memory};
 use crate::page::route::{ATTACK, Route};
-use crate::page::state::{Guise, State};
+use crate::page::state::{DisplayMode, State};
 
 #[derive(Clone, PartialEq)]
 struct Address {
@@ -17,7 +17,7 @@ struct Address {
 impl Address {
     fn is_in_bar(&self) -> bool {
         browser::fragment() == self.route.in_bar()
-            && self.presents == (browser::guise() == Guise::Presented)
+            && self.presents == (browser::guise() == DisplayMode::Presented)
     }
 
     fn write(&self, is_entry: bool) {
@@ -36,7 +36,7 @@ pub(super) fn note(state: &State) {
     let mut route = state.route();
     if let Route::Lesson { part, .. } = &mut route
         && state.watches_attack()
-        && state.guise == Guise::Whole
+        && state.guise == DisplayMode::Whole
     {
         *part = ATTACK.into();
     }
@@ -45,7 +45,7 @@ pub(super) fn note(state: &State) {
     } else {
         state.title() + " · Faultline"
     };
-    let new = Address { route, presents: state.guise == Guise::Presented, title };
+    let new = Address { route, presents: state.guise == DisplayMode::Presented, title };
     let old = SHOWN.replace(Some(new.clone()));
     if old.as_ref() == Some(&new) {
         return;
@@ -55,7 +55,7 @@ pub(super) fn note(state: &State) {
         // A presentation has one entry, so that Back leaves it.
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
         // An embedded page shares its history with the page around it.
-        let may_add = old.is_in_bar() && !goes_on && state.guise != Guise::Embedded;
+        let may_add = old.is_in_bar() && !goes_on && state.guise != DisplayMode::Embedded;
         new.write(may_add && old.route.without_part() != new.route.clone().without_part());
     }
 }

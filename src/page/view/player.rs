@@ -16,7 +16,7 @@ use super::stage::{stage_place, timeline_place, use_sight_of_lane, use_view, vie
 use super::steps::{caption, steps, use_steps};
 use super::tools::Tools;
 use super::transport::transport;
-use crate::lessons::ExamTask;
+use crate::lessons::ReviewTask;
 use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
 use crate::page::learn::fix::view::run_label;
@@ -26,7 +26,7 @@ use crate::page::listing::CodePanel;
 use crate::page::playground::view::story::free_play;
 use crate::page::state::{Act, State, Tab};
 use crate::page::teach::view::agenda::opening;
-use crate::page::teach::view::drill;
+use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::slide;
 use crate::protocols::program::Language;
@@ -107,7 +107,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.hides_tools().then_some("no-tools"),
         state.dragged.then_some("dragged"),
         state.is_at_prologue().then_some("prologue"),
-        (run.exam_task() == Some(ExamTask::Mark) && !state.lab.is_open()).then_some("marking"),
+        (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
     );
     html! {
@@ -145,7 +145,7 @@ pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
         <section class="panel lesson" aria-labelledby="lesson-title">
             if let Some(lecture) = lecture {
                 { lesson(state, &lecture, act) }
-            } else if let Some(solution) = drill::solution(state) {
+            } else if let Some(solution) = exercise::solution(state) {
                 { solution }
             } else if state.run().look().setup().entry.knobs.language() == Some(Language::Python) {
                 { program_story(state, act) }

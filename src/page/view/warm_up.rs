@@ -19,7 +19,7 @@ use super::{begin, begin_with_texts, first_places, memory};
 use crate::kernel::Span;
 use crate::page::state::State;
 use crate::scene::{Focus, Scene, Viewport};
-use crate::stage::{CardDrawing, Layout, Moment, Survey};
+use crate::stage::{CardDrawing, Layout, Moment, StageNeeds};
 use crate::words::Lang;
 
 /// Width and height of the pictures that the worker computes. Other sizes call nearly the same functions.
@@ -29,7 +29,7 @@ const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
 pub(super) fn compute_first_drawing() {
     let state = State::new(Lang::En, false);
     let (run, lang) = (state.run().look(), state.lang);
-    let mut survey = Survey::of(&run, lang);
+    let mut survey = StageNeeds::of(&run, lang);
     let moment = Moment::of(&run, &mut survey);
     let layout = Layout::of(&survey.cast, ANY_SIZE);
     black_box(CardDrawing::all(&survey, &layout, &moment, Span::ZERO));

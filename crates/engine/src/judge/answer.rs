@@ -1,12 +1,12 @@
-//! The answer of a review in words: what to change in a program, or what was tried and what was not.
+//! The judge's answer in words: what to change in a program, or what was tried and what was not.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::advice::{advice, cannot_tell, takes};
 use super::diagnosis::diagnose;
 use super::doubt::Doubt;
-use super::{Review, worlds};
-use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, Survey};
+use super::{Judge, worlds};
+use crate::engine::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
 use crate::engine::program::Raised;
 use crate::ledger::Law;
 use crate::protocols::program::settings::KEY_LIFE;
@@ -29,7 +29,7 @@ const NO_PROOF: Text = Text::new(
 /// The faults that defeat any key. They are tried only if the user lets the bank forget its keys.
 const OUTLASTING: Text = Text::new("delays that outlast a key, ", "超过幂等键有效期的延迟、");
 
-impl Review {
+impl Judge {
     /// Gives the answer in one line. `shown` is the breach whose run comes with it.
     pub fn headline(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> String {
         if self.program().is_none() {
@@ -177,7 +177,7 @@ fn listed(
 }
 
 /// `No double charge found, and no false “paid”, under 1 fault`, as far as these laws were asked.
-fn nothing_found(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let (asked, under) = (&survey.question.laws, say::under(lang, survey, bounds));
     if !asked.contains(&Law::AN_ORDER_IS_CHARGED_ONCE) {
         let titles: Vec<String> =
@@ -222,7 +222,7 @@ fn exceptions(lang: Lang, met: &Coverage) -> Option<String> {
     listed(lang, Text::new("Exceptions that left pay: {}.", "从 pay 抛出的异常：{}。"), raised)
 }
 
-fn other_settings(lang: Lang, survey: &Survey) -> Option<String> {
+fn other_settings(lang: Lang, survey: &SearchPlan) -> Option<String> {
     let mut values: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for setting in worlds::settings_tried(survey) {
         values.entry(setting.name).or_default().insert(setting.value.to_string());

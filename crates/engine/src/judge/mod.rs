@@ -6,7 +6,7 @@
 //! The answer is a test result, not a proof: no reading of a program's text can tell what else may matter, so a pass
 //! names what was not tried. No rule here is for a single program.
 //!
-//! A `Review` owns a `Survey`, judges each of its findings, and plans further searches. So the search itself knows
+//! A `Judge` owns a `SearchPlan`, judges each of its findings, and plans further searches. So the search itself knows
 //! nothing of Python.
 
 mod advice;
@@ -23,7 +23,7 @@ pub use advice::{advice, cannot_tell};
 use crate::checker::Why;
 use crate::engine::Timeline;
 use crate::engine::explore::{
-    Answer, Bounds, Faults, Finding, Found, Outcome, Part, Purpose, Question, Survey, Way,
+    Answer, Bounds, Faults, Finding, Found, Outcome, Part, Purpose, Question, SearchPlan, Way,
     at_the_start,
 };
 use crate::engine::program::{Raised, gap, with_clock_for};
@@ -33,8 +33,8 @@ use crate::protocols::program::{Coverage, Language, Program};
 use doubt::Doubt;
 
 /// A survey, with further searches if it is of a Python program. Any other survey passes through unchanged.
-pub struct Review {
-    pub survey: Survey,
+pub struct Judge {
+    pub survey: SearchPlan,
     /// The runs of the program that break a law, in the order of the survey's findings.
     cases: Vec<Case>,
     /// The record of the program in all runs, unless the search begins after a script.
@@ -55,12 +55,12 @@ struct Case {
     doubt: Option<Doubt>,
 }
 
-impl Review {
-    pub fn of(survey: Survey) -> Review {
+impl Judge {
+    pub fn of(survey: SearchPlan) -> Judge {
         if let Some(program) = program_of(&survey.from) {
             program.forget_coverage();
         }
-        Review { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
+        Judge { survey, cases: Vec::new(), coverage: None, doubt: None, has_worlds: false }
     }
 
     /// Searches on for a moment. Returns whether there is more to do.
@@ -73,7 +73,7 @@ impl Review {
         self.survey.is_searching()
     }
 
-    /// Ends the review with what is known so far.
+    /// Ends the judging with what is known so far.
     pub fn stop(&mut self) {
         if let Some(finding) = self.survey.interrupt() {
             self.add(finding);
@@ -89,7 +89,7 @@ impl Review {
         Some(answer)
     }
 
-    /// Tells whether a gap or a doubt leaves the review without a verdict.
+    /// Tells whether a gap or a doubt leaves the judge without a verdict.
     pub fn cannot_tell(&self) -> bool {
         self.gap().is_some() || self.doubt.is_some()
     }
@@ -100,7 +100,7 @@ impl Review {
             && self.answer().is_some_and(|answer| answer.outcome == Outcome::Holds)
     }
 
-    /// Returns the gap that leaves the review without a verdict. A breach in a run without one is a verdict.
+    /// Returns the gap that leaves the judge without a verdict. A breach in a run without one is a verdict.
     pub fn gap(&self) -> Option<(&Finding, &Raised)> {
         self.first_gap().filter(|_| !self.has_breach())
     }
@@ -176,17 +176,17 @@ impl Review {
 
     /// Begins anew if the program has read the time of day in runs that had no clock.
     fn start_again_with_a_clock(&mut self) {
-        let Survey { from, question, chosen, .. } = &self.survey;
+        let SearchPlan { from, question, chosen, .. } = &self.survey;
         let setup = self.gap().and_then(|(_, gap)| with_clock_for(gap, from.setup()));
         if let Some(setup) = setup.filter(|_| !chosen.start) {
             let from = at_the_start(&setup, question.bounds.way);
-            *self = Review::of(Survey::new(from, question.clone(), chosen));
+            *self = Judge::of(SearchPlan::new(from, question.clone(), chosen));
         }
     }
 
     /// Plans the other worlds of a program that has survived every question that was asked.
     fn plan_other_worlds(&mut self) {
-        let Survey { from, question, findings, planned, chosen, .. } = &mut self.survey;
+        let SearchPlan { from, question, findings, planned, chosen, .. } = &mut self.survey;
         let is_next = !self.has_worlds
             && matches!(question.bounds.way, Way::Timed { .. })
             && planned.iter().all(|part| part.purpose != Purpose::Asked)

@@ -8,7 +8,8 @@ use std::ops::RangeInclusive;
 
 use crate::catalog::Setup;
 use crate::engine::explore::{
-    Bounds, Chosen, Fault, Faults, Part, Purpose, Question, Survey, Way, after_script, at_the_start,
+    Bounds, Chosen, Fault, Faults, Part, Purpose, Question, SearchPlan, Way, after_script,
+    at_the_start,
 };
 use crate::engine::{Script, Timeline};
 use crate::kernel::Span;
@@ -85,7 +86,7 @@ pub(super) fn others(
 }
 
 /// Lists the settings that the other worlds of a survey have changed.
-pub(super) fn settings_tried(survey: &Survey) -> Vec<Setting> {
+pub(super) fn settings_tried(survey: &SearchPlan) -> Vec<Setting> {
     let own = survey.from.setup().settings.changed();
     let parts = survey.findings.iter().map(|finding| &finding.part);
     let worlds = parts.filter(|part| matches!(part.purpose, Purpose::World { .. }));
@@ -94,7 +95,7 @@ pub(super) fn settings_tried(survey: &Survey) -> Vec<Setting> {
 }
 
 /// Names the kinds of worlds that a survey has tried.
-pub(super) fn themes(survey: &Survey) -> Vec<Text> {
+pub(super) fn themes(survey: &SearchPlan) -> Vec<Text> {
     let tried = settings_tried(survey);
     let themes =
         THEMES.into_iter().filter(|(name, _)| tried.iter().any(|setting| setting.name == *name));

@@ -3,8 +3,8 @@
 use super::*;
 use crate::words::narrate::{caption, has_balances};
 
-fn lecture(id: &str) -> Lecture {
-    Lecture::new(Arc::clone(find(id).unwrap())).unwrap()
+fn lecture(id: &str) -> LessonState {
+    LessonState::new(Arc::clone(find(id).unwrap())).unwrap()
 }
 
 /// Returns the English caption of a step of a built-in script's run.

@@ -56,8 +56,8 @@ impl Chapter {
     }
 
     /// Returns the id of the chapter's review.
-    pub fn exam(&self) -> &'static str {
-        scripts::find(&[super::EXAM_PREFIX, self.id].concat()).map_or("", |script| script.id)
+    pub fn review(&self) -> &'static str {
+        scripts::find(&[super::REVIEW_PREFIX, self.id].concat()).map_or("", |script| script.id)
     }
 
     /// Lists the core lessons, or the further ones.
@@ -77,15 +77,15 @@ pub fn position(id: &str) -> Option<Position> {
 
 /// Finds the chapter that a review belongs to.
 pub fn examined_by(id: &str) -> Option<&'static Chapter> {
-    CHAPTERS.iter().find(|chapter| id.strip_prefix(super::EXAM_PREFIX) == Some(chapter.id))
+    CHAPTERS.iter().find(|chapter| id.strip_prefix(super::REVIEW_PREFIX) == Some(chapter.id))
 }
 
 /// Returns the review that comes after a core lesson, if the later ones of its chapter are `done` and the review is not.
-pub fn exam_after(id: &str, done: &[String]) -> Option<&'static str> {
+pub fn review_after(id: &str, done: &[String]) -> Option<&'static str> {
     let Position { chapter, number, is_core, .. } = position(id)?;
     let is_done = |id: &str| done.iter().any(|done| done == id);
     let is_last = is_core && chapter.level(true).skip(number).all(|later| is_done(later.id));
-    (is_last && !is_done(chapter.exam())).then(|| chapter.exam())
+    (is_last && !is_done(chapter.review())).then(|| chapter.review())
 }
 
 /// Lists the lessons of all chapters, in order.

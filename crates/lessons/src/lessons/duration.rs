@@ -8,17 +8,17 @@ struct Pace {
     /// Watching the run up to a part's stop.
     part: usize,
     question: usize,
-    exercise: usize,
+    your_turn: usize,
     fix: usize,
 }
 
-const ALONE: Pace = Pace { part: 10, question: 45, exercise: 30, fix: 40 };
+const ALONE: Pace = Pace { part: 10, question: 45, your_turn: 30, fix: 40 };
 /// A class votes on each question, and discusses the answer.
-const IN_CLASS: Pace = Pace { part: 20, question: 120, exercise: 60, fix: 75 };
+const IN_CLASS: Pace = Pace { part: 20, question: 120, your_turn: 60, fix: 75 };
 /// The speed of a speaker, and of a reader who thinks along.
 const WORDS_A_SECOND: usize = 2;
 /// The seconds for a review's own tasks: marking the line, and breaking the system.
-const EXAM: usize = 300;
+const REVIEW: usize = 300;
 
 impl Lesson {
     /// Estimates the minutes that a learner takes alone.
@@ -33,12 +33,12 @@ impl Lesson {
     fn minutes_at(&self, pace: &Pace) -> usize {
         // The map asks this of every lesson, and parsing each Fix it would delay it.
         let mut seconds = self.source.matches("\nfix").count() * pace.fix;
-        seconds += usize::from(self.is_exam()) * EXAM;
+        seconds += usize::from(self.is_review()) * REVIEW;
         for part in &self.script.task.parts {
             seconds += pace.part
                 + part.text.say(Lang::En).split(' ').count() / WORDS_A_SECOND
                 + usize::from(part.question.is_some()) * pace.question
-                + usize::from(!part.exercise.is_empty()) * pace.exercise;
+                + usize::from(!part.exercise.is_empty()) * pace.your_turn;
         }
         seconds.div_ceil(60).max(1)
     }

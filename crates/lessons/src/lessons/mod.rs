@@ -1,6 +1,6 @@
 //! Lessons: a narrated run that asks what comes next, and ends with the cure on the same faults.
 //!
-//! A lesson is a script (see [`Script`]). An answer is written there, or computed from the run. A [`Lecture`] is a
+//! A lesson is a script (see [`Script`]). An answer is written there, or computed from the run. A [`LessonState`] is a
 //! lesson in progress. A recipe is a short lesson without questions, outside the chapters. An introduction ("How it
 //! works") shows a problem, and then healthy runs in place of a cure.
 //!
@@ -17,12 +17,11 @@ pub mod chapters;
 mod choices;
 mod compat;
 mod cover;
-#[doc(hidden)]
-pub mod drill;
 mod duration;
+#[doc(hidden)]
+pub mod exercise;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fix_tests;
-mod lecture;
 mod names;
 mod outcome;
 mod outline;
@@ -33,6 +32,7 @@ mod questions;
 mod rehearsal;
 #[doc(hidden)]
 pub mod released;
+mod state;
 mod summary;
 mod terms;
 #[cfg(test)]
@@ -44,16 +44,18 @@ mod verdict;
 #[allow(deprecated, reason = "their released paths")]
 pub use compat::{after, next, walk};
 #[doc(hidden)]
-pub use lecture::FIX_IT;
-#[doc(hidden)]
-pub use lecture::TryReport;
-#[doc(hidden)]
-pub use lecture::exam::{Exam, ExamTask};
-pub use lecture::{Asked, Lecture};
-#[doc(hidden)]
 pub use names::Bookmark;
 pub use outcome::Outcome;
 pub use outline::Outlined;
+#[doc(hidden)]
+pub use state::FIX_IT;
+/// The released name of [`LessonState`].
+pub use state::LessonState as Lecture;
+#[doc(hidden)]
+pub use state::TryReport;
+#[doc(hidden)]
+pub use state::review::{Review, ReviewTask};
+pub use state::{Asked, LessonState};
 #[doc(hidden)]
 pub use verdict::Responses;
 pub use verdict::{Revealed, Votes};
@@ -70,14 +72,14 @@ use crate::words::Lang;
 
 /// The lessons in the order of their files.
 pub static LESSONS: LazyLock<Vec<Arc<Lesson>>> =
-    LazyLock::new(|| built_in(|id| !RECIPES.contains(&id) && !id.starts_with(EXAM_PREFIX)));
+    LazyLock::new(|| built_in(|id| !RECIPES.contains(&id) && !id.starts_with(REVIEW_PREFIX)));
 
 /// Recipes that are widely copied and do not work, each with its cure.
 pub static AS_PUBLISHED: LazyLock<Vec<Arc<Lesson>>> =
     LazyLock::new(|| built_in(|id| RECIPES.contains(&id)));
 
 /// The beginning of a review's id. The rest is its chapter's.
-const EXAM_PREFIX: &str = "review-";
+const REVIEW_PREFIX: &str = "review-";
 
 const RECIPES: [&str; 8] = [
     "a-lock-that-never-fails",
@@ -202,8 +204,8 @@ impl Lesson {
     }
 
     /// Tells whether this is a chapter's review.
-    pub(crate) fn is_exam(&self) -> bool {
-        self.id.starts_with(EXAM_PREFIX)
+    pub(crate) fn is_review(&self) -> bool {
+        self.id.starts_with(REVIEW_PREFIX)
     }
 
     pub fn title(&self, lang: Lang) -> &str {

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Exam, FIX_IT, Lecture, Lesson, released};
+use super::{FIX_IT, Lesson, LessonState, Review, released};
 use crate::engine::script::PartNames;
 use crate::words::Lang;
 
@@ -47,7 +47,7 @@ impl Lesson {
     }
 }
 
-impl Lecture {
+impl LessonState {
     /// Names the question of a page, from 1, among those of all lessons. A class's votes are stored under that name.
     #[doc(hidden)]
     pub fn question_id(&self, page: usize) -> Option<String> {
@@ -86,7 +86,7 @@ impl Lecture {
             let choice = self.pages[page].predicted?;
             Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
         });
-        let answers = self.exam.as_ref().map_or_else(|| answers.collect(), Exam::answers);
+        let answers = self.review.as_ref().map_or_else(|| answers.collect(), Review::answers);
         Bookmark { part: self.part_name(), answers }
     }
 
@@ -94,8 +94,8 @@ impl Lecture {
     #[doc(hidden)]
     pub fn open_at(&mut self, bookmark: &Bookmark) {
         for (question, choice) in &bookmark.answers {
-            if let Some(exam) = &mut self.exam {
-                exam.restore(question, choice);
+            if let Some(review) = &mut self.review {
+                review.restore(question, choice);
             }
             let Some(page) = self.names.iter().position(|names| names.question == *question) else {
                 continue;

@@ -1,6 +1,6 @@
 //! How the two runs of a lesson end, and what differs between them.
 
-use super::Lecture;
+use super::LessonState;
 use super::rehearsal::Rehearsal;
 use crate::engine::Timeline;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
@@ -40,12 +40,12 @@ impl Outcome {
     }
 }
 
-impl Lecture {
+impl LessonState {
     /// How both runs end, side by side: the mistake and the cure. Only at the last page, or it would
     /// give away what the learner is asked to predict.
     pub fn outcomes(&self, lang: Lang) -> Option<[Outcome; 2]> {
         // In a review, the cure is still to be chosen.
-        let is_due = self.number() == self.count() && self.exam.is_none();
+        let is_due = self.number() == self.count() && self.review.is_none();
         self.lesson().script.task.cure.as_ref().filter(|_| is_due)?;
         let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
         Some([outcome(&self.rehearsals[0]), outcome(&self.rehearsals[1])])

@@ -1,7 +1,7 @@
 //! A lesson part by part, for whoever writes it.
 
 use super::questions::Answer;
-use super::{Asked, Lecture};
+use super::{Asked, LessonState};
 use crate::words::Lang;
 
 pub struct Outlined {
@@ -13,7 +13,7 @@ pub struct Outlined {
     pub is_known: bool,
 }
 
-impl Lecture {
+impl LessonState {
     pub fn outline(&mut self, lang: Lang) -> Vec<Outlined> {
         (0..self.pages.len()).map(|page| self.outlined(page, lang)).collect()
     }

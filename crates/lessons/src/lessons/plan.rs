@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::drill::{Drill, DrillKind};
+use super::exercise::{Exercise, ExerciseKind};
 use super::{Lesson, find};
 use crate::words::{Lang, Text};
 
@@ -37,10 +37,10 @@ pub const AS_NEEDED: usize = 0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum Slide {
-    Drill(Drill),
+    Exercise(Exercise),
     Break,
     Lunch,
-    Exercise,
+    OwnSystem,
     Tomorrow,
     Results,
 }
@@ -48,10 +48,10 @@ pub enum Slide {
 impl Slide {
     pub const fn title(self) -> Text {
         match self {
-            Slide::Drill(drill) => drill.kind.title(),
+            Slide::Exercise(exercise) => exercise.kind.title(),
             Slide::Break => Text::new("Break", "休息"),
             Slide::Lunch => Text::new("Lunch", "午休"),
-            Slide::Exercise => Text::new("Your own system", "对照自己的系统"),
+            Slide::OwnSystem => Text::new("Your own system", "对照自己的系统"),
             Slide::Tomorrow => Text::new("One task each for tomorrow", "每人为明天定一个任务"),
             Slide::Results => Text::new("Results of the class", "全班的答题结果"),
         }
@@ -60,12 +60,12 @@ impl Slide {
     /// Returns the text, in which `{}` stands for the slide's minutes.
     const fn text(self) -> Text {
         match self {
-            Slide::Drill(_) => {
+            Slide::Exercise(_) => {
                 Text::new("{} minutes, on your own device.", "用自己的设备完成，限时 {} 分钟。")
             }
             Slide::Break => Text::new("Ten minutes. The next lesson:", "休息十分钟。下一课："),
             Slide::Lunch => Text::new("One hour. The next lesson:", "午休一小时。下一课："),
-            Slide::Exercise => Text::new(
+            Slide::OwnSystem => Text::new(
                 "In pairs, for {} minutes: draw one payment path of your system. For each line below, find the place, or the proof \
                  that it is safe.",
                 "两人一组，{} 分钟：画出你们系统里的一条支付链路。对照下面每一条，找出对应的位置，或者说明为什么不会出问题。",
@@ -119,14 +119,14 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
     ),
 ];
 
-/// The drills of each ready course, by the lesson that they follow. A course with all of its lessons has them, too.
-const DRILLS: [&[(&str, DrillKind)]; BUILT_IN.len()] = [
-    &[("double-spend", DrillKind::Fix), ("the-lock-that-expired", DrillKind::Break)],
+/// The exercises of each ready course, by the lesson that they follow. A course with all of its lessons has them, too.
+const EXERCISES: [&[(&str, ExerciseKind)]; BUILT_IN.len()] = [
+    &[("double-spend", ExerciseKind::Fix), ("the-lock-that-expired", ExerciseKind::Break)],
     &[
-        ("the-event-nobody-published", DrillKind::Break),
-        ("double-spend", DrillKind::Fix),
-        ("slow-is-not-dead", DrillKind::Break),
-        ("bob-has-spent-it", DrillKind::Fix),
+        ("the-event-nobody-published", ExerciseKind::Break),
+        ("double-spend", ExerciseKind::Fix),
+        ("slow-is-not-dead", ExerciseKind::Break),
+        ("bob-has-spent-it", ExerciseKind::Fix),
     ],
 ];
 
@@ -192,20 +192,20 @@ impl Plan {
     pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {
         let others: &[Slide] = match self.number(lesson) {
             Some(last) if last == self.lessons.len() => {
-                &[Slide::Exercise, Slide::Tomorrow, Slide::Results]
+                &[Slide::OwnSystem, Slide::Tomorrow, Slide::Results]
             }
             Some(number) if self.has_lunch_after(number) => &[Slide::Lunch],
             Some(number) if number % AT_ONCE == 0 => &[Slide::Break],
             _ => &[],
         };
-        [self.drill_after(lesson.id).as_slice(), others].concat()
+        [self.exercise_after(lesson.id).as_slice(), others].concat()
     }
 
-    fn drill_after(&self, id: &str) -> Option<Slide> {
+    fn exercise_after(&self, id: &str) -> Option<Slide> {
         let has_all = |lessons: &[&str]| lessons.iter().all(|id| self.lessons.contains(id));
         let ready = BUILT_IN.iter().rposition(|(_, lessons, _)| has_all(lessons))?;
-        let (_, kind) = DRILLS[ready].iter().find(|(after, _)| *after == id)?;
-        Some(Slide::Drill(Drill::at(find(id)?, *kind)))
+        let (_, kind) = EXERCISES[ready].iter().find(|(after, _)| *after == id)?;
+        Some(Slide::Exercise(Exercise::at(find(id)?, *kind)))
     }
 
     /// In a long course, the middle break is for lunch.
@@ -224,20 +224,20 @@ impl Plan {
     #[doc(hidden)]
     pub fn slide_text(&self, slide: Slide, lang: Lang) -> String {
         let text = slide.text().say(lang).replace("{}", &self.slide_minutes(slide).to_string());
-        let Slide::Drill(drill) = slide else { return text };
-        [text, drill.instruction(lang)].join("\n")
+        let Slide::Exercise(exercise) = slide else { return text };
+        [text, exercise.instruction(lang)].join("\n")
     }
 
     fn slide_minutes(&self, slide: Slide) -> usize {
         match slide {
-            Slide::Drill(drill) => drill.kind.minutes(),
+            Slide::Exercise(exercise) => exercise.kind.minutes(),
             Slide::Break => 10,
             Slide::Lunch => 60,
             // Drawing takes ten minutes, and each line to check two more.
-            Slide::Exercise if self.minutes == AS_NEEDED => {
+            Slide::OwnSystem if self.minutes == AS_NEEDED => {
                 (10 + 2 * self.advising().count()).min(30)
             }
-            Slide::Exercise => 30,
+            Slide::OwnSystem => 30,
             Slide::Tomorrow => 5,
             Slide::Results => 0,
         }
@@ -260,11 +260,11 @@ impl Plan {
                 find(id).map_or("", |lesson| lesson.title(lang)),
                 Some(at),
             );
-            if let Some(drill) = self.drill_after(id) {
-                add(self.slide_minutes(drill), drill.title().say(lang), None);
+            if let Some(exercise) = self.exercise_after(id) {
+                add(self.slide_minutes(exercise), exercise.title().say(lang), None);
             }
         }
-        for slide in [Slide::Exercise, Slide::Tomorrow] {
+        for slide in [Slide::OwnSystem, Slide::Tomorrow] {
             add(self.slide_minutes(slide), slide.title().say(lang), None);
         }
         add(0, Text::new("End", "结束").say(lang), None);
@@ -317,8 +317,8 @@ mod tests {
     }
 
     #[test]
-    fn both_ready_courses_have_both_kinds_of_drill() {
-        for kind in DrillKind::ALL {
+    fn both_ready_courses_have_both_kinds_of_exercise() {
+        for kind in ExerciseKind::ALL {
             let count = |nth| times(&built_in(nth), kind.title().say(Lang::En)).len();
             assert_eq!([0, 1].map(count), [1, 2]);
         }

@@ -57,23 +57,23 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::lessons::{Lecture, Lesson, find, with_recipes};
+    use crate::lessons::{Lesson, LessonState, find, with_recipes};
     use crate::words::Lang;
 
     const LOCK: &str = "the-lock-that-expired";
 
-    fn today() -> Lecture {
-        Lecture::new(Arc::clone(find(LOCK).unwrap())).unwrap()
+    fn today() -> LessonState {
+        LessonState::new(Arc::clone(find(LOCK).unwrap())).unwrap()
     }
 
     /// Opens the first lesson after a change to its text.
-    fn edited(edit: impl Fn(&str) -> String) -> Lecture {
-        Lecture::new(Arc::new(Lesson::new(LOCK, edit(&find(LOCK).unwrap().source)).unwrap()))
+    fn edited(edit: impl Fn(&str) -> String) -> LessonState {
+        LessonState::new(Arc::new(Lesson::new(LOCK, edit(&find(LOCK).unwrap().source)).unwrap()))
             .unwrap()
     }
 
     /// Opens the first lesson with a new first part, and with one choice moved to the front.
-    fn grown() -> Lecture {
+    fn grown() -> LessonState {
         edited(|text| {
             let mut lines: Vec<&str> = text.lines().collect();
             let at = |start: &str| text.lines().position(|line| line.starts_with(start)).unwrap();
@@ -86,7 +86,7 @@ mod tests {
         })
     }
 
-    fn answers(lecture: &Lecture) -> Vec<String> {
+    fn answers(lecture: &LessonState) -> Vec<String> {
         let chosen = |(page, choice): (usize, Option<usize>)| {
             Some(lecture.asked(page, Lang::En)?.choices.swap_remove(choice?))
         };
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn everything_has_a_name_and_no_released_part_or_choice_has_lost_its_own() {
         for lesson in with_recipes() {
-            let (id, mut lecture) = (lesson.id, Lecture::new(Arc::clone(lesson)).unwrap());
+            let (id, mut lecture) = (lesson.id, LessonState::new(Arc::clone(lesson)).unwrap());
             for name in names(id) {
                 assert!(lesson.part_named(name).is_some(), "{id} has lost its part {name}");
             }

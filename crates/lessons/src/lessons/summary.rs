@@ -1,7 +1,7 @@
 //! What people take home from a lesson.
 
 use super::Lesson;
-use super::lecture::slide;
+use super::state::slide;
 use crate::words::Lang;
 
 /// A lesson in three texts. Any of them may be empty.

@@ -6,20 +6,20 @@ use crate::engine::{By, Instruction, Until};
 use crate::kernel::{Action, Fingerprint, NodeId, Span};
 use crate::words::text::Said;
 
-fn lectures() -> impl Iterator<Item = Lecture> {
-    with_recipes().map(|lesson| match Lecture::new(Arc::clone(lesson)) {
+fn lectures() -> impl Iterator<Item = LessonState> {
+    with_recipes().map(|lesson| match LessonState::new(Arc::clone(lesson)) {
         Ok(lecture) => lecture,
         Err(halt) => panic!("{}: {halt:?}", lesson.id),
     })
 }
 
 /// Where a lecture stands.
-fn place(lecture: &Lecture) -> (usize, Side, usize, Fingerprint) {
+fn place(lecture: &LessonState) -> (usize, Side, usize, Fingerprint) {
     let fingerprint = lecture.timeline().fingerprint();
     (lecture.number(), lecture.side(), lecture.position(), fingerprint)
 }
 
-fn forwards(lecture: &mut Lecture) -> Vec<(usize, Side, usize, Fingerprint)> {
+fn forwards(lecture: &mut LessonState) -> Vec<(usize, Side, usize, Fingerprint)> {
     let mut places = vec![place(lecture)];
     while lecture.next_page() {
         assert!(lecture.arrived());
@@ -109,7 +109,7 @@ fn the_mistake_costs_something_and_the_cure_keeps_every_law() {
 /// Where the mistake breaks no law it costs something, and the text says how much.
 #[test]
 fn the_herd_says_what_it_costs() {
-    let mut lecture = Lecture::new(Arc::clone(find("the-herd").unwrap())).unwrap();
+    let mut lecture = LessonState::new(Arc::clone(find("the-herd").unwrap())).unwrap();
     forwards(&mut lecture);
     let mut told = Vec::new();
     for run in [Side::Mistake, Side::Cure] {
@@ -136,9 +136,9 @@ fn the_herd_says_what_it_costs() {
 fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_page() {
     for lesson in LESSONS.iter() {
         let mut asked = 0;
-        let choices = |lecture: &Lecture| lecture.question(Lang::En).map(|asked| asked.choices);
+        let choices = |lecture: &LessonState| lecture.question(Lang::En).map(|asked| asked.choices);
         for wanted in 0..9 {
-            let mut lecture = Lecture::new(Arc::clone(lesson)).unwrap();
+            let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
             let mut right = 0;
             loop {
                 let prediction = choices(&lecture).filter(|choices| wanted < choices.len());
@@ -225,7 +225,8 @@ fn a_question_is_judged_at_its_moment_and_offers_what_the_other_run_would_say() 
 
 #[test]
 fn the_deadlock_is_still_there_on_its_lessons_first_screen() {
-    let mut lecture = Lecture::new(Arc::clone(find("two-rows-opposite-order").unwrap())).unwrap();
+    let mut lecture =
+        LessonState::new(Arc::clone(find("two-rows-opposite-order").unwrap())).unwrap();
     lecture.turn_to(0);
     lecture.arrive();
     assert_eq!(lecture.timeline().world().books().payments[0].times(), 0);
@@ -274,9 +275,9 @@ const OWN: &str = "title 谁会付两次？\ntask Read this. # and this\ntask An
     when worker-a acquires pause worker-a 40s\n\nplay until worker-a acquires\n\
     ask believers\nplay until worker-b acquires\nask charges How often does Alice pay?\n";
 
-fn own(source: &str) -> Lecture {
+fn own(source: &str) -> LessonState {
     let lesson = Lesson::new("", source.to_owned()).expect("it can be read");
-    Lecture::new(Arc::new(lesson)).expect("it can be played")
+    LessonState::new(Arc::new(lesson)).expect("it can be played")
 }
 
 #[test]
@@ -317,15 +318,15 @@ fn an_author_writes_the_choices_and_marks_none_one_or_several_as_right() {
     poll.predict(1);
     poll.next_page();
     assert_eq!((poll.verdict(Lang::En), poll.score()), (None, (0, 0)));
-    let mut exam = ask("choice Wait\nright Ask\nright Look it up\n");
-    exam.predict(2);
-    exam.next_page();
-    let verdict = exam.verdict(Lang::En).expect("an answer");
+    let mut review = ask("choice Wait\nright Ask\nright Look it up\n");
+    review.predict(2);
+    review.next_page();
+    let verdict = review.verdict(Lang::En).expect("an answer");
     assert_eq!(
         (verdict.predicted, verdict.truth.as_str(), verdict.why.as_str()),
         (Some(("Look it up".to_owned(), true)), "Ask and Look it up", "")
     );
-    assert_eq!(exam.score(), (1, 1));
+    assert_eq!(review.score(), (1, 1));
 }
 
 #[test]

@@ -127,7 +127,7 @@ fn unfounded(text: &str, shown: &Shown) -> Vec<String> {
 fn every_time_and_amount_is_in_the_run() {
     let mut unfounded_in = Vec::new();
     for lesson in with_recipes() {
-        let mut lecture = Lecture::new(Arc::clone(lesson)).unwrap();
+        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         let parts = &lesson.script.task.parts;
         let mut shown = |at: usize| {
             let rehearsal = &mut lecture.rehearsals[lecture.pages[at].run];

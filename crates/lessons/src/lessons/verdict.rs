@@ -1,6 +1,6 @@
 //! What a learner predicts and what a class votes, and what the run makes of it.
 
-use super::{Asked, Lecture};
+use super::{Asked, LessonState};
 use crate::words::Lang;
 use crate::words::narrate::list;
 
@@ -29,7 +29,7 @@ pub struct Votes {
 #[derive(Clone, PartialEq)]
 pub struct Responses(Vec<(Option<usize>, [Vec<u32>; 2])>);
 
-impl Lecture {
+impl LessonState {
     #[doc(hidden)]
     pub fn responses(&self) -> Responses {
         Responses(self.pages.iter().map(|page| (page.predicted, page.votes.clone())).collect())

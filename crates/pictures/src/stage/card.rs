@@ -5,7 +5,7 @@ use super::items::Column;
 use super::layout::{Layout, Place};
 use super::moment::NodeState;
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
-use super::{Icon, Moment, Survey, damage};
+use super::{Icon, Moment, StageNeeds, damage};
 use crate::kernel::{NodeId, Rate, Span};
 use crate::protocols::card::Item;
 use crate::protocols::simulation::Health;
@@ -31,7 +31,7 @@ pub struct CardDrawing {
 impl CardDrawing {
     /// Draws every card as it is when some time has `passed` since a moment.
     pub fn all(
-        survey: &Survey,
+        survey: &StageNeeds,
         layout: &Layout,
         moment: &Moment,
         passed: Span,
@@ -48,7 +48,7 @@ impl CardDrawing {
 
 struct Painter<'a> {
     pen: Pen,
-    survey: &'a Survey,
+    survey: &'a StageNeeds,
     lang: Lang,
     place: &'a Place,
     moment: &'a Moment,

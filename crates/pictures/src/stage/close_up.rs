@@ -2,9 +2,9 @@
 
 use super::content::Piece;
 use super::items::Column;
+use super::needs::WIDTHS;
 use super::pen::Pen;
-use super::survey::WIDTHS;
-use super::{CardDrawing, Figure, Icon, Layout, Moment, Point, Post, Shape, Survey, Wire};
+use super::{CardDrawing, Figure, Icon, Layout, Moment, Point, Post, Shape, StageNeeds, Wire};
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::Item;
@@ -19,7 +19,7 @@ pub struct CloseUp {
 impl CloseUp {
     /// Draws the machines that are named in two columns, at the run's current step.
     pub fn of(run: &Timeline, columns: [&[&str]; 2], lang: Lang) -> CloseUp {
-        let mut survey = Survey::blank(run, lang);
+        let mut survey = StageNeeds::blank(run, lang);
         survey.look_through(run);
         let mut moment = Moment::of(run, &mut survey);
         let columns: [Vec<NodeId>; 2] =
@@ -37,7 +37,7 @@ impl CloseUp {
 }
 
 /// Leaves out a card's statement, and the room that it keeps for other steps.
-fn shrink(node: NodeId, moment: &mut Moment, survey: &mut Survey) {
+fn shrink(node: NodeId, moment: &mut Moment, survey: &mut StageNeeds) {
     let state = &mut moment.nodes[node.index()];
     for pieces in [&mut state.memory, &mut state.disk] {
         pieces.retain(|piece| !matches!(piece, Piece::Item(Item::Code(_) | Item::Space)));

@@ -2,7 +2,7 @@
 
 use super::content::Piece;
 use super::pen::{FAULT, Font, INHERITED, Pen, Point, WRONG, bold, countdown, plain};
-use super::{Icon, Survey};
+use super::{Icon, StageNeeds};
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::{Item, Slip, Stamp, Tally};
 use crate::protocols::damage::Subject;
@@ -23,7 +23,7 @@ const START_S: i64 = 12 * 3600;
 /// The place where the next piece is drawn.
 pub(super) struct Column<'a> {
     pub(super) pen: &'a mut Pen,
-    pub(super) survey: &'a Survey,
+    pub(super) survey: &'a StageNeeds,
     pub(super) node: NodeId,
     pub(super) x: f64,
     pub(super) y: f64,
@@ -44,7 +44,7 @@ pub(super) struct Column<'a> {
 impl<'a> Column<'a> {
     pub(super) fn new(
         pen: &'a mut Pen,
-        survey: &'a Survey,
+        survey: &'a StageNeeds,
         node: NodeId,
         (x, y): Point,
         width: f64,

@@ -3,8 +3,8 @@
 //!
 //! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`].
 
+use super::needs::{Cast, WIDTHS};
 use super::pen::Point;
-use super::survey::{Cast, WIDTHS};
 use super::tiers::Tiers;
 use super::wire::Wire;
 use crate::kernel::NodeId;

@@ -3,7 +3,7 @@
 //! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
 
 use super::pen::{FAULT, Pen, Shape, around, bold, countdown, plain};
-use super::{Icon, Layout, Moment, Survey};
+use super::{Icon, Layout, Moment, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::{Fate, InFlight, Span};
 use crate::protocols::simulation::Health;
@@ -58,7 +58,7 @@ pub struct Envelope {
 }
 
 /// Lists the envelopes after the run's current step.
-pub(super) fn envelopes(run: &Timeline, survey: &Survey) -> Vec<Envelope> {
+pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     let (world, step) = (run.world(), run.position());
     let (numbers, cuts) = (run.under_way(step), world.cuts());
     let envelope = |number, at: InFlight, post, short: &Phrase, wire| {

@@ -1,6 +1,6 @@
 //! The stage: the machines of a run at one moment, with their wires and messages. It knows no protocol and no browser.
 //!
-//! A [`Survey`] of the run finds out who talks to whom, and how much room each card will need. The [`Layout`] places cards
+//! A [`StageNeeds`] of the run finds out who talks to whom, and how much room each card will need. The [`Layout`] places cards
 //! and wires for a window, so nothing moves while the run plays. A [`Moment`] is drawn into those places as [`Shape`]s.
 //!
 //! The shapes become SVG. So the stage needs no browser to be measured, tested or written into the first screen, and no
@@ -18,10 +18,10 @@ mod log;
 mod mail;
 mod moment;
 mod money;
+mod needs;
 mod past;
 mod pen;
 mod statements;
-mod survey;
 mod table;
 mod tiers;
 mod wall;
@@ -36,8 +36,8 @@ pub use icon::Icon;
 pub use layout::Layout;
 pub use mail::{Envelope, Post};
 pub use moment::Moment;
+pub use needs::{Cast, StageNeeds};
 pub use pen::{Figure, Point, Shape, around};
 pub use statements::turns;
-pub use survey::{Cast, Survey};
 pub use wall::Wall;
 pub use wire::Wire;

@@ -2,9 +2,9 @@
 
 use super::content::{self, Locking, Piece, Wait};
 use super::mail::{self, Envelope};
+use super::needs::{StageNeeds, cards, claims};
 use super::past::Past;
 use super::pen::{DANGER, WRONG};
-use super::survey::{Survey, cards, claims};
 use super::{Layout, Wall, damage};
 use crate::engine::Timeline;
 use crate::engine::partition::{Cut, Partition};
@@ -97,7 +97,7 @@ impl Moment {
     }
 
     /// Reads the run where it stands, and has the survey make room for that.
-    pub fn of(run: &Timeline, survey: &mut Survey) -> Moment {
+    pub fn of(run: &Timeline, survey: &mut StageNeeds) -> Moment {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
         let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
@@ -170,7 +170,7 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 }
 
 /// Lists what a node had in memory at the last step before its crash.
-fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut Survey) -> Vec<Piece> {
+fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut StageNeeds) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
     count(run, node, &mut card);
     let (readings, claims) = (survey.readings(run, step, node, &card), claims(run.index(), step));

@@ -4,7 +4,7 @@ use super::content::Piece;
 use super::items::{Column, GAP};
 use super::layout::{Layout, Place};
 use super::pen::{Pen, Shape, bold, plain};
-use super::{Icon, Moment, Survey};
+use super::{Icon, Moment, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
 use crate::listings::{Reading, Tracker};
@@ -19,7 +19,7 @@ const HEIGHT: f64 = 32.0;
 /// The most values that each get a bubble. Among more, only the untrue ones do.
 const MOST_BUBBLES: usize = 2;
 
-impl Survey {
+impl StageNeeds {
     /// Lists the values that a server has after a step, as its listing judges them. Other machines have none.
     pub(super) fn readings(
         &mut self,
@@ -90,7 +90,7 @@ impl Column<'_> {
 }
 
 /// Draws a button on each server that may run its next statement.
-pub fn turns(survey: &Survey, layout: &Layout, moment: &Moment) -> Vec<(NodeId, Vec<Shape>)> {
+pub fn turns(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Vec<(NodeId, Vec<Shape>)> {
     let button = |&Place { node, memory, .. }: &Place| {
         let state = &moment.nodes[node.index()];
         let (Health::Up, Piece::Item(Item::Code(Code { progress: Progress::Before(next) }))) =

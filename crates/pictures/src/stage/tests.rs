@@ -22,14 +22,14 @@ const PHONE: Point = (390.0, 470.0);
 /// A run on its stage.
 struct Show {
     run: Timeline,
-    survey: Survey,
+    survey: StageNeeds,
     layout: Layout,
 }
 
 impl Show {
     fn of(script: &str, lang: Lang, room: Point) -> Show {
         let run = Script::parse(script).unwrap().play().timeline;
-        let survey = Survey::of(&run, lang);
+        let survey = StageNeeds::of(&run, lang);
         Show { layout: Layout::of(&survey.cast, room), run, survey }
     }
 

@@ -1,6 +1,6 @@
 //! Sorts machines into tiers by their distance from the customer, so that wires only join neighbouring tiers.
 
-use super::survey::Cast;
+use super::needs::Cast;
 use crate::kernel::NodeId;
 use crate::protocols::card::Machine;
 

@@ -2,8 +2,8 @@
 
 use super::Icon;
 use super::layout::{Layout, Place, turned};
+use super::needs::Cast;
 use super::pen::{FAULT, Pen, Point, Shape, coordinates};
-use super::survey::Cast;
 use crate::kernel::NodeId;
 
 /// The straight pieces that stand in for a curve where it is hit.

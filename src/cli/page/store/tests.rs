@@ -75,8 +75,8 @@ fn each_change_is_written_and_a_poll_is_not() {
         assert_eq!(writes(&|room| _ = room.see("phone", now)), is_new);
     }
     assert!(writes(&|room| _ = room.vote("phone", "one", 1, now)));
-    assert!(writes(&|room| _ = room.drills_mut()));
-    assert!(!writes(&|room| _ = (room.count(now), room.drills().standing())));
+    assert!(writes(&|room| _ = room.exercises_mut()));
+    assert!(!writes(&|room| _ = (room.count(now), room.exercises().standing())));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 
-use crate::lessons::{Lecture, Outlined};
+use crate::lessons::{LessonState, Outlined};
 use crate::page::scripts;
 use crate::page::view::context::use_lang;
 use crate::words::text::labelled;
@@ -37,7 +37,7 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
     let parts = use_memo((*is_open, props.text.clone(), lang), |(is_open, text, lang)| {
         let lesson = is_open.then(|| scripts::read(*lang, text).ok()).flatten();
         let lesson = lesson.filter(|lesson| !lesson.script.task.parts.is_empty());
-        let lecture = lesson.and_then(|lesson| Lecture::new(Arc::new(lesson)).ok());
+        let lecture = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
         lecture.map_or_else(Vec::new, |mut lecture| lecture.outline(*lang))
     });
     html! {

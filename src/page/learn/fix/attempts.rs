@@ -8,7 +8,7 @@ use crate::catalog::Setup;
 use crate::engine::fix::{Grade, same_run};
 use crate::engine::{Script, Timeline};
 use crate::lab::fix::FixAnswer;
-use crate::lessons::{Lecture, Lesson};
+use crate::lessons::{Lesson, LessonState};
 use crate::listings::twin::twin;
 use crate::page::place::{Editor, Place};
 use crate::protocols::program::Program;
@@ -83,7 +83,7 @@ impl Notebook {
     }
 
     /// Makes a lesson the latest. If it has changed, only the picks stay that it still offers.
-    pub(super) fn open(&mut self, place: Place, lecture: &Lecture) -> &mut Attempts {
+    pub(super) fn open(&mut self, place: Place, lecture: &LessonState) -> &mut Attempts {
         let subject = Subject::new(place, lecture.lesson());
         let known = self
             .0
@@ -171,7 +171,7 @@ impl Attempts {
     }
 
     /// Plays the run that belongs on the stage, up to its damage or else to its end.
-    pub(super) fn play(&self, lecture: &Lecture) -> Option<Timeline> {
+    pub(super) fn play(&self, lecture: &LessonState) -> Option<Timeline> {
         let attempt = self.on_stage()?;
         if let Some(round) = self.watched {
             return Some(Script::parse(attempt.breaking_run(round)?).ok()?.play().timeline);
@@ -206,7 +206,7 @@ impl Attempt {
     }
 
     /// Applies the fix to the lesson's setup, if the lesson offers it.
-    pub(super) fn setup(&self, lecture: &Lecture) -> Option<Setup> {
+    pub(super) fn setup(&self, lecture: &LessonState) -> Option<Setup> {
         let setup = &lecture.lesson().script.setup;
         match &self.program {
             Some(program) => Some(with_program(twin(setup, Lang::En)?, program)),

@@ -9,7 +9,7 @@ use crate::engine::script::Fix;
 use crate::engine::script::fix_it::Expected;
 use crate::lab::fix::FixAnswer;
 use crate::page::notice::Notice;
-use crate::page::state::{Guise, State};
+use crate::page::state::{DisplayMode, State};
 use crate::page::teach::class::{Both, Phase, Shown};
 use crate::page::teach::results::Tally;
 use crate::words::text::labelled;
@@ -106,7 +106,7 @@ impl Attempts {
 
 impl State {
     pub(super) fn has_audience(&self) -> bool {
-        self.leads() || self.guise == Guise::Presented
+        self.leads() || self.guise == DisplayMode::Presented
     }
 
     /// Finds the next or previous slide of a Fix it that has an audience. `None`: the press leaves Fix it.

@@ -11,7 +11,7 @@ mod tests;
 pub(crate) mod view;
 
 use crate::engine::Timeline;
-use crate::lessons::{Lecture, Lesson};
+use crate::lessons::{Lesson, LessonState};
 use crate::listings::twin::twin;
 use crate::page::place::{Editor, Place};
 use crate::page::run::Run;
@@ -112,7 +112,7 @@ impl State {
 
     /// Opens the current lesson's Fix it as it was left.
     pub(crate) fn open_fix(&mut self) {
-        self.runs[self.at].teach(Lecture::turn_to_fix);
+        self.runs[self.at].teach(LessonState::turn_to_fix);
         if self.is_at_fix() {
             self.stage = Stage::Begun;
             self.show_attempt(false);

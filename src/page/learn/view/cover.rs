@@ -6,7 +6,7 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use crate::lessons::chapters::Cover;
-use crate::lessons::{self, Lecture, Side};
+use crate::lessons::{self, LessonState, Side};
 use crate::page::stage::shapes::shapes;
 use crate::page::view::busy;
 use crate::page::view::context::use_lang;
@@ -49,7 +49,7 @@ pub(super) fn Picture(&PictureProps { cover, turn }: &PictureProps) -> Html {
 }
 
 fn close_up(cover: &Cover, lang: Lang) -> Option<CloseUp> {
-    let mut lecture = Lecture::new(Arc::clone(lessons::find(cover.lesson)?)).ok()?;
+    let mut lecture = LessonState::new(Arc::clone(lessons::find(cover.lesson)?)).ok()?;
     lecture.turn_to(0);
     lecture.arrive();
     Some(CloseUp::of(lecture.timeline_of(Side::Mistake), cover.machines, lang))

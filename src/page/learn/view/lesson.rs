@@ -2,19 +2,19 @@
 
 use yew::prelude::*;
 
-use super::exercise::{own_try, your_turn};
 use super::question::{question, revealed};
 use super::terms::narrated;
+use super::your_turn::{own_try, your_turn};
 use crate::lab::Command;
-use crate::lessons::{Lecture, Lesson, Outcome};
+use crate::lessons::{Lesson, LessonState, Outcome};
 #[expect(deprecated)]
 pub use crate::page::compat::{LessonProps, lesson_panel};
-use crate::page::learn::exam::view as exam;
 use crate::page::learn::fix::view::fix_it;
+use crate::page::learn::review::view as review;
 use crate::page::opening::FIRST_LESSON;
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Act, Dialog, Guise, PlayAct, State};
+use crate::page::state::{Act, Dialog, DisplayMode, PlayAct, State};
 use crate::page::teach::class::Phase;
 use crate::page::teach::speaker::NOTES;
 use crate::page::teach::view::class::class_here;
@@ -66,7 +66,7 @@ pub(crate) fn task(state: &State, otherwise: &str) -> Html {
     }
 }
 
-pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> Html {
+pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let lang = state.lang;
     let ui = Ui::of(lang);
     let lesson = lecture.lesson();
@@ -78,7 +78,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
     let world = lecture.timeline().world();
     let phase = state.phase();
     let is_taught = state.screen.place == Place::Teach;
-    let presents = state.guise == Guise::Presented;
+    let presents = state.guise == DisplayMode::Presented;
     // One thing after the other: the answer when the run has given it, and then the next question.
     let asks = state.shows_question();
     let only_asks = asks && lecture.asks_apart();
@@ -86,26 +86,26 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
         phase.map_or(!state.leads(), |it| it == Phase::Answered) && !only_asks && !is_trying;
     let text = if only_asks { vec![lecture.key(lang, true)] } else { lecture.text(lang) };
     let text = if is_trying { Vec::new() } else { text };
-    let exercise = lecture.exercise(lang).filter(|_| lecture.arrived() && !only_asks && !is_trying);
+    let task = lecture.your_turn(lang).filter(|_| lecture.arrived() && !only_asks && !is_trying);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let asked = lecture.question(lang).filter(|_| asks);
     let title = Some(lesson.title(lang)).filter(|title| !title.is_empty());
     let ends = lecture.ends() && state.fix_slide(true).is_none();
     let results = state.results_after_course().map(|route| (RESULTS.say(lang), route));
     let closing =
-        state.table_after_exam().map(|route| (ui.next, route)).or(results).filter(|_| ends);
+        state.table_after_review().map(|route| (ui.next, route)).or(results).filter(|_| ends);
     let next = (ends && closing.is_none()).then(|| state.lesson_after(lesson)).flatten();
     let onward = match &next {
         Some(next) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         None if let Some((label, route)) = &closing => (*label, Act::Follow(route.to_string())),
-        None if exercise.is_some() => (FOR_ME.say(lang), Act::Lesson { onward: true }),
-        None => (exam::next_label(lang, lecture), Act::Lesson { onward: true }),
+        None if task.is_some() => (FOR_ME.say(lang), Act::Lesson { onward: true }),
+        None => (review::next_label(lang, lecture), Act::Lesson { onward: true }),
     };
     let stops = [!only_asks && !lecture.is_at_fix(), ends && next.is_none() && closing.is_none()];
     let navigation = navigation(ui, (lecture.number(), lecture.count()), stops, onward, act);
     if let Some(fixes) = fix_it(state, act) {
         // The key keeps the next text from opening as far down as the list was scrolled.
-        return html! { <><div class="story" key="fix">{ crumb(state) }{ exam::steps(state, lecture) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
+        return html! { <><div class="story" key="fix">{ crumb(state) }{ review::steps(state, lecture) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
     }
     html! {
         <>
@@ -117,7 +117,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
                 { crumb(state) }
             }
             <h2 id="lesson-title" class={classes!("lesson-title", opens.then_some("opening"))}>{ title.unwrap_or(TASK.say(lang)).to_owned() }</h2>
-            { exam::steps(state, lecture) }
+            { review::steps(state, lecture) }
             if let Some(number) = state.course().number(lesson) {
                 <p class="gloss">
                     { fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }
@@ -129,7 +129,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
                 if let Some(verdict) = verdict.filter(|_| answers) { { revealed(lecture, lang, &verdict) } }
                 if let Some(change) = lecture.change(lang).filter(|_| !only_asks) { <p class="lesson-change">{ change }</p> }
                 { for text.iter().map(|text| html! { <p class="lesson-text">{ narrated(lecture, lang, text) }</p> }) }
-                if let Some(task) = exercise { { your_turn(state, lecture, task) } }
+                if let Some(task) = task { { your_turn(state, lecture, task) } }
                 if is_trying { { own_try(state, lecture, act) } }
             </div>
             if left {
@@ -138,7 +138,7 @@ pub(crate) fn lesson(state: &State, lecture: &Lecture, act: &Callback<Act>) -> H
                     <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
                 </div>
             }
-            { exam::task(lang, lecture) }
+            { review::task(lang, lecture) }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if is_taught { { notes(lang, lecture, act) } }
             { class_here(state, act) }
@@ -182,7 +182,7 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
 }
 
 /// Draws the speaker's notes.
-fn notes(lang: Lang, lecture: &Lecture, act: &Callback<Act>) -> Html {
+fn notes(lang: Lang, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let notes = lecture.notes(lang);
     if notes.is_empty() {
         return Html::default();

@@ -44,7 +44,7 @@ fn chapter(state: &State, chapter: &'static Chapter) -> Html {
     let lang = state.lang;
     let [mut core, further] = [true, false]
         .map(|is_core| chapter.level(is_core).map(|lesson| lesson.id).collect::<Vec<_>>());
-    core.push(chapter.exam());
+    core.push(chapter.review());
     let done = further.iter().filter(|id| state.has_done(id)).count();
     let summary = html! {
         <>

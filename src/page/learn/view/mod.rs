@@ -5,7 +5,6 @@ pub(crate) mod appendix;
 pub mod challenge;
 mod course;
 mod cover;
-mod exercise;
 pub(crate) mod finder;
 pub mod lesson;
 mod list;
@@ -14,6 +13,7 @@ pub(crate) mod progress;
 pub(super) mod question;
 mod table;
 pub(crate) mod terms;
+mod your_turn;
 
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::terms::{explained, terms_of};
-use crate::lessons::{Asked, Lecture, Revealed, Votes};
-use crate::page::state::{Act, Guise, State};
+use crate::lessons::{Asked, LessonState, Revealed, Votes};
+use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::class::Phase;
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::on_click;
@@ -22,7 +22,7 @@ const WERE_RIGHT: Text =
 /// A choice also plays on to the answer. A class sees its votes when voting is over.
 pub(crate) fn question(
     state: &State,
-    lecture: &Lecture,
+    lecture: &LessonState,
     asked: &Asked,
     act: &Callback<Act>,
 ) -> Html {
@@ -91,7 +91,7 @@ pub(crate) fn turnout(state: &State, voters: u32, act: &Callback<Act>) -> Html {
             if let Some(class) = &state.class {
                 <p class="gloss" role="status">{ fill(VOTED.say(lang), &[voters.to_string(), class.phones.to_string()]) }</p>
             }
-            if state.guise == Guise::Presented && !state.counts {
+            if state.guise == DisplayMode::Presented && !state.counts {
                 <button type="button" class="link" onclick={on_click(act, Act::CountHands)}>{ COUNT.say(lang) }</button>
             }
         </>
@@ -102,7 +102,7 @@ pub(crate) fn bar(count: u32, voters: u32) -> Html {
     html! { <progress aria-hidden="true" max={voters.max(1).to_string()} value={count.to_string()} /> }
 }
 
-pub(crate) fn revealed(lecture: &Lecture, lang: Lang, verdict: &Revealed) -> Html {
+pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) -> Html {
     let ui = Ui::of(lang);
     let Revealed { question, predicted, votes, truth, why } = verdict;
     let is_right = predicted.as_ref().map(|(_, right)| *right);

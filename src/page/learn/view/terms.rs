@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::lessons::Lecture;
+use crate::lessons::LessonState;
 use crate::page::view::named::coloured;
 use crate::words::terms::Term;
 use crate::words::{Lang, Text};
@@ -10,17 +10,17 @@ use crate::words::{Lang, Text};
 const TERMS: Text = Text::new("Terms:", "术语：");
 
 /// Draws a paragraph of the story, with its new terms marked and its machines in their colours.
-pub(crate) fn narrated(lecture: &Lecture, lang: Lang, text: &str) -> Html {
+pub(crate) fn narrated(lecture: &LessonState, lang: Lang, text: &str) -> Html {
     marked(lecture, lang, text, &|piece| coloured(lecture.timeline().world(), piece))
 }
 
 /// Draws a paragraph with its new terms marked.
-pub(crate) fn explained(lecture: &Lecture, lang: Lang, text: &str) -> Html {
+pub(crate) fn explained(lecture: &LessonState, lang: Lang, text: &str) -> Html {
     marked(lecture, lang, text, &|piece| piece.into())
 }
 
 /// Lists the new terms in the labels of buttons, as a button cannot hold another.
-pub(crate) fn terms_of(lecture: &Lecture, lang: Lang, labels: &[&str]) -> Html {
+pub(crate) fn terms_of(lecture: &LessonState, lang: Lang, labels: &[&str]) -> Html {
     let mut marks = Vec::new();
     for mention in lecture.new_terms(lang, labels) {
         marks.push(mark(mention.term, lang, mention.term.name.say(lang).into()));
@@ -31,7 +31,7 @@ pub(crate) fn terms_of(lecture: &Lecture, lang: Lang, labels: &[&str]) -> Html {
     html! { <p class="terms">{ TERMS.say(lang) }{ marks }</p> }
 }
 
-fn marked(lecture: &Lecture, lang: Lang, text: &str, draw: &dyn Fn(&str) -> Html) -> Html {
+fn marked(lecture: &LessonState, lang: Lang, text: &str, draw: &dyn Fn(&str) -> Html) -> Html {
     let (mut pieces, mut drawn) = (Vec::new(), 0);
     for mention in lecture.new_terms(lang, &[text]) {
         pieces.push(draw(&text[drawn..mention.bytes.start]));

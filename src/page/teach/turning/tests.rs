@@ -1,7 +1,7 @@
 use crate::lessons::plan::{Plan, Slide};
 use crate::page::notice::Notice;
 use crate::page::saved::{restore, save};
-use crate::page::state::{Act, Guise, State};
+use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::TeachMessage;
 use crate::page::teach::class::{Class, Phase};
 use crate::page::teach::course::{agenda, built_in};
@@ -44,9 +44,9 @@ fn walk_there_and_back(class: Option<Class>) {
             let shown = screen(&page);
             assert!(!seen.contains(&shown), "each press shows a new slide: {shown}");
             seen.push(shown);
-            if page.drill().is_some() {
+            if page.exercise().is_some() {
                 page.act(ON);
-                assert!(page.teach.drills.watched.is_some(), "an exercise gets its answer");
+                assert!(page.teach.exercises.watched.is_some(), "an exercise gets its answer");
             }
             page.act(ON);
         }
@@ -138,7 +138,7 @@ fn escape_leaves_and_the_title_comes_back_with_its_times_after_a_reload() {
         let mut page = presenting(plan.clone());
         page.in_teach(TeachMessage::Plan(own.clone()));
         page.act(Act::Escape);
-        assert_eq!((page.guise, page.screen.is_home), (Guise::Whole, true));
+        assert_eq!((page.guise, page.screen.is_home), (DisplayMode::Whole, true));
         let mut page = restore(&save(&page), State::new(Lang::En, true)).unwrap();
         page.in_teach(TeachMessage::Resume);
         assert_eq!((page.is_at_title(), page.course()), (true, &plan));

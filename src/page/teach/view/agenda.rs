@@ -7,7 +7,7 @@ use super::courses::{YOURS, clock};
 use super::presenting::remote;
 use super::sending;
 use crate::lessons::chapters;
-use crate::lessons::drill::DrillKind;
+use crate::lessons::exercise::ExerciseKind;
 use crate::lessons::plan::Plan;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
@@ -18,7 +18,7 @@ use crate::words::Text;
 
 pub(crate) const GO_TO: Text = Text::new("Go to a slide", "跳转到幻灯片");
 const PARTS: Text = Text::new("Parts of this lesson:", "本课各部分：");
-const DRILLS: Text = Text::new("Set for the class:", "给全班布置：");
+const EXERCISES: Text = Text::new("Set for the class:", "给全班布置：");
 const COURSES: Text = Text::new("Present a course:", "演示一套课程：");
 const KEYS: Text =
     Text::new("→ next · ← back · g go to · Esc exit", "→ 下一页 · ← 上一页 · g 跳转 · Esc 退出");
@@ -53,10 +53,10 @@ pub(crate) fn slide_list(state: &State) -> Html {
     for number in 1..=state.run().lecture().map_or(0, |lecture| lecture.count()) {
         parts.push((number.to_string(), TeachMessage::Part(number)));
     }
-    let drills = DrillKind::ALL
-        .map(|kind| (kind.title().say(state.lang).to_owned(), TeachMessage::SetDrill(kind)));
+    let exercises = ExerciseKind::ALL
+        .map(|kind| (kind.title().say(state.lang).to_owned(), TeachMessage::SetExercise(kind)));
     Html::from_iter([
-        jumps(state, false, Some((DRILLS, drills.into()))),
+        jumps(state, false, Some((EXERCISES, exercises.into()))),
         jumps(state, true, Some((PARTS, parts))),
     ])
 }

@@ -137,7 +137,7 @@ pub(crate) fn use_class(state: &State, act: &Callback<Act>) {
             announce("shown", &json::write(shown));
         }
     });
-    use_effect_with(state.drill_work().unwrap_or_default(), |work| announce("worked", work));
+    use_effect_with(state.exercise_work().unwrap_or_default(), |work| announce("worked", work));
 }
 
 /// Sends an event to the scripts of a class.

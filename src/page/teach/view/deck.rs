@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::printed_code::{printed_fixes, row};
 use super::slide::course_content;
 use crate::lessons::plan::{Plan, Slide};
-use crate::lessons::{Lecture, find};
+use crate::lessons::{LessonState, find};
 use crate::page::listing::CodePanel;
 use crate::page::run::Run;
 use crate::page::stage::Stage;
@@ -40,7 +40,8 @@ impl Cursor {
         while self.ahead.is_empty() {
             let lesson = find(plan.lessons.get(self.lessons_begun)?);
             self.lessons_begun += 1;
-            if let Some(Ok(mut lecture)) = lesson.map(|lesson| Lecture::new(Arc::clone(lesson))) {
+            if let Some(Ok(mut lecture)) = lesson.map(|lesson| LessonState::new(Arc::clone(lesson)))
+            {
                 self.ahead = screens(&mut lecture, plan);
                 self.run = Some(Run::of_lesson(lecture));
             }
@@ -69,7 +70,7 @@ impl Cursor {
     }
 }
 
-fn screens(lecture: &mut Lecture, plan: &Plan) -> Vec<Screen> {
+fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<Screen> {
     let mut screens = vec![Screen::Title];
     for number in 1..=lecture.count() {
         lecture.turn_to(number);

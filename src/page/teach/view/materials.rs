@@ -10,7 +10,7 @@ use super::deck::Deck;
 use super::printed_code::{printed_code, printed_cure, printed_fixes};
 use crate::engine::link;
 use crate::lessons::plan::Plan;
-use crate::lessons::{Lecture, Lesson, find};
+use crate::lessons::{Lesson, LessonState, find};
 use crate::page::diagram::Diagram;
 use crate::page::route::Route;
 use crate::page::run::Run;
@@ -125,7 +125,7 @@ fn schedule(lang: Lang, plan: &Plan) -> Html {
 
 /// Draws a lesson's page of the hand-out, with the timeline and the code of its damage, or of an introduction's end.
 fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
-    let mut lecture = Lecture::new(Arc::clone(lesson)).ok()?;
+    let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
     lecture.turn_to(0);
     let code = Route::link_to(&lecture)
         .filter(|_| !links_are_local())

@@ -4,7 +4,7 @@ pub(crate) mod agenda;
 pub(crate) mod class;
 mod courses;
 mod deck;
-pub(crate) mod drill;
+pub(crate) mod exercise;
 mod materials;
 pub(crate) mod own_lessons;
 mod planner;

@@ -6,7 +6,7 @@ use super::agenda::GO_TO;
 use super::class::{self, class_here};
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Act, Dialog, Guise, State};
+use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::page::teach::speaker::NOTES;
 use crate::page::view::icons::{Icon, chevron, icon};
 use crate::page::view::on_click;
@@ -58,7 +58,7 @@ pub(super) fn tips(state: &State, act: &Callback<Act>) -> Html {
 
 /// Draws the slide clicker's keys as buttons, and the way out.
 pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
-    if state.guise != Guise::Presented {
+    if state.guise != DisplayMode::Presented {
         return Html::default();
     }
     let (lang, ui) = (state.lang, Ui::of(state.lang));

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::engine::Timeline;
-use crate::lessons::{Lecture, Side};
+use crate::lessons::{LessonState, Side};
 use crate::listings::{LineId, Listings, diff};
 use crate::words::{Lang, Text, fix as words, narrate};
 
@@ -36,7 +36,7 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
 }
 
 /// Draws a lesson's fixes, each with its diff and the author's answer.
-pub(super) fn printed_fixes(lang: Lang, lecture: &Lecture) -> Option<Html> {
+pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
@@ -56,7 +56,7 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &Lecture) -> Option<Html> {
 }
 
 /// Draws the lines that a lesson's cure changes.
-pub(super) fn printed_cure(lang: Lang, lecture: &Lecture) -> Option<Html> {
+pub(super) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
     lecture.lesson().script.task.cure.as_ref()?;
     let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
     let lines = diff(broken, cured).lines(lang).into_iter();

@@ -15,12 +15,14 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     let lang = state.lang;
     let lecture = state.run().lecture();
     let content = match slide {
-        Slide::Drill(drill) if state.class.is_some() => super::drill::progress(state, drill, act),
+        Slide::Exercise(exercise) if state.class.is_some() => {
+            super::exercise::progress(state, exercise, act)
+        }
         Slide::Results => results::on_slide(state, act),
         _ => course_content(lang, state.course(), lecture.as_ref().map(|it| &**it.lesson()), slide),
     };
     html! {
-        <section class={classes!("slide", state.drill().map(|_| "drilling"))} aria-labelledby="slide-title">
+        <section class={classes!("slide", state.exercise().map(|_| "exercising"))} aria-labelledby="slide-title">
             <h2 id="slide-title">{ slide.title().say(lang) }</h2>
             for line in state.course().slide_text(slide, lang).lines() { <p>{ line }</p> }
             { content }
@@ -38,9 +40,9 @@ pub(super) fn course_content(
 ) -> Html {
     let next = lesson.and_then(|lesson| plan.after(lesson));
     match slide {
-        Slide::Drill(drill) => qr(lang, &link_for_others(&drill.link())),
+        Slide::Exercise(exercise) => qr(lang, &link_for_others(&exercise.link())),
         Slide::Break | Slide::Lunch => html! { <p><b>{ next.map(|it| it.title(lang)) }</b></p> },
-        Slide::Exercise => html! {
+        Slide::OwnSystem => html! {
             <ul>{ for plan.advising().map(|it| html! { <li><b>{ it.title(lang) }</b>{ it.advice(lang) }</li> }) }</ul>
         },
         // The texts of own lessons would not fit into the code. Nobody would type the course's link, so the

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::courses::clock;
 use crate::page::keys::{self, Focus};
-use crate::page::state::{Act, Guise, State};
+use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::course::agenda;
 use crate::page::teach::speaker::prompt;
 use crate::page::view::browser::run_script;
@@ -32,7 +32,7 @@ pub(crate) fn open_window() {
 /// While this page presents, it takes the usual keys of slides, and its notes are there for whoever has them open.
 #[hook]
 pub(crate) fn use_speaker(state: &State, act: &Callback<Act>) {
-    let presents = state.guise == Guise::Presented;
+    let presents = state.guise == DisplayMode::Presented;
     let asked = use_state(|| 0.0);
     let channel = use_memo(presents, |presents| {
         presents.then(|| BroadcastChannel::new(CHANNEL).ok()).flatten()

@@ -19,7 +19,7 @@
 //! # Which laws
 //! No protocol keeps every law under every fault. If the user names no law, two questions are asked
 //! ([`Question::in_turn`]): what must never happen, and what must happen in the end. The
-//! command line and the page ask them, and what follows from their answers, by a `Survey`.
+//! command line and the page ask them, and what follows from their answers, by a `SearchPlan`.
 //!
 //! # Symmetry
 //! None is used. Workers look interchangeable, but the gateway asks them in a fixed order.
@@ -35,6 +35,7 @@ mod loss;
 mod moment;
 mod nearest;
 mod packed;
+mod plan;
 mod random;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod refinement;
@@ -42,7 +43,6 @@ mod rounds;
 mod route;
 mod run;
 mod seen;
-mod survey;
 mod sweep;
 pub mod timed;
 mod workloads;
@@ -56,11 +56,11 @@ pub use inquiry::{Team, leaves_others, tries_any_time};
 pub use left_out::LeftOut;
 #[doc(hidden)]
 pub use loss::for_good;
+pub(crate) use plan::Part;
+#[doc(hidden)]
+pub use plan::{Chosen, Finding, OutageHarm, Purpose, SearchPlan};
 pub use random::RandomRuns;
 pub use run::{after_script, at_the_start};
-pub(crate) use survey::Part;
-#[doc(hidden)]
-pub use survey::{Chosen, Finding, Leaves, Purpose, Survey};
 #[doc(hidden)]
 pub use workloads::Mistake;
 

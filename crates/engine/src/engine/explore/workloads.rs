@@ -94,7 +94,7 @@ impl Bounds {
 mod tests {
     use super::*;
     use crate::catalog;
-    use crate::engine::explore::{Outcome, Survey, explore};
+    use crate::engine::explore::{Outcome, SearchPlan, explore};
 
     fn usual(setup: &Setup) -> (Timeline, Question) {
         let from = at_the_start(setup, Way::Timed { faults: 1 });
@@ -117,7 +117,7 @@ mod tests {
                 let mut setup = Setup::of(entry);
                 setup.settings.set(switch, value.name).expect("the switch has this value");
                 let (from, question) = usual(&setup);
-                let mut survey = Survey::new(from, question, &Chosen::default());
+                let mut survey = SearchPlan::new(from, question, &Chosen::default());
                 while survey.is_searching() && survey.breaches().next().is_none() {
                     if let Some(finding) = survey.search_on() {
                         survey.add(finding);

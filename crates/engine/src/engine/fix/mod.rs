@@ -1,6 +1,6 @@
 //! Judges a proposed fix: plays the lesson's faults under it, and then lets the search attack it.
 //!
-//! Exactly the chosen setup is searched. A `Survey` would switch other cures off, and warn of listed mistakes.
+//! Exactly the chosen setup is searched. A `SearchPlan` would switch other cures off, and warn of listed mistakes.
 //! `docs/search.md` lists the ways in which a wrong fix could pass, and what prevents each.
 
 mod faults;

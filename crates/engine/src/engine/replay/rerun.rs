@@ -23,15 +23,18 @@ pub struct Breach {
     pub time: Span,
 }
 
-/// How many more steps a search for what is not needed may take, over all its runs.
+/// The released name of [`StepBudget`].
+pub use StepBudget as Effort;
+
+/// The steps that are left for shortening a run. All attempts share them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Effort {
+pub struct StepBudget {
     left: usize,
 }
 
-impl Effort {
-    pub const fn steps(steps: usize) -> Effort {
-        Effort { left: steps }
+impl StepBudget {
+    pub const fn steps(steps: usize) -> StepBudget {
+        StepBudget { left: steps }
     }
 
     pub fn spend(&mut self, steps: usize) {
@@ -60,7 +63,7 @@ pub fn breach(timeline: &Timeline, law: Law) -> Option<Breach> {
 
 /// Plays the moves, skipping those that are refused, and then on until the law breaks, nothing more
 /// happens, or the run becomes too long.
-pub fn retry(recipe: &Recipe, law: Law, effort: &mut Effort) -> Option<Breach> {
+pub fn retry(recipe: &Recipe, law: Law, effort: &mut StepBudget) -> Option<Breach> {
     let steps: usize = recipe.moves.iter().map(planned).sum();
     let most = effort.allow(patience(steps));
     let mut retry = Retry { timeline: recipe.timeline(), law, most };

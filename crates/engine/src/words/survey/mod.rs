@@ -13,13 +13,13 @@ use super::narrate::span;
 use super::text::fill;
 use super::{Lang, Text};
 use crate::engine::explore::{
-    Bounds, Fault, Faults, Finding, Leaves, Mistake, Outcome, Part, Purpose, Survey, Way,
+    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, Part, Purpose, SearchPlan, Way,
 };
 use crate::kernel::NodeId;
 use crate::ledger::Law;
 
 /// Says what is safe, what is not, and under how many faults. `shown` is the breach whose run comes with the answer.
-pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law)>) -> String {
+pub(crate) fn headline(lang: Lang, survey: &SearchPlan, shown: Option<(&Finding, Law)>) -> String {
     let Some(first) = survey.findings.first() else { return String::new() };
     let verdict = match shown {
         Some((finding, law))
@@ -44,7 +44,7 @@ pub(crate) fn headline(lang: Lang, survey: &Survey, shown: Option<(&Finding, Law
 }
 
 /// Tells whether a search has added mistakes to the user's setup, in order to show one that the user has set.
-fn turns_cures_off(survey: &Survey, finding: &Finding) -> bool {
+fn turns_cures_off(survey: &SearchPlan, finding: &Finding) -> bool {
     let mistakes = |setup| Mistake::all_in(setup).count();
     matches!(finding.part.purpose, Purpose::Mistake(_))
         && mistakes(finding.part.from.setup()) > mistakes(survey.from.setup())
@@ -63,8 +63,8 @@ pub(crate) fn broken(lang: Lang, finding: &Finding, law: Law) -> String {
 /// Gives the verdict of a survey without a breach. `holds` words what is known within some bounds.
 pub(crate) fn unbroken(
     lang: Lang,
-    survey: &Survey,
-    holds: fn(Lang, &Survey, &Bounds) -> String,
+    survey: &SearchPlan,
+    holds: fn(Lang, &SearchPlan, &Bounds) -> String,
 ) -> String {
     let say = |words: Text, with: &[&str]| fill(words.say(lang), with);
     let (Some(answer), Some(first)) = (survey.answer(), survey.findings.first()) else {
@@ -108,7 +108,7 @@ pub(crate) fn unbroken(
 }
 
 /// Adds to a verdict the number of runs that it says nothing about.
-pub(crate) fn with_cut_off(lang: Lang, survey: &Survey, verdict: String) -> String {
+pub(crate) fn with_cut_off(lang: Lang, survey: &SearchPlan, verdict: String) -> String {
     let held =
         survey.findings.iter().filter(|it| it.decides() && it.answer.outcome == Outcome::Holds);
     match held.map(|it| it.cut_off.runs()).sum() {
@@ -124,7 +124,7 @@ const ALONE: Text = Text::new("{}.", "{}。");
 const BUT: Text = Text::new("{}, but {}.", "{}，但{}。");
 
 /// Returns a listed mistake that is set and breaks a law, although the survey has not found how.
-pub fn unshown_mistake(survey: &Survey) -> Option<Mistake> {
+pub fn unshown_mistake(survey: &SearchPlan) -> Option<Mistake> {
     Mistake::all_in(survey.from.setup())
         .find(|it| it.breaks_a_law && survey.breaches().next().is_none())
 }
@@ -143,7 +143,7 @@ fn is_known(lang: Lang, mistake: Mistake) -> String {
 }
 
 /// `The money is safe under 1 fault`, or the same of the laws that were named.
-fn holds(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+fn holds(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let (asked, under) = (&survey.question.laws, under(lang, survey, bounds));
     let all = survey.from.world().laws();
     let is_about_money = survey.from.world().calls().is_empty();
@@ -217,7 +217,7 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
 }
 
 /// Says whose outage loses money for good, and what holds all the same.
-fn loses(lang: Lang, survey: &Survey, node: NodeId, finding: &Finding) -> String {
+fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let words = Text::new(
         "Money can be lost for good: 1 crash of {} (down for {}) uses up every retry.",
         "资金可能永久丢失：{} 崩溃一次（停机 {}），重试就会耗尽。",
@@ -232,11 +232,11 @@ fn loses(lang: Lang, survey: &Survey, node: NodeId, finding: &Finding) -> String
 }
 
 /// `1 crash of the coordinator blocks the transfer`
-fn blocks(lang: Lang, survey: &Survey, node: NodeId, finding: &Finding) -> String {
+fn blocks(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let payment =
         survey.from.setup().entry.arena.payment.say(lang).replace(" {id}", "").to_lowercase();
     let name = &survey.from.world().names()[node.index()];
-    if finding.part.purpose == (Purpose::Outage { node, leaves: Leaves::BankInDoubt }) {
+    if finding.part.purpose == (Purpose::Outage { node, leaves: OutageHarm::BankInDoubt }) {
         let words = Text::new(
             "1 crash of the coordinator ({}) blocks the {}",
             "协调者（{}）崩溃一次就会阻塞{}",
@@ -258,7 +258,7 @@ fn with_faults(bounds: &Bounds, faults: u8) -> Bounds {
 }
 
 /// Names the faults of a search in a few words: `under 2 faults`, `under 1 fault (drop, delay)`, `under 2 pauses`.
-pub(crate) fn under(lang: Lang, survey: &Survey, bounds: &Bounds) -> String {
+pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let most = match bounds.way {
         Way::Timed { faults } => faults.min(bounds.faults.total()),
         Way::Asynchronous { timers } => {
@@ -353,7 +353,7 @@ pub fn random_bounds(lang: Lang, bounds: &Bounds, seed: u64) -> String {
     fill(words.say(lang), &[most.to_string(), kinds.join(sep(lang)), seed.to_string()])
 }
 
-fn names(lang: Lang, survey: &Survey, nodes: &[NodeId]) -> String {
+fn names(lang: Lang, survey: &SearchPlan, nodes: &[NodeId]) -> String {
     let all = survey.from.world().names();
     nodes.iter().map(|id| all[id.index()].as_str()).collect::<Vec<_>>().join(sep(lang))
 }

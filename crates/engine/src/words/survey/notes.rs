@@ -3,14 +3,14 @@
 use super::{counted_runs, is_known};
 use crate::catalog::Setup;
 use crate::checker::Why;
-use crate::engine::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, Survey, Way};
+use crate::engine::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Way};
 use crate::protocols::settings::{Setting, Value};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
 use crate::words::narrate::span;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
+pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     if survey.answer().is_none() {
         return Vec::new();
     }
@@ -46,7 +46,7 @@ pub(crate) fn notes(lang: Lang, survey: &Survey) -> Vec<String> {
 }
 
 /// Counts the states of all searches and, if every law holds, what happened in them.
-pub(crate) fn counts(lang: Lang, survey: &Survey) -> Vec<String> {
+pub(crate) fn counts(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     let Some(answer) = survey.answer() else { return Vec::new() };
     let states = survey.findings.iter().map(|it| it.answer.progress.statistics.distinct).sum();
     let words = Text::new("{} states were searched.", "搜索了 {} 个状态。");
@@ -85,7 +85,7 @@ pub fn known_mistakes(lang: Lang, setup: &Setup) -> Vec<String> {
 }
 
 /// Says which workload the search took by itself, or else what the listed mistakes in the settings do.
-fn mistakes(lang: Lang, survey: &Survey) -> Vec<String> {
+fn mistakes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     let Some((finding, _)) = survey.breaches().next() else {
         return known_mistakes(lang, survey.from.setup());
     };
@@ -108,7 +108,7 @@ fn mistakes(lang: Lang, survey: &Survey) -> Vec<String> {
 }
 
 /// Explains the laws that are undecided because their search, after a breach, has used up its share.
-fn cut_short(lang: Lang, survey: &Survey) -> Option<String> {
+fn cut_short(lang: Lang, survey: &SearchPlan) -> Option<String> {
     let short = survey.findings.iter().filter(|finding| {
         finding.part.purpose == Purpose::Rest
             && finding.answer.outcome == Outcome::Unfinished(Why::States)

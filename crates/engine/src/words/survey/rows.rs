@@ -1,7 +1,7 @@
 //! The table of a survey: a row for each law, and for the crashes that were tried alone.
 
 use super::{names, under, with, with_faults};
-use crate::engine::explore::{Answer, Finding, Outcome, Purpose, Survey};
+use crate::engine::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};
 use crate::kernel::NodeId;
 use crate::ledger::Law;
 use crate::protocols::Role;
@@ -46,14 +46,14 @@ impl Row<'_> {
     }
 }
 
-pub(crate) fn rows(lang: Lang, survey: &Survey) -> Vec<Row<'_>> {
+pub(crate) fn rows(lang: Lang, survey: &SearchPlan) -> Vec<Row<'_>> {
     let of_laws = survey.question.laws.iter().map(|law| row(lang, survey, *law));
     let of_outages =
         [Standing::Holds, Standing::Lost, Standing::Blocked].map(|it| outage_row(lang, survey, it));
     of_laws.chain(of_outages.into_iter().flatten()).collect()
 }
 
-fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
+fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
     if let Some((finding, _)) = survey.breaches().find(|(_, found)| found.laws.contains(&law)) {
         let faults = with(lang, finding);
         return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
@@ -85,7 +85,7 @@ fn row(lang: Lang, survey: &Survey, law: Law) -> Row<'_> {
     Row { law, standing, faults, shown_by: None }
 }
 
-fn outage_row(lang: Lang, survey: &Survey, standing: Standing) -> Option<Row<'_>> {
+fn outage_row(lang: Lang, survey: &SearchPlan, standing: Standing) -> Option<Row<'_>> {
     let servers = survey.from.world().nodes_as(Role::Server);
     let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
         .filter(|(node, it)| match it.answer.outcome {

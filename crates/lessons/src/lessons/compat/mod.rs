@@ -5,7 +5,7 @@ pub mod walk;
 
 use std::sync::Arc;
 
-use super::{LESSONS, Lecture, Lesson, find, released};
+use super::{LESSONS, Lesson, LessonState, find, released};
 use crate::scripts::BUILT_IN;
 
 const LINK: &str = "lesson-";
@@ -14,7 +14,7 @@ const LINK: &str = "lesson-";
 #[deprecated(note = "`State::lesson_after` follows the map")]
 pub fn after(lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
     let later = BUILT_IN.iter().skip_while(|script| script.id != lesson.id).skip(1);
-    (later.filter_map(|script| find(script.id)).find(|next| !next.is_exam()))
+    (later.filter_map(|script| find(script.id)).find(|next| !next.is_review()))
         .filter(|next| next.is_recipe() == lesson.is_recipe())
 }
 
@@ -27,7 +27,7 @@ pub fn next(done: &[String], here: Option<&Lesson>) -> &'static Arc<Lesson> {
     later.chain(LESSONS.iter()).find(is_open).unwrap_or(&LESSONS[0])
 }
 
-impl Lecture {
+impl LessonState {
     /// Writes this page as the fragment of an address, with its released number. A part that is newer than those
     /// numbers gets that of the part before it.
     #[deprecated(note = "addresses name their part, as in `learn/the-herd/damage`")]

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::*;
-use crate::lessons::{self, Lecture, chapters};
+use crate::lessons::{self, LessonState, chapters};
 
 /// Lists a lesson's screens in order: the statement that begins each, and the texts that everybody reads there.
 fn screens(lesson: &Lesson, lang: Lang) -> Vec<(String, String)> {
@@ -95,7 +95,7 @@ fn an_early_term_and_a_missing_explanation_are_reported_in_their_language() {
 
 #[test]
 fn only_the_first_use_is_marked() {
-    let mut lecture = Lecture::new(Arc::new(Lesson::new("", HASTY).unwrap())).unwrap();
+    let mut lecture = LessonState::new(Arc::new(Lesson::new("", HASTY).unwrap())).unwrap();
     let mut marked = |page, lang| -> Vec<_> {
         lecture.turn_to(page);
         let text = lecture.text(lang)[0];

@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use super::*;
-use crate::lessons::{self, Lecture, with_cures, with_recipes};
+use crate::lessons::{self, LessonState, with_cures, with_recipes};
 
 impl Show {
     fn cover(id: &str) -> Show {
-        let mut lecture = Lecture::new(Arc::clone(lessons::find(id).unwrap())).unwrap();
+        let mut lecture = LessonState::new(Arc::clone(lessons::find(id).unwrap())).unwrap();
         lecture.turn_to(0);
         lecture.arrive();
         Show::of_run(lecture.timeline().clone())
     }
 
     fn of_run(run: Timeline) -> Show {
-        let survey = Survey::of(&run, Lang::En);
+        let survey = StageNeeds::of(&run, Lang::En);
         Show { layout: Layout::of(&survey.cast, DESKTOP), run, survey }
     }
 
@@ -55,7 +55,7 @@ fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
 #[test]
 fn the_stage_is_red_exactly_when_the_ledger_is() {
     for lesson in with_recipes() {
-        let lecture = Lecture::new(Arc::clone(lesson)).unwrap();
+        let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         for (nth, run) in lecture.timelines().iter().enumerate() {
             let mut show = Show::of_run(run.clone());
             let news = show.run.index().news().iter().map(|(step, _)| *step as usize);

@@ -1,7 +1,7 @@
 //! Tries smaller drafts of a script.
 
 use crate::engine::instruction::{Move, Until};
-use crate::engine::rerun::{Breach, Effort, breach, patience};
+use crate::engine::rerun::{Breach, StepBudget, breach, patience};
 use crate::engine::script::{Lined, Script};
 use crate::engine::timeline::Timeline;
 use crate::kernel::Span;
@@ -10,7 +10,7 @@ use crate::ledger::Law;
 pub(super) use crate::engine::rerun::Recipe as Draft;
 
 /// In steps, over all trials: some seconds.
-const EFFORT: Effort = Effort::steps(600_000);
+const EFFORT: StepBudget = StepBudget::steps(600_000);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Item {
@@ -91,7 +91,7 @@ pub(super) struct Search {
     pub(super) breach: Breach,
     /// The most steps of one trial.
     most: usize,
-    effort: Effort,
+    effort: StepBudget,
     pub(super) thorough: bool,
 }
 

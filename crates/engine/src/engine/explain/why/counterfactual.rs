@@ -6,13 +6,13 @@ use std::ops::Range;
 use super::causes::rule_of;
 use crate::engine::branch::By;
 use crate::engine::explain::reduce::reduce;
-use crate::engine::rerun::{Breach, Effort, Recipe, patience, retry};
+use crate::engine::rerun::{Breach, Recipe, StepBudget, patience, retry};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
 
 /// In steps, over all replays: about a second.
-pub(super) const EFFORT: Effort = Effort::steps(200_000);
+pub(super) const EFFORT: StepBudget = StepBudget::steps(200_000);
 
 /// If the law breaks no later than this without a step, the step was not needed. Later steps draw
 /// other random numbers then, so messages may take a little longer.
@@ -28,7 +28,7 @@ pub(super) struct Counterfactuals<'t> {
     timeline: &'t Timeline,
     law: Law,
     breach: Breach,
-    effort: Effort,
+    effort: StepBudget,
     /// Whether there was time for every replay.
     pub(super) thorough: bool,
 }

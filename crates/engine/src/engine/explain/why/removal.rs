@@ -6,7 +6,7 @@
 use super::causes::rule_of;
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::replay::played_out;
-use crate::engine::rerun::Effort;
+use crate::engine::rerun::StepBudget;
 use crate::engine::timeline::Timeline;
 use crate::ledger::Law;
 
@@ -15,11 +15,11 @@ pub(super) struct Removals<'t> {
     law: Law,
     /// Each instruction by itself, with the place of its entry in the list.
     instructions: Vec<(usize, Interference)>,
-    effort: Effort,
+    effort: StepBudget,
 }
 
 impl<'t> Removals<'t> {
-    pub(super) fn new(run: &'t Timeline, law: Law, effort: Effort) -> Removals<'t> {
+    pub(super) fn new(run: &'t Timeline, law: Law, effort: StepBudget) -> Removals<'t> {
         let entries = interference::list(run, run.len()).into_iter().enumerate();
         let instructions =
             entries.flat_map(|(place, entry)| entry.split().map(move |one| (place, one)));

@@ -92,7 +92,7 @@ pub(super) struct Scales {
     pub(super) opening: Vec<(Phrase, Cents)>,
 }
 
-pub struct Survey {
+pub struct StageNeeds {
     pub lang: Lang,
     pub names: Vec<String>,
     pub cast: Cast,
@@ -112,11 +112,11 @@ pub struct Survey {
     pub(super) tracker: Option<Tracker>,
 }
 
-impl Survey {
-    pub(super) fn blank(run: &Timeline, lang: Lang) -> Survey {
+impl StageNeeds {
+    pub(super) fn blank(run: &Timeline, lang: Lang) -> StageNeeds {
         let (world, names) = (run.world(), run.world().names());
         let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
-        Survey {
+        StageNeeds {
             lang,
             cast: Cast {
                 machines: world.machines(),
@@ -136,8 +136,8 @@ impl Survey {
         }
     }
 
-    pub fn of(run: &Timeline, lang: Lang) -> Survey {
-        let mut survey = Survey::blank(run, lang);
+    pub fn of(run: &Timeline, lang: Lang) -> StageNeeds {
+        let mut survey = StageNeeds::blank(run, lang);
         let mut usual = run.undisturbed(0, run.setup().seed);
         // It may end sooner.
         let _ = usual.play(Until::Steps(USUAL_STEPS));
@@ -148,7 +148,7 @@ impl Survey {
 
     /// Makes room for what the same machines show in another run.
     pub fn make_room_for(&mut self, run: &Timeline) {
-        let mut other = Survey::blank(run, self.lang);
+        let mut other = StageNeeds::blank(run, self.lang);
         other.look_through(run);
         self.cast.include(&other.cast);
     }

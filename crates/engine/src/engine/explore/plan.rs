@@ -67,13 +67,13 @@ pub enum Purpose {
     /// This node crashes alone.
     Outage {
         node: NodeId,
-        leaves: Leaves,
+        leaves: OutageHarm,
     },
 }
 
 /// The harm that the search of an outage looks for. The worst is searched first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leaves {
+pub enum OutageHarm {
     MoneyLost,
     BankInDoubt,
     PaymentOpen,
@@ -112,7 +112,7 @@ impl Finding {
 
     /// Tells whether it has found an outage that loses money for good.
     pub(crate) fn is_loss(&self) -> bool {
-        matches!(self.part.purpose, Purpose::Outage { leaves: Leaves::MoneyLost, .. })
+        matches!(self.part.purpose, Purpose::Outage { leaves: OutageHarm::MoneyLost, .. })
             && self.found().is_some()
     }
 
@@ -122,7 +122,7 @@ impl Finding {
     }
 }
 
-pub struct Survey {
+pub struct SearchPlan {
     pub from: Rc<Timeline>,
     /// The user's question, with all its laws together.
     pub question: Question,
@@ -137,8 +137,8 @@ pub struct Survey {
     is_stopped: bool,
 }
 
-impl Survey {
-    pub fn new(from: Timeline, question: Question, chosen: &Chosen) -> Survey {
+impl SearchPlan {
+    pub fn new(from: Timeline, question: Question, chosen: &Chosen) -> SearchPlan {
         let from = Rc::new(from);
         let asked = if chosen.laws {
             vec![question.clone()]
@@ -160,7 +160,7 @@ impl Survey {
             }
         }
         planned.extend(outages.into_iter().flatten());
-        let mut survey = Survey {
+        let mut survey = SearchPlan {
             from,
             question,
             findings: Vec::new(),
@@ -175,7 +175,7 @@ impl Survey {
     }
 
     /// Lets each node that a question about the end spares crash alone, too.
-    pub fn with_outages(mut self) -> Survey {
+    pub fn with_outages(mut self) -> SearchPlan {
         if let Some((asked, _)) =
             self.current.as_ref().filter(|it| it.0.question.laws[0].is_of_the_end)
         {
@@ -205,13 +205,13 @@ impl Survey {
         self.current.is_some()
     }
 
-    /// Searches on for a moment. If that ends a search, returns its finding for [`Survey::add`].
+    /// Searches on for a moment. If that ends a search, returns its finding for [`SearchPlan::add`].
     pub(crate) fn search_on(&mut self) -> Option<Finding> {
         let (_, search) = self.current.as_mut()?;
         if search.go_on() { None } else { self.end_current() }
     }
 
-    /// Ends the running search with what is known so far, and returns its finding for [`Survey::add`].
+    /// Ends the running search with what is known so far, and returns its finding for [`SearchPlan::add`].
     pub(crate) fn interrupt(&mut self) -> Option<Finding> {
         self.is_stopped |= self.is_searching();
         self.end_current()
@@ -302,7 +302,7 @@ impl Survey {
         let certain = self.findings.iter().filter(|it| !it.is_artefact);
         certain.filter_map(|it| match it.part.purpose {
             Purpose::Outage { node, leaves }
-                if leaves == Leaves::PaymentOpen || it.found().is_some() =>
+                if leaves == OutageHarm::PaymentOpen || it.found().is_some() =>
             {
                 Some((node, it))
             }
@@ -338,9 +338,9 @@ fn outages(end: &Part, all: &Question) -> Vec<Part> {
     for node in world.node_ids().filter(spared) {
         let is_server = world.protocol().members[node.index()].role == Role::Server;
         let searches = [
-            for_good(law).map(|narrow| (Leaves::MoneyLost, narrow)),
-            is_server.then_some((Leaves::BankInDoubt, Law { facts: settled_or_sure, ..law })),
-            Some((Leaves::PaymentOpen, law)),
+            for_good(law).map(|narrow| (OutageHarm::MoneyLost, narrow)),
+            is_server.then_some((OutageHarm::BankInDoubt, Law { facts: settled_or_sure, ..law })),
+            Some((OutageHarm::PaymentOpen, law)),
         ];
         for (leaves, law) in searches.into_iter().flatten() {
             let mut question = all.clone();

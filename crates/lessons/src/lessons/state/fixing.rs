@@ -3,7 +3,7 @@
 //! It is a further screen of that page, so parts keep their numbers. While it is open, a run of a fix may stand in for
 //! the lesson's own.
 
-use super::Lecture;
+use super::LessonState;
 use crate::engine::Timeline;
 use crate::engine::script::FixIt;
 use crate::lessons::rehearsal::Rehearsal;
@@ -28,7 +28,7 @@ impl Tryout {
     }
 }
 
-impl Lecture {
+impl LessonState {
     #[doc(hidden)]
     pub fn fix_it(&self) -> Option<&FixIt> {
         self.fix_it.as_ref()
@@ -63,7 +63,7 @@ impl Lecture {
         self.number() == self.count() && !self.is_before_fix()
     }
 
-    /// Opens Fix it, if the lesson has it. [`Lecture::turn_to`] leaves it.
+    /// Opens Fix it, if the lesson has it. [`LessonState::turn_to`] leaves it.
     #[doc(hidden)]
     pub fn turn_to_fix(&mut self) {
         if let Some(page) = self.fix_page() {

@@ -1,4 +1,4 @@
-use super::ExamMessage::{self, GoToMoment, Hint, Mark, Restart};
+use super::ReviewMessage::{self, GoToMoment, Hint, Mark, Restart};
 use crate::catalog::Setup;
 use crate::engine::explore::{Bounds, Outcome, Question, at_the_start, explore, for_good};
 use crate::engine::script::fix_it::Expected;
@@ -7,7 +7,7 @@ use crate::kernel::{Action, NodeId, Span};
 use crate::lab::Runner;
 use crate::lessons::break_it::BreakIt;
 use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::{self, Exam, Lesson};
+use crate::lessons::{self, Lesson, Review};
 use crate::listings::{LineId, Listings};
 use crate::page::learn::fix::FixMessage;
 use crate::page::message::Message;
@@ -18,7 +18,7 @@ use crate::words::{Lang, unspaced};
 const NEXT: Act = Act::Lesson { onward: true };
 
 fn reviews() -> impl Iterator<Item = &'static Lesson> {
-    CHAPTERS.iter().map(|chapter| &**lessons::find(chapter.exam()).unwrap())
+    CHAPTERS.iter().map(|chapter| &**lessons::find(chapter.review()).unwrap())
 }
 
 struct Learner(State);
@@ -34,17 +34,17 @@ impl Learner {
         acts.into_iter().for_each(|act| self.0.update(Message::Act(act)));
     }
 
-    fn sends(&mut self, message: ExamMessage) {
-        self.0.update(Message::Exam(message));
+    fn sends(&mut self, message: ReviewMessage) {
+        self.0.update(Message::Review(message));
     }
 
-    fn sees<T>(&self, look: impl Fn(&Exam) -> T) -> T {
-        look(self.0.run().lecture().unwrap().exam.as_ref().unwrap())
+    fn sees<T>(&self, look: impl Fn(&Review) -> T) -> T {
+        look(self.0.run().lecture().unwrap().review.as_ref().unwrap())
     }
 
     fn follows_the_hints(&mut self) {
         self.sends(GoToMoment);
-        let gesture = self.sees(|exam| exam.break_it.gesture.clone()).unwrap();
+        let gesture = self.sees(|review| review.break_it.gesture.clone()).unwrap();
         let act = match gesture.instructions[..] {
             [Instruction::Fire { node, .. }] => Act::Play(PlayAct::Turn(node)),
             _ => Act::Give(gesture.instructions, gesture.lasts),
@@ -69,16 +69,16 @@ impl Learner {
 fn every_review_is_won_by_its_line_its_hints_and_a_fix_that_holds() {
     for review in reviews() {
         let mut learner = Learner::at(review.id);
-        learner.sends(Mark(learner.sees(|exam| exam.listings.to_blame(review.id)).unwrap()));
+        learner.sends(Mark(learner.sees(|shown| shown.listings.to_blame(review.id)).unwrap()));
         learner.acts([NEXT]);
         learner.follows_the_hints();
         learner.acts([NEXT, NEXT]);
         learner.chooses_a_fix(review, false);
-        assert_eq!(learner.0.exam_wins(), Some([true, true, false]), "{}", review.id);
+        assert_eq!(learner.0.review_wins(), Some([true, true, false]), "{}", review.id);
         learner.chooses_a_fix(review, true);
         assert_eq!(learner.0.done, [review.id]);
         learner.acts([Act::Clicker { onward: true }]);
-        assert_eq!(learner.0.table_shown().unwrap().exam(), review.id);
+        assert_eq!(learner.0.table_shown().unwrap().review(), review.id);
     }
 }
 
@@ -92,7 +92,7 @@ fn no_review_is_won_by_doing_nothing() {
         learner.acts([NEXT]);
         assert!(learner.0.run().lecture().unwrap().shows_its_damage(), "{}", review.id);
         learner.acts([NEXT, Act::Follow(format!("learn/{}/break", review.id)), Act::ToEnd]);
-        assert_eq!((learner.0.exam_wins(), learner.0.done.len()), (Some([false; 3]), 0));
+        assert_eq!((learner.0.review_wins(), learner.0.done.len()), (Some([false; 3]), 0));
     }
 }
 
@@ -127,11 +127,11 @@ fn a_miss_can_be_tried_again_and_another_way_wins_too() {
     };
     let mut learner = Learner::at("review-locks/break");
     learner.acts([pause(1), Act::ToEnd]);
-    assert!(!learner.sees(|exam| exam.has_broken));
+    assert!(!learner.sees(|review| review.has_broken));
     learner.sends(GoToMoment);
     learner.acts([Act::Step, Act::Step, pause(90), Act::ToEnd]);
     learner.sends(Restart);
-    assert!(learner.sees(|exam| exam.has_broken));
+    assert!(learner.sees(|review| review.has_broken));
     assert_eq!(learner.0.run().look().len(), 1);
 }
 
@@ -146,7 +146,7 @@ fn progress_survives_a_reload_and_another_lesson() {
     assert_eq!(later.0.run().look().fingerprint(), learner.0.run().look().fingerprint());
     later.acts([Act::OpenLesson("double-spend")]);
     later.0.update(Message::Go(later.0.way_into("review-queues")));
-    let progress = later.sees(|exam| (exam.marks.clone(), exam.hints, exam.has_broken));
+    let progress = later.sees(|review| (review.marks.clone(), review.hints, review.has_broken));
     assert_eq!(progress, (vec![line], 1, true));
 }
 
@@ -181,9 +181,9 @@ fn the_hints_are_those_of_the_run_that_a_fresh_search_finds() {
         let found = review.source.replace(only_rule(&review.source), &rule);
         let run = Script::parse(&found).unwrap().play().timeline;
         let derived = BreakIt::new(&run, review.fix_it().unwrap().goal.law).hints(Lang::En);
-        let shown = learner.sees(|exam| exam.break_it.hints(Lang::En));
+        let shown = learner.sees(|review| review.break_it.hints(Lang::En));
         assert_eq!(shown, derived, "{} needs the rule: {rule}", review.id);
-        let hints = learner.sees(|exam| exam.break_it.hints(Lang::Zh));
+        let hints = learner.sees(|review| review.break_it.hints(Lang::Zh));
         assert_eq!((hints.len(), unspaced(&hints.concat())), (4, None), "{}", review.id);
     }
 }

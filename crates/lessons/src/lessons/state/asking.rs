@@ -1,6 +1,6 @@
 //! A page's question: its words, its moment, and the screen on which it stands.
 
-use super::Lecture;
+use super::LessonState;
 use crate::engine::Until;
 use crate::lessons::choices::choice_text;
 use crate::lessons::rehearsal::Rehearsal;
@@ -18,7 +18,7 @@ pub struct Asked {
 
 const AT_THE_END: Text = Text::new("At the end of this run", "这次运行结束时");
 
-impl Lecture {
+impl LessonState {
     /// Tells whether this page's question gets a screen of its own, after the text.
     #[doc(hidden)]
     pub fn asks_apart(&self) -> bool {

@@ -2,13 +2,13 @@
 
 use crate::engine::{Instruction, turns};
 use crate::kernel::{Action, Span};
-use crate::lessons::Lecture;
+use crate::lessons::LessonState;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
 
 impl State {
     /// Takes an act as the answer to a lesson's task. `false`: it is none, and is still to be carried out.
-    pub(crate) fn answer_exercise(&mut self, act: &Act) -> bool {
+    pub(crate) fn answer_your_turn(&mut self, act: &Act) -> bool {
         let (gesture, lasts) = match act {
             Act::Give(all, lasts) if !all.iter().all(Instruction::is_harmless) => {
                 (all.clone(), *lasts)
@@ -50,7 +50,7 @@ impl State {
     /// Puts the learner's own try away, if one is shown.
     pub(crate) fn end_own_try(&mut self) {
         if self.run().lecture().is_some_and(|lecture| lecture.shows_own_try()) {
-            self.runs[self.at].teach(Lecture::end_own_try);
+            self.runs[self.at].teach(LessonState::end_own_try);
             (self.selected, self.playing) = (None, false);
         }
     }

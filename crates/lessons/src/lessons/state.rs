@@ -9,13 +9,13 @@
 //! is crowded, the current part gets more of it.
 
 mod asking;
-pub(super) mod exam;
-mod exercise;
 mod fixing;
 mod order;
 mod own_try;
 mod pages;
+pub(super) mod review;
 mod texts;
+mod your_turn;
 
 use std::sync::{Arc, OnceLock};
 
@@ -32,7 +32,7 @@ pub use own_try::TryReport;
 use pages::{Page, pages};
 pub(super) use texts::slide;
 
-pub struct Lecture {
+pub struct LessonState {
     lesson: Arc<Lesson>,
     /// The mistake's run, then the [later ones](Lesson::later_runs).
     stages: Vec<Timeline>,
@@ -44,7 +44,7 @@ pub struct Lecture {
     pub(super) prologue: bool,
     /// The step at which the prologue rests, unless the texts end before it.
     cover: Option<usize>,
-    /// Whether the page has gone on to its question, and so past the fault of its exercise, or on to the cured run.
+    /// Whether the page has gone on to its question, and so past the fault of "Your turn", or on to the cured run.
     is_at_question: bool,
     /// By language, found when they are first drawn.
     first_uses: [OnceLock<FirstUses>; 2],
@@ -52,17 +52,17 @@ pub struct Lecture {
     is_at_fix: bool,
     tryout: Option<Tryout>,
     #[doc(hidden)]
-    pub exam: Option<exam::Exam>,
+    pub review: Option<review::Review>,
     own_try: Option<OwnTry>,
     /// A try that was put away after the learner had changed it further, until the page takes it.
     #[doc(hidden)]
     pub changed_try: Option<Timeline>,
 }
 
-impl Lecture {
+impl LessonState {
     /// # Errors
     /// A move of the script is not possible, or the moment of a question never comes.
-    pub fn new(lesson: Arc<Lesson>) -> Result<Lecture, Halt> {
+    pub fn new(lesson: Arc<Lesson>) -> Result<LessonState, Halt> {
         let script = &lesson.script;
         let later = lesson.later_runs();
         let mut rehearsals = Vec::new();
@@ -76,7 +76,7 @@ impl Lecture {
         };
         let stages = rehearsals.iter().map(stage).collect();
         let pages = pages(script, &later, &mut rehearsals, lesson.is_own())?;
-        let mut lecture = Lecture {
+        let mut lecture = LessonState {
             cover: cover::telling_step(script, &rehearsals[0]),
             names: lesson.names(),
             first_uses: Default::default(),
@@ -90,12 +90,12 @@ impl Lecture {
             is_at_question: false,
             is_at_fix: false,
             tryout: None,
-            exam: None,
+            review: None,
             own_try: None,
             changed_try: None,
         };
-        lecture.exam = exam::Exam::of(&lecture);
-        lecture.reset_exam_run();
+        lecture.review = review::Review::of(&lecture);
+        lecture.reset_review_run();
         lecture.arrive();
         Ok(lecture)
     }
@@ -228,7 +228,7 @@ impl Lecture {
     }
 
     pub fn target(&self) -> usize {
-        if self.exam_task().is_some() {
+        if self.review_task().is_some() {
             return self.position();
         }
         if let Some(tryout) = self.shown_tryout() {
@@ -253,7 +253,7 @@ impl Lecture {
 
     /// Whether the run is where this page ends, with none of the learner's changes.
     pub fn arrived(&self) -> bool {
-        self.position() == self.target() && (self.is_on_its_way() || self.exam_task().is_some())
+        self.position() == self.target() && (self.is_on_its_way() || self.review_task().is_some())
     }
 
     /// Whether the learner has not interfered with the run that is shown.
@@ -279,20 +279,21 @@ impl Lecture {
     }
 
     /// Opens page `number` (from 1, or 0 for the prologue) without going there: the run that it shows is
-    /// brought onto the lecture's own way, and [`Lecture::approach`] then takes it on, a step at a time.
+    /// brought onto the lecture's own way, and [`LessonState::approach`] then takes it on, a step at a time.
     /// `false`: there is no such page.
     pub fn turn_to(&mut self, number: usize) -> bool {
         // An introduction has no damage to open with, and a review must not show it.
-        let number = number.max(usize::from(self.lesson.is_introduction() || self.exam.is_some()));
-        let had_task = self.exam_task().is_some();
+        let number =
+            number.max(usize::from(self.lesson.is_introduction() || self.review.is_some()));
+        let had_task = self.review_task().is_some();
         let there_is = number <= self.count();
         if there_is {
             self.put_try_away();
             (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }
-        if had_task != self.exam_task().is_some() {
-            self.reset_exam_run();
+        if had_task != self.review_task().is_some() {
+            self.reset_review_run();
         }
         self.come_back();
         there_is
@@ -315,7 +316,7 @@ impl Lecture {
     /// Brings the run that is shown onto the lecture's own way, if the learner has left it: onto a branch that has
     /// every step of the lecture's and no other, so that nothing of the learner's lies ahead.
     fn come_back(&mut self) {
-        if self.exam_task().is_some() {
+        if self.review_task().is_some() {
             return;
         }
         let (stage, rehearsal) = self.shown_mut();

@@ -1,9 +1,9 @@
 //! A gesture at a `try` that is not the script's. It is played in a run of its own, without the scripted fault, and
 //! judged by its damage. The lesson's run waits meanwhile.
 
-use super::Lecture;
-use super::exercise::does_harm;
+use super::LessonState;
 use super::fixing::Tryout;
+use super::your_turn::does_harm;
 use crate::engine::{By, Timeline};
 use crate::kernel::Refusal;
 use crate::protocols::simulation::Event;
@@ -51,7 +51,7 @@ pub struct TryReport {
     pub story: String,
 }
 
-impl Lecture {
+impl LessonState {
     /// Plays a gesture in place of the scripted fault. `false`: no task waits for one, or it is not possible.
     #[doc(hidden)]
     pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {

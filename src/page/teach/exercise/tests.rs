@@ -1,4 +1,4 @@
-//! A drill as its trainer leads it.
+//! An exercise as its trainer leads it.
 
 use super::*;
 use crate::json;
@@ -25,19 +25,19 @@ fn at_the_end_of(lesson: &str) -> State {
     page
 }
 
-/// Lets three of four students solve the open drill.
+/// Lets three of four students solve the open exercise.
 fn hear_solutions(page: &mut State) {
     let shown = page.shown().unwrap();
     let choices = ["pause worker-a", "unsolved"].map(|name| Both::of(|_| name.into())).into();
     let (truth, votes) = (vec![0], vec![3, 1]);
-    let tally = Tally { question: shown.drill, choices, truth, votes, ..Tally::default() };
+    let tally = Tally { question: shown.exercise, choices, truth, votes, ..Tally::default() };
     let runs = vec!["run lock/row\nat 0s submit order 42\nplay 5 steps".into()];
     let standing = Some(Standing { round: shown.round, tally, runs });
     page.update(Message::Act(Act::Class(json::write(&Report { standing, ..Report::default() }))));
 }
 
 fn reloaded(page: &State) -> State {
-    let fresh = State { guise: Guise::Presented, ..State::new(Lang::En, true) };
+    let fresh = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
     saved::restore(&saved::save(page), fresh).unwrap()
 }
 
@@ -46,7 +46,7 @@ fn a_solution_is_played_and_the_slides_go_on() {
     let mut page = at_the_end_of("the-lock-that-expired");
     turn(&mut page, true);
     let (slide, runs) = (page.slide(), page.runs.len());
-    assert_eq!(page.shown().unwrap().drill, "review-locks/break");
+    assert_eq!(page.shown().unwrap().exercise, "review-locks/break");
     hear_solutions(&mut page);
     for (onward, next) in [(false, slide), (true, None)] {
         page.update(Message::Teach(TeachMessage::WatchSolution(0)));
@@ -61,43 +61,48 @@ fn a_solution_is_played_and_the_slides_go_on() {
 }
 
 #[test]
-fn a_drill_that_nobody_solves_gets_its_answer_with_the_next_press() {
-    for (kind, begins) in [(DrillKind::Break, "One way to break it"), (DrillKind::Fix, "One fix")] {
+fn an_exercise_that_nobody_solves_gets_its_answer_with_the_next_press() {
+    for (kind, begins) in
+        [(ExerciseKind::Break, "One way to break it"), (ExerciseKind::Fix, "One fix")]
+    {
         let mut page = at_the_end_of("the-lock-that-expired");
-        page.update(Message::Teach(TeachMessage::SetDrill(kind)));
+        page.update(Message::Teach(TeachMessage::SetExercise(kind)));
         for (onward, next) in [(false, page.slide()), (true, None)] {
             assert_eq!(prompt(&page).last().unwrap(), "A sample solution plays.");
             turn(&mut page, true);
-            assert!(page.teach.drills.watched.as_ref().unwrap().story.en.starts_with(begins));
+            assert!(page.teach.exercises.watched.as_ref().unwrap().story.en.starts_with(begins));
             assert_eq!(prompt(&page).last().unwrap(), "The slide before this exercise.");
             turn(&mut page, onward);
-            assert_eq!((page.slide(), page.teach.drills.watched.is_some()), (next, false));
+            assert_eq!((page.slide(), page.teach.exercises.watched.is_some()), (next, false));
         }
     }
 }
 
 #[test]
-fn each_answer_solves_its_drill() {
-    for exam in crate::lessons::chapters::CHAPTERS.iter().map(|chapter| chapter.exam()) {
-        let goal = crate::lessons::find(exam).unwrap().fix_it().unwrap().goal.law;
-        for kind in DrillKind::ALL {
-            let (run, _) = Drill { kind, exam }.answer().unwrap();
+fn each_answer_solves_its_exercise() {
+    for review in crate::lessons::chapters::CHAPTERS.iter().map(|chapter| chapter.review()) {
+        let goal = crate::lessons::find(review).unwrap().fix_it().unwrap().goal.law;
+        for kind in ExerciseKind::ALL {
+            let (run, _) = Exercise { kind, review }.answer().unwrap();
             let is_broken = run.broken().iter().any(|(law, _)| *law == goal);
-            assert_eq!(is_broken, kind == DrillKind::Break, "{exam}");
+            assert_eq!(is_broken, kind == ExerciseKind::Break, "{review}");
         }
     }
 }
 
 #[test]
-fn an_unplanned_drill_names_its_solutions_and_leads_back_to_its_lesson() {
+fn an_unplanned_exercise_names_its_solutions_and_leads_back_to_its_lesson() {
     let mut page = at_the_end_of("in-doubt-for-ever");
     let before = page.shown();
-    page.update(Message::Teach(TeachMessage::SetDrill(DrillKind::Fix)));
-    assert_eq!(reloaded(&page).drill().unwrap().id(), "review-transactions/fix");
+    page.update(Message::Teach(TeachMessage::SetExercise(ExerciseKind::Fix)));
+    assert_eq!(reloaded(&page).exercise().unwrap().id(), "review-transactions/fix");
     hear_solutions(&mut page);
     for onward in [true, false, true] {
         turn(&mut page, onward);
-        assert_eq!((page.teach.drills.named.is_some(), page.drill().is_some()), (onward, true));
+        assert_eq!(
+            (page.teach.exercises.named.is_some(), page.exercise().is_some()),
+            (onward, true)
+        );
     }
     turn(&mut page, true);
     assert_eq!(page.shown(), before);

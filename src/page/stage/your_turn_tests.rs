@@ -5,7 +5,7 @@ use super::*;
 use crate::engine::Instruction;
 use crate::engine::news::is_fault;
 use crate::kernel::{Action, NodeId, Span};
-use crate::lessons::{self, Lecture, Side, TryReport, chapters};
+use crate::lessons::{self, LessonState, Side, TryReport, chapters};
 use crate::page::saved::{restore, save};
 use crate::page::state::{PlayAct, State};
 use crate::words::gesture;
@@ -52,7 +52,7 @@ fn has_gone_on(page: &State, task: usize) -> bool {
 fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
     let motion = Motion::new(&props(page.run(), size));
     let (survey, layout, length) = (&motion.survey, &motion.layout, menu::a_while(&motion));
-    let choices = match hint::exercise(page.run(), layout, &motion.now)? {
+    let choices = match hint::your_turn(page.run(), layout, &motion.now)? {
         Target::Node(node) => {
             layout.place(node)?;
             menu::for_node(&motion, node, motion.now.moment.nodes[node.index()].health, length)
@@ -75,7 +75,7 @@ fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
 #[test]
 fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
     let lacks_task = |id: &&str| {
-        let lecture = Lecture::new(lessons::find(id).unwrap().clone()).unwrap();
+        let lecture = LessonState::new(lessons::find(id).unwrap().clone()).unwrap();
         let run = lecture.rehearsed(Side::Mistake);
         let mut faultless = crate::page::playground::begun_again(run);
         lecture.lesson().script.task.cure.is_some()
@@ -108,8 +108,8 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
 #[test]
 fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
     for chapter in chapters::CHAPTERS {
-        let lecture = Lecture::new(lessons::find(chapter.exam()).unwrap().clone()).unwrap();
-        let task = lecture.exam.unwrap().break_it;
+        let lecture = LessonState::new(lessons::find(chapter.review()).unwrap().clone()).unwrap();
+        let task = lecture.review.unwrap().break_it;
         let (gesture, run) = (task.gesture.unwrap(), Run::new(task.moment));
         let motion = Motion::new(&props(&run, PHONE[1]));
         let (moment, length) = (&motion.now.moment, Span::s(40));
@@ -147,7 +147,7 @@ fn every_kind_of_scripted_fault_has_a_gesture() {
             "run commit/tcc\nat 0s submit transfer 7\nwhen bank-north reserves {fault}\n\
              play until bank-north reserves\nsay Before.\ntry Do it.\nplay until quiet\nsay After."
         );
-        let lecture = Lecture::new(lessons::Lesson::new("", script).unwrap().into()).unwrap();
+        let lecture = LessonState::new(lessons::Lesson::new("", script).unwrap().into()).unwrap();
         let mut page = State::new(Lang::En, true);
         page.runs[0] = Run::of_lesson(lecture);
         page.act(as_told(&page, PHONE[1]).expect(fault));

@@ -1,4 +1,4 @@
-//! `POST /class/solution`: a student begins a drill, or hands in a solution.
+//! `POST /class/solution`: a student begins an exercise, or hands in a solution.
 //!
 //! Solutions are judged in turn, off the thread that answers requests. A device has one place in that queue, and each
 //! replay is bounded, so no student can hold up the others.
@@ -17,7 +17,7 @@ use axum::http::StatusCode;
 use serde::Deserialize;
 
 use super::class::{Class, is_device};
-use crate::lessons::drill::Drill;
+use crate::lessons::exercise::Exercise;
 pub(super) use book::{Book, Progress};
 use judge::{Judge, MOST_BYTES};
 
@@ -37,7 +37,8 @@ impl Queue {
 #[derive(Deserialize)]
 pub(super) struct HandIn {
     device: String,
-    drill: String,
+    #[serde(rename = "drill")]
+    exercise: String,
     /// A script or the name of a fix; empty from a student who begins.
     solution: String,
 }
@@ -46,7 +47,8 @@ pub(super) async fn hand_in(
     State(class): State<Arc<Class>>,
     Json(sent): Json<HandIn>,
 ) -> StatusCode {
-    let Some(drill) = Drill::with_id(&sent.drill).filter(|_| is_device(&sent.device)) else {
+    let Some(exercise) = Exercise::with_id(&sent.exercise).filter(|_| is_device(&sent.device))
+    else {
         return StatusCode::BAD_REQUEST;
     };
     if sent.solution.len() > MOST_BYTES {
@@ -55,7 +57,7 @@ pub(super) async fn hand_in(
     if class.room().see(&sent.device, class.now()).is_none() {
         return StatusCode::SERVICE_UNAVAILABLE;
     }
-    let Some(has_solved) = class.room().drills_mut().begin(&sent.drill, &sent.device) else {
+    let Some(has_solved) = class.room().exercises_mut().begin(&sent.exercise, &sent.device) else {
         return StatusCode::CONFLICT;
     };
     if has_solved || sent.solution.is_empty() {
@@ -65,14 +67,16 @@ pub(super) async fn hand_in(
         return StatusCode::TOO_MANY_REQUESTS;
     }
     // A task of its own goes on when the student's connection breaks.
-    tokio::spawn(take_turn(class, drill, sent)).await.unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
+    tokio::spawn(take_turn(class, exercise, sent))
+        .await
+        .unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }
 
-async fn take_turn(class: Arc<Class>, drill: Drill, sent: HandIn) -> StatusCode {
+async fn take_turn(class: Arc<Class>, exercise: Exercise, sent: HandIn) -> StatusCode {
     let mut judge = Arc::clone(&class.queue.judge).lock_owned().await;
-    let judged = tokio::task::spawn_blocking(move || judge.judge(drill, &sent.solution)).await;
+    let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &sent.solution)).await;
     class.queue.waiting().remove(&sent.device);
     let Ok(Some(solution)) = judged else { return StatusCode::UNPROCESSABLE_ENTITY };
-    class.room().drills_mut().solve(&sent.drill, &sent.device, solution);
+    class.room().exercises_mut().solve(&sent.exercise, &sent.device, solution);
     StatusCode::NO_CONTENT
 }

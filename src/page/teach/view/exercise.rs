@@ -1,13 +1,13 @@
-//! A drill on the projector: its slide, and a solution's story.
+//! An exercise on the projector: its slide, and a solution's story.
 
 use yew::prelude::*;
 
 use super::class::class_here;
-use crate::lessons::drill::Drill;
+use crate::lessons::exercise::Exercise;
 use crate::page::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
-use crate::page::teach::drill::Standing;
+use crate::page::teach::exercise::Standing;
 use crate::page::view::context::use_send;
 use crate::words::Text;
 use crate::words::text::fill;
@@ -18,13 +18,13 @@ const UNNAMED: Text = Text::new("Solution {}", "解法 {}");
 const BACK: Text = Text::new("Back to the exercise", "返回练习");
 
 /// Draws the counts, and a button for each group of solutions.
-pub(super) fn progress(state: &State, drill: Drill, act: &Callback<Act>) -> Html {
+pub(super) fn progress(state: &State, exercise: Exercise, act: &Callback<Act>) -> Html {
     let (lang, none) = (state.lang, Standing::default());
     let Standing { tally, runs, .. } = state.standing().unwrap_or(&none);
     let counts = [tally.voters(), tally.right_votes()].map(|count| count.to_string());
     let mut groups = Vec::new();
     for (nth, (name, count)) in tally.choices.iter().zip(&tally.votes).enumerate() {
-        let name = match state.teach.drills.named == Some(drill) {
+        let name = match state.teach.exercises.named == Some(exercise) {
             false if nth < runs.len() => fill(UNNAMED.say(lang), &[(nth + 1).to_string()]),
             _ => name.say(lang).into(),
         };
@@ -33,9 +33,9 @@ pub(super) fn progress(state: &State, drill: Drill, act: &Callback<Act>) -> Html
     }
     groups.pop(); // those who have only begun
     html! {
-        <div class="drill">
+        <div class="exercise">
             <p role="status">{ fill(COUNT.say(lang), &counts) }</p>
-            <div class="drill-groups">{ Html::from_iter(groups) }</div>
+            <div class="exercise-groups">{ Html::from_iter(groups) }</div>
             { class_here(state, act) }
         </div>
     }
@@ -43,10 +43,10 @@ pub(super) fn progress(state: &State, drill: Drill, act: &Callback<Act>) -> Html
 
 /// Draws the story beside a solution, if one is on the projector.
 pub(crate) fn solution(state: &State) -> Option<Html> {
-    let (lang, watched) = (state.lang, state.teach.drills.watched.as_ref()?);
+    let (lang, watched) = (state.lang, state.teach.exercises.watched.as_ref()?);
     let back = Message::Act(Act::Clicker { onward: false });
     Some(html! {
-        <div class="story drill-solution">
+        <div class="story exercise-solution">
             <p id="lesson-title" class="lesson-key">{ watched.story.say(lang) }</p>
             { button(BACK.say(lang).into(), Some(back)) }
         </div>

@@ -1,7 +1,7 @@
 //! The texts of the page that is open: for the learner, the projector and the speaker.
 
-use super::Lecture;
-use super::exercise::does_harm;
+use super::LessonState;
+use super::your_turn::does_harm;
 use crate::engine::script::Part;
 use crate::lessons::outcome::label;
 use crate::lessons::terms::FirstUses;
@@ -16,7 +16,7 @@ const AGAIN: Text = Text::new(
 const FAULTLESS: Text = Text::new("Again, with one change: “{}”.", "再来一遍，只改一处：“{}”。");
 const ANEW: Text = Text::new("A new run: “{}”.", "新的一次运行：“{}”。");
 
-impl Lecture {
+impl LessonState {
     /// In paragraphs.
     pub fn text(&self, lang: Lang) -> Vec<&str> {
         if self.prologue {

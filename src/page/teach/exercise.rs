@@ -1,7 +1,7 @@
-//! A class's drill on the page: the trainer sets it and plays its solutions, and a student's page offers one.
+//! A class's exercise on the page: the trainer sets it and plays its solutions, and a student's page offers one.
 //!
 //! The server judges and groups the solutions. A solution on the projector is a run of its own beside the lesson's, and
-//! is closed as soon as anything else is shown. Addresses and sessions name the drill's slide in its place.
+//! is closed as soon as anything else is shown. Addresses and sessions name the exercise's slide in its place.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -11,19 +11,19 @@ use serde::{Deserialize, Serialize};
 use super::class::Both;
 use super::results::Tally;
 use crate::engine::{Script, Timeline};
-use crate::lessons::drill::{Drill, DrillKind};
+use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::Slide;
 use crate::page::run::Run;
-use crate::page::state::{Act, Dialog, Guise, State};
+use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::words::Text;
 use crate::words::text::fill;
 
 const SOLUTION: Text = Text::new("From the class: {}", "学员的解法：{}");
 
-/// The server's count of the latest drill.
+/// The server's count of the latest exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Standing {
-    /// The [`Drills::round`] in which it was set.
+    /// The [`Exercises::round`] in which it was set.
     pub(crate) round: u32,
     /// The groups of solutions as right choices, the largest first. The last choice is for those who have only begun.
     pub(crate) tally: Tally,
@@ -32,18 +32,18 @@ pub(crate) struct Standing {
 }
 
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Drills {
-    /// A drill outside the course's plan. Its slide covers the one at which it was set.
-    pub(crate) unplanned: Option<Drill>,
+pub(crate) struct Exercises {
+    /// An exercise outside the course's plan. Its slide covers the one at which it was set.
+    pub(crate) unplanned: Option<Exercise>,
     /// The number of classes that were begun, by which one server tells their solutions apart.
     pub(crate) round: u32,
-    /// The drill whose groups of solutions show their names. Earlier, those would help the students who still work.
-    pub(super) named: Option<Drill>,
+    /// The exercise whose groups of solutions show their names. Earlier, those would help the students who still work.
+    pub(super) named: Option<Exercise>,
     standing: Option<Standing>,
     pub(crate) watched: Option<Watched>,
 }
 
-impl Drills {
+impl Exercises {
     pub(super) fn begin_round(&mut self) {
         (self.round, self.named) = (self.round.wrapping_add(1), None);
     }
@@ -59,29 +59,30 @@ pub(crate) struct Watched {
 }
 
 impl State {
-    pub(super) fn set_drill(&mut self, kind: DrillKind) {
+    pub(super) fn set_exercise(&mut self, kind: ExerciseKind) {
         self.come_back();
-        let drill = self.run().lecture().map(|lecture| Drill::at(lecture.lesson(), kind));
-        (self.teach.drills.unplanned, self.dialog) = (drill, None);
+        let exercise = self.run().lecture().map(|lecture| Exercise::at(lecture.lesson(), kind));
+        (self.teach.exercises.unplanned, self.dialog) = (exercise, None);
     }
 
-    pub(super) fn drill(&self) -> Option<Drill> {
-        if let Slide::Drill(drill) = self.slide()? { Some(drill) } else { None }
+    pub(super) fn exercise(&self) -> Option<Exercise> {
+        if let Slide::Exercise(exercise) = self.slide()? { Some(exercise) } else { None }
     }
 
-    /// Returns the count of the drill whose slide is shown.
+    /// Returns the count of the exercise whose slide is shown.
     pub(super) fn standing(&self) -> Option<&Standing> {
-        let (id, Drills { standing, round, .. }) = (self.drill()?.id(), &self.teach.drills);
+        let (id, Exercises { standing, round, .. }) =
+            (self.exercise()?.id(), &self.teach.exercises);
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
     }
 
     /// Takes the server's count into the results, also that of solutions which come after the slide.
     pub(super) fn hear_standing(&mut self, standing: Option<Standing>) {
-        let before = std::mem::replace(&mut self.teach.drills.standing, standing.clone());
+        let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
         let is_news = before != standing && (before.is_some() || self.standing().is_some());
         if let Some(Standing { round, tally, .. }) = standing
-            && round == self.teach.drills.round
+            && round == self.teach.exercises.round
             && is_news
         {
             self.note_tally(Tally { cohort: self.teach.cohort.clone(), ..tally });
@@ -93,7 +94,7 @@ impl State {
         let timeline = Script::parse(runs.get(group)?).ok()?.play().timeline;
         let name = tally.choices.get(group)?;
         let story = Both::of(|lang| fill(SOLUTION.say(lang), &[name.say(lang).to_owned()]));
-        self.teach.drills.named = self.drill();
+        self.teach.exercises.named = self.exercise();
         self.play_solution(timeline, story);
         Some(())
     }
@@ -103,7 +104,7 @@ impl State {
             timeline.seek(0);
         }
         let run = Run::new(timeline);
-        self.teach.drills.watched =
+        self.teach.exercises.watched =
             Some(Watched { story, run: run.clone(), lesson: self.run().clone() });
         self.open(run);
         (self.playing, self.to_beat, self.fit) = (!self.still, false, true);
@@ -111,33 +112,33 @@ impl State {
 
     /// Returns the run that is shown, or for a solution its lesson.
     pub(crate) fn addressed_run(&self) -> &Run {
-        match &self.teach.drills.watched {
+        match &self.teach.exercises.watched {
             Some(Watched { run, lesson, .. }) if run.is(self.run()) => lesson,
             _ => self.run(),
         }
     }
 
-    /// Returns the page at the drill's slide, while a solution is on the projector.
+    /// Returns the page at the exercise's slide, while a solution is on the projector.
     pub(crate) fn without_solution(&self) -> Option<State> {
-        let mut page = self.teach.drills.watched.as_ref().map(|_| self.clone())?;
+        let mut page = self.teach.exercises.watched.as_ref().map(|_| self.clone())?;
         page.close_solution();
         Some(page)
     }
 
     /// Tells whether the slide names its solutions. `None`: it has none.
     pub(super) fn names_solutions(&self) -> Option<bool> {
-        self.standing()?.runs.first().map(|_| self.teach.drills.named == self.drill())
+        self.standing()?.runs.first().map(|_| self.teach.exercises.named == self.exercise())
     }
 
-    /// Returns the slide's drill if no solution has come in.
-    pub(super) fn unsolved_drill(&self) -> Option<Drill> {
-        self.drill().filter(|_| self.names_solutions().is_none())
+    /// Returns the slide's exercise if no solution has come in.
+    pub(super) fn unsolved_exercise(&self) -> Option<Exercise> {
+        self.exercise().filter(|_| self.names_solutions().is_none())
     }
 
     /// Closes the solution on the projector. `false`: there is none.
     fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
-        let Some(Watched { run, .. }) = self.teach.drills.watched.take() else { return false };
+        let Some(Watched { run, .. }) = self.teach.exercises.watched.take() else { return false };
         if self.runs.len() > 1 {
             self.runs.retain(|open| !open.is(&run));
         }
@@ -146,8 +147,8 @@ impl State {
         true
     }
 
-    /// Turns between a drill, its named groups and a solution. `false`: the act is still to be carried out.
-    pub(crate) fn turn_from_drill(&mut self, act: &Act) -> bool {
+    /// Turns between an exercise, its named groups and a solution. `false`: the act is still to be carried out.
+    pub(crate) fn turn_from_exercise(&mut self, act: &Act) -> bool {
         if *act == Act::Dialog(Some(Dialog::Lessons)) {
             self.close_solution();
         }
@@ -155,7 +156,8 @@ impl State {
         if self.dialog.is_some() {
             return false;
         }
-        if onward && let Some((run, [en, zh])) = self.unsolved_drill().and_then(Drill::answer) {
+        if onward && let Some((run, [en, zh])) = self.unsolved_exercise().and_then(Exercise::answer)
+        {
             self.play_solution(run, Both { en, zh });
             return true;
         }
@@ -163,31 +165,33 @@ impl State {
             return true;
         }
         if self.names_solutions() == Some(!onward) {
-            self.teach.drills.named = if onward { self.drill() } else { None };
+            self.teach.exercises.named = if onward { self.exercise() } else { None };
             return true;
         }
-        self.teach.drills.unplanned.take().is_some()
+        self.teach.exercises.unplanned.take().is_some()
     }
 
-    /// Closes a solution and an unplanned drill if a message has led elsewhere.
-    pub(crate) fn leave_drill(&mut self, has_moved: bool) {
-        let has_left = has_moved || self.guise != Guise::Presented;
-        let watched = self.teach.drills.watched.as_ref();
+    /// Closes a solution and an unplanned exercise if a message has led elsewhere.
+    pub(crate) fn leave_exercise(&mut self, has_moved: bool) {
+        let has_left = has_moved || self.guise != DisplayMode::Presented;
+        let watched = self.teach.exercises.watched.as_ref();
         if has_left || watched.is_some_and(|watched| !watched.run.is(self.run())) {
             self.close_solution();
-            self.teach.drills.unplanned = None;
+            self.teach.exercises.unplanned = None;
         }
     }
 
-    /// Names the drill that the open part of a review is, and on further lines its solution, if the screen shows one.
-    pub(crate) fn drill_work(&self) -> Option<String> {
+    /// Names the exercise that the open part of a review is, and on further lines its solution, if the screen shows one.
+    pub(crate) fn exercise_work(&self) -> Option<String> {
         let lecture = self.run().lecture().filter(|_| !self.screen.is_home)?;
-        let exam = lecture.exam.as_ref()?;
+        let review = lecture.review.as_ref()?;
         let solution = match self.attempts() {
             Some(attempts) => {
                 (attempts.on_stage()).filter(|fix| fix.works()).map(|fix| fix.name.clone())
             }
-            None => lecture.exam_task().and_then(|_| exam.break_it.solution(lecture.timeline())),
+            None => {
+                lecture.review_task().and_then(|_| review.break_it.solution(lecture.timeline()))
+            }
         };
         Some([lecture.vote_id(&lecture.part_name()), solution.unwrap_or_default()].join("\n"))
     }

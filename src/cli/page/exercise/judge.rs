@@ -8,7 +8,7 @@ use crate::engine::fix::{Trial, same_run};
 use crate::engine::news::is_fault;
 use crate::engine::script::Fix;
 use crate::engine::{Move, Script, Timeline, Until, interference};
-use crate::lessons::drill::{Drill, DrillKind};
+use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::{self, Lesson, break_it};
 use crate::page::class::Both;
 use crate::words::{Lang, Text, narrate};
@@ -38,36 +38,36 @@ pub(super) struct Judge {
 }
 
 impl Judge {
-    /// Judges a script that is to break the drill's goal, or the name of a fix. `None`: it is no solution.
-    pub(super) fn judge(&mut self, drill: Drill, text: &str) -> Option<Solution> {
-        let exam = lessons::find(drill.exam)?;
-        match drill.kind {
-            DrillKind::Break => judge_run(exam, text),
-            DrillKind::Fix => {
-                let fix = exam.fix_it()?.fixes.into_iter().find(|fix| fix.name == text)?;
-                let known = self.fixes.entry((exam.id, fix.name.clone()));
-                known.or_insert_with(|| judge_fix(exam, &fix)).clone()
+    /// Judges a script that is to break the exercise's goal, or the name of a fix. `None`: it is no solution.
+    pub(super) fn judge(&mut self, exercise: Exercise, text: &str) -> Option<Solution> {
+        let review = lessons::find(exercise.review)?;
+        match exercise.kind {
+            ExerciseKind::Break => judge_run(review, text),
+            ExerciseKind::Fix => {
+                let fix = review.fix_it()?.fixes.into_iter().find(|fix| fix.name == text)?;
+                let known = self.fixes.entry((review.id, fix.name.clone()));
+                known.or_insert_with(|| judge_fix(review, &fix)).clone()
             }
         }
     }
 }
 
-fn judge_fix(exam: &Lesson, fix: &Fix) -> Option<Solution> {
-    let setup = fix.setup(&exam.script.setup);
-    let ruling = Trial::new(&exam.script, &exam.fix_it()?, &setup, false).finish();
-    let mut run = same_run(&exam.script, &setup);
+fn judge_fix(review: &Lesson, fix: &Fix) -> Option<Solution> {
+    let setup = fix.setup(&review.script.setup);
+    let ruling = Trial::new(&review.script, &review.fix_it()?, &setup, false).finish();
+    let mut run = same_run(&review.script, &setup);
     run.seek(run.len());
     let name = Both::of(|lang| fix.title.say(lang).into());
     ruling.grade().works().then(|| Solution { name, run: Script::of(&run, "").to_string() })
 }
 
-fn judge_run(exam: &Lesson, text: &str) -> Option<Solution> {
-    let mut run = break_it::healthy(&exam.script.setup, &exam.script.rules);
+fn judge_run(review: &Lesson, text: &str) -> Option<Solution> {
+    let mut run = break_it::healthy(&review.script.setup, &review.script.rules);
     run.limit(MOST_STEPS);
     for one in read_moves(&run, text)? {
         run.make(&one).ok()?;
     }
-    let script = break_it::solution(&run, exam.fix_it()?.goal.law)?;
+    let script = break_it::solution(&run, review.fix_it()?.goal.law)?;
     Some(Solution { name: name_faults(&run), run: script })
 }
 

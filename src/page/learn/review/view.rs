@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use super::ExamMessage;
+use super::ReviewMessage;
 use crate::lessons::break_it::BreakIt;
-use crate::lessons::{Exam, ExamTask, FIX_IT, Lecture};
+use crate::lessons::{FIX_IT, LessonState, Review, ReviewTask};
 use crate::page::learn::fix;
 use crate::page::message::Message;
 use crate::page::route::Route;
@@ -47,8 +47,8 @@ const RESTART: Text = Text::new("Start again", "重新开始");
 const TO_MOMENT: Text = Text::new("Go to that step", "跳到那一步");
 
 /// Draws a review's steps as links, each with its tick.
-pub(crate) fn steps(state: &State, lecture: &Lecture) -> Option<Html> {
-    let (wins, lang, place) = (state.exam_wins()?, state.lang, state.screen.place);
+pub(crate) fn steps(state: &State, lecture: &LessonState) -> Option<Html> {
+    let (wins, lang, place) = (state.review_wins()?, state.lang, state.screen.place);
     let current = if lecture.is_at_fix() { 2 } else { usize::from(lecture.number() > 1) };
     let step = |nth: usize| {
         let (part, title) = STEPS[nth];
@@ -56,34 +56,34 @@ pub(crate) fn steps(state: &State, lecture: &Lecture) -> Option<Html> {
         let sign = if wins[nth] { "✓".into() } else { (nth + 1).to_string() };
         html! { <Link {to} is_current={nth == current}>{ format!("{sign} {}", title.say(lang)) }</Link> }
     };
-    Some(html! { <p class="exam-steps">{ for (0..STEPS.len()).map(step) }</p> })
+    Some(html! { <p class="review-steps">{ for (0..STEPS.len()).map(step) }</p> })
 }
 
-fn is_unsolved(lecture: &Lecture) -> bool {
-    match lecture.exam_task().zip(lecture.exam.as_ref()) {
-        Some((ExamTask::Mark, exam)) => !exam.has_marked(),
-        Some((ExamTask::Break, exam)) => !exam.has_broken,
+fn is_unsolved(lecture: &LessonState) -> bool {
+    match lecture.review_task().zip(lecture.review.as_ref()) {
+        Some((ReviewTask::Mark, review)) => !review.has_marked(),
+        Some((ReviewTask::Break, review)) => !review.has_broken,
         None => false,
     }
 }
 
 /// Names the button that leads on: Next, or Skip while a review's task is open.
-pub(crate) fn next_label(lang: Lang, lecture: &Lecture) -> &'static str {
+pub(crate) fn next_label(lang: Lang, lecture: &LessonState) -> &'static str {
     if is_unsolved(lecture) { SKIP.say(lang) } else { Ui::of(lang).next }
 }
 
 /// Draws the open task of a review. It takes the focus, so that one Enter too many skips nothing.
-pub(crate) fn task(lang: Lang, lecture: &Lecture) -> Option<Html> {
-    let (exam, task) = (lecture.exam.as_ref()?, lecture.exam_task()?);
+pub(crate) fn task(lang: Lang, lecture: &LessonState) -> Option<Html> {
+    let (review, task) = (lecture.review.as_ref()?, lecture.review_task()?);
     let (mut said, mut buttons) = (Vec::new(), Vec::new());
-    if task == ExamTask::Mark {
+    if task == ReviewTask::Mark {
         said.push(("", fill(WHICH.say(lang), &[words::goal(lang, lecture.fix_it()?)])));
-        said.extend(answer_to_mark(lang, lecture.lesson().id, exam));
-    } else if lecture.breaks_exam() {
+        said.extend(answer_to_mark(lang, lecture.lesson().id, review));
+    } else if lecture.breaks_review() {
         said.push(("won", WON.say(lang).into()));
     } else {
-        let hints = exam.break_it.hints(lang);
-        let given = &hints[..exam.hints.min(hints.len())];
+        let hints = review.break_it.hints(lang);
+        let given = &hints[..review.hints.min(hints.len())];
         // The last hint repeats those before the moment.
         let first = if given.len() > BreakIt::MOMENT_HINT { BreakIt::MOMENT_HINT - 1 } else { 0 };
         if !given.is_empty() {
@@ -94,15 +94,15 @@ pub(crate) fn task(lang: Lang, lecture: &Lecture) -> Option<Html> {
         } else if given.is_empty() {
             said.push(("", HOW.say(lang).into()));
         }
-        buttons.extend((given.len() < hints.len()).then_some((HINT, ExamMessage::Hint)));
+        buttons.extend((given.len() < hints.len()).then_some((HINT, ReviewMessage::Hint)));
         let knows_moment = given.len() >= BreakIt::MOMENT_HINT;
-        buttons.extend(knows_moment.then_some((TO_MOMENT, ExamMessage::GoToMoment)));
+        buttons.extend(knows_moment.then_some((TO_MOMENT, ReviewMessage::GoToMoment)));
     }
-    if task == ExamTask::Break {
-        buttons.insert(0, (RESTART, ExamMessage::Restart));
+    if task == ReviewTask::Break {
+        buttons.insert(0, (RESTART, ReviewMessage::Restart));
     }
     Some(html! {
-        <div class="exam-task" tabindex="-1" data-next={is_unsolved(lecture).then_some("")}>
+        <div class="review-task" tabindex="-1" data-next={is_unsolved(lecture).then_some("")}>
             <div aria-live="polite">
                 for (class, text) in said { <p {class}>{ coloured(lecture.timeline().world(), &text) }</p> }
             </div>
@@ -112,23 +112,23 @@ pub(crate) fn task(lang: Lang, lecture: &Lecture) -> Option<Html> {
 }
 
 /// Returns the answer to the latest mark, with its class.
-fn answer_to_mark(lang: Lang, id: &str, exam: &Exam) -> Option<(&'static str, String)> {
-    let line = *exam.marks.last()?;
-    if exam.is_right(line) {
+fn answer_to_mark(lang: Lang, id: &str, review: &Review) -> Option<(&'static str, String)> {
+    let line = *review.marks.last()?;
+    if review.is_right(line) {
         return Some(("won", RIGHT.say(lang).into()));
     }
-    let reason = exam.listings.why_clear(id, line).unwrap_or(LOOK_ON);
+    let reason = review.listings.why_clear(id, line).unwrap_or(LOOK_ON);
     Some(("missed", fill(WRONG.say(lang), &[reason.say(lang)])))
 }
 
 #[derive(Properties, PartialEq)]
 struct ButtonProps {
     label: Text,
-    message: ExamMessage,
+    message: ReviewMessage,
 }
 
 #[component]
 fn Button(&ButtonProps { label, message }: &ButtonProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    html! { <button type="button" onclick={send.reform(move |_| Message::Exam(message))}>{ label.say(lang) }</button> }
+    html! { <button type="button" onclick={send.reform(move |_| Message::Review(message))}>{ label.say(lang) }</button> }
 }

@@ -6,43 +6,43 @@ use super::judge::{Judge, MOST_BYTES};
 use crate::cli::page::tests::{Served, status};
 use crate::kernel::Span;
 use crate::lessons::chapters::CHAPTERS;
-use crate::lessons::drill::Drill;
-use crate::lessons::{self, Lecture};
+use crate::lessons::exercise::Exercise;
+use crate::lessons::{self, LessonState};
 use crate::page::class::{Report, Shown};
-use crate::page::teach::drill::Standing;
+use crate::page::teach::exercise::Standing;
 use crate::words::Lang;
 
 const BREAK: &str = "review-locks/break";
 
 /// Follows a review's hints, and returns what the page hands in.
-fn hinted(exam: &str) -> String {
-    let task = Lecture::new(lessons::find(exam).unwrap().clone()).unwrap().exam.unwrap().break_it;
+fn hinted(review: &str) -> String {
+    let task =
+        LessonState::new(lessons::find(review).unwrap().clone()).unwrap().review.unwrap().break_it;
     let (mut run, gesture) = (task.moment.clone(), task.gesture.as_ref().unwrap());
     for instruction in &gesture.instructions {
         run.give(Span::ZERO, instruction, gesture.lasts).unwrap();
     }
     run.play_out_within(500);
-    task.solution(&run).expect(exam)
+    task.solution(&run).expect(review)
 }
 
 struct Classroom(Served, String);
 
 impl Classroom {
-    fn with(drill: &str) -> Classroom {
+    fn with(exercise: &str) -> Classroom {
         let (served, secret) = Served::with_a_class();
         let class = Classroom(served, secret);
-        class.show(drill, 0);
+        class.show(exercise, 0);
         class
     }
 
-    fn show(&self, drill: &str, round: u32) {
-        let shown = json!(Shown { drill: drill.into(), round, ..Shown::default() });
+    fn show(&self, exercise: &str, round: u32) {
+        let shown = json!(Shown { exercise: exercise.into(), round, ..Shown::default() });
         assert_eq!(status(&self.0.tell("PUT /class/now", &self.1, &shown)), "204");
     }
 
-    fn hand_in(&self, student: usize, drill: &str, solution: &str) -> String {
-        let sent =
-            json!({ "device": format!("student{student}"), "drill": drill, "solution": solution });
+    fn hand_in(&self, student: usize, exercise: &str, solution: &str) -> String {
+        let sent = json!({ "device": format!("student{student}"), "drill": exercise, "solution": solution });
         status(&self.0.tell("POST /class/solution", "", &sent)).into()
     }
 
@@ -56,9 +56,9 @@ impl Classroom {
 #[test]
 fn the_hinted_run_of_every_review_counts() {
     for chapter in CHAPTERS.iter() {
-        let drill = Drill::with_id(&format!("{}/break", chapter.exam())).unwrap();
-        let sent = hinted(drill.exam);
-        assert_eq!(Judge::default().judge(drill, &sent).expect(&sent).run, sent);
+        let exercise = Exercise::with_id(&format!("{}/break", chapter.review())).unwrap();
+        let sent = hinted(exercise.review);
+        assert_eq!(Judge::default().judge(exercise, &sent).expect(&sent).run, sent);
     }
 }
 

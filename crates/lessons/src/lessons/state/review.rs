@@ -1,22 +1,22 @@
-//! A chapter's review: mark the line, break it, fix it. The code calls it an exam, as `review` judges Python.
+//! A chapter's review: mark the line, break it, fix it.
 //!
 //! Its script has three parts and Fix it. In the first two parts the run is the learner's own, and the lecture has no
 //! way to come back to. The third tells the script's run, as any lesson does.
 
-use super::Lecture;
+use super::LessonState;
 use crate::engine::Timeline;
 use crate::lessons::break_it::BreakIt;
 use crate::listings::{LineId, Listings};
 
 /// A part in which the learner works alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExamTask {
+pub enum ReviewTask {
     Mark,
     Break,
 }
 
 /// A review's tasks, and the learner's progress in them.
-pub struct Exam {
+pub struct Review {
     id: &'static str,
     pub listings: Listings,
     pub break_it: BreakIt,
@@ -27,10 +27,10 @@ pub struct Exam {
     pub has_broken: bool,
 }
 
-impl Exam {
-    pub(super) fn of(lecture: &Lecture) -> Option<Exam> {
+impl Review {
+    pub(super) fn of(lecture: &LessonState) -> Option<Review> {
         let (lesson, goal) = (&lecture.lesson, lecture.fix_it()?.goal.law);
-        lesson.is_exam().then(|| Exam {
+        lesson.is_review().then(|| Review {
             id: lesson.id,
             listings: Listings::of(&lesson.script.setup),
             break_it: BreakIt::new(lecture.rehearsals[0].timeline(), goal),
@@ -83,28 +83,28 @@ impl Exam {
     }
 }
 
-impl Lecture {
+impl LessonState {
     /// Returns the task of the open part, if this is a review.
     #[doc(hidden)]
-    pub fn exam_task(&self) -> Option<ExamTask> {
-        self.exam.as_ref().and([ExamTask::Mark, ExamTask::Break].get(self.at).copied())
+    pub fn review_task(&self) -> Option<ReviewTask> {
+        self.review.as_ref().and([ReviewTask::Mark, ReviewTask::Break].get(self.at).copied())
     }
 
     /// Puts a review's healthy run on the stage for a task, or else the script's run.
     #[doc(hidden)]
-    pub fn reset_exam_run(&mut self) {
-        let Some(exam) = &self.exam else { return };
+    pub fn reset_review_run(&mut self) {
+        let Some(review) = &self.review else { return };
         let told = self.rehearsals[0].timeline();
-        self.stages[0] = match self.exam_task() {
-            Some(_) => exam.break_it.opening(),
+        self.stages[0] = match self.review_task() {
+            Some(_) => review.break_it.opening(),
             None => Timeline::new(told.setup().clone(), told.rules().to_vec()),
         };
     }
 
     /// Tells whether the learner's own run has broken a review's goal by its current step.
     #[doc(hidden)]
-    pub fn breaks_exam(&self) -> bool {
-        self.exam_task().is_some()
-            && self.exam.as_ref().is_some_and(|exam| exam.break_it.is_won_by(self.timeline()))
+    pub fn breaks_review(&self) -> bool {
+        self.review_task().is_some()
+            && self.review.as_ref().is_some_and(|review| review.break_it.is_won_by(self.timeline()))
     }
 }

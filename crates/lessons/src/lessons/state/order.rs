@@ -1,12 +1,12 @@
 //! The order in which a question's choices are offered. Lots are drawn from the question's name, so the order is the
 //! same on every screen and in both languages.
 
-use super::Lecture;
+use super::LessonState;
 use crate::kernel::Fingerprint;
 use crate::lessons::choices::Choice;
 use crate::sorted;
 
-impl Lecture {
+impl LessonState {
     /// Lists a page's choices as they are offered, each by its place in the script or among the computed ones.
     ///
     /// Numbers stay in a row, upwards or downwards. Somebody's own lesson keeps its order: its choices may refer to
@@ -60,8 +60,8 @@ mod tests {
     use crate::lessons::with_recipes;
     use crate::words::Lang;
 
-    fn lectures() -> impl Iterator<Item = Lecture> {
-        with_recipes().map(|lesson| Lecture::new(lesson.clone()).unwrap())
+    fn lectures() -> impl Iterator<Item = LessonState> {
+        with_recipes().map(|lesson| LessonState::new(lesson.clone()).unwrap())
     }
 
     /// Lists the places of the highest rank.
@@ -71,7 +71,7 @@ mod tests {
     }
 
     /// Lists the ways to guess at a page's question, each with the places among which it draws lots.
-    fn guesses(lecture: &Lecture, page: usize) -> Vec<(&'static str, Vec<usize>)> {
+    fn guesses(lecture: &LessonState, page: usize) -> Vec<(&'static str, Vec<usize>)> {
         let names = lecture.choice_names(page);
         let last = names.len() - 1;
         let places = [("first", 0), ("second", 1), ("third", last.min(2)), ("last", last)];

@@ -1,6 +1,6 @@
 //! A page's `try`: the fault that the learner makes by hand.
 
-use super::Lecture;
+use super::LessonState;
 use crate::engine::news::is_fault;
 use crate::engine::{By, Entry, Instruction};
 use crate::kernel::{Action, Span};
@@ -15,10 +15,10 @@ fn length(action: Action, lasts: Option<Span>) -> Span {
     if let Action::Delay(_, by) = action { by } else { lasts.unwrap_or(Span::LONGEST) }
 }
 
-impl Lecture {
+impl LessonState {
     /// Returns the task for the learner's own hand, if this page has one.
     #[doc(hidden)]
-    pub fn exercise(&self, lang: Lang) -> Option<&str> {
+    pub fn your_turn(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
         (!self.is_at_fix).then(|| part.exercise.say(lang))
     }
@@ -96,7 +96,7 @@ impl Lecture {
     pub(super) fn wanted(&self) -> (usize, &[Entry]) {
         let (run, here) = (self.told_run(), self.pages[self.at].step);
         let way = match self.pages.get(self.at + 1) {
-            Some(next) if next.run == run && self.exercise(Lang::En).is_some() => self.rehearsals
+            Some(next) if next.run == run && self.your_turn(Lang::En).is_some() => self.rehearsals
                 [run]
                 .timeline()
                 .branch()

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::terms::narrated;
-use crate::lessons::Lecture;
+use crate::lessons::LessonState;
 use crate::page::playground::view::saviour::Saviour;
 use crate::page::state::{Act, State};
 use crate::page::view::named::coloured;
@@ -17,7 +17,7 @@ const AGAIN: Text = Text::new("Try again", "再试一次");
 const ONWARD: Text =
     Text::new("The lesson goes on with its own way to get there.", "接下来看本课的做法。");
 
-pub(super) fn your_turn(state: &State, lecture: &Lecture, task: &str) -> Html {
+pub(super) fn your_turn(state: &State, lecture: &LessonState, task: &str) -> Html {
     let lang = state.lang;
     html! {
         <div class="lesson-try">
@@ -29,12 +29,12 @@ pub(super) fn your_turn(state: &State, lecture: &Lecture, task: &str) -> Html {
     }
 }
 
-fn how(state: &State, lecture: &Lecture) -> Option<String> {
+fn how(state: &State, lecture: &LessonState) -> Option<String> {
     gesture::how(state.lang, &lecture.timeline().world().names(), lecture.wanted_action()?)
 }
 
 /// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.
-pub(super) fn own_try(state: &State, lecture: &Lecture, act: &Callback<Act>) -> Html {
+pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, world) = (state.lang, lecture.timeline().world());
     let report = lecture.try_report(lang);
     let counts = report.as_ref().is_some_and(|report| report.counts);

@@ -1,0 +1,73 @@
+//! A chapter's review on the page. It gets its tick when all three steps are won, in any order.
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+pub(crate) mod view;
+
+use crate::lessons::{ReviewTask, chapters};
+use crate::listings::LineId;
+use crate::page::route::Route;
+use crate::page::run::Run;
+use crate::page::state::State;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum ReviewMessage {
+    Mark(LineId),
+    Hint,
+    /// Begin the healthy run again.
+    Restart,
+    /// Begin it again, and go to the moment that the hints name.
+    GoToMoment,
+}
+
+impl Run {
+    pub(crate) fn review_task(&self) -> Option<ReviewTask> {
+        self.lecture()?.review_task()
+    }
+}
+
+impl State {
+    pub(crate) fn update_review(&mut self, message: ReviewMessage) {
+        self.runs[self.at].teach(|lecture| {
+            let review = lecture.review_task().and(lecture.review.as_mut())?;
+            match message {
+                ReviewMessage::Mark(line) => review.mark(line),
+                ReviewMessage::Hint => review.hints = review.hints.saturating_add(1),
+                ReviewMessage::Restart => lecture.reset_review_run(),
+                ReviewMessage::GoToMoment => {
+                    *lecture.timeline_mut() = review.break_it.moment.clone()
+                }
+            }
+            Some(())
+        });
+        (self.playing, self.stepped, self.selected, self.notice) = (false, false, None, None);
+    }
+
+    /// Tells which of the open review's steps are won: mark, break and fix.
+    fn review_wins(&self) -> Option<[bool; 3]> {
+        let lecture = self.run().lecture()?;
+        let review = lecture.review.as_ref()?;
+        Some([review.has_marked(), review.has_broken, self.has_fixed(lecture.lesson())])
+    }
+
+    /// Returns the route to the chapter's table, if a review is open outside a course.
+    pub(crate) fn table_after_review(&self) -> Option<Route> {
+        let id = self.run().lecture()?.lesson().id;
+        let chapter = chapters::examined_by(id)?;
+        (!self.course().lessons.contains(&id)).then_some(Route::Table(chapter))
+    }
+
+    /// Notes what the latest message has won.
+    pub(crate) fn note_review(&mut self) {
+        let Some([_, has_broken, _]) = self.review_wins() else { return };
+        if !has_broken && self.run().lecture().is_some_and(|lecture| lecture.breaks_review()) {
+            self.runs[self.at].teach(|lecture| {
+                lecture.review.iter_mut().for_each(|review| review.has_broken = true)
+            });
+        }
+        let id = self.run().lecture().map_or("", |lecture| lecture.lesson().id);
+        if self.review_wins() == Some([true; 3]) && !self.has_done(id) {
+            self.done.push(id.into());
+        }
+    }
+}
