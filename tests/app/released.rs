@@ -1,5 +1,7 @@
 //! Links and saved sessions of released versions open whole, and nothing untrue is said of them.
 
+mod runs;
+
 use faultline::engine::link;
 use faultline::fields::Reader;
 use faultline::lessons::{AS_PUBLISHED, Lecture};
@@ -107,9 +109,6 @@ fn every_released_session_comes_back_whole() {
 
 #[test]
 fn every_session_of_version_3_keeps_all_that_it_had() {
-    let records = |session: &str| -> Vec<Value> {
-        session.lines().map(|line| line.parse().expect("JSON")).collect()
-    };
     for line in SESSIONS_3.lines() {
         let (name, session): (String, String) =
             serde_json::from_str(line).expect("a name and a session");
@@ -119,6 +118,10 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
         put_names(&mut then);
         assert_keeps(&records(&save(&page)).into(), &then, &name);
     }
+}
+
+fn records(session: &str) -> Vec<Value> {
+    session.lines().map(|line| line.parse().expect("JSON")).collect()
 }
 
 /// Checks that `now` differs from `then` only by further fields.
@@ -219,8 +222,7 @@ struct Fields<'t>(Reader<'t>);
 
 impl Fields<'_> {
     fn compare(&mut self, page: &State) -> Option<()> {
-        let records: Vec<Value> =
-            save(page).lines().map(|line| line.parse().expect("JSON")).collect();
+        let records = records(&save(page));
         let saved =
             |kind: &str, at: usize| Some(&records.iter().find(|it| it[kind][0] == at)?[kind][1]);
         let place = |run| page.runs.iter().position(|open| open.is(run));
