@@ -1,5 +1,6 @@
 //! Links and saved sessions of released versions open whole, and nothing untrue is said of them.
 
+mod of_10e07bc;
 mod runs;
 
 use faultline::engine::link;

@@ -1,0 +1,282 @@
+//! The links, sessions and progress file that the page of 10e07bce wrote keep what their users had.
+
+use faultline::page::class::Class;
+use faultline::page::notice::Notice;
+use faultline::page::saved::{restore, save};
+use faultline::page::scripts;
+use faultline::page::state::{Act, CourseAct, Guise, State};
+use faultline::page::view::app::{App, AppProps};
+use faultline::page::view::written;
+use faultline::words::Lang;
+use serde_json::Value;
+
+use super::{assert_keeps, fresh, records};
+use crate::app::session::Session;
+
+/// A name, a kind, a link and a fingerprint on each line. Only a link that carries a run has a fingerprint.
+const LINKS: &str = include_str!("../../data/released/10e07bc/links.tsv");
+
+/// A name and a session on each line.
+const SESSIONS: &str = include_str!("../../data/released/10e07bc/sessions.jsonl");
+
+const PROGRESS: &str = include_str!("../../data/released/10e07bc/faultline-progress.json");
+
+#[test]
+fn every_link_opens_what_was_shared() {
+    for line in LINKS.lines() {
+        let [name, kind, link, fingerprint] = line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line} has not four columns");
+        };
+        println!("{name} {kind}");
+        let page = followed(fresh(), link);
+        let has_run = fingerprint != "-";
+        assert_eq!(page.notice, has_run.then_some(Notice::Opened));
+        match (kind, link) {
+            ("half" | "file", _) => {
+                assert_eq!(page.run().look().fingerprint().to_string(), fingerprint);
+            }
+            ("part" | "play", _) => assert_eq!(address(&page), link),
+            // A course's link carries its own lessons after a `~`.
+            ("course", _) => assert_eq!(link.split('~').next(), Some(&*page.plan.link())),
+            ("place", "learn/locks/table") => {
+                assert_shows(&page, &["Distributed locks", "Which design, when?"]);
+            }
+            ("place", _) => assert_eq!(address(&page), link),
+            _ => panic!("an unknown kind"),
+        }
+    }
+}
+
+#[test]
+fn every_session_keeps_all_that_it_had() {
+    for (name, session) in sessions() {
+        let session = with_unchanged_lessons(&session);
+        let page = restore(&session, fresh()).expect("a session");
+        assert_eq!(page.notice, None, "{name}");
+        assert_keeps(&records(&save(&page)).into(), &records(&session).into(), &name);
+    }
+}
+
+#[test]
+fn each_of_four_places_is_as_it_was_left() {
+    let page = opened("four-places-zh");
+    assert_eq!((page.lang, &*address(&page)), (Lang::Zh, "playground/commit/saga"));
+    assert!(page.draft.as_ref().is_some_and(|script| script.starts_with("title 我的草稿\n")));
+    // The bar leads back to the other two.
+    for way in ["learn/how-two-phase-commit-works/prepare", "teach/double-spend/updates"] {
+        assert!(html(&page).contains(&format!("href=\"#{way}\"")), "{way}");
+    }
+}
+
+#[test]
+fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
+    let page = opened("fix-it-two-picks");
+    assert_shows(&page, &["Make the lease longer", "first pick", "The search breaks it"]);
+    assert_shows(&page, &["Use one idempotency key for each order", "It holds."]);
+    assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
+}
+
+#[test]
+fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
+    let session = session("fix-it-two-picks").replace("\"edition\":1227340970", "\"edition\":0");
+    let page = restore(&session, fresh()).expect("a session");
+    assert_eq!(page.notice, None);
+    assert_shows(&page, &["Make the lease longer", "first pick", "The search attacks it"]);
+    assert_shows(&page, &["Use one idempotency key for each order", "The search attacks it"]);
+}
+
+#[test]
+fn a_watched_attack_is_still_on_the_stage() {
+    let page = opened("fix-it-watching-the-attack");
+    assert_eq!(address(&page), "learn/the-lock-that-expired/fix/attack");
+    assert!(scripts::text(&page.run().look()).contains("set lease 60s"));
+    assert_shows(&page, &["step 51 of 51", "Order 42 charged twice"]);
+}
+
+#[test]
+fn a_review_keeps_its_tick_and_its_hints() {
+    let page = opened("review-half-done");
+    assert_eq!(address(&page), "learn/review-locks/break");
+    assert_shows(&page, &["✓ Mark the line", "Think of a long pause.", "Watch worker-a."]);
+}
+
+#[test]
+fn a_followed_course_keeps_its_score_and_its_stop() {
+    let page = opened("course-followed-with-score");
+    assert_eq!((page.plan.lessons.len(), &page.done[..]), (4, &["double-spend".to_owned()][..]));
+    assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
+    assert_shows(&page, &["Your course", "Double spend", "1 of 2 right"]);
+}
+
+#[test]
+fn a_presentation_goes_on_at_its_exercise() {
+    let mut page = opened("class-at-an-exercise");
+    (page.guise, page.class) = (Guise::Presented, Some(Class::default()));
+    let slide = serde_json::to_value(page.shown()).expect("JSON");
+    assert_eq!(slide["drill"], "review-balance/fix", "{slide}");
+    assert!(slide.to_string().contains("Exercise: fix it"), "{slide}");
+
+    let teach = followed(opened("class-at-an-exercise"), "teach");
+    assert_eq!(results(&teach).len(), 4);
+}
+
+#[test]
+fn a_class_keeps_its_results() {
+    let page = opened("class-results-with-exercises");
+    assert_shows(&page, &["Class 1, 2026-12-30"]);
+    let rows = results(&page);
+    assert_eq!(rows.len(), 15);
+    assert!(rows.iter().all(|row| row[VOTES] == "2"), "{rows:?}");
+    let right = |question: &str| -> Vec<&str> {
+        rows.iter().filter(|row| row[QUESTION] == question).map(|row| &*row[RIGHT]).collect()
+    };
+    assert_eq!(right("Which fix do you trust?").len(), 3);
+    assert_eq!([right("Exercise: fix it"), right("Exercise: break it")], [["100"], ["50"]]);
+}
+
+#[test]
+fn own_sql_is_kept_and_answered_again() {
+    let page = answered(opened("own-sql-answered"));
+    assert_shows(&page, &["CREATE TABLE coupons", "-- 只能用一次", "Broken in 3 of 6 cells"]);
+}
+
+#[test]
+fn own_python_is_kept_and_answered_again() {
+    let page = answered(opened("own-python-found"));
+    assert_shows(&page, &["def pay(order):", "# 每个订单一把锁", "lost message"]);
+}
+
+#[test]
+fn an_own_lesson_keeps_its_fixes_and_its_place_in_a_course() {
+    let page = opened("own-lesson-with-fix-it");
+    assert_shows(&page, &["It holds.", "Change nothing", "first pick", "Fails on the same run"]);
+    let teach = followed(page, "teach");
+    assert_shows(&teach, &["Your course", "2 lessons", "0:00", "Our parcel, sent twice"]);
+    assert_shows(&teach, &["Our parcel, sent twice", "One lost 200, and two parcels leave."]);
+}
+
+#[test]
+fn the_playground_keeps_a_slow_wire() {
+    let page = opened("play-slow-wire");
+    assert_shows(&page, &["My faults", "slow worker-a ↔ bank", "Order 42 charged twice"]);
+    let script = scripts::text(&page.run().look());
+    assert!(script.contains("slow worker-a <-> bank 40s"), "{script}");
+}
+
+#[test]
+fn the_playground_keeps_a_partition_and_two_requests() {
+    let page = opened("play-raft-three-deposits");
+    assert_shows(&page, &["My moves", "partition replica-a", "deposit 2", "deposit 3"]);
+    assert_shows(&page, &["step 137 of 137", "Deposit 3 credited"]);
+}
+
+#[test]
+fn a_progress_file_adds_a_finished_lesson_and_a_stop() {
+    let mut page = fresh();
+    // The page knows a progress file by its content, wherever it is opened.
+    page.act(Act::Course(CourseAct::Keep(PROGRESS.to_owned())));
+    assert_eq!(page.done, ["double-spend"]);
+    assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
+}
+
+fn sessions() -> impl Iterator<Item = (String, String)> {
+    SESSIONS.lines().map(|line| serde_json::from_str(line).expect("a name and a session"))
+}
+
+fn session(name: &str) -> String {
+    sessions().find(|(known, _)| known == name).expect("it is there").1
+}
+
+fn opened(name: &str) -> State {
+    restore(&with_unchanged_lessons(&session(name)), fresh()).expect("a session")
+}
+
+fn followed(mut page: State, link: &str) -> State {
+    page.act(Act::Follow(link.to_owned()));
+    page
+}
+
+/// Lets the laboratory answer what the page has asked.
+fn answered(page: State) -> State {
+    let mut session = Session { page, ..Session::new() };
+    session.carry(0);
+    while session.work() {}
+    session.act(Act::Rest);
+    session.page
+}
+
+/// Returns the first record of a kind in what the page saves.
+fn saved(page: &State, kind: &str) -> Value {
+    records(&save(page)).iter().find_map(|record| record.get(kind).cloned()).expect(kind)
+}
+
+/// Marks the answers of Fix it as being about today's lessons. They hold for one text of a lesson, and a browser's
+/// text differs from the one here: it has no comments.
+fn with_unchanged_lessons(session: &str) -> String {
+    let mut session = session.to_owned();
+    for record in records(&session) {
+        for attempts in record["workspace"]["fixes"].as_array().into_iter().flatten() {
+            let (lesson, then) = (&attempts["subject"]["lesson"], &attempts["subject"]["edition"]);
+            let lesson = lesson.as_str().expect("an id");
+            if !lesson.starts_with("own-") {
+                let page = followed(fresh(), &format!("learn/{lesson}/fix"));
+                let now = &saved(&page, "workspace")["fixes"][0]["subject"]["edition"];
+                let [then, now] = [then, now].map(|edition| format!("\"edition\":{edition}"));
+                session = session.replace(&then, &now);
+            }
+        }
+    }
+    session
+}
+
+/// Spells the page's address from what it saves.
+fn address(page: &State) -> String {
+    let workspace = saved(page, "workspace");
+    let text = |value: &Value| value.as_str().expect("a text").to_owned();
+    let place = &workspace["screen"]["place"];
+    let place =
+        place.get("code").map_or_else(|| text(place), |code| format!("code/{}", text(code)));
+    if workspace["screen"]["is_home"] == true {
+        return place;
+    }
+    let run = records(&save(page)).into_iter().find(|record| record["run"][0] == page.at);
+    let lesson = &run.expect("the run that is shown")["run"][1]["lesson"];
+    if lesson.is_null() {
+        let entry = page.run().look().setup().entry;
+        return format!("{place}/{}/{}", entry.arena.id, entry.id);
+    }
+    let attack = if workspace["fixes"][0]["watched"].is_null() { "" } else { "/attack" };
+    format!("{place}/{}/{}{attack}", text(&lesson["id"]), text(&lesson["bookmark"]["part"]))
+}
+
+fn html(page: &State) -> String {
+    written::<App>(AppProps { state: page.clone(), size: (0, 0) })
+}
+
+fn without_tags(html: &str) -> String {
+    html.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).collect()
+}
+
+/// Checks that the page shows these texts, in this order.
+#[track_caller]
+fn assert_shows(page: &State, texts: &[&str]) {
+    let shown = without_tags(&html(page));
+    let mut rest = shown.as_str();
+    for text in texts {
+        let Some((_, after)) = rest.split_once(text) else { panic!("no “{text}” in: {rest}") };
+        rest = after;
+    }
+}
+
+/// Columns of the table of results.
+const QUESTION: usize = 1;
+const VOTES: usize = 3;
+const RIGHT: usize = 4;
+
+/// Returns the cells of each row under “Results” in Teach.
+fn results(page: &State) -> Vec<Vec<String>> {
+    let html = html(page);
+    let (_, table) = html.split_once("Right, in %").expect("a table of results");
+    let cells = |row: &str| row.split_terminator("</td>").map(without_tags).collect();
+    table.split("</tr>").filter(|row| row.contains("</td>")).map(cells).collect()
+}
