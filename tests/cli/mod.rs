@@ -11,6 +11,7 @@ mod outages;
 #[cfg(target_os = "linux")]
 mod process;
 mod python;
+mod released_class;
 mod sql;
 mod sql_clock;
 mod sql_first_answer;

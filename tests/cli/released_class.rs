@@ -1,0 +1,88 @@
+//! A class that the server of 10e07bce saved goes on.
+
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::Path;
+use std::process::{Child, Stdio};
+
+use serde_json::{Value, json};
+
+use crate::common::command::faultline;
+
+const CLASS: &str = include_str!("../data/released/10e07bc/class.json");
+const SECRET: &str = "0123456789abcdef";
+
+/// A server that was started where the class's file was left.
+struct Server {
+    process: Child,
+    address: SocketAddr,
+}
+
+impl Server {
+    fn start(state: &Path, address: SocketAddr) -> Server {
+        let port = address.port().to_string();
+        let mut command = faultline(&[
+            "serve",
+            "page",
+            "--dir",
+            "static",
+            "--class",
+            "127.0.0.1",
+            "--port",
+            &port,
+        ]);
+        let process = command.env("XDG_STATE_HOME", state).stdout(Stdio::piped()).spawn().unwrap();
+        Server { process, address }
+    }
+
+    /// Waits for the links, and returns the line after them.
+    fn last_line(&mut self) -> String {
+        let lines = BufReader::new(self.process.stdout.as_mut().unwrap()).lines();
+        lines.map(Result::unwrap).nth(2).expect("the server starts")
+    }
+
+    fn get(&self, path: &str, headers: &str) -> Value {
+        let (mut stream, mut answer) = (TcpStream::connect(self.address).unwrap(), String::new());
+        write!(stream, "GET {path} HTTP/1.1\r\n{headers}Connection: close\r\n\r\n").unwrap();
+        stream.read_to_string(&mut answer).unwrap();
+        answer.split_once("\r\n\r\n").and_then(|(_, body)| body.parse().ok()).expect(&answer)
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.process.kill().and_then(|()| self.process.wait());
+    }
+}
+
+#[test]
+fn a_released_class_goes_on_with_its_secret_slide_scores_and_exercises() {
+    let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    let state = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-class");
+    let file = state.join(format!("faultline/classes/127.0.0.1-{}.json", address.port()));
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    fs::write(&file, CLASS).unwrap();
+
+    let mut server = Server::start(&state, address);
+    assert!(server.last_line().starts_with("The last class goes on"));
+
+    for (phone, right) in [("74c1e370a33ad1dcc5a98d86", 4), ("2cfecb0b0e015a2f6a7420c7", 5)] {
+        let seen = &server.get(&format!("/class/now?device={phone}"), "")["seen"];
+        assert_eq!(seen["title"]["en"], "Your own system");
+        assert_eq!(seen["score"], json!([right, 13]));
+    }
+
+    // The trainer sees the last exercise: one phone has solved it, and one has only begun.
+    let report = server.get("/class/now", &format!("Authorization: Bearer {SECRET}\r\n"));
+    let tally = &report["standing"]["tally"];
+    assert_eq!(tally["question"], "review-locks/break");
+    assert_eq!(tally["choices"][0]["en"], "pause worker-a");
+    assert_eq!(tally["votes"], json!([1, 1]));
+
+    // The server has written the file anew, with both exercises.
+    let saved = fs::read_to_string(&file).unwrap();
+    let exercises = |class: &str| class.parse::<Value>().unwrap()["room"]["drills"].take();
+    assert_eq!(exercises(&saved), exercises(CLASS));
+    fs::remove_file(file).unwrap();
+}
