@@ -254,7 +254,8 @@ impl Dated for Stored {
     }
 }
 
-impl Dated for Message {
+// Not `for Message`: rustdoc would omit it, and `make compatible` would miss it.
+impl Dated for Opaque<dyn Saying> {
     fn is_dated(&self) -> bool {
         self.0.dated()
     }
