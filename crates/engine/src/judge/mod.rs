@@ -1,7 +1,7 @@
 //! Judges somebody's own Python: the searches that only a program gets, and the answer that follows from them.
 //!
-//! A program that survives is searched in [other worlds](worlds). One that does not is searched under each kind of fault
-//! alone, so that the answer can say what it takes. A run that meets a gap, or rests on an [exaggeration], is no breach.
+//! A program that survives is searched in other `worlds`. One that does not is searched under each kind of fault
+//! alone, so that the answer can say what it takes. A run that meets a gap, or rests on an `exaggeration`, is no breach.
 //!
 //! The answer is a test result, not a proof: no reading of a program's text can tell what else may matter, so a pass
 //! names what was not tried. No rule here is for a single program.

@@ -129,7 +129,8 @@ impl Bounds {
 
     /// Returns a value for [`Bounds::within`] with which a fault can outlast every time-out.
     ///
-    /// Takes a [`Setup`] or its [`Settings`]. Only a setup also counts the timers of a Python program.
+    /// Takes a [`Setup`] or its [`Settings`](crate::protocols::settings::Settings).
+    /// Only a setup also counts the timers of a Python program.
     pub fn outlasting(timeouts: &impl Timeouts) -> Span {
         let longest = timeouts.longest_timeout();
         (longest + longest).max(Span::s(20))

@@ -39,7 +39,7 @@ pub struct System {
     /// What somebody outside can ask for, and of which node.
     pub commands: Vec<(NodeId, Message)>,
     pub laws: &'static [Law],
-    /// See [`System::interleaving`].
+    /// See `System::interleaving`.
     #[doc(hidden)]
     pub interleaves: bool,
     pub(crate) dialect: &'static Dialect,

@@ -1,6 +1,6 @@
 //! The calls that a program made in CPython, kept in comments below its text, so that its run plays without CPython.
 //!
-//! The first line is [`HEAD`] with the versions. The others are JSON, deflated and in Base64: a hash of the source, and
+//! The first line is `HEAD` with the versions. The others are JSON, deflated and in Base64: a hash of the source, and
 //! for each list of replies its hash and the [`Paused`] that it led to.
 
 #[cfg(not(target_arch = "wasm32"))]
