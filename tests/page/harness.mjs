@@ -70,11 +70,20 @@ export async function launch() {
   });
 }
 
-/** Installs Playwright's clock, so that `page.clock.runFor` skips time. Frames and marks stay real: rest depends on them. */
+/**
+ * Installs a clock that stands still: only `page.clock.runFor` lets time pass.
+ * Frames, marks and timers without a delay stay real, because the page draws with them.
+ */
 export async function installClock(context) {
-  await context.addInitScript(() => (window.real = { requestAnimationFrame, cancelAnimationFrame, performance }));
-  await context.clock.install();
-  await context.addInitScript(() => Object.assign(window, window.real));
+  await context.addInitScript(() => (window.real = { requestAnimationFrame, cancelAnimationFrame, performance, setTimeout, clearTimeout }));
+  await context.clock.install({ time: 0 });
+  await context.clock.pauseAt(Date.now());
+  await context.addInitScript(() => {
+    const { real, setTimeout, clearTimeout } = window;
+    Object.assign(window, real);
+    window.setTimeout = (then, ms) => (ms ? setTimeout : real.setTimeout)(then, ms);
+    window.clearTimeout = (timer) => [clearTimeout, real.clearTimeout].forEach((clear) => clear(timer));
+  });
 }
 
 /** Runs in the page. Notices go after 6 s, which a test on a slow machine could miss, so such long timers never fire. */

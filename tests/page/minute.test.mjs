@@ -2,7 +2,7 @@
 // from under the pointer.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, installClock, languages, start } from "./harness.mjs";
+import { expect, languages, start, installClock } from "./harness.mjs";
 import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
 
 let site;
@@ -126,12 +126,13 @@ test("Tab comes to Next, Play and the stage before anything of the bar", async (
 });
 
 test("playing goes on from what was done in a lesson", async () => {
-  const { page, close } = await site.open(still);
+  const { page, close } = await site.open({ ...still, prepare: installClock });
   for (let beat = 2; beat <= 3; beat++) await next(page).click();
   await page.locator(".diagram-head", { hasText: "worker-b" }).click();
   await page.getByRole("button", { name: "Crash", exact: true }).click();
   const { step } = await place(page);
   await page.getByRole("button", { name: "Play", exact: true }).click();
+  for (let ticks = 0; ticks < 50 && (await place(page)).step === step; ticks++) await page.clock.runFor(100);
   await stepIs(page, step + 1);
   await page.locator(".diagram-head", { hasText: "worker-b" }).getByText("crashed").waitFor();
   await close();

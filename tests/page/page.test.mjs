@@ -1,7 +1,7 @@
 // The page in use: walking the run, interfering with it, branches, settings, languages, colours.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, start } from "./harness.mjs";
+import { expect, start, installClock } from "./harness.mjs";
 import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
 
 let site;
@@ -82,7 +82,7 @@ test("what is run is what stands in the script’s field at the press", async ()
 });
 
 test("every key does what the ? sheet says", async () => {
-  const { page, close } = await site.open(still);
+  const { page, close } = await site.open({ ...still, prepare: installClock });
   const press = async (key, step) => {
     await page.keyboard.press(key);
     await stepIs(page, step);

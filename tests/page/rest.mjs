@@ -25,7 +25,11 @@ function isAtRest(awaited) {
 async function until(page, awaited) {
   if (awaited.length === 0) return;
   try {
-    await Promise.all(page.frames().map((frame) => frame.waitForFunction(isAtRest, awaited, { polling: 5 })));
+    for (const frame of page.frames()) {
+      // One question is cheaper than polling. It fails if the frame is loading another document.
+      const rests = await frame.evaluate(isAtRest, awaited).catch(() => false);
+      if (!rests) await frame.waitForFunction(isAtRest, awaited, { polling: 5 });
+    }
   } catch (trouble) {
     const busy = await page.getAttribute("html", "data-busy").catch(() => "unknown");
     throw new Error(`the page does not come to rest: it is ${busy || "starting, or loading a style sheet"}`, { cause: trouble });

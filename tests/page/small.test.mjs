@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, expect, root, start } from "./harness.mjs";
+import { assertAccessible, expect, root, start, installClock } from "./harness.mjs";
 import { focusIs, runScript } from "./visitor.mjs";
 
 let site;
@@ -175,7 +175,7 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
 });
 
 test("Space still plays after the page has moved the focus for a mouse", async () => {
-  const { page, close } = await open(LAPTOP);
+  const { page, close } = await open({ ...LAPTOP, prepare: installClock });
   await button(page, "How could that happen?").click();
   await focusIs(button(page, "Next"));
   await page.keyboard.press("Space");

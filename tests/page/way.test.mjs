@@ -1,7 +1,7 @@
 // Nothing stands in the way: menus beside the lanes, keys for the run, links that open whatever happens.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, start } from "./harness.mjs";
+import { expect, start, installClock } from "./harness.mjs";
 import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
@@ -38,7 +38,7 @@ for (const screen of [still, phone]) {
 }
 
 test("after a fault, or any press of the mouse, Space plays", async () => {
-  const { page, close } = await site.open(still);
+  const { page, close } = await site.open({ ...still, prepare: installClock });
   await walk(page, 4);
   const plays = async () => {
     await page.keyboard.press("Space");
