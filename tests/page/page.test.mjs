@@ -1,7 +1,7 @@
 // The page in use: walking the run, interfering with it, branches, settings, languages, colours.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, start, installClock } from "./harness.mjs";
+import { expect, ignore, installClock, start } from "./harness.mjs";
 import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
 
 let site;
@@ -244,34 +244,25 @@ test("a message is dragged to make it later; dragged back it stays", async () =>
 });
 
 test("while the playhead is dragged the diagram follows at once, the words when it rests", async () => {
-  const { page, close } = await site.open(still);
+  const { page, close } = await site.open({ ...still, prepare: installClock });
   await walk(page, 12);
-  const { seen, rested } = await page.evaluate(async () => {
-    const slider = document.querySelector(".scrubber input");
-    // What is not drawn yet is no number.
-    const number = (selector) => Number(/\d+/.exec(document.querySelector(selector)?.textContent)?.[0]);
-    const look = () => ({
-      step: number(".clock .count"),
-      here: number(".diagram-tick[aria-current] title"),
-      listed: number(".steps .here .at"),
-      waits: document.querySelector("main").classList.contains("dragged"),
-    });
-    const turn = () => new Promise((done) => setTimeout(done));
-    const seen = [];
-    for (let step = 11; step > 3; step--) {
+  const isDrawn = async (step, listed, waits) => {
+    await stepIs(page, step);
+    await expect(page.locator(".diagram-tick[aria-current] title")).toHaveText(new RegExp(`^\\D*${step}\\b`));
+    await expect(page.locator(".steps .here .at")).toHaveText(String(listed));
+    await expect(page.locator("main.dragged"), "what is behind says so").toHaveCount(waits ? 1 : 0);
+  };
+  ignore(page, "drawing"); // that lasts until the words have followed
+  for (let step = 11; step > 3; step--) {
+    await page.locator(".scrubber input").evaluate((slider, step) => {
       slider.value = String(step);
       slider.dispatchEvent(new InputEvent("input", { bubbles: true }));
-      do await turn();
-      while (look().here !== step);
-      seen.push(look());
-    }
-    while (look().waits) await turn();
-    return { seen, rested: look() };
-  });
-  assert.deepEqual(seen.map(({ step }) => step), [11, 10, 9, 8, 7, 6, 5, 4]);
-  assert(seen.every(({ step, listed, waits }) => waits || listed === step), "what is behind says so");
-  assert(seen.some(({ step, listed, waits }) => waits && listed !== step), "and it was");
-  assert.deepEqual(rested, { step: 4, here: 4, listed: 4, waits: false });
+    }, step);
+    await isDrawn(step, 12, true);
+  }
+  await page.clock.runFor(100);
+  ignore(page);
+  await isDrawn(4, 4, false);
   await close();
 });
 
