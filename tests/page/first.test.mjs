@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { after, before, test } from "node:test";
-import { ACTIVITIES, assertAccessible, expect, faultline, ignore, languages, saved, sizes, start, themes } from "./harness.mjs";
+import { ACTIVITIES, TIMEOUT, assertAccessible, expect, faultline, ignore, languages, saved, sizes, start, themes } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -153,7 +153,7 @@ test("the program alone serves the page that it was built with", async () => {
   // Without PATH it finds no browser to open.
   const program = spawn(faultline, [], { env: { PATH: "" }, stdio: ["ignore", "pipe", "inherit"] });
   try {
-    const [said] = await once(program.stdout, "data");
+    const [said] = await once(program.stdout, "data", { signal: AbortSignal.timeout(TIMEOUT) });
     const address = /http:\/\/127\.0\.0\.1:\d+\//.exec(said)?.[0];
     assert.match(await (await fetch(address)).text(), /The lock that expired/);
   } finally {

@@ -12,7 +12,7 @@ import { chromium } from "playwright-core";
 import { expect as expectBriefly } from "playwright/test";
 import { TIMEOUT, atRest, ignore, waitForRest } from "./rest.mjs";
 
-export { ACTIVITIES, atRest, ignore, saved } from "./rest.mjs";
+export { ACTIVITIES, TIMEOUT, atRest, ignore, saved } from "./rest.mjs";
 export const expect = expectBriefly.configure({ timeout: TIMEOUT });
 
 export const here = dirname(fileURLToPath(import.meta.url));
