@@ -112,17 +112,18 @@ const quick = (page) => ({ ...keyboard(page), press: (target) => target.press("E
 /** On a phone: taps, and nothing else. */
 function touch(page) {
   let last = 0;
-  // A tap near the last one would be the second half of a double tap, so each takes the far end of its target.
-  const press = async (target) => {
+  const tap = async (target, keepsAway) => {
     const { x, width, height } = await target.boundingBox();
-    const across = last > x + width / 2 ? 4 : width - 4;
-    last = x + across;
-    await target.tap({ position: { x: across, y: height / 2 } });
+    const farEnd = last > x + width / 2 ? 4 : width - 4;
+    const position = { x: keepsAway ? farEnd : width / 2, y: height / 2 };
+    last = x + position.x;
+    await target.tap({ position });
   };
+  // Near the last tap, these buttons would take a tap for the second half of a double tap.
   return {
-    press,
-    next: () => press(page.locator(".lesson-nav .primary")),
-    previous: () => press(page.getByRole("button", { name: "Previous", exact: true })),
+    press: (target) => tap(target, false),
+    next: () => tap(page.locator(".lesson-nav .primary"), true),
+    previous: () => tap(page.getByRole("button", { name: "Previous", exact: true }), true),
   };
 }
 
