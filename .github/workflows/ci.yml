@@ -28,6 +28,11 @@ jobs:
       - uses: ./.github/actions/prepare
         with:
           part: ${{ matrix.part }}
+      - if: matrix.part == 'page'
+        uses: mamba-org/setup-micromamba@v2 # for wasm-split, which npm's binaryen lacks
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run ${{ matrix.part }}
       - if: matrix.part == 'page'
         uses: actions/upload-pages-artifact@v3

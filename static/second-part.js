@@ -1,0 +1,78 @@
+// Loads the second part of the page's program. `.ci/split` appends this file to wasm-bindgen's glue code, after RELEASE:
+// a hash that is in the second part's name, and names the first part's imports. So parts of two releases never link.
+/* global RELEASE, wasm, __wbg_get_imports:writable */
+{
+  const address = new URL(`faultline-page_${RELEASE}.wasm`, import.meta.url);
+  const isPage = "document" in globalThis; // or else the worker of compile.js
+  let compiled, loading, isLoaded, hasStopped;
+
+  /** Downloads and compiles the second part. The promise gives `undefined` if that has failed. */
+  const compile = () =>
+    (compiled ??= fetch(address)
+      .then((answer) => answer.arrayBuffer())
+      .then(WebAssembly.compile)
+      .catch(() => undefined));
+
+  /** Instantiates the second part, which puts its functions into the first part's table, over the placeholders. */
+  const load = async () => {
+    try {
+      await WebAssembly.instantiate(await compile(), { primary: wasm });
+      isLoaded = true;
+    } catch {
+      compiled = loading = undefined; // the next call tries again
+    }
+    return isLoaded;
+  };
+
+  /** Does the same while the page stands still. Returns whether it has succeeded. */
+  const loadAtOnce = () => {
+    try {
+      const request = new XMLHttpRequest();
+      request.open("GET", address, false);
+      request.overrideMimeType("text/plain; charset=x-user-defined"); // such a request gives only text: a letter a byte
+      request.send();
+      const text = request.responseText;
+      const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+      new WebAssembly.Instance(new WebAssembly.Module(bytes), { primary: wasm });
+      return true;
+    } catch {
+      return false;
+    }
+  };
+
+  const say = (en, zh) =>
+    document.documentElement.lang.startsWith("zh")
+      ? `页面的其余部分加载失败。请检查网络，${zh}`
+      : `The rest of the page could not be loaded. Check the connection, ${en}`;
+
+  /** Freezes the page. The program has saved the session, and saves it again when the page is left. */
+  const stop = () => {
+    hasStopped = document.getElementById("page").inert = true;
+    const notice = Object.assign(document.createElement("p"), { className: "toasts wrong" });
+    notice.setAttribute("role", "alert");
+    notice.append(say("and reload the page.", "然后重新加载页面。"));
+    document.body.append(notice);
+  };
+
+  /**
+   * Stands in for a function of the second part. It is called only if the profile has missed that function.
+   * The caller cannot be suspended or unwound, so both the request and the question block.
+   */
+  const placeholder = (slot) => (...values) => {
+    while (!isLoaded) {
+      if (!isPage || hasStopped) throw new Error("the program's second part is missing");
+      isLoaded = loadAtOnce();
+      if (!isLoaded && !confirm(say("and press OK to try again.", "然后点“确定”重试。"))) stop();
+    }
+    const table = Object.values(wasm).findLast((value) => value instanceof WebAssembly.Table); // wasm-split has added it
+    return table.get(slot)(...values);
+  };
+
+  const importsOfGlue = __wbg_get_imports;
+  __wbg_get_imports = () => ({ ...importsOfGlue(), [RELEASE]: new Proxy({}, { get: (_, slot) => placeholder(Number(slot)) }) });
+
+  // src/page/view/texts.rs calls this.
+  globalThis.faultlineSecondPart = async () => isLoaded || (loading ??= load());
+  // A link or a saved session needs both parts, so they load side by side. See skeleton.js.
+  if (isPage && document.documentElement.dataset.opens) compile();
+}
