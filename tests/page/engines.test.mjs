@@ -1,4 +1,4 @@
-// The main paths in Firefox and WebKit. All other tests of the page run in Chromium.
+// The main paths in Firefox and WebKit. Apart from these and parts.test.mjs, the page is tested in Chromium.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { serve } from "./harness.mjs";

@@ -1,26 +1,37 @@
 // After the first load the page works without a network, and a new version comes whole or not at all.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, beforeEach, afterEach, test } from "node:test";
-import { chromium } from "playwright-core";
-import { chromiumArgs, chromiumPath, openPanels, root, serve, started } from "./harness.mjs";
+import { expect, installClock, launch, openPanels, root, serve } from "./harness.mjs";
 import { assertSteps } from "./visitor.mjs";
 
 let browser, folder, server;
-before(async () => (browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs })));
+before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 // A copy of the site for each test, to be deployed anew.
 beforeEach(async () => {
-  server = await serve((path) => !path.endsWith(".gz"));
+  server = await serve((path) => !/\.(gz|br)$/.test(path));
   folder = server.folder;
 });
 afterEach(() => server?.stop());
 
-/** Lays a new version over the site: another page, other styles. */
+/** Gives the program's parts the hash of another release, so that they do not link with the old ones. */
+function releaseAgain() {
+  const second = readdirSync(folder).find((name) => /^faultline-page_[0-9a-f]+\.wasm$/.test(name));
+  const [old] = second.match(/[0-9a-f]+(?=\.)/);
+  const renewed = (text) => text.replaceAll(old, "0".repeat(old.length));
+  renameSync(join(folder, second), join(folder, renewed(second)));
+  for (const file of ["faultline-page.js", "faultline-page_bg.wasm"].map((name) => join(folder, name))) {
+    writeFileSync(file, renewed(readFileSync(file, "latin1")), "latin1");
+  }
+}
+
+/** Lays a new version over the site: another page, other styles, another program. */
 function deploy(title, { whole = true } = {}) {
+  releaseAgain();
   const index = join(folder, "index.html");
   writeFileSync(index, readFileSync(index, "utf8").replace(/<html[^>]*>/, `<html lang="en" data-version="${title}">`));
   const styles = join(folder, "static", "page.css");
@@ -33,9 +44,7 @@ function deploy(title, { whole = true } = {}) {
 /** Visits the page until a worker is there that keeps it. */
 async function visit(context) {
   const page = await context.newPage();
-  page.setDefaultTimeout(20_000);
   await page.goto(server.url);
-  await started(page);
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   return page;
 }
@@ -47,15 +56,10 @@ const versions = (page) =>
     getComputedStyle(document.documentElement).getPropertyValue("--version").replaceAll('"', "") || "Faultline",
   ]);
 
-/** Reloads, and waits until the program runs: asked anew each time, since a new version's page comes in two turns. */
+/** Reloads, and waits until the program runs, which takes both its parts. A new version's page comes in two turns. */
 async function reload(page) {
   await page.reload();
-  const runs = () => performance.getEntriesByName("faultline-started").length > 0;
-  const end = Date.now() + 20_000;
-  while (!(await page.evaluate(runs).catch(() => false))) {
-    if (Date.now() >= end) assert.fail(`the program does not start: ${await page.content()}`);
-    await page.waitForTimeout(100);
-  }
+  await page.locator("#page:not(.skeleton)").waitFor();
 }
 
 /** Looks for a new version and waits until it is there, or has been refused. */
@@ -76,15 +80,13 @@ test("after the first load the page works without a network, rules' sources and 
   server.stop();
   await context.setOffline(true);
   await page.reload();
-  await started(page);
-  await page.getByRole("button", { name: "Stop playing" }).waitFor({ state: "detached" });
+  await expect(page.getByRole("button", { name: "Stop playing" })).toHaveCount(0);
   await openPanels(page);
   const show = page.getByRole("button", { name: /Show it in the protocol/ });
   await assertSteps(page);
   while (!(await show.isVisible())) await assertSteps(page); // not every step is one of a rule
   await show.click();
-  await page.locator(".rule pre").waitFor();
-  assert.match(await page.locator(".rule pre").innerText(), /fn /);
+  await expect(page.locator(".rule pre")).toContainText("fn ");
   await context.close();
 });
 
@@ -99,7 +101,6 @@ test("kept, the page still saves the diagram, and opens as its address says", as
     await page.keyboard.press("Escape");
   }
   await page.goto(`${server.url}?present`);
-  await started(page);
   await page.locator(".present").waitFor();
   await context.close();
 });
@@ -158,12 +159,12 @@ test("where service workers are denied the page works as it is", async () => {
   await context.addInitScript(() => {
     Object.defineProperty(Navigator.prototype, "serviceWorker", { get: () => undefined });
   });
+  await installClock(context);
   const page = await context.newPage();
   const troubles = [];
   page.on("pageerror", (error) => troubles.push(error.message));
   await page.goto(server.url);
-  await started(page);
-  await page.waitForTimeout(4000); // until after it would have been registered
+  await page.clock.runFor(4000); // until after it would have been registered
   await page.getByRole("button", { name: "How could that happen?" }).waitFor();
   assert.deepEqual(troubles, []);
   await context.close();

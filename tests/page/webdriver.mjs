@@ -1,11 +1,12 @@
-// Firefox and WebKit over plain WebDriver: Playwright drives only its own builds of them.
+// One way to drive all three engines. Firefox and WebKit go over plain WebDriver: Playwright drives only its own builds of them.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-
-const PATIENCE = 60_000; // ms until what does not come about is a failure
+import { chromium } from "playwright-core";
+import { chromiumArgs, chromiumPath } from "./harness.mjs";
+import { TIMEOUT } from "./rest.mjs";
 
 /** Keeps Firefox from talking to hosts other than the page's. */
 const prefs = {
@@ -28,7 +29,7 @@ async function freePort() {
 
 /** Tries until `attempt` returns something true. */
 async function poll(attempt, what) {
-  for (const end = Date.now() + PATIENCE; Date.now() < end; await sleep(100)) {
+  for (const end = Date.now() + TIMEOUT; Date.now() < end; await sleep(100)) {
     const found = await attempt();
     if (found) return found;
   }
@@ -50,8 +51,8 @@ const engines = {
   },
 };
 
-/** Opens a window of `engine` with a fresh profile, until the test `t` ends. */
-export async function launch(t, engine) {
+/** Starts Firefox or WebKit, and returns the commands that `launch` builds on. */
+async function overWebDriver(t, engine) {
   const port = await freePort();
   const ask = async (method, path, body) => {
     const headers = { "Content-Type": "application/json" };
@@ -74,11 +75,47 @@ export async function launch(t, engine) {
   };
   const alwaysMatch = await engines[engine](start, port);
   await poll(() => ask("GET", "/status").catch(() => false), `the driver of ${engine}`);
-  session = `/session/${(await ask("POST", "/session", { capabilities: { alwaysMatch } })).sessionId}`;
+  session = `/session/${(await ask("POST", "/session", { capabilities: { alwaysMatch: { ...alwaysMatch, unhandledPromptBehavior: "ignore" } } })).sessionId}`;
 
   const post = (path, body) => ask("POST", session + path, body);
-  const run = (code, ...args) => post("/execute/sync", { script: `return (${code})(...arguments)`, args });
+  return {
+    run: (code, ...args) => post("/execute/sync", { script: `return (${code})(...arguments)`, args }),
+    go: (url) => post("/url", { url }),
+    resize: (width, height) => post("/window/rect", { width, height }),
+    clickAt(point) {
+      const actions = [{ type: "pointerMove", ...point }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }];
+      return post("/actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
+    },
+    press: (value) => post("/actions", { actions: [{ type: "key", id: "keys", actions: ["keyDown", "keyUp"].map((type) => ({ type, value })) }] }),
+    question: () => poll(() => ask("GET", `${session}/alert/text`).catch(() => false), "a question"),
+    answer: (isYes) => post(isYes ? "/alert/accept" : "/alert/dismiss", {}),
+  };
+}
+
+/** Starts Chromium, and returns the same commands. */
+async function overPlaywright(t) {
+  const browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs });
+  t.after(() => browser.close());
+  const page = await browser.newPage();
+  const dialogs = [];
+  page.on("dialog", (dialog) => dialogs.push(dialog));
+  return {
+    run: (code, ...args) => page.evaluate(`(${code})(...${JSON.stringify(args)})`),
+    go: (url) => page.goto(url, { timeout: TIMEOUT }),
+    resize: (width, height) => page.setViewportSize({ width, height }),
+    clickAt: ({ x, y }) => page.mouse.click(x, y),
+    press: (key) => page.keyboard.press(key),
+    question: () => poll(() => dialogs[0]?.message(), "a question"),
+    answer: (isYes) => dialogs.shift()[isYes ? "accept" : "dismiss"](),
+  };
+}
+
+/** Opens a window of `engine` with a fresh profile, until the test `t` ends. */
+export async function launch(t, engine) {
+  const { run, go, clickAt, press, ...commands } = await (engine === "Chromium" ? overPlaywright : overWebDriver)(t, engine);
   const until = (code, ...args) => poll(() => run(code, ...args), args.join(": ") || code);
+  /** Waits until the last input is drawn; see src/page/view/busy.rs. */
+  const drawn = () => until(() => !document.documentElement.dataset.busy?.includes("drawing"));
   /** Runs in the page. Returns the middle of the first visible match whose text or label has `text`. */
   const middle = (css, text) => {
     const has = (it) => it.getClientRects().length && !it.disabled && `${it.textContent} ${it.getAttribute("aria-label")}`.includes(text);
@@ -86,12 +123,13 @@ export async function launch(t, engine) {
     return box && { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) };
   };
   return {
+    ...commands,
     run,
+    go,
     until,
-    resize: (width, height) => post("/window/rect", { width, height }),
     /** Loads an address, and waits until the program runs. */
     async open(url) {
-      await post("/url", { url });
+      await go(url);
       await until(() => performance.getEntriesByName("faultline-started").length);
     },
     sees: (css, text = "") => until(middle, css, text),
@@ -103,10 +141,9 @@ export async function launch(t, engine) {
         [before, now] = [now, await until(middle, css, text)];
         return isDeepStrictEqual(before, now);
       }, `${css} to stand still`);
-      const move = { type: "pointerMove", ...now };
-      const actions = [move, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }];
-      await post("/actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
+      await clickAt(now);
+      await drawn();
     },
-    press: (value) => post("/actions", { actions: [{ type: "key", id: "keys", actions: ["keyDown", "keyUp"].map((type) => ({ type, value })) }] }),
+    press: (key) => press(key).then(drawn),
   };
 }
