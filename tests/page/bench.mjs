@@ -29,7 +29,7 @@ const row = (what, times, digits = 0) =>
 async function firstVisits(site) {
   const line = { offline: false, latency: 40, downloadThroughput: 1.25e6, uploadThroughput: 1.25e6 };
   for (const [network, conditions, budgets] of [
-    ["at 10 Mbit/s and 40 ms", line, [400, 1500]],
+    ["at 10 Mbit/s and 40 ms", line, [400, 1300]],
     ["from the loopback", undefined, []],
   ]) {
     const paint = [];
