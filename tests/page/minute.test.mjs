@@ -2,7 +2,7 @@
 // from under the pointer.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, languages, start, installClock } from "./harness.mjs";
+import { expect, installClock, languages, start } from "./harness.mjs";
 import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
 
 let site;

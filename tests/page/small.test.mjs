@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, expect, root, start, installClock } from "./harness.mjs";
+import { assertAccessible, expect, installClock, root, start } from "./harness.mjs";
 import { focusIs, runScript } from "./visitor.mjs";
 
 let site;

@@ -1,7 +1,7 @@
 // Nothing stands in the way: menus beside the lanes, keys for the run, links that open whatever happens.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { expect, start, installClock } from "./harness.mjs";
+import { expect, installClock, start } from "./harness.mjs";
 import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
 
 let site;
