@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_573, 5_821),
+        counts: (4_575, 5_822),
     },
     Case {
         title: "and chooses one although any one replica crashes",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_321, 1_774),
+        counts: (1_319, 1_772),
     },
     Case {
         title: "an acceptor that forgets its promise lets two values be chosen",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (138_724, 173_973),
+        counts: (138_717, 173_956),
     },
     Case {
         title: "and one that does not forget does not",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (173_080, 224_680),
+        counts: (173_011, 224_635),
     },
     Case {
         title: "two proposers that never wait overtake each other without any fault",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_223, 12_481),
+        counts: (10_213, 12_471),
     },
     Case {
         title: "and Multi-Paxos settles the deposit whichever replica crashes",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (4_083, 4_944),
+        counts: (4_079, 4_940),
     },
     Case {
         title: "a new leader that skips a hole loses what the others have credited there",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (5_219, 6_197),
+        counts: (5_218, 6_196),
     },
     Case {
         title: "and one that fills it does not",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (53_187, 67_729),
+        counts: (53_143, 67_685),
     },
     Case {
         title: "Raft is safe from any one fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_721, 22_871),
+        counts: (19_719, 22_869),
     },
     Case {
         title: "and Raft settles the deposit whichever replica crashes",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (5_815, 6_870),
+        counts: (5_817, 6_872),
     },
     Case {
         title: "a leader with a lease and a slow clock shows an old balance",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(2),
-        counts: (26_156, 32_152),
+        counts: (26_183, 32_179),
     },
     Case {
         title: "and one that asks the others first does not",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::Nothing,
-        counts: (63_735, 105_580),
+        counts: (63_754, 105_599),
     },
     Case {
         title: "of four replicas, one that is silent can be left out safely",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_847, 9_225),
+        counts: (8_861, 9_239),
     },
     Case {
         title: "a leader that answers alone shows an old balance after a pause",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (7_798, 8_856),
+        counts: (7_789, 8_847),
     },
     Case {
         title: "without sessions, a request that arrives twice is credited twice",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_854, 23_027),
+        counts: (19_838, 23_011),
     },
     Case {
         title: "a leader that starts from a snapshot without sessions credits a deposit again",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_733, 40_106),
+        counts: (33_746, 40_119),
     },
     Case {
         title: "and one with sessions does not",
@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::Nothing,
-        counts: (58_131, 69_529),
+        counts: (58_182, 69_580),
     },
     Case {
         title: "a vote that a crash forgets makes two leaders in a term",
@@ -224,7 +224,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Crash]),
         laws: &[Law::ONE_LEADER_A_TERM],
         finds: Finds::ARunWith(2),
-        counts: (819_003, 939_433),
+        counts: (819_065, 939_495),
     },
     Case {
         title: "who votes without comparing logs elects a leader that lacks a deposit",
@@ -233,7 +233,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Pause]),
         laws: SURVIVES,
         finds: Finds::ARunWith(2),
-        counts: (126_585, 141_873),
+        counts: (126_381, 141_669),
     },
     Case {
         title: "and a replica that remembers its vote does no harm, whenever it pauses and crashes",
@@ -242,7 +242,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { victims: Some(vec![NodeId(3)]), ..only(&[Fault::Pause, Fault::Crash]) },
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (21_861, 29_923),
+        counts: (21_876, 29_938),
     },
     Case {
         title: "Zab is safe from any one fault",
@@ -251,7 +251,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (56_544, 63_630),
+        counts: (56_559, 63_645),
     },
     Case {
         title: "and Zab settles the deposit whichever replica crashes",
@@ -260,7 +260,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (16_303, 17_637),
+        counts: (16_321, 17_655),
     },
     Case {
         title: "a leader that skips the synchronisation credits a deposit that only it has",
@@ -278,7 +278,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_366, 20_363),
+        counts: (18_359, 20_356),
     },
     Case {
         title: "a replica that answers with what it knows shows an old balance",
@@ -287,7 +287,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_337, 20_334),
+        counts: (18_332, 20_329),
     },
     Case {
         title: "primary, backup and witness are safe from any one fault",
@@ -296,7 +296,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_181, 20_506),
+        counts: (18_180, 20_505),
     },
     Case {
         title: "and settle every deposit whichever of the two crashes",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_288, 9_126),
+        counts: (8_293, 9_131),
     },
     Case {
         title: "a primary that answers before it has copied loses the deposit",
@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_725, 21_605),
+        counts: (18_710, 21_590),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",
@@ -341,7 +341,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_846, 8_643),
+        counts: (7_852, 8_649),
     },
     Case {
         title: "a replica that has not heard of a deposit shows an old balance",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (12_251, 13_786),
+        counts: (12_249, 13_784),
     },
     Case {
         title: "a primary that was cut off answers without a lease",
@@ -368,7 +368,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (2_573, 2_884),
+        counts: (2_571, 2_882),
     },
     Case {
         title: "one server with a log is safe from any two faults",
@@ -377,7 +377,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (27_292, 47_539),
+        counts: (27_288, 47_536),
     },
     Case {
         title: "and from two crashes at any moment, whatever the clocks",

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (5_888, 6_953),
+        counts: (5_897, 6_959),
     },
     Case {
         title: "who asks again after a payment is declined, because the cache has the new balance",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: DECLINED,
         finds: Finds::ARunWith(1),
-        counts: (670, 827),
+        counts: (669, 826),
     },
     Case {
         title: "a slow reader puts the old balance back into the cache",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (1_997, 2_314),
+        counts: (1_995, 2_312),
     },
     Case {
         title: "but without its lease the cache refuses it",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_944, 7_009),
+        counts: (5_947, 7_012),
     },
     Case {
         title: "of two payments that store their balance, the slower one has the older",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: a_payer_pauses,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (267, 301),
+        counts: (265, 299),
     },
     Case {
         title: "whoever repeats a payment and does not look after the cache leaves the old balance there",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..Bounds::timed(1) },
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (15_055, 18_288),
+        counts: (15_042, 18_275),
     },
     Case {
         title: "one that is deleted after it does not",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_023, 17_131),
+        counts: (15_016, 17_122),
     },
     Case {
         title: "who does not know the new cache node reads an old balance on the old one",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_413, 8_502),
+        counts: (7_411, 8_497),
     },
     Case {
         title: "which also helps when the new cache node leaves again",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_598, 8_791),
+        counts: (7_592, 8_784),
     },
     Case {
         title: "a cache that writes later dies with an acknowledged payment",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (3_023, 3_472),
+        counts: (3_022, 3_472),
     },
     Case {
         title: "unless it has a log",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_100, 6_289),
+        counts: (5_103, 6_292),
     },
     Case {
         title: "or writes before it answers",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_453, 8_918),
+        counts: (7_451, 8_916),
     },
 ];

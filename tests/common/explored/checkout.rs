@@ -33,7 +33,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (7_312, 8_357),
+        counts: (7_307, 8_350),
     },
     Case {
         title: "one that comes late takes the status back",
@@ -51,7 +51,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_786, 21_393),
+        counts: (18_785, 21_393),
     },
     Case {
         title: "so does a question to the provider, under the row's lock",
@@ -60,7 +60,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (25_488, 28_561),
+        counts: (25_488, 28_558),
     },
     Case {
         title: "a second event has another id, and ships again",
@@ -78,7 +78,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (28_014, 32_020),
+        counts: (27_989, 31_993),
     },
     Case {
         title: "so does a conditional update",
@@ -87,7 +87,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (59_067, 64_981),
+        counts: (59_079, 64_994),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",
@@ -105,7 +105,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(1),
-        counts: (1_614, 1_826),
+        counts: (1_613, 1_825),
     },
     Case {
         title: "a 200 before the work loses it in a crash",
@@ -114,7 +114,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(1),
-        counts: (2_245, 2_703),
+        counts: (2_247, 2_705),
     },
     Case {
         title: "with the commit first and the answer last, a paid order ships",
@@ -123,7 +123,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (2_408, 2_959),
+        counts: (2_411, 2_961),
     },
     Case {
         title: "an order that only the shop has cancelled can still be paid",
@@ -141,7 +141,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (1_215, 1_491),
+        counts: (1_214, 1_490),
     },
     Case {
         title: "so does a refund",
@@ -150,7 +150,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (3_304, 4_014),
+        counts: (3_297, 4_009),
     },
     Case {
         title: "notification and return both ship after a check of the status",
@@ -168,7 +168,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_792, 41_885),
+        counts: (37_828, 41_920),
     },
     Case {
         title: "a shop that cannot be reached never learns of the payment",
@@ -177,7 +177,7 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::ARunWith(2),
-        counts: (69_037, 80_514),
+        counts: (69_151, 80_620),
     },
     Case {
         title: "unless it reads the statement",
@@ -186,6 +186,6 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (785_894, 964_249),
+        counts: (786_111, 964_455),
     },
 ];

@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (1_540, 1_891),
+        counts: (1_544, 1_895),
     },
     Case {
         title: "a yes that binds nobody lets alice pay twice with the same money",
@@ -67,7 +67,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_717, 2_201),
+        counts: (1_715, 2_200),
     },
     Case {
         title: "a bank that decides alone contradicts the others after one cut",
@@ -76,7 +76,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_574, 2_045),
+        counts: (1_575, 2_047),
     },
     Case {
         title: "two-phase commit is safe from any one fault",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_622, 3_362),
+        counts: (2_621, 3_363),
     },
     Case {
         title: "and from any order of events in which one timer ends",
@@ -112,7 +112,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes_and_a_message_is_lost,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_012, 6_364),
+        counts: (5_017, 6_369),
     },
     Case {
         title: "a coordinator that never comes back leaves the transfer open",
@@ -139,7 +139,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (411, 522),
+        counts: (409, 520),
     },
     Case {
         title: "it stays atomic when any two nodes crash",
@@ -148,7 +148,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Crash),
         laws: ATOMIC,
         finds: Finds::Nothing,
-        counts: (41_077, 64_564),
+        counts: (41_049, 64_537),
     },
     Case {
         title: "but not when two links are cut",
@@ -157,7 +157,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Cut),
         laws: ATOMIC,
         finds: Finds::ARunWith(2),
-        counts: (8_993, 14_323),
+        counts: (9_013, 14_340),
     },
     Case {
         title: "nor when answers are later than it assumes",
@@ -187,7 +187,7 @@ pub const CASES: &[Case] = &[
         },
         laws: &[Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED],
         finds: Finds::ARunWith(3),
-        counts: (4_150, 5_444),
+        counts: (4_151, 5_443),
     },
     Case {
         title: "whichever of three is gone, the other two finish",
@@ -214,7 +214,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_779, 6_117),
+        counts: (4_790, 6_126),
     },
     Case {
         title: "a Try that comes after its Cancel reserves for ever",
@@ -259,7 +259,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_364, 3_124),
+        counts: (2_360, 3_122),
     },
     Case {
         title: "a Confirm whose answer is lost is booked again",
@@ -277,7 +277,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_608, 3_382),
+        counts: (2_607, 3_380),
     },
     Case {
         title: "a saga in memory begins again after a crash",
@@ -313,7 +313,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_405, 1_801),
+        counts: (1_402, 1_798),
     },
     Case {
         title: "a new idempotency key for each attempt charges twice, if the answer is lost",
@@ -349,7 +349,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_241, 2_826),
+        counts: (2_238, 2_823),
     },
     Case {
         title: "and whichever message is lost, it is settled",
@@ -367,7 +367,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (3_234, 4_067),
+        counts: (3_230, 4_063),
     },
     Case {
         title: "unless the relay marks what it has sent",
@@ -376,7 +376,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_006, 6_251),
+        counts: (4_995, 6_238),
     },
     Case {
         title: "or reads no further than the oldest open transaction",
@@ -385,7 +385,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_984, 6_230),
+        counts: (4_972, 6_216),
     },
     Case {
         title: "and whichever message is lost, both transfers are settled",
@@ -403,7 +403,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (4_840, 5_603),
+        counts: (4_838, 5_600),
     },
     Case {
         title: "who asks the primary first is safe from any one fault",
@@ -412,7 +412,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_486, 7_515),
+        counts: (6_478, 7_506),
     },
     Case {
         title: "whichever message is lost, the next try cleans up",
@@ -430,7 +430,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(2, Faults::NONE.with(Fault::Crash, 1)),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (205, 244),
+        counts: (204, 243),
     },
     Case {
         title: "one that is stored reaches the next bank, after any one fault",
@@ -439,7 +439,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_854, 3_469),
+        counts: (2_851, 3_466),
     },
     Case {
         title: "and a refusal reaches those who have to undo their part",
@@ -448,7 +448,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_876, 4_657),
+        counts: (3_876, 4_658),
     },
     Case {
         title: "without any fault, if she pays twice at once",
@@ -466,7 +466,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (5_232, 6_692),
+        counts: (5_219, 6_680),
     },
     Case {
         title: "nor in three-phase commit",
@@ -475,7 +475,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (3_269, 4_092),
+        counts: (3_268, 4_090),
     },
     Case {
         title: "nor in Paxos Commit, whose coordinators run both",
@@ -484,7 +484,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (14_782, 17_942),
+        counts: (14_772, 17_930),
     },
     Case {
         title: "nor in TCC, which freezes the money of the first",
@@ -493,7 +493,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_075, 8_902),
+        counts: (7_073, 8_899),
     },
     Case {
         title: "nor in Percolator, which sees the conflict",
@@ -502,7 +502,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (24_698, 28_134),
+        counts: (24_699, 28_140),
     },
     Case {
         title: "nor if they pay each other, as all lock in one order",
@@ -543,7 +543,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_WITH_A_SHARED_LIMIT,
         finds: Finds::Nothing,
-        counts: (9_571, 11_784),
+        counts: (9_570, 11_785),
     },
     Case {
         title: "whenever the second begins",
@@ -552,7 +552,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..so_often(1, Fault::Crash) },
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (22_272, 29_861),
+        counts: (22_274, 29_858),
     },
     Case {
         title: "who spends without the global lock makes money when Seata undoes the transfer",
@@ -561,7 +561,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (263, 315),
+        counts: (264, 316),
     },
     Case {
         title: "but not with it, whatever fails, and whatever else is transferred",
@@ -570,6 +570,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (23_404, 27_719),
+        counts: (23_417, 27_732),
     },
 ];

@@ -48,7 +48,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_518, 3_971),
+        counts: (3_516, 3_969),
     },
     Case {
         title: "a row that is deleted and inserted again restarts at version 1, so its token is no newer",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_531, 3_985),
+        counts: (3_524, 3_979),
     },
     Case {
         title: "a row with conditional updates is safe from any one fault",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (11_049, 12_525),
+        counts: (11_049, 12_527),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_788, 14_361),
+        counts: (12_791, 14_365),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_651, 7_614),
+        counts: (6_646, 7_610),
     },
     Case {
         title: "a version that is rolled back is issued twice",
@@ -156,7 +156,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_359, 10_617),
+        counts: (9_376, 10_632),
     },
     Case {
         title: "a row lock with a number from a sequence is safe from any one fault",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_136, 17_193),
+        counts: (15_141, 17_196),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -183,7 +183,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(2),
-        counts: (40_975, 44_307),
+        counts: (40_968, 44_290),
     },
     Case {
         title: "it does not forget the sequence, so the money is safe",
@@ -192,7 +192,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (48_910, 53_168),
+        counts: (48_895, 53_144),
     },
     Case {
         title: "a session that stays open keeps its row locks when its client is gone",
@@ -201,7 +201,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (539, 737),
+        counts: (540, 738),
     },
     Case {
         title: "a session that is closed when idle lets the order be settled",
@@ -237,7 +237,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_638, 2_853),
+        counts: (2_639, 2_854),
     },
     Case {
         title: "a write that ignores the version is a lost update",
@@ -246,7 +246,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (970, 1_083),
+        counts: (970, 1_084),
     },
     Case {
         title: "a version that is checked keeps the money safe from any one fault",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_045, 5_836),
+        counts: (5_058, 5_849),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",

@@ -54,7 +54,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (29_918, 34_271),
+        counts: (29_890, 34_243),
     },
     Case {
         title: "wait-die is safe from any one fault",
@@ -63,7 +63,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_430, 18_406),
+        counts: (16_413, 18_392),
     },
     Case {
         title: "and from any order of events in which four timers end, as wait-die",
@@ -81,7 +81,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash_and_a_late_message,
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (15_531, 18_620),
+        counts: (15_544, 18_632),
     },
     Case {
         title: "wound-wait: whichever message is late, the order is settled",
@@ -90,7 +90,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_028, 9_419),
+        counts: (7_029, 9_419),
     },
     Case {
         title: "and among three, by wound-wait",
@@ -99,7 +99,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_882, 11_552),
+        counts: (8_857, 11_527),
     },
     Case {
         title: "wound-wait is safe from any one fault",
@@ -108,7 +108,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_291, 18_631),
+        counts: (16_269, 18_607),
     },
     Case {
         title: "and from any order of events in which three timers end, as wound-wait",
@@ -144,7 +144,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_799, 19_597),
+        counts: (17_809, 19_609),
     },
     Case {
         title: "detection: the youngest in the cycle gives up, and the order is settled whichever message is late",
@@ -153,7 +153,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (42_788, 50_082),
+        counts: (42_844, 50_137),
     },
     Case {
         title: "if whoever detects the deadlock gives up, both may do so again and again",
@@ -171,7 +171,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (26_559, 29_716),
+        counts: (26_542, 29_703),
     },
     Case {
         title: "and from any order of events in which four timers end, as detection",
@@ -203,6 +203,6 @@ pub const CASES: &[Case] = &[
         bounds: one_late_message,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (10_520, 11_380),
+        counts: (10_516, 11_377),
     },
 ];

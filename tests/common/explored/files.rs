@@ -31,7 +31,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (10_630, 11_239),
+        counts: (10_628, 11_238),
     },
     Case {
         title: "removing a stale file by its name can remove another's fresh one",
@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (16_224, 16_908),
+        counts: (16_241, 16_922),
     },
     Case {
         title: "a chain of files that nobody removes is safe from any one fault",
@@ -49,7 +49,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (35_858, 38_185),
+        counts: (35_858, 38_184),
     },
     Case {
         title: "and from any order of events in which three timers end",
@@ -67,7 +67,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (252, 296),
+        counts: (250, 294),
     },
     Case {
         title: "with the next file of the chain the order is settled whichever worker crashes, and whenever",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_906, 40_696),
+        counts: (37_911, 40_698),
     },
     Case {
         title: "a watchdog that creates files stops when its worker crashes",

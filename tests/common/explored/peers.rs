@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (1_792, 2_203),
+        counts: (1_794, 2_205),
     },
     Case {
         title: "asking everybody is safe from any one fault",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_652, 1_910),
+        counts: (1_650, 1_908),
     },
     Case {
         title: "and so are three workers at once",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_000, 9_821),
+        counts: (7_999, 9_819),
     },
     Case {
         title: "without the timestamp as a token a charge outlives the worker that sent it",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (940, 1_088),
+        counts: (941, 1_089),
     },
     Case {
         title: "and three workers at once",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_031, 8_172),
+        counts: (7_030, 8_172),
     },
     Case {
         title: "a lost request: two enter",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_041, 1_200),
+        counts: (1_043, 1_202),
     },
     Case {
         title: "and so are three workers at once, with quorums",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_950, 4_768),
+        counts: (3_949, 4_767),
     },
     Case {
         title: "and any order of events in which three timers end, among three",

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_008, 7_780),
+        counts: (7_007, 7_779),
     },
     Case {
         title: "a slow worker is taken for dead, and its top-up credited twice",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_530, 3_638),
+        counts: (3_531, 3_639),
     },
     Case {
         title: "a reliable queue with a keyed effect loses and doubles nothing",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_094, 18_449),
+        counts: (17_077, 18_432),
     },
     Case {
         title: "and credits everything in the end if a worker dies",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (6_265, 6_538),
+        counts: (6_273, 6_546),
     },
     Case {
         title: "an account that is credited outside the job’s transaction is credited again",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_765, 7_000),
+        counts: (6_766, 7_001),
     },
     Case {
         title: "in one transaction nothing is lost or doubled",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (47_928, 52_944),
+        counts: (47_963, 52_979),
     },
     Case {
         title: "a worker whose claim is over credits all the same",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_460, 1_548),
+        counts: (1_459, 1_547),
     },
     Case {
         title: "one whose clock is ahead takes over what another is working on",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Jump, 1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (13_652, 15_398),
+        counts: (13_658, 15_404),
     },
     Case {
         title: "an early acknowledgement loses the task of a dead worker",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (76_396, 84_528),
+        counts: (76_330, 84_462),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (9_684, 10_627),
+        counts: (9_696, 10_639),
     },
     Case {
         title: "a job that stalls twice is given up",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (22_190, 24_454),
+        counts: (22_172, 24_436),
     },
     Case {
         title: "a stolen task is neither lost nor done twice",
@@ -206,6 +206,6 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_882, 9_092),
+        counts: (8_880, 9_090),
     },
 ];

@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_881, 4_202),
+        counts: (3_876, 4_198),
     },
     Case {
         title: "with one idempotency key an order, no fault charges twice, even without fencing",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_859, 8_797),
+        counts: (7_857, 8_793),
     },
     Case {
         title: "without fencing and time, the order of events alone charges twice",
@@ -68,7 +68,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_256, 9_261),
+        counts: (8_254, 9_260),
     },
     Case {
         title: "the correct lock is safe from any order of events in which four timers end",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2).with(Fault::Pause, 0).with(Fault::Cut, 0),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_796, 43_643),
+        counts: (33_825, 43_671),
     },
     Case {
         title: "a file synced every second loses the lock and its token in a crash",
@@ -113,7 +113,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 2)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (30_878, 37_016),
+        counts: (30_900, 37_027),
     },
     Case {
         title: "a replica that has not heard of the lock grants it again, with the same token",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (4_470, 4_777),
+        counts: (4_473, 4_780),
     },
     Case {
         title: "one fault alone does not: the message to the replica is already in flight",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (20_013, 22_441),
+        counts: (20_020, 22_448),
     },
     Case {
         title: "waiting for the replica is safe from any one fault, even a pause of the master",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (54_187, 59_389),
+        counts: (54_226, 59_427),
     },
     Case {
         title: "waiting for the replica is safe from a crash of the master",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (23_160, 25_534),
+        counts: (23_176, 25_551),
     },
     Case {
         title: "but not if the master restarts empty, and the replica copies it",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (12_430, 13_506),
+        counts: (12_435, 13_511),
     },
     Case {
         title: "a Redlock master that forgets allows a second majority",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (3_021, 3_901),
+        counts: (3_018, 3_898),
     },
     Case {
         title: "one that stays away for a lease does not",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (35_829, 39_874),
+        counts: (35_867, 39_910),
     },
     Case {
         title: "a master whose clock jumps allows a second majority",
@@ -185,7 +185,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Jump, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (182, 215),
+        counts: (181, 214),
     },
     Case {
         title: "one with a monotonic clock does not",
@@ -203,7 +203,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (3_890, 4_206),
+        counts: (3_886, 4_202),
     },
     Case {
         title: "a release that compares does not",
@@ -212,7 +212,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::Nothing,
-        counts: (8_256, 9_261),
+        counts: (8_254, 9_260),
     },
     Case {
         title: "a worker that crashes between SETNX and EXPIRE leaves a lock that never expires",
@@ -239,7 +239,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_373, 9_560),
+        counts: (9_384, 9_571),
     },
     Case {
         title: "a reply that is read does not",
@@ -248,7 +248,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (8_256, 9_261),
+        counts: (8_254, 9_260),
     },
     Case {
         title: "work that outlasts its lease charges twice without any fault",
@@ -284,6 +284,6 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_564, 5_864),
+        counts: (5_569, 5_867),
     },
 ];

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_298, 1_389),
+        counts: (1_297, 1_388),
     },
     Case {
         title: "a paused process renews nothing, and an RLock has no token",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_776, 3_123),
+        counts: (2_775, 3_123),
     },
     Case {
         title: "an RFencedLock is safe from any one fault",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_532, 9_601),
+        counts: (8_529, 9_596),
     },
     Case {
         title: "whichever worker crashes, and whenever, the order is settled",

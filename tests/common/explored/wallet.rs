@@ -30,7 +30,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_036, 7_154),
+        counts: (5_050, 7_167),
     },
     Case {
         title: "in MySQL by a deadlock",
@@ -39,7 +39,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_308, 8_938),
+        counts: (6_311, 8_942),
     },
     Case {
         title: "a balance that is written back undoes the other payment",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_904, 4_094),
+        counts: (2_907, 4_098),
     },
     Case {
         title: "a row that is locked when it is read cannot change",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_681, 5_232),
+        counts: (3_692, 5_243),
     },
     Case {
         title: "an UPDATE with an old version finds no row",
@@ -75,7 +75,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_078, 7_260),
+        counts: (5_086, 7_268),
     },
     Case {
         title: "a constraint tests the new balance",
@@ -84,7 +84,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_047, 7_163),
+        counts: (5_044, 7_159),
     },
     Case {
         title: "a mutex in each server keeps nobody out",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (4_012, 5_659),
+        counts: (4_009, 5_656),
     },
     Case {
         title: "unless the snapshot is older than the lock",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: TWICE,
         finds: Finds::Nothing,
-        counts: (2_734, 3_852),
+        counts: (2_735, 3_853),
     },
     Case {
         title: "two refunds both find enough left",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: TWICE,
         finds: Finds::Nothing,
-        counts: (6_340, 8_975),
+        counts: (6_332, 8_965),
     },
     Case {
         title: "a deadlock loses no money",
@@ -174,7 +174,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_871, 6_771),
+        counts: (4_859, 6_759),
     },
     Case {
         title: "the next holder of a lock reads before the commit",
@@ -192,6 +192,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::ARunWith(1),
-        counts: (1_508, 1_930),
+        counts: (1_511, 1_933),
     },
 ];
