@@ -9,7 +9,7 @@ pub fn all_threads() -> usize {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn for_each<T>(_: usize, items: impl Iterator<Item = T>, work: impl Fn(T)) {
+pub fn for_each<T>(_: usize, items: impl Iterator<Item = T>, work: impl Fn(T)) {
     items.for_each(work);
 }
 

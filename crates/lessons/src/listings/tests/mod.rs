@@ -16,12 +16,13 @@ use std::sync::LazyLock;
 use super::files::File;
 
 static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
+    let protocols = Path::new("../protocols/src/protocols");
     let file = |path: PathBuf| -> File {
-        let arena = path.iter().nth(2).unwrap().display();
+        let arena = path.strip_prefix(protocols).unwrap().iter().next().unwrap().display();
         let name = format!("{arena}/{}", path.file_stem().unwrap().display());
         (name.leak(), fs::read_to_string(&path).unwrap().leak())
     };
-    paths(Path::new("../protocols/src/protocols"), "listing").into_iter().map(file).collect()
+    paths(protocols, "listing").into_iter().map(file).collect()
 });
 
 /// Lists the files with an extension below a folder, sorted.
