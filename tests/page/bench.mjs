@@ -247,7 +247,7 @@ async function timeToAnswer(card) {
 
 /** Every fix of every lesson. The first of a lesson may also wait for the worker to start. */
 async function fixes(site) {
-  const folder = join(root, "src", "scripts");
+  const folder = join(root, "crates/lessons/src/scripts");
   const times = [];
   for (const file of readdirSync(folder)) {
     const names = readFileSync(join(folder, file), "utf8").match(/(?<=^fix\[)[^\]]+/gm);

@@ -117,7 +117,7 @@ test("a paste gets its markers with one press, and its run is told in its own na
   const paste = STOCK.replace(/^-- (transaction|run):.*\n/gm, "").replaceAll("sku = 'ticket'", "sku = :sku");
   await editorIn(page).fill(paste);
   await button(page, "Add the markers").waitFor();
-  await expect(page.locator("code-area:focus-within"), "the offer leaves the focus in the editor").toHaveCount(true);
+  await expect(page.locator("code-area:focus-within"), "the offer leaves the focus in the editor").toHaveCount(1);
   await button(page, "Add the markers").click();
   await button(page, "Bring it back").click();
   await button(page, "Add the markers").waitFor();
