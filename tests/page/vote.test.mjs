@@ -145,7 +145,7 @@ test("who tries the run alone is called back to vote, and no phone comes in when
     await trainer.getByRole("dialog").waitFor({ state: "detached" });
     await trainer.keyboard.press("PageDown");
     await student.getByRole("link", { name: "Try this run yourself" }).click();
-    await student.locator(".transport").waitFor({ state: "attached" });
+    await student.locator("#page:not(.skeleton)").waitFor();
     await catchUp(student, trainer);
     await expect(student.locator(".strip")).toBeHidden();
     const late = await open(served.students, phone);
