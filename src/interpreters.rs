@@ -16,7 +16,7 @@ pub const LUA: &str = "runLua";
 pub const SQL: &str = "readSql";
 pub const SQL_MARKERS: &str = "markSql";
 
-/// Has programs and scripts run where this page or worker has the interpreters.
+/// Connects the protocols to the interpreters that this page or worker has loaded.
 pub fn connect() {
     program::connect(run, |task| run_lua(task, &mut |_| None));
     connect_lua_runner(run_lua);

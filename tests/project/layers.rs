@@ -3,16 +3,54 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The source folders that have several top-level modules. A module may use only those before it.
-const LAYERS: &[(&str, &[&str])] = &[
-    ("crates/kernel/src", &["kernel", "sorted", "text", "phrase", "services"]),
-    ("crates/checker/src", &["linearizability", "parallel", "checker"]),
-    ("crates/protocols/src", &["glossary", "ledger", "protocols"]),
-    ("crates/engine/src", &["figure", "catalog", "engine", "experiments", "words", "judge"]),
-    ("crates/lessons/src", &["scripts", "listings", "lessons"]),
-    ("crates/pictures/src", &["scene", "stage"]),
-    // The app's `lab` keeps an old path to what the page draws, so it has no place in the order.
-    ("src", &["mutated", "encoding", "fields", "interpreters", "page", "cli"]),
+/// A top-level module, with those of its own crate that it may use.
+type Layer = (&'static str, &'static [&'static str]);
+
+/// The source folders that have several top-level modules.
+const LAYERS: &[(&str, &[Layer])] = &[
+    (
+        "crates/kernel/src",
+        &[
+            ("kernel", &[]),
+            ("sorted", &[]),
+            ("text", &[]),
+            ("phrase", &["kernel", "text"]),
+            ("services", &["kernel", "sorted", "text"]),
+        ],
+    ),
+    (
+        "crates/checker/src",
+        &[("linearizability", &[]), ("parallel", &[]), ("checker", &["parallel"])],
+    ),
+    ("crates/protocols/src", &[("glossary", &[]), ("ledger", &[]), ("protocols", &["ledger"])]),
+    (
+        "crates/engine/src",
+        &[
+            ("figure", &[]),
+            ("catalog", &[]),
+            ("engine", &["catalog"]),
+            ("experiments", &["engine"]),
+            ("words", &["figure", "catalog", "engine"]),
+            ("judge", &["catalog", "engine", "words"]),
+        ],
+    ),
+    (
+        "crates/lessons/src",
+        &[("scripts", &[]), ("listings", &["scripts"]), ("lessons", &["scripts", "listings"])],
+    ),
+    ("crates/pictures/src", &[("scene", &[]), ("stage", &["scene"])]),
+    // The app's `lab` is left out: it keeps an old path to what the page draws.
+    (
+        "src",
+        &[
+            ("mutated", &[]),
+            ("encoding", &[]),
+            ("fields", &[]),
+            ("interpreters", &[]),
+            ("page", &["mutated", "encoding", "fields", "interpreters"]),
+            ("cli", &["mutated", "encoding", "page"]),
+        ],
+    ),
 ];
 
 const BROWSER: [&str; 5] = ["web_sys", "js_sys", "gloo", "yew", "wasm_bindgen"];
@@ -54,13 +92,19 @@ fn uses(source: &str, module: &str) -> bool {
 
 #[test]
 fn imports_run_one_way() {
-    for (folder, order) in LAYERS {
+    for (folder, layers) in LAYERS {
         for (module, file) in modules(folder) {
-            let place = order.iter().position(|name| *name == module);
-            let place = place.unwrap_or_else(|| panic!("give `{module}` its place in this test"));
+            let layer = layers.iter().find(|(name, _)| *name == module);
+            let (_, may) =
+                layer.unwrap_or_else(|| panic!("say in this test what `{module}` may use"));
             let source = read(&file);
-            for later in &order[place + 1..] {
-                assert!(!uses(&source, later), "{} may not use `{later}`", file.display());
+            for (other, _) in *layers {
+                let is_allowed = *other == module || may.contains(other);
+                assert!(
+                    is_allowed || !uses(&source, other),
+                    "{} may not use `{other}`",
+                    file.display()
+                );
             }
         }
     }
