@@ -3,7 +3,8 @@
 mod of_10e07bc;
 mod runs;
 
-use faultline::engine::link;
+use faultline::catalog::Setup;
+use faultline::engine::{Script, link};
 use faultline::fields::Reader;
 use faultline::lessons::{AS_PUBLISHED, Lecture};
 use faultline::page::notice::{Notice, Part};
@@ -11,6 +12,8 @@ use faultline::page::run::Run;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
 use faultline::page::state::{Act, State};
+use faultline::page::view::app::{App, AppProps};
+use faultline::page::view::written;
 use faultline::words::Lang;
 use serde_json::{Value, json};
 
@@ -117,8 +120,48 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
         assert_eq!(page.notice, None, "{name}");
         let mut then = Value::from(records(&session));
         put_names(&mut then);
-        assert_keeps(&records(&save(&page)).into(), &then, &name);
+        assert_keeps_session(&page, then, &name);
     }
+}
+
+/// Checks that the page saves all that a released session had, except what follows from today's lessons.
+fn assert_keeps_session(page: &State, mut then: Value, name: &str) {
+    let now = Value::from(records(&save(page)));
+    for (at, record) in then.as_array_mut().expect("records").iter_mut().enumerate() {
+        // A lesson's settings may change. Its run follows them, unless the learner has made it their own.
+        let is_lesson = record["run"][1]["lesson"].is_object();
+        let run = if is_lesson { "/run/1/timeline" } else { "/other_side/1" };
+        if let Some((then, now)) = record.pointer_mut(run).zip(now[at].pointer(run))
+            && then["branches"][1].is_null()
+            && setup(then) != setup(now)
+        {
+            then.clone_from(now);
+        }
+        // A review's mark follows its line through today's listing.
+        let answers = "/run/1/lesson/bookmark/answers";
+        if let Some((Value::Array(then), now)) =
+            record.pointer_mut(answers).zip(now[at].pointer(answers))
+        {
+            for (nth, mark) in then.iter_mut().enumerate().filter(|(_, answer)| answer[0] == "line")
+            {
+                mark[1] = now[nth][1].clone();
+            }
+        }
+        // An answer holds for one text of a lesson, so picks are judged again.
+        let fixes = record.pointer_mut("/workspace/fixes").and_then(Value::as_array_mut);
+        for attempts in fixes.into_iter().flatten() {
+            attempts["subject"].as_object_mut().expect("a subject").remove("edition");
+            for attempt in attempts["tried"].as_array_mut().expect("picks") {
+                attempt.as_object_mut().expect("a pick").remove("rounds");
+            }
+        }
+    }
+    assert_keeps(&now, &then, name);
+}
+
+fn setup(timeline: &Value) -> Setup {
+    let script = timeline["branches"][0]["script"].as_str().expect("a script");
+    Script::parse(script).expect(script).setup
 }
 
 fn records(session: &str) -> Vec<Value> {
@@ -140,15 +183,15 @@ fn assert_keeps(now: &Value, then: &Value, path: &str) {
     }
 }
 
-/// Replaces the numbers in those sessions by the names that they mean. A question that was replaced has none.
+/// Replaces the numbers in those sessions by the names that they mean. A question that was replaced keeps its number.
 fn put_names(saved: &mut Value) {
     let named = json!({
         "the-lock-that-expired 0": { "part": "", "answers": [] },
         "shipped-twice 1": { "part": "webhook", "answers": [] },
-        "shipped-twice 4": { "part": "damage", "answers": [] },
+        "shipped-twice 4": { "part": "damage", "answers": [["3", "1"]] },
         "slow-is-not-dead 6": { "part": "advice", "answers": [] },
         "double-spend 3": { "part": "updates", "answers": [] },
-        "one-crash-blocks-everybody 6": { "part": "cure", "answers": [["when-charged", "after-lease"]] },
+        "one-crash-blocks-everybody 6": { "part": "cure", "answers": [["when-charged", "after-lease"], ["2", "2"], ["4", "2"]] },
         "own-fb5badf6797f 2": { "part": "2", "answers": [["1", "2"]] },
         "did-the-charge-go-through/1": "did-the-charge-go-through/what-is-known",
         "did-the-charge-go-through/2": "did-the-charge-go-through/why-twice",
@@ -190,6 +233,28 @@ fn an_answer_does_not_count_for_the_question_that_has_replaced_its_own() {
     page.act(Act::Lesson { onward: true });
     page.act(Act::Predict(1));
     assert_eq!(answer(&restore(&save(&page), fresh()).expect("a session")), Some(Some(1)));
+}
+
+#[test]
+fn a_learner_is_told_that_an_answered_question_was_replaced_and_which_is_new() {
+    const REPLACED: &str = "A question that you answered here has been replaced";
+    const NEW: &str = "This question is new";
+    let page = session_3("lesson-shipped-twice-answered");
+    let mut page = restore(&save(&page), fresh()).expect("a session");
+    assert!(html(&page).contains(REPLACED));
+    page.act(Act::Follow("lesson-shipped-twice-3".to_owned()));
+    page.act(Act::Lesson { onward: true });
+    assert!(html(&page).contains(NEW) && !html(&page).contains(REPLACED));
+    page.act(Act::Predict(1));
+    assert!(save(&page).contains(r#"["3","1"]"#), "the answer “One” stays beside the new one");
+
+    page.act(Act::Follow("learn/shipped-twice/cure".to_owned()));
+    page.act(Act::Lesson { onward: true });
+    assert!(html(&page).contains("class=\"question\"") && !html(&page).contains(NEW));
+}
+
+fn html(page: &State) -> String {
+    written::<App>(AppProps { state: page.clone(), size: (0, 0) })
 }
 
 #[test]

@@ -15,8 +15,11 @@ impl State {
             (lecture.score(), asking.count())
         });
         let ((right, answered), questions) = scored.unwrap_or_default();
+        let has_changed = self.run().lecture().is_some_and(|lecture| lecture.has_retired_answers());
         match self.learn.scores.iter_mut().find(|(lesson, ..)| lesson == id) {
             Some(_) if answered == 0 => {}
+            // Points for questions that are gone are not taken back.
+            Some(score) if has_changed && right <= score.1 => {}
             Some(score) => (score.1, score.2) = (right, questions),
             None => self.learn.scores.push((id.into(), right, questions)),
         }

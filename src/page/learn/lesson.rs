@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::lessons::{self, LessonState};
+use crate::lessons::{self, Bookmark, LessonState};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::run::Run;
@@ -190,7 +190,7 @@ impl State {
             None if number == 0 => return self.open_lesson(id),
             None => {
                 self.open_lesson(id);
-                self.restore_answers(id);
+                self.recall_answers(id, LessonState::open_at);
             }
         }
         let at = self.at;
@@ -224,10 +224,11 @@ impl State {
         }
     }
 
-    fn restore_answers(&mut self, id: &str) {
+    /// Hands the shown lesson the bookmark that Learn has kept for it.
+    fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
         let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
         if let Some((_, bookmark)) = kept.filter(|_| self.screen.place == Place::Learn) {
-            self.runs[self.at].teach(|lecture| lecture.open_at(bookmark));
+            self.runs[self.at].teach(|lecture| take(lecture, bookmark));
         }
     }
 
@@ -269,6 +270,7 @@ impl State {
             }
             None => self.open(run),
         }
+        self.recall_answers(id, LessonState::mark_new_questions);
         (self.stage, self.slides_turned) = (Stage::Begun, 0);
         (self.playing, self.to_beat, self.fit) = (!self.still, true, !self.tells_of_messages());
     }

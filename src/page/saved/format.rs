@@ -48,7 +48,7 @@ pub(super) enum Record {
     Results(Vec<Tally>),
     Script(usize, String),
     Workspace(Box<Workspace>),
-    Run(usize, SavedRun),
+    Run(usize, Box<SavedRun>),
     OtherSide(usize, SavedTimeline),
 }
 

@@ -59,7 +59,7 @@ impl Session {
             _ => None,
         })?;
         let part = lecture.lesson().part_name(lecture.page_at(side, run.timeline.position)?);
-        run.lesson = Some(SavedLesson { id, bookmark: Bookmark { part, answers: Vec::new() } });
+        run.lesson = Some(SavedLesson { id, bookmark: Bookmark { part, ..Bookmark::default() } });
         for record in &mut self.records {
             if let Record::Run(at, run) = record
                 && *at == other

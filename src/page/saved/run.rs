@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
-use crate::engine::{BranchId, Move, Script, Timeline, Until};
+use crate::engine::{BranchId, By, Move, Script, Timeline, Until};
 use crate::lessons::{self, Bookmark, Lesson, LessonState};
 use crate::page::place::Place;
 use crate::page::playground::Guide;
@@ -85,12 +85,29 @@ impl SavedRun {
     }
 
     /// Plays the run again. `own` is the user's script that it was opened from.
-    pub(super) fn restore(&self, own: Option<Arc<Lesson>>) -> Option<(Run, Fit)> {
-        let (timeline, fit) = restore_timeline(&self.timeline)?;
+    ///
+    /// A lesson whose settings have changed goes on with today's run. The saved one joins `displaced`, if the learner
+    /// has changed it.
+    pub(super) fn restore(
+        &self,
+        own: Option<Arc<Lesson>>,
+        displaced: &mut Vec<Timeline>,
+    ) -> Option<(Run, Fit)> {
+        let (timeline, mut fit) = restore_timeline(&self.timeline)?;
+        let mut undo = &self.undo[..];
         let lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
-        // If the lesson is gone or has other settings, the run is still good.
-        let lecture = lecture.filter(|lecture| lecture.timeline().setup() == timeline.setup());
+        // If the lesson is gone, the run is still good.
         let mut run = match (lecture, own) {
+            (Some(mut lecture), _) if lecture.timeline().setup() != timeline.setup() => {
+                if has_own_moves(&timeline, lecture.timeline()) {
+                    displaced.push(timeline);
+                } else {
+                    fit = Fit::Whole;
+                }
+                undo = &[];
+                lecture.arrive();
+                Run::of_lesson(lecture)
+            }
             (Some(mut lecture), _) => {
                 *lecture.timeline_mut() = timeline;
                 if let Some((own_try, _)) = self.own_try.as_ref().and_then(restore_timeline) {
@@ -102,7 +119,7 @@ impl SavedRun {
             (None, None) => Run::new(timeline),
         };
         run.guide.clone_from(&self.guide);
-        run.earlier = self.undo.iter().rev().cloned().map(Into::into).collect();
+        run.earlier = undo.iter().rev().cloned().map(Into::into).collect();
         run.place = self.place.unwrap_or(run.place);
         Some((run, fit))
     }
@@ -116,6 +133,14 @@ impl SavedLesson {
         lecture.open_at(&self.bookmark);
         Some(lecture)
     }
+}
+
+/// Tells whether a saved run has more in it than a lesson's run.
+fn has_own_moves(saved: &Timeline, lessons: &Timeline) -> bool {
+    let by_hand = |run: &Timeline| {
+        run.branch().log().iter().filter(|entry| matches!(entry.by, By::Hand { .. })).count()
+    };
+    saved.branches().len() > 1 || by_hand(saved) > by_hand(lessons)
 }
 
 fn save_undo(run: &Run) -> Vec<SavedTimeline> {
@@ -134,12 +159,16 @@ pub(super) fn save_other_side(run: &Run) -> Option<SavedTimeline> {
     run.teach_aside(|lecture| lecture.aside_mut().map(save_timeline))?
 }
 
-pub(super) fn restore_other_side(saved: &SavedTimeline, run: &Run) -> Option<()> {
+pub(super) fn restore_other_side(
+    saved: &SavedTimeline,
+    run: &Run,
+    displaced: &mut Vec<Timeline>,
+) -> Option<()> {
     let (kept, Fit::Whole) = restore_timeline(saved)? else { return None };
-    run.teach_aside(|lecture| {
-        if let Some(other) = lecture.aside_mut().filter(|other| other.setup() == kept.setup()) {
-            *other = kept;
-        }
+    run.teach_aside(|lecture| match lecture.aside_mut() {
+        Some(other) if other.setup() == kept.setup() => *other = kept,
+        Some(other) if has_own_moves(&kept, other) => displaced.push(kept),
+        _ => {}
     });
     Some(())
 }

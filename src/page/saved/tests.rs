@@ -104,6 +104,27 @@ fn a_lesson_to_be_cured_gives_nothing_away_and_comes_back_at_its_page() {
 }
 
 #[test]
+fn a_lesson_whose_settings_have_changed_keeps_its_part_its_answers_and_the_learners_run() {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Follow("learn/the-lock-that-expired/expiry".into()));
+    page.act(Act::Predict(1));
+    let bookmark = |page: &State| page.run().lecture().unwrap().bookmark();
+    let upgraded = |page: &State| {
+        let earlier = save(page).replace("set ask-again 25s", "set ask-again 26s");
+        restore(&earlier, State::new(Lang::En, true)).unwrap()
+    };
+    let again = upgraded(&page);
+    assert_eq!((bookmark(&again), again.runs.len()), (bookmark(&page), 1));
+    assert_eq!(again.run().look().fingerprint(), page.run().look().fingerprint());
+
+    page.act(Act::Seek(4));
+    page.act(give(CRASH));
+    let again = upgraded(&page);
+    assert_eq!((bookmark(&again), &again.notice), (bookmark(&page), &None));
+    assert!(again.runs[1].lecture().is_none() && again.runs[1].look().branches().len() == 2);
+}
+
+#[test]
 fn saving_leaves_the_run_where_it_is() {
     let page = session();
     let before = page.runs.clone();

@@ -35,7 +35,7 @@ pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
         Record::Preferences(preferences),
         Record::Workspace(Box::new(workspace)),
     ]);
-    records.extend(runs.into_iter().enumerate().map(|(at, run)| Record::Run(at, run)));
+    records.extend(runs.into_iter().enumerate().map(|(at, run)| Record::Run(at, Box::new(run))));
     Ok(Session { records, lost })
 }
 

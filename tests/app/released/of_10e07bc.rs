@@ -5,12 +5,10 @@ use faultline::page::notice::Notice;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts;
 use faultline::page::state::{Act, CourseAct, Guise, State};
-use faultline::page::view::app::{App, AppProps};
-use faultline::page::view::written;
 use faultline::words::Lang;
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::{assert_keeps, fresh, records};
+use super::{assert_keeps_session, fresh, html, records};
 use crate::app::session::Session;
 
 /// A name, a kind, a link and a fingerprint on each line. Only a link that carries a run has a fingerprint.
@@ -50,10 +48,9 @@ fn every_link_opens_what_was_shared() {
 #[test]
 fn every_session_keeps_all_that_it_had() {
     for (name, session) in sessions() {
-        let session = with_unchanged_lessons(&session);
         let page = restore(&session, fresh()).expect("a session");
         assert_eq!(page.notice, None, "{name}");
-        assert_keeps(&records(&save(&page)).into(), &records(&session).into(), &name);
+        assert_keeps_session(&page, records(&session).into(), &name);
     }
 }
 
@@ -70,7 +67,7 @@ fn each_of_four_places_is_as_it_was_left() {
 
 #[test]
 fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
-    let page = opened("fix-it-two-picks");
+    let page = judged(opened("fix-it-two-picks"));
     assert_shows(&page, &["Make the lease longer", "first pick", "The search breaks it"]);
     assert_shows(&page, &["Use one idempotency key for each order", "It holds."]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
@@ -78,19 +75,65 @@ fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
 
 #[test]
 fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
-    let session = session("fix-it-two-picks").replace("\"edition\":1227340970", "\"edition\":0");
-    let page = restore(&session, fresh()).expect("a session");
+    let page = opened("fix-it-two-picks");
     assert_eq!(page.notice, None);
     assert_shows(&page, &["Make the lease longer", "first pick", "The search attacks it"]);
     assert_shows(&page, &["Use one idempotency key for each order", "The search attacks it"]);
+    assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
+}
+
+#[test]
+fn a_pick_that_was_replaced_is_kept_and_the_learner_is_told_which_fix_is_new() {
+    let session = session("fix-it-two-picks")
+        .replace("\"longer-lease\"", "\"retry\"")
+        .replace("\"passed\"", r#""offered":["retry","watchdog","key","fencing"],"passed""#);
+    let page = restore(&session, fresh()).expect("a session");
+    let page = restore(&save(&page), fresh()).expect("a session");
+    assert_shows(&page, &["A fix that you picked has been replaced", "Make the lease longernew"]);
+    assert!(!html(&page).contains("first pick"));
+    let first = &saved(&page, "workspace")["fixes"][0]["tried"][0];
+    assert!(first["name"] == "retry" && first["rounds"][0]["grade"] == "Broken", "{first}");
 }
 
 #[test]
 fn a_watched_attack_is_still_on_the_stage() {
-    let page = opened("fix-it-watching-the-attack");
-    assert_eq!(address(&page), "learn/the-lock-that-expired/fix/attack");
-    assert!(scripts::text(&page.run().look()).contains("set lease 60s"));
-    assert_shows(&page, &["step 51 of 51", "Order 42 charged twice"]);
+    let open = || opened("fix-it-watching-the-attack");
+    for page in [open(), judged(open())] {
+        assert_eq!(address(&page), "learn/the-lock-that-expired/fix/attack");
+        assert!(scripts::text(&page.run().look()).contains("set lease 60s"));
+        assert_shows(&page, &["step 51 of 51", "Order 42 charged twice"]);
+    }
+}
+
+#[test]
+fn a_score_stays_when_a_question_that_was_answered_right_is_replaced() {
+    let session = session("course-followed-with-score").replace("cured-balance", "declined");
+    let page = restore(&session, fresh()).expect("a session");
+    let page = followed(page, "learn/double-spend/advice");
+    assert_shows(&page, &["Your answer and your score are kept."]);
+    assert_shows(&followed(page, "learn"), &["Double spend", "1 of 2 right"]);
+}
+
+#[test]
+fn a_ballot_stays_and_its_class_is_not_counted_again() {
+    let mut page = opened("class-results-with-exercises");
+    page.class = Some(Class::default());
+    let before = saved(&page, "results");
+    let page = judged(followed(page, "teach/in-doubt-for-ever/fix"));
+    assert_eq!(saved(&page, "workspace")["fixes"][2]["ballot"]["phones"], json!([1, 1, 0]));
+    assert_eq!(saved(&page, "results"), before);
+}
+
+#[test]
+fn progress_own_lessons_and_results_come_with_a_warning_and_a_file() {
+    const WARNING: &str = "Safari deletes this after seven days without a visit";
+    let at = |session: &str, place: &str| followed(opened(session), place);
+    assert_shows(&at("course-followed-with-score", "learn"), &[WARNING, "Save progress"]);
+    assert_shows(&at("own-lesson-with-fix-it", "teach"), &[WARNING, "Save as a file"]);
+    assert_shows(&at("class-results-with-exercises", "teach"), &[WARNING, "Save as CSV"]);
+    for place in ["learn", "teach"] {
+        assert!(!html(&followed(fresh(), place)).contains(WARNING), "{place} has nothing to lose");
+    }
 }
 
 #[test]
@@ -148,7 +191,7 @@ fn own_python_is_kept_and_answered_again() {
 
 #[test]
 fn an_own_lesson_keeps_its_fixes_and_its_place_in_a_course() {
-    let page = opened("own-lesson-with-fix-it");
+    let page = judged(opened("own-lesson-with-fix-it"));
     assert_shows(&page, &["It holds.", "Change nothing", "first pick", "Fails on the same run"]);
     let teach = followed(page, "teach");
     assert_shows(&teach, &["Your course", "2 lessons", "0:00", "Our parcel, sent twice"]);
@@ -188,7 +231,7 @@ fn session(name: &str) -> String {
 }
 
 fn opened(name: &str) -> State {
-    restore(&with_unchanged_lessons(&session(name)), fresh()).expect("a session")
+    restore(&session(name), fresh()).expect("a session")
 }
 
 fn followed(mut page: State, link: &str) -> State {
@@ -205,28 +248,22 @@ fn answered(page: State) -> State {
     session.page
 }
 
+/// Lets the laboratory judge the picks of the open Fix it.
+fn judged(page: State) -> State {
+    let mut session = Session { page, ..Session::new() };
+    let mut asked = String::new();
+    while let Some(request) = session.page.fix_request().filter(|request| *request != asked) {
+        asked = request.to_owned();
+        session.answers.extend(session.runner.ask(&asked));
+        while session.work() {}
+        session.act(Act::Rest);
+    }
+    session.page
+}
+
 /// Returns the first record of a kind in what the page saves.
 fn saved(page: &State, kind: &str) -> Value {
     records(&save(page)).iter().find_map(|record| record.get(kind).cloned()).expect(kind)
-}
-
-/// Marks the answers of Fix it as being about today's lessons. They hold for one text of a lesson, and a browser's
-/// text differs from the one here: it has no comments.
-fn with_unchanged_lessons(session: &str) -> String {
-    let mut session = session.to_owned();
-    for record in records(&session) {
-        for attempts in record["workspace"]["fixes"].as_array().into_iter().flatten() {
-            let (lesson, then) = (&attempts["subject"]["lesson"], &attempts["subject"]["edition"]);
-            let lesson = lesson.as_str().expect("an id");
-            if !lesson.starts_with("own-") {
-                let page = followed(fresh(), &format!("learn/{lesson}/fix"));
-                let now = &saved(&page, "workspace")["fixes"][0]["subject"]["edition"];
-                let [then, now] = [then, now].map(|edition| format!("\"edition\":{edition}"));
-                session = session.replace(&then, &now);
-            }
-        }
-    }
-    session
 }
 
 /// Spells the page's address from what it saves.
@@ -247,10 +284,6 @@ fn address(page: &State) -> String {
     }
     let attack = if workspace["fixes"][0]["watched"].is_null() { "" } else { "/attack" };
     format!("{place}/{}/{}{attack}", text(&lesson["id"]), text(&lesson["bookmark"]["part"]))
-}
-
-fn html(page: &State) -> String {
-    written::<App>(AppProps { state: page.clone(), size: (0, 0) })
 }
 
 fn without_tags(html: &str) -> String {

@@ -12,6 +12,7 @@
 pub mod break_it;
 #[cfg(test)]
 mod caption_tests;
+mod changes;
 #[doc(hidden)]
 pub mod chapters;
 mod choices;

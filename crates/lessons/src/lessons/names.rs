@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::changes::Changes;
 use super::{FIX_IT, Lesson, LessonState, Review, released};
 use crate::engine::script::PartNames;
 use crate::words::Lang;
@@ -13,6 +14,9 @@ pub struct Bookmark {
     pub part: String,
     /// Questions, each with the learner's choice.
     pub answers: Vec<(String, String)>,
+    /// The lesson's questions when it was answered. Without them, those of [`released`] count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub questions: Option<Vec<String>>,
 }
 
 impl Lesson {
@@ -86,33 +90,47 @@ impl LessonState {
             let choice = self.pages[page].predicted?;
             Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
         });
-        let answers = self.review.as_ref().map_or_else(|| answers.collect(), Review::answers);
-        Bookmark { part: self.part_name(), answers }
+        let mut answers = self.review.as_ref().map_or_else(|| answers.collect(), Review::answers);
+        for retired in &self.changes.retired {
+            if answers.iter().all(|(question, _)| *question != retired.0) {
+                answers.push(retired.clone());
+            }
+        }
+        let questions = (!answers.is_empty()).then(|| self.known_questions());
+        Bookmark { part: self.part_name(), answers, questions }
     }
 
-    /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone does not count.
+    /// Turns to the bookmark's part, and takes its answers. One whose question or choice is gone is retired.
     #[doc(hidden)]
     pub fn open_at(&mut self, bookmark: &Bookmark) {
+        self.changes = Changes::default();
+        self.mark_new_questions(bookmark);
         for (question, choice) in &bookmark.answers {
             if let Some(review) = &mut self.review {
                 review.restore(question, choice);
+            } else if self.restore_answer(question, choice).is_none() {
+                self.changes.retired.push((question.clone(), choice.clone()));
             }
-            let Some(page) = self.names.iter().position(|names| names.question == *question) else {
-                continue;
-            };
-            if let Some(answer) = &mut self.pages[page].answer
-                && let Some(chosen) = answer.withheld.take_if(|number| number.name(&[]) == *choice)
-            {
-                answer.offer(chosen);
-            }
-            // Released sessions count even the computed choices of somebody's own lesson.
-            let is_chosen =
-                |(number, name): (usize, String)| name == *choice || choice.parse() == Ok(number);
-            self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);
         }
         self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
+        self.changes.opened_at = self.number();
         if bookmark.part == FIX_IT {
             self.turn_to_fix();
         }
+    }
+
+    /// Returns the choice's place, if the lesson still has it.
+    fn restore_answer(&mut self, question: &str, choice: &str) -> Option<usize> {
+        let page = self.names.iter().position(|names| names.question == question)?;
+        if let Some(answer) = &mut self.pages[page].answer
+            && let Some(chosen) = answer.withheld.take_if(|number| number.name(&[]) == choice)
+        {
+            answer.offer(chosen);
+        }
+        // Released sessions count even the computed choices of somebody's own lesson.
+        let is_chosen =
+            |(number, name): (usize, String)| name == choice || choice.parse() == Ok(number);
+        self.pages[page].predicted = (1..).zip(self.choice_names(page)).position(is_chosen);
+        self.pages[page].predicted
     }
 }

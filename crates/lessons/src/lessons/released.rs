@@ -1,10 +1,13 @@
 //! The numbers in links, sessions and votes from before parts had names, and the names that they stand for.
 //!
-//! `released.txt` is frozen: no new lesson, part or choice needs a line there. It has two kinds of line:
+//! `released.txt` is frozen: no new lesson, part or choice needs a line there. It has four kinds of line:
 //!
 //! - `double-spend first-read second-read …` lists a lesson's parts, from 1.
 //! - `double-spend/3.1 what-stops-it second-select …` has the question of part 3, and then its choices. `.1` marks
-//!   the second question that this part had. The first is gone, so it has no line, and its answers count for nothing.
+//!   the second question that this part had. The first is gone, so it has no line, and its answers keep their numbers.
+//! - `how-raft-works/+ support` has a question that never had a number. With it, the table has all questions from
+//!   before bookmarks listed them.
+//! - `double-spend#fix mutex version …` lists the fixes, from before ballots named them.
 
 use super::Bookmark;
 
@@ -17,6 +20,19 @@ fn names(key: &str) -> impl Iterator<Item = &'static str> + use<> {
 
 pub(super) fn part(lesson: &str, number: usize) -> Option<&'static str> {
     names(lesson).nth(number.checked_sub(1)?)
+}
+
+/// Lists a lesson's questions, each after its number, such as `3.1` or `+`.
+pub(super) fn questions(lesson: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
+    TABLE.lines().filter_map(move |line| {
+        let mut words = line.strip_prefix(lesson)?.strip_prefix('/')?.split(' ');
+        words.next().zip(words.next())
+    })
+}
+
+/// Lists a lesson's fixes, in the order of a released ballot.
+pub fn fixes(lesson: &str) -> Vec<String> {
+    names(&format!("{lesson}#fix")).map(str::to_owned).collect()
 }
 
 /// Translates the id under which a class's votes were stored, such as `double-spend/3.1`.
@@ -34,13 +50,17 @@ pub fn bookmark(
 ) -> Bookmark {
     let is_listed = part(lesson, 1).is_some();
     let answer = |(number, revision, choice): (usize, usize, usize)| {
-        if !is_listed {
-            return Some((number.to_string(), choice.checked_add(1)?.to_string()));
+        let question = match revision {
+            1.. if is_listed => format!("{number}.{revision}"),
+            _ => number.to_string(),
+        };
+        let mut names = names(&format!("{lesson}/{question}"));
+        match names.next() {
+            Some(name) => Some((name.to_owned(), names.nth(choice)?.to_owned())),
+            None => Some((question, choice.checked_add(1)?.to_string())),
         }
-        let revision = if revision == 0 { String::new() } else { format!(".{revision}") };
-        let mut names = names(&format!("{lesson}/{number}{revision}"));
-        Some((names.next()?.to_owned(), names.nth(choice)?.to_owned()))
     };
+    let first_questions = questions(lesson).filter(|(number, _)| number.parse::<usize>().is_ok());
     let first = (1..).zip(first).filter_map(|(number, choice)| Some((number, 0, (*choice)?)));
     Bookmark {
         part: match part(lesson, number) {
@@ -49,6 +69,7 @@ pub fn bookmark(
             None => number.to_string(),
         },
         answers: first.chain(revised.iter().copied()).filter_map(answer).collect(),
+        questions: Some(first_questions.map(|(_, name)| name.to_owned()).collect()),
     }
 }
 
@@ -147,7 +168,50 @@ mod tests {
         assert_eq!(question_id("the-lock-that-expired/6"), None);
     }
 
-    /// A question may go. One that stays keeps its choices, or their answers would be lost unnoticed.
+    fn answer(question: &str, choice: &str) -> (String, String) {
+        (question.to_owned(), choice.to_owned())
+    }
+
+    /// Opens a bookmark, and returns the next one with the questions that were marked as new.
+    fn visit(mut lecture: LessonState, bookmark: &Bookmark) -> (Bookmark, Vec<String>) {
+        lecture.open_at(bookmark);
+        let (next, mut new) = (lecture.bookmark(), Vec::new());
+        for page in 0..lecture.names.len() {
+            lecture.turn_to(page + 1);
+            new.extend(lecture.asks_new_question().then(|| lecture.names[page].question.clone()));
+        }
+        (next, new)
+    }
+
+    #[test]
+    fn a_replaced_question_keeps_its_answer_and_is_new_until_it_is_answered() {
+        let replaced = || edited(|text| text.replace("ask[believers]", "ask[who-holds]"));
+        let answers = vec![answer("believers", "worker-a")];
+        let released = Bookmark { answers: answers.clone(), ..Bookmark::default() };
+        let (saved_today, _) = visit(today(), &released);
+        for bookmark in [released, saved_today] {
+            let (second, new) = visit(replaced(), &bookmark);
+            assert_eq!(second.answers, answers);
+            assert!(
+                new.contains(&"who-holds".to_owned()) && !new.contains(&"lease-check".to_owned())
+            );
+            let (mut third, still_new) = visit(replaced(), &second);
+            assert_eq!((&third.answers, &still_new), (&answers, &new));
+            third.answers.push(answer("who-holds", "nobody"));
+            assert!(!visit(replaced(), &third).1.contains(&"who-holds".to_owned()));
+        }
+    }
+
+    #[test]
+    fn a_question_is_new_if_the_choice_of_its_answer_is_gone() {
+        let answers = vec![answer("lease-check", "never")];
+        let bookmark = Bookmark { answers: answers.clone(), ..Bookmark::default() };
+        let reworded = edited(|text| text.replace("choice[never]", "choice[not-once]"));
+        let (next, new) = visit(reworded, &bookmark);
+        assert_eq!((next.answers, new.contains(&"lease-check".to_owned())), (answers, true));
+    }
+
+    /// A question may go. One that stays keeps its choices, or their answers would no longer count.
     #[test]
     fn everything_has_a_name_and_no_released_part_or_choice_has_lost_its_own() {
         for lesson in with_recipes() {
@@ -167,12 +231,11 @@ mod tests {
                 let released = keys.find(|key| question_id(key) == lecture.question_id(page + 1));
                 for name in released.into_iter().flat_map(names).skip(1) {
                     let answer = (lecture.names[page].question.clone(), name.to_owned());
-                    lecture
-                        .open_at(&Bookmark { part: String::new(), answers: vec![answer.clone()] });
-                    assert!(
-                        lecture.bookmark().answers.contains(&answer),
-                        "{id} has lost {answer:?}"
-                    );
+                    lecture.open_at(&Bookmark {
+                        answers: vec![answer.clone()],
+                        ..Bookmark::default()
+                    });
+                    assert!(!lecture.has_retired_answers(), "{id} has lost {answer:?}");
                 }
             }
         }

@@ -19,6 +19,7 @@ mod your_turn;
 
 use std::sync::{Arc, OnceLock};
 
+use super::changes::Changes;
 use super::rehearsal::Rehearsal;
 use super::terms::FirstUses;
 use super::{Lesson, Side, cover};
@@ -39,6 +40,7 @@ pub struct LessonState {
     pub(super) rehearsals: Vec<Rehearsal>,
     pub(super) pages: Vec<Page>,
     pub(super) names: Vec<PartNames>,
+    pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
     pub(super) prologue: bool,
@@ -79,6 +81,7 @@ impl LessonState {
         let mut lecture = LessonState {
             cover: cover::telling_step(script, &rehearsals[0]),
             names: lesson.names(),
+            changes: Changes::default(),
             first_uses: Default::default(),
             fix_it: lesson.fix_it(),
             lesson,

@@ -8,7 +8,7 @@ use crate::catalog::Setup;
 use crate::engine::fix::{Grade, same_run};
 use crate::engine::{Script, Timeline};
 use crate::lab::fix::FixAnswer;
-use crate::lessons::{Lesson, LessonState};
+use crate::lessons::{Lesson, LessonState, released};
 use crate::listings::twin::twin;
 use crate::page::place::{Editor, Place};
 use crate::protocols::program::Program;
@@ -49,6 +49,18 @@ pub(crate) struct Attempts {
     /// The fixes that the clicker has left without showing an attack. Going back shows none either.
     #[serde(default)]
     pub(super) passed: Vec<String>,
+    /// The lesson's fixes, in the order of the ballot. Without them, those of [`released`] count.
+    #[serde(default)]
+    offered: Vec<String>,
+    /// The fixes that the lesson has gained since the first pick.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) new: Vec<String>,
+    /// The picks that the lesson no longer offers. They keep their answers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) retired: Vec<String>,
+    /// The script of the watched run, while the chosen fix is judged again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    earlier_attack: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -67,6 +79,10 @@ impl Subject {
         let edition = xxh3_64_with_seed(lesson.source.as_bytes(), release) as u32;
         Subject { place, lesson: name.into(), edition }
     }
+
+    fn is_edition_of(&self, other: &Subject) -> bool {
+        (self.place, &self.lesson) == (other.place, &other.lesson)
+    }
 }
 
 impl Notebook {
@@ -82,13 +98,18 @@ impl Notebook {
         self.0.iter_mut().find(|attempts| attempts.subject == *subject)
     }
 
-    /// Makes a lesson the latest. If it has changed, only the picks stay that it still offers.
+    /// Tells whether a fix has stood its attack, in whichever edition of the lesson.
+    pub(super) fn has_fixed(&self, subject: &Subject) -> bool {
+        let attempts = self.0.iter().find(|attempts| attempts.subject.is_edition_of(subject));
+        attempts.is_some_and(|attempts| attempts.tried.iter().any(Attempt::works))
+    }
+
+    /// Makes a lesson the latest, and brings its attempts up to date with it.
     pub(super) fn open(&mut self, place: Place, lecture: &LessonState) -> &mut Attempts {
         let subject = Subject::new(place, lecture.lesson());
-        let known = self
-            .0
-            .iter()
-            .position(|old| (old.subject.place, &old.subject.lesson) == (place, &subject.lesson));
+        let known = self.0.iter().position(|old| old.subject.is_edition_of(&subject));
+        let fixes = lecture.fix_it().into_iter().flat_map(|fix_it| &fix_it.fixes);
+        let offered: Vec<String> = fixes.map(|fix| fix.name.clone()).collect();
         let mut attempts = match known {
             Some(at) => self.0.remove(at),
             None => Attempts {
@@ -99,13 +120,17 @@ impl Notebook {
                 draft_in: None,
                 ballot: Ballot::default(),
                 passed: Vec::new(),
+                offered: Vec::new(),
+                new: Vec::new(),
+                retired: Vec::new(),
+                earlier_attack: None,
             },
         };
         if attempts.subject != subject {
-            attempts.tried.retain(|attempt| attempt.setup(lecture).is_some());
-            attempts.forget_answers();
-            (attempts.subject, attempts.ballot) = (subject, Ballot::default());
+            attempts.follow_fixes(&offered);
+            attempts.judge_again(lecture);
         }
+        (attempts.subject, attempts.offered) = (subject, offered);
         let older = self.0.iter_mut().rev().filter(|old| old.subject.place == place);
         older.skip(LESSONS_WITH_ANSWERS - 1).for_each(Attempts::forget_answers);
         let at = self.0.len();
@@ -144,7 +169,7 @@ impl Attempts {
     pub(super) fn choose(&mut self, name: &str, program: Option<String>) {
         self.add(name, program);
         self.passed.retain(|passed| passed != name);
-        (self.chosen, self.watched) = (Some(name.into()), None);
+        (self.chosen, self.watched, self.earlier_attack) = (Some(name.into()), None, None);
     }
 
     /// Counts a fix among those tried. Another program has no answers yet.
@@ -166,15 +191,62 @@ impl Attempts {
     }
 
     fn forget_answers(&mut self) {
-        self.tried.iter_mut().for_each(|attempt| attempt.rounds = vec![None]);
-        (self.chosen, self.watched) = (None, None);
+        self.await_answers();
+        (self.chosen, self.watched, self.earlier_attack) = (None, None, None);
+    }
+
+    fn await_answers(&mut self) {
+        let picks = self.tried.iter_mut().filter(|attempt| !self.retired.contains(&attempt.name));
+        picks.for_each(|attempt| attempt.rounds = vec![None]);
+    }
+
+    /// Moves each vote to its fix's place among today's, and notes which fixes are new.
+    fn follow_fixes(&mut self, today: &[String]) {
+        if self.offered.is_empty() {
+            self.offered = released::fixes(&self.subject.lesson);
+        }
+        // Somebody's own lesson has no released fixes.
+        if self.offered.is_empty() {
+            return;
+        }
+        self.ballot.reorder(&self.offered, today);
+        if !self.tried.is_empty() {
+            self.new.extend(today.iter().filter(|name| !self.offered.contains(name)).cloned());
+        }
+    }
+
+    /// Awaits new answers for the picks that a changed lesson still offers. The stage stays as it is meanwhile.
+    fn judge_again(&mut self, lecture: &LessonState) {
+        let gone = self.tried.iter().filter(|attempt| attempt.setup(lecture).is_none());
+        self.retired = gone.map(|attempt| attempt.name.clone()).collect();
+        self.chosen.take_if(|chosen| self.retired.contains(chosen));
+        // The harder attack is not repeated, so its run cannot stay.
+        self.watched.take_if(|round| *round > 0);
+        self.earlier_attack = self.watched_run().map(str::to_owned);
+        self.watched = self.earlier_attack.as_ref().map(|_| 0);
+        self.await_answers();
+    }
+
+    /// Replaces the earlier attack on a fix by that of its new answer. Returns whether the stage needs another run.
+    pub(super) fn renew_attack(&mut self, name: &str) -> bool {
+        let is_chosen = self.chosen.as_deref() == Some(name);
+        let Some(earlier) = self.earlier_attack.take_if(|_| is_chosen) else { return false };
+        let is_outdated = self.watched.is_some() && self.watched_run() != Some(&earlier);
+        if self.watched_run().is_none() {
+            self.watched = None;
+        }
+        is_outdated
+    }
+
+    fn watched_run(&self) -> Option<&str> {
+        self.on_stage()?.breaking_run(self.watched?).or(self.earlier_attack.as_deref())
     }
 
     /// Plays the run that belongs on the stage, up to its damage or else to its end.
     pub(super) fn play(&self, lecture: &LessonState) -> Option<Timeline> {
         let attempt = self.on_stage()?;
-        if let Some(round) = self.watched {
-            return Some(Script::parse(attempt.breaking_run(round)?).ok()?.play().timeline);
+        if self.watched.is_some() {
+            return Some(Script::parse(self.watched_run()?).ok()?.play().timeline);
         }
         let mut run = same_run(&lecture.lesson().script, &attempt.setup(lecture)?);
         run.seek(run.len());

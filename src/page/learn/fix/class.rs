@@ -40,6 +40,16 @@ impl Ballot {
         hands.saturating_add(phones)
     }
 
+    /// Moves the votes from one list of fixes to another. Those for a fix that is gone stay only in the class's results.
+    pub(super) fn reorder(&mut self, before: &[String], now: &[String]) {
+        for counts in [&mut self.hands, &mut self.phones] {
+            if !counts.is_empty() {
+                let count = |name| counts.get(before.iter().position(|old| old == name)?).copied();
+                *counts = now.iter().map(|name| count(name).unwrap_or(0)).collect();
+            }
+        }
+    }
+
     pub(super) fn voters(&self) -> u32 {
         self.hands.iter().chain(&self.phones).fold(0, |all, count| all.saturating_add(*count))
     }

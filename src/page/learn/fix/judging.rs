@@ -37,11 +37,20 @@ impl Judging {
 }
 
 impl State {
+    /// Returns the latest request to judge a fix, which a `lab::Runner` answers.
+    #[doc(hidden)]
+    pub fn fix_request(&self) -> Option<&str> {
+        self.judging.request.as_deref()
+    }
+
     /// Asks for an answer that the open Fix it awaits, first for that of the fix on the stage.
     pub(crate) fn judge_next(&mut self) {
         let Some(attempts) = self.attempts().filter(|_| !self.judging.has_failed) else { return };
         let mut in_turn = attempts.on_stage().into_iter().chain(&attempts.tried);
-        let Some(attempt) = in_turn.find(|attempt| attempt.rounds.last() == Some(&None)) else {
+        let is_awaited = |attempt: &&Attempt| {
+            attempt.rounds.last() == Some(&None) && !attempts.retired.contains(&attempt.name)
+        };
+        let Some(attempt) = in_turn.find(is_awaited) else {
             if self.judging.request.is_none() {
                 // Any request starts the worker, so it loads while the learner reads.
                 self.judging.stop();
@@ -74,7 +83,13 @@ impl State {
             && attempts.tried.contains(&attempt)
         {
             attempts.note(&attempt.name, attempt.rounds.len() - 1, report.answer);
-            self.note_fix_votes();
+            if attempts.renew_attack(&attempt.name) {
+                self.restage(&subject);
+            }
+            // Only there does an answer change the results. Elsewhere an earlier day's ballot would count again.
+            if self.run().lecture().is_some_and(|lecture| lecture.lesson().is_own()) {
+                self.note_fix_votes();
+            }
         }
         self.judge_next();
     }

@@ -56,9 +56,7 @@ impl State {
 
     /// Tells whether one of the fixes tried in a lesson has stood its attack.
     pub(super) fn has_fixed(&self, lesson: &Lesson) -> bool {
-        let attempts = self.learn.fixes.get(&Subject::new(self.run().place, lesson));
-        let tried = attempts.map_or(&[][..], |attempts| &attempts.tried);
-        tried.iter().any(attempts::Attempt::works)
+        self.learn.fixes.has_fixed(&Subject::new(self.run().place, lesson))
     }
 
     /// Tells whether the stage shows a run that the search has found.
@@ -176,16 +174,29 @@ impl State {
             .teach(|lecture| lecture.try_out(notebook.open(place, lecture).play(lecture)))?
     }
 
+    /// Gives a lesson the run of its chosen fix again, also while the learner is elsewhere.
+    fn restage(&mut self, subject: &Subject) {
+        let is_it =
+            |run| self.attempts_in(run).is_some_and(|attempts| attempts.subject == *subject);
+        let changed = self.runs.iter().position(is_it).and_then(|at| self.stage_attempt(at));
+        self.runs.extend(changed.map(Run::new));
+    }
+
     /// Brings back the run of a fix after a reload. `saved` has its playhead, and the learner's changes.
     pub(crate) fn restore_attempt(&mut self, at: usize, saved: Option<Timeline>) {
         if saved.is_none() && self.runs[at].lecture().is_none_or(|lecture| !lecture.is_at_fix()) {
             return;
         }
         self.stage_attempt(at);
-        self.runs[at].teach(|lecture| match (lecture.tryout_mut(), saved) {
-            (Some(run), Some(saved)) if run.setup() == saved.setup() => *run = saved,
-            _ => {}
+        let displaced = self.runs[at].teach(|lecture| match (lecture.tryout_mut(), saved) {
+            (Some(run), Some(saved)) if run.setup() == saved.setup() => {
+                *run = saved;
+                None
+            }
+            // The fix has changed or is gone. The learner's own branches go to the Playground.
+            (_, saved) => saved.filter(|saved| saved.branches().len() > 1),
         });
+        self.runs.extend(displaced.flatten().map(Run::new));
     }
 
     /// Opens the lesson's program in its editor, unless that has the learner's draft.

@@ -181,7 +181,7 @@ fn answers_outlast_another_lesson_and_are_not_shown_to_a_class() {
 }
 
 #[test]
-fn a_changed_lesson_keeps_the_picks_that_it_still_offers_but_no_answer() {
+fn a_changed_lesson_keeps_all_picks_and_judges_again_those_that_it_still_offers() {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Open(OpenRun(scripts::open(Lang::En, LESSON).ok().unwrap().0)));
     assert!(!page.is_at_end());
@@ -192,8 +192,48 @@ fn a_changed_lesson_keeps_the_picks_that_it_still_offers_but_no_answer() {
     }
     page.await_answer();
     let changed = save(&page).replace("fix[fencing]", "fix[token]");
-    let page = restore(&changed, State::new(Lang::En, true)).unwrap();
-    assert_eq!(page.grades(), [None]);
+    let mut page = restore(&changed, State::new(Lang::En, true)).unwrap();
+    assert_eq!(page.grades(), [None, None]);
+    let attempts = page.attempts().unwrap();
+    assert_eq!(attempts.chosen.as_deref(), Some("watchdog"));
+    assert_eq!([&attempts.retired, &attempts.new], [&["fencing"], &["token"]]);
+    page.await_answer();
+    assert_eq!(page.grades(), [None, Some(Fails)]);
+}
+
+/// Opens the lesson as a script of one's own, at Fix it.
+fn own_script_at_fix() -> State {
+    let mut page = State::new(Lang::En, true);
+    page.act(Act::Open(OpenRun(scripts::open(Lang::En, LESSON).ok().unwrap().0)));
+    page.act(NEXT);
+    page
+}
+
+fn after_an_edit(page: &State, old: &str, new: &str) -> State {
+    restore(&save(page).replace(old, new), State::new(Lang::En, true)).unwrap()
+}
+
+#[test]
+fn a_watched_attack_ends_when_the_changed_fix_stands_it() {
+    let mut page = own_script_at_fix();
+    page.fix(LEASE);
+    page.await_answer();
+    page.fix(Watch(0));
+    let mut page = after_an_edit(&page, "with set lease 60s", "with set key per-order");
+    assert!(page.watches_attack() && page.charges_twice());
+    page.await_answer();
+    assert_eq!(page.grades(), [Some(Holds)]);
+    assert!(!page.watches_attack() && !page.charges_twice());
+}
+
+#[test]
+fn votes_follow_their_fixes_when_the_lesson_gains_one() {
+    let mut page = own_script_at_fix();
+    page.count_fix_hands(0, 3);
+    page.count_fix_hands(2, 9);
+    let first = r"fix[key] Use one key\nwith set key per-order\nfix[lease]";
+    let page = after_an_edit(&page, "fix[lease]", first);
+    assert_eq!(page.attempts().unwrap().ballot.hands, [0, 3, 0, 9]);
 }
 
 #[test]

@@ -38,6 +38,10 @@ const TASK: Text = Text::new("Your task", "任务");
 const FOR_ME: Text = Text::new("Show me", "替我操作");
 const APART: Text =
     Text::new("Present, with these notes in another window", "开始演示，备注放到另一个窗口");
+const RETIRED: Text = Text::new(
+    "A question that you answered here has been replaced or removed. Your answer and your score are kept.",
+    "你在本课答过的一道题已被替换或删除，原来的回答和成绩都还保留着。",
+);
 const MESSAGES: Text = Text::new("messages", "消息");
 const SCENARIO: Text = Text::new("Scenario", "场景");
 const SCENARIOS: [(&str, Text); 2] = [
@@ -124,6 +128,7 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
                     if let Some(to) = state.course_overview() { { " · " }<Link {to}>{ OVERVIEW.say(lang) }</Link> }
                 </p>
             }
+            if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             if presents && !is_trying { <p class="lesson-key">{ coloured(world, lecture.key(lang, asked.is_some())) }</p> }
             <div aria-live="polite">
                 if let Some(verdict) = verdict.filter(|_| answers) { { revealed(lecture, lang, &verdict) } }

@@ -18,6 +18,7 @@ use crate::page::view::busy;
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::icons::{Icon, icon};
+use crate::page::view::storage_warning::StorageWarning;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 
@@ -37,6 +38,7 @@ const KEPT: Text = Text::new(
     "A file takes your ticks and where you stopped to another browser. It leaves out your courses, code and runs.",
     "进度文件记录学完了哪些课、学到了哪里，可以带到别的浏览器。它不包含你编排的课程、代码和运行记录。",
 );
+const REMEDY: Text = Text::new("Save your progress as a file.", "请把进度保存为文件。");
 const SAVE: Text = Text::new("Save progress", "保存进度");
 const OPEN: Text = Text::new("Open progress", "导入进度");
 
@@ -84,7 +86,7 @@ pub(super) fn card(state: &State) -> Html {
             <div class="map-counts">{ count(true, CORE) }{ count(false, FURTHER) }</div>
             <div class="map-dots" aria-hidden="true">{ for CHAPTERS.iter().map(dots) }</div>
             <p class="map-legend">{ icon(Icon::Bolt) }{ CHALLENGE.say(lang) }</p>
-            <Files text={state.progress_file()} opened={state.learn.opened} />
+            <Files text={state.progress_file()} opened={state.learn.opened} has_ticks={!state.done.is_empty()} />
         </section>
     }
 }
@@ -93,10 +95,11 @@ pub(super) fn card(state: &State) -> Html {
 struct FilesProps {
     text: String,
     opened: Option<Result<Added, FileError>>,
+    has_ticks: bool,
 }
 
 #[component]
-fn Files(FilesProps { text, opened }: &FilesProps) -> Html {
+fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
     let (lang, send, place) = (use_lang(), use_send(), use_node_ref());
     // A file may be dropped far from here. The frame lets the home restore its own scrolling first.
     use_effect_with((*opened, place.clone()), |(opened, place)| {
@@ -120,6 +123,7 @@ fn Files(FilesProps { text, opened }: &FilesProps) -> Html {
     html! {
         <div class="map-files" ref={place}>
             <p>{ KEPT.say(lang) }</p>
+            if *has_ticks { <StorageWarning remedy={REMEDY} /> }
             { download(SAVE.say(lang), file::NAME.into(), text) }
             <label>{ OPEN.say(lang) }<input type="file" {onchange} /></label>
             <div role="status">{ result }</div>

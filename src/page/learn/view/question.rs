@@ -15,6 +15,10 @@ use crate::words::{Lang, Text, Ui};
 const COUNT: Text = Text::new("Count hands", "统计举手人数");
 const HANDS: Text = Text::new("Hands", "举手人数");
 const VOTED: Text = Text::new("Votes: {}. Phones: {}.", "{} 票，{} 部手机");
+const NEW: Text = Text::new(
+    "This question is new since you last answered here.",
+    "这道题是新的，你上次作答时还没有。",
+);
 const ANSWER: Text = Text::new("The answer:", "正确答案：");
 const WERE_RIGHT: Text =
     Text::new("{} of {} were right. The answer:", "{1} 人中有 {0} 人答对。正确答案：");
@@ -52,6 +56,7 @@ pub(crate) fn question(
     html! {
         <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
             <h3>{ ui.predict }</h3>
+            if lecture.asks_new_question() { <p class="gloss changed">{ NEW.say(lang) }</p> }
             <p id="asked">{ explained(lecture, lang, &asked.text) }</p>
             if !asked.moment.is_empty() { <p class="gloss">{ &asked.moment }</p> }
             <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>

@@ -16,6 +16,7 @@ use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::jump::jump_to;
 use crate::page::view::on_click;
+use crate::page::view::storage_warning::StorageWarning;
 use crate::words::Text;
 
 pub(super) const TITLE: Text = Text::new("Your own lessons", "你自己写的课");
@@ -23,6 +24,7 @@ const GLOSS: Text = Text::new(
     "Turn an incident of your own into a lesson. It stays in this browser, and can join a course.",
     "把你们自己的故障写成一课。它保存在这个浏览器里，也可以排进课程。",
 );
+const REMEDY: Text = Text::new("Save each lesson as a file.", "请把每一课都保存为文件。");
 const WRITE: Text = Text::new("Write a lesson", "写一课");
 const OPEN: Text = Text::new("Open lesson files", "打开课程文件");
 const EDIT: Text = Text::new("Edit", "编辑");
@@ -69,16 +71,19 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
         drop(run_script(&format!("static/files.js?{}", js_sys::Date::now())))
     });
     html! {
-        <ul class="own-lessons">
-            { for ids.iter().filter_map(card) }
-            <li class="hub-card hub-empty">
-                <p>{ GLOSS.say(lang) }</p>
-                <div class="buttons-row">
-                    <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
-                    <label>{ OPEN.say(lang) }<input id="lesson-files" type="file" multiple=true onchange={read} /></label>
-                </div>
-            </li>
-        </ul>
+        <>
+            if !ids.is_empty() { <StorageWarning remedy={REMEDY} /> }
+            <ul class="own-lessons">
+                { for ids.iter().filter_map(card) }
+                <li class="hub-card hub-empty">
+                    <p>{ GLOSS.say(lang) }</p>
+                    <div class="buttons-row">
+                        <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
+                        <label>{ OPEN.say(lang) }<input id="lesson-files" type="file" multiple=true onchange={read} /></label>
+                    </div>
+                </li>
+            </ul>
+        </>
     }
 }
 

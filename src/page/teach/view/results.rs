@@ -8,11 +8,13 @@ use crate::page::teach::results::{
 };
 use crate::page::view::download::download;
 use crate::page::view::on_click;
+use crate::page::view::storage_warning::StorageWarning;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 const PAGE: Text = Text::new("{} · page {} of {}", "{} · 第 {} 页，共 {} 页");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
+const REMEDY: Text = Text::new("Save the results as CSV.", "请把结果保存为 CSV。");
 const FORGET: Text = Text::new("Delete the results of all classes", "删除所有班次的结果");
 const NONE: Text = Text::new("No class has voted yet", "还没有班次投过票");
 const WILL_COME: Text = Text::new(
@@ -26,6 +28,7 @@ pub(super) fn of_all_classes(state: &State, act: &Callback<Act>) -> Html {
         if all.is_empty() {
             <div class="hub-card hub-empty"><h3>{ NONE.say(lang) }</h3><p>{ WILL_COME.say(lang) }</p></div>
         } else {
+            <StorageWarning remedy={REMEDY} />
             <div class="hub-card">{ results(lang, all, &cohorts(all), None, act) }</div>
         }
     }

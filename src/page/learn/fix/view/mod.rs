@@ -31,6 +31,11 @@ const CHOOSE: Text = Text::new(
     "从 {} 个方案里选一个，搜索会设法攻破它。",
 );
 const FIRST: Text = Text::new("first pick", "最先选的");
+const NEW: Text = Text::new("new", "新方案");
+const RETIRED: Text = Text::new(
+    "A fix that you picked has been replaced or removed. Your other picks stay.",
+    "你选过的一个方案已被替换或删除，其余的选择都还保留着。",
+);
 const BACK: Text = Text::new("Back to the fixes", "返回方案列表");
 const WRITE: Text = Text::new("Write your own", "自己写一个");
 const YOURS: Text = Text::new("Your own fix", "你写的方案");
@@ -129,6 +134,7 @@ fn Fixes(props: &FixesProps) -> Html {
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ screen.explained(&words::goal(lang, fix_it)) }</b></p>
                 <p class="gloss">{ (props.phase != Some(Phase::Answered)).then(|| fill(CHOOSE.say(lang), &[fix_it.fixes.len().to_string()])) }{ words::attack(lang, fix_it, false) }</p>
+                if !attempts.retired.is_empty() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             </div>
             <button type="button" class="fix-back" data-next={watches.then_some("")} onclick={screen.sends(FixMessage::Back)}>
                 { BACK.say(lang) }
@@ -173,6 +179,9 @@ impl Screen<'_> {
                         data-next={is_chosen.then_some("")} onclick={self.sends(FixMessage::Choose(nth))}>
                         { card.title }
                         if is(attempts.tried.first()) { <small>{ FIRST.say(self.lang) }</small> }
+                        if attempt.is_none() && attempts.new.iter().any(|new| new == card.name) {
+                            <small class="changed">{ NEW.say(self.lang) }</small>
+                        }
                     </button>
                     <CodeDiff change={card.change} />
                 </div>

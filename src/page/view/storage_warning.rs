@@ -1,0 +1,66 @@
+//! Warns that the browser may delete what the page keeps, unless it grants lasting storage.
+//!
+//! Firefox puts the request to the user. So the page asks only beside something worth keeping, once, and never on a
+//! first visit.
+
+use std::cell::{Cell, OnceCell};
+
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::JsCast;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::context::use_lang;
+use super::memory;
+use crate::words::Text;
+
+const WARNING: Text = Text::new(
+    "Safari deletes this after seven days without a visit, and other browsers may when space runs low. ",
+    "连续七天不访问本站，Safari 会清除这些数据；其他浏览器在空间不足时也可能清除。",
+);
+
+thread_local! {
+    static IS_GRANTED: Cell<bool> = const { Cell::new(false) };
+    /// The request, which all warnings wait for.
+    static REQUEST: OnceCell<Option<Promise>> = const { OnceCell::new() };
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct StorageWarningProps {
+    /// The sentence that names the file to save.
+    pub(crate) remedy: Text,
+}
+
+#[component]
+pub(crate) fn StorageWarning(StorageWarningProps { remedy }: &StorageWarningProps) -> Html {
+    let (lang, redraw) = (use_lang(), use_force_update());
+    use_effect_with((), move |()| {
+        // Not `busy::spawn`: the user may never answer.
+        spawn_local(async move {
+            if is_granted().await {
+                IS_GRANTED.set(true);
+                redraw.force_update();
+            }
+        });
+    });
+    html! {
+        if !IS_GRANTED.get() { <p class="storage-warning">{ WARNING.say(lang) }{ remedy.say(lang) }</p> }
+    }
+}
+
+async fn is_granted() -> bool {
+    let request = || REQUEST.with(|request| request.get_or_init(|| call("persist")).clone());
+    says_yes(call("persisted")).await || memory::is_return_visit() && says_yes(request()).await
+}
+
+async fn says_yes(answer: Option<Promise>) -> bool {
+    let Some(answer) = answer else { return false };
+    answer.await.is_ok_and(|answer| answer.is_truthy())
+}
+
+/// Calls a method of `navigator.storage`. Only pages on HTTPS or localhost have that.
+fn call(method: &str) -> Option<Promise> {
+    let storage = Reflect::get(&gloo::utils::window().navigator(), &"storage".into()).ok()?;
+    let method: Function = Reflect::get(&storage, &method.into()).ok()?.dyn_into().ok()?;
+    method.call0(&storage).ok()?.dyn_into().ok()
+}
