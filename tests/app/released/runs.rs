@@ -1,6 +1,7 @@
 //! The runs of released scripts end as they did, however the lessons are rewritten.
 
 use faultline::engine::Script;
+use faultline::words::{Lang, narrate};
 
 /// A script for each run of 10e07bce's built-in scripts: the first, the cured ones, and each `then run`. Its title is
 /// its name, and it expects the fingerprint of its end. Empty lines stand between the scripts.
@@ -22,4 +23,39 @@ fn every_released_run_ends_as_it_did() {
         }
     }
     assert_eq!(changed, CORRECTED);
+}
+
+/// On each line a protocol, its customers' requests, and some steps of its run without faults, each with its fingerprint.
+const PLAIN_RUNS: &str = include_str!("../../data/released/10e07bc/plain-runs.tsv");
+
+/// State that a run does not use must not enter its hash; see docs/writing-a-protocol.md.
+#[test]
+fn every_released_protocol_passes_through_the_fingerprints_that_it_had() {
+    assert_eq!(PLAIN_RUNS.lines().count(), 69);
+    for line in PLAIN_RUNS.lines() {
+        let [protocol, requests, moments @ ..] = &line.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{line} has too few columns");
+        };
+        let submits = requests.replace(", ", "\nat 0s submit ");
+        for (steps, then) in moments.iter().map(|moment| moment.split_once(' ').expect(line)) {
+            let text = format!("run {protocol}\nat 0s submit {submits}\nplay {steps} steps\n");
+            let now = Script::parse(&text).expect(&text).play().timeline.fingerprint();
+            assert_eq!(now.to_string(), then, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_fingerprint_of_c487f020_that_has_changed_points_to_the_manual() {
+    let text = "run checkout/webhooks\nset duplicates unchecked\nset payment at-once\nat 0s submit order 42\n\
+        when shop-b answers drop shop-b -> provider\nplay until database ships #2\n\
+        expect fingerprint 0715296f05e70a63\n";
+    let played = Script::parse(text).expect(text).play();
+    let [english, chinese] = Lang::ALL.map(|lang| narrate::unmet(lang, &played.unmet[0]));
+    for said in [played.unmet[0].found.to_string(), english, chinese] {
+        assert!(said.contains("docs/upgrading.md#fingerprints"), "{said}");
+    }
+    let manual = include_str!("../../../docs/upgrading.md");
+    let (_, changed) = manual.split_once("\n## Fingerprints\n").expect("that heading");
+    assert!(changed.contains("`checkout/webhooks`"));
 }

@@ -267,7 +267,8 @@ impl fmt::Display for Found {
             Found::Nothing => f.write_str("no such law, order or account"),
             Found::Fingerprint(found) => write!(
                 f,
-                "fingerprint {found}, so this is not the run that the script was made from"
+                "fingerprint {found}, so this is not the run that the script was made from; \
+                 after an upgrade, see docs/upgrading.md#fingerprints"
             ),
         }
     }

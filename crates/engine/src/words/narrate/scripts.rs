@@ -109,8 +109,8 @@ pub fn unmet(lang: Lang, unmet: &Unmet) -> String {
         }
         Found::Nothing => Text::new("not found", "没有找到").say(lang).into(),
         Found::Fingerprint(_) => Text::new(
-            "this run differs from the one that the script was made from",
-            "此运行与生成脚本时的运行不同",
+            "this run differs from the one that the script was made from; after an upgrade, see docs/upgrading.md#fingerprints",
+            "此运行与生成脚本时的运行不同；如果刚升级过，请看 docs/upgrading.md#fingerprints",
         )
         .say(lang)
         .into(),
