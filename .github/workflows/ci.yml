@@ -24,22 +24,22 @@ jobs:
     env:
       HOME: /root # Firefox refuses a home folder of another user
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
         with:
           part: ${{ matrix.part }}
       - if: matrix.part == 'page'
-        uses: mamba-org/setup-micromamba@v2 # for wasm-split, which npm's binaryen lacks
+        uses: mamba-org/setup-micromamba@v3 # for wasm-split, which npm's binaryen lacks
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: .ci/run ${{ matrix.part }}
       - if: matrix.part == 'page'
-        uses: actions/upload-pages-artifact@v3
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
       - if: matrix.part == 'page'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: site
           path: dist
@@ -48,7 +48,7 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
         with:
           part: test
@@ -60,11 +60,11 @@ jobs:
     container: rust:1.95.0-bookworm
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
         with:
           part: fidelity
-      - uses: mamba-org/setup-micromamba@v2 # for MySQL
+      - uses: mamba-org/setup-micromamba@v3 # for MySQL
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -83,7 +83,7 @@ jobs:
       url: ${{ steps.page.outputs.page_url }}
     steps:
       - id: page
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   package:
     if: github.ref_type == 'tag'
@@ -91,21 +91,23 @@ jobs:
     strategy:
       matrix:
         include:
-          - { os: ubuntu-22.04, name: linux-x86_64 } # an old glibc, so that the program runs on most systems
-          - { os: macos-15, name: macos-arm64 }
+          # Debian 11 has glibc 2.31, so the program runs on most systems.
+          - { os: ubuntu-24.04, container: "rust:1.95.0-bullseye", name: linux-x86_64 }
+          - { os: macos-15, container: "", name: macos-arm64 }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/setup rust
       # The site that was tested goes into the program.
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: site
           path: dist
       - run: make --old-file=dist package
       - run: tar -czf faultline-${{ matrix.name }}.tar.gz LICENSE-APACHE LICENSE-MIT -C target/release faultline
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: faultline-${{ matrix.name }}
           path: faultline-${{ matrix.name }}.tar.gz
@@ -120,11 +122,11 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: site
           path: faultline-site
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: faultline-*
           merge-multiple: true

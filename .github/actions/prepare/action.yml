@@ -7,10 +7,10 @@ inputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
         node-version: 20
-    - uses: actions/cache@v4
+    - uses: actions/cache@v6
       with:
         path: ~/.cache/faultline
         key: tools-${{ runner.os }}-${{ inputs.part }}-${{ hashFiles('.ci/versions', 'Cargo.lock', 'editor/package-lock.json') }}
