@@ -9,12 +9,12 @@ use crate::engine::script::{
     Expectation, LawReport, Lined, Performance, Script, Vocabulary, judge,
 };
 use crate::engine::undone::Undone;
-use crate::engine::{By, Timeline};
+use crate::engine::{By, Misfire, Timeline};
 use crate::kernel::{Action, Fate, NodeId, Seed};
 use crate::ledger::{Law, PaymentId, Verdict};
 use crate::lessons::{Lesson, LessonState};
 use crate::protocols::simulation::{Event, StepRecord, call_name};
-use crate::words::{Lang, anomaly};
+use crate::words::{Lang, anomaly, narrate};
 
 #[derive(Serialize)]
 pub(super) struct RunReport<'r> {
@@ -333,10 +333,12 @@ fn expectations(
 }
 
 fn misfires(timeline: &Timeline) -> Vec<MisfireReport> {
-    let misfires = timeline.index().misfires().iter();
-    misfires
-        .map(|one| MisfireReport { step: one.step, line: one.line, why: one.why.to_string() })
-        .collect()
+    let report = |&Misfire { step, line, ref instruction, why }: &Misfire| MisfireReport {
+        step,
+        line,
+        why: narrate::why_refused(Lang::En, timeline, step, instruction, why),
+    };
+    timeline.index().misfires().iter().map(report).collect()
 }
 
 pub(super) fn undone(timeline: &Timeline) -> Vec<UndoneReport> {
@@ -348,10 +350,7 @@ pub(super) fn undone(timeline: &Timeline) -> Vec<UndoneReport> {
     let report = |one: Undone| UndoneReport {
         line: one.line,
         text: vocabulary.say(&one.instruction),
-        why: match one.refused {
-            Some((step, why)) => format!("at step {step}, {why}"),
-            None => "the run ended before its moment came".into(),
-        },
+        why: narrate::why_undone(Lang::En, timeline, &one),
     };
     undone.into_iter().map(report).collect()
 }

@@ -1,10 +1,11 @@
 //! The script that a run was opened from, with its title, its task and its comments.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::run::Run;
 use crate::engine::Timeline;
 use crate::engine::script::{Halt, Task};
+use crate::engine::undone::Undone;
 use crate::lessons::{Lesson, LessonState};
 
 /// Of a run that is no lesson.
@@ -12,6 +13,7 @@ pub struct Origin {
     pub lesson: Arc<Lesson>,
     /// Where the script's moves lead to.
     end: usize,
+    aftermath: OnceLock<Vec<Undone>>,
 }
 
 impl Origin {
@@ -20,6 +22,11 @@ impl Origin {
         run.branches().len() == 1
             && run.position() == self.end
             && *run.setup() == self.lesson.script.setup
+    }
+
+    /// Returns the faults that follow the damage in the script's own run.
+    pub(super) fn aftermath(&self) -> &[Undone] {
+        self.aftermath.get_or_init(|| self.lesson.script.play().timeline.aftermath())
     }
 }
 
@@ -39,7 +46,9 @@ impl Run {
             }
             return Ok(Run::of_lesson(lecture));
         }
+        // A fault that never happened is named by its line, so its script stays.
         let says_all = script.title.is_empty()
+            && !timeline.undone().iter().any(|fault| fault.is_final(&timeline))
             && script.task == Task::default()
             && script.to_string() == lesson.source;
         let lesson = Arc::new(lesson);
@@ -50,7 +59,7 @@ impl Run {
     pub fn with_origin(lesson: Arc<Lesson>, timeline: Timeline) -> Run {
         let end = timeline.position();
         let mut run = Run::new(timeline);
-        run.origin = Some(Arc::new(Origin { lesson, end }));
+        run.origin = Some(Arc::new(Origin { lesson, end, aftermath: OnceLock::new() }));
         run
     }
 

@@ -351,7 +351,7 @@ fn a_fault_that_never_happens_is_no_good_run() {
     for (rule, why) in [
         ("when worker-a takes delay worker-b -> bank 5s", "no message number 1 is in flight there"),
         ("when worker-a takes #2 crash worker-a", "the run ended before its moment came"),
-        ("at 1s submit top-ups", "there is no such command"),
+        ("at 1s submit top-ups", "top-ups can be submitted only once"),
     ] {
         let output =
             run_script(&["--json"], format!("{BATCH}{rule}\nplay until quiet\n").as_bytes());
@@ -369,6 +369,35 @@ fn a_fault_that_never_happens_is_no_good_run() {
     let calm = format!("{CALM}expect order 42 charged 1 time\n");
     let resumed = calm.replace("play until", "at 3s resume worker-a\nplay until");
     assert_eq!(run_script(&[], resumed.as_bytes()).status.code(), Some(0), "nobody was paused");
+}
+
+#[test]
+fn a_fault_that_never_happens_comes_with_its_reason_and_what_would_work() {
+    let complaint = |lines: &str| {
+        let script = format!("run lock/redis\nat 0s submit order 42\n{lines}\n");
+        let output = run_script(&[], script.as_bytes());
+        assert_eq!(output.status.code(), Some(2), "{lines}");
+        stderr(&output)
+    };
+    for (rule, reason) in [
+        (
+            "when bank charges drop worker-a -> gateway",
+            "worker-a sends it later, at step 10, and “cut worker-a -> gateway” would lose it",
+        ),
+        ("when bank charges drop worker-a -> redis", "“cut worker-a -> redis” would hold it back"),
+        (
+            "when bank charges delay worker-a -> gateway 5s",
+            "“slow worker-a -> gateway 5s” would delay it",
+        ),
+        ("when bank charges #9 crash bank", "“bank charges” occurred only once"),
+        ("when worker-b acquires crash bank", "“worker-b acquires” did not occur"),
+        ("at 200ms submit order 42", "order 42 can be submitted only once"),
+        ("play 1s\nsubmit order 42", "order 42 can be submitted only once"),
+    ] {
+        let said = complaint(&format!("{rule}\nplay until quiet"));
+        assert!(said.contains(reason), "{said}");
+    }
+    assert!(complaint("at 9s crash bank\nplay 1s").contains("the run stops before its moment"));
 }
 
 /// PowerShell writes UTF-16, Notepad a byte order mark.

@@ -59,9 +59,10 @@ pub fn board(props: &BoardProps) -> Html {
     }
     let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
     let broken = usual.or(breaks.first());
+    let untested = props.run.untested(props.lang);
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if run.is_unsettled() {
+    } else if run.is_unsettled() || !untested.is_empty() {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)
@@ -84,6 +85,7 @@ pub fn board(props: &BoardProps) -> Html {
                     <button type="button" class="small" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
                 }
             </p>
+            { super::untested::note(props.lang, &run, &untested) }
             <dl class="accounts">
                 { for books.accounts.iter().map(|account| html! {
                     <div>

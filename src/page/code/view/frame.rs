@@ -19,6 +19,7 @@ use crate::page::place::{Editor, Place};
 use crate::page::route::Route;
 use crate::page::scripts::{self, Trouble};
 use crate::page::state::{Act, CourseAct};
+use crate::page::untested::{self, Untested};
 use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::python::use_loaded;
@@ -67,12 +68,16 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
     let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
     let loaded = use_loaded(editor.language());
     let refused = use_state(|| None::<Refusal>);
-    let misspelt = use_memo((text.clone(), lang), |(text, lang)| match editor {
-        Editor::Script => scripts::read(*lang, text).err().unwrap_or_default(),
-        Editor::Sql | Editor::Python => Vec::new(),
+    let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
+        Editor::Script => match scripts::read(*lang, text) {
+            Ok(lesson) => (Vec::new(), untested::in_script(*lang, &lesson)),
+            Err(misspelt) => (misspelt, Vec::new()),
+        },
+        Editor::Sql | Editor::Python => Default::default(),
     });
+    let (misspelt, untested) = &*checked;
     let refusal = refused.as_ref().filter(|refusal| *text == refusal.text && misspelt.is_empty());
-    let troubles = refusal.map_or(&*misspelt, |refusal| &refusal.troubles);
+    let troubles = refusal.map_or(misspelt, |refusal| &refusal.troubles);
 
     let accepted = use_state(|| None);
     let markers = Markers::of(editor, text, lang, &accepted);
@@ -103,8 +108,9 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
         Editor::Python => "python",
         Editor::Script => "script",
     };
-    let marked: Vec<_> =
-        troubles.iter().map(|trouble| (trouble.line, trouble.what.clone())).collect();
+    let mistakes = troubles.iter().map(|trouble| (trouble.line, trouble.what.clone()));
+    let warnings = untested.iter().map(|fault| (fault.line, fault.what.clone()));
+    let marked: Vec<_> = mistakes.chain(warnings).collect();
     let disabled = *loaded != Some(true);
     html! {
         <div class="own-code">
@@ -135,6 +141,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
             <section class="code-answer" ref={answer} aria-label={ANSWER.say(lang)} tabindex="0">
                 <div id="code-troubles" aria-live="polite">
                     <ul class="troubles">{ for troubles.iter().map(|trouble| mistake(editor, lang, trouble, &area)) }</ul>
+                    <ul class="code-warnings">{ for untested.iter().map(|fault| warning(lang, fault, &area)) }</ul>
                     { markers.notes().unwrap_or_default() }
                 </div>
                 { props.children.clone() }
@@ -263,18 +270,27 @@ fn notes(
 }
 
 fn mistake(editor: Editor, lang: Lang, trouble: &Trouble, area: &NodeRef) -> Html {
-    let (area, line) = (area.clone(), trouble.line);
-    let onclick = move |_| area.cast().into_iter().for_each(|area| select_line(&area, line));
     let place = match editor {
-        Editor::Script => (Ui::of(lang).line_column)(line, trouble.column),
-        Editor::Sql | Editor::Python => own::in_line(lang, line),
+        Editor::Script => (Ui::of(lang).line_column)(trouble.line, trouble.column),
+        Editor::Sql | Editor::Python => own::in_line(lang, trouble.line),
     };
+    remark(Icon::Bad, (trouble.line, place), &trouble.what, area)
+}
+
+fn warning(lang: Lang, fault: &Untested, area: &NodeRef) -> Html {
+    remark(Icon::Open, (fault.line, own::in_line(lang, fault.line)), &fault.what, area)
+}
+
+/// Draws a remark about a line, after a button that selects the line.
+fn remark(sign: Icon, (line, place): (usize, String), what: &str, area: &NodeRef) -> Html {
+    let area = area.clone();
+    let onclick = move |_| area.cast().into_iter().for_each(|area| select_line(&area, line));
     html! {
         <li>
-            { icon(Icon::Bad) }
+            { icon(sign) }
             <p>
                 if line > 0 { <button type="button" class="link" {onclick}>{ place }</button>{ " " } }
-                { &trouble.what }
+                { what }
             </p>
         </li>
     }

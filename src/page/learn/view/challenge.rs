@@ -53,7 +53,8 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     }
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let broken = broken_at_the_end(state.run());
-    let is_cured = broken.as_ref().is_some_and(Vec::is_empty);
+    let is_cured = broken.as_ref().is_some_and(Vec::is_empty)
+        && !state.run().untested(lang).iter().any(|fault| fault.is_final);
     // A program has its buttons beside it.
     let runs_program = state.run().look().setup().entry.knobs.language() == Some(Language::Python);
     let asks = if runs_program { MEND } else { CURE };

@@ -148,7 +148,7 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
             if is_taught { { notes(lang, lecture, act) } }
             { class_here(state, act) }
             if let Some(outcomes) = lecture.outcomes(lang) {
-                { comparison(lang, lecture.timeline().setup().entry.arena, &[&outcomes[..], &lecture.other_outcomes(lang)].concat()) }
+                { comparison(lang, lecture.timeline().setup().entry.arena, &[&outcomes[..], &lecture.other_outcomes(lang)].concat(), state.run().untested(lang).is_empty()) }
                 <div class="buttons-row">
                     <button type="button" onclick={on_click(act, ask(Command::Compare))}>{ ui.side_by_side }</button>
                     { challenge(lang, lesson, act) }
@@ -202,14 +202,15 @@ fn notes(lang: Lang, lecture: &LessonState, act: &Callback<Act>) -> Html {
 }
 
 /// The results of the mistake and its cures. If the books agree, the costs differ.
-pub(crate) fn comparison(lang: Lang, arena: &Arena, sides: &[Outcome]) -> Html {
+pub(crate) fn comparison(lang: Lang, arena: &Arena, sides: &[Outcome], is_tested: bool) -> Html {
+    let unharmed = if is_tested { Icon::Good } else { Icon::Open };
     let cost = sides[0].books == sides[1].books;
     let side = |side: &Outcome| {
         let bad = side.is_bad;
         html! {
             <div class={classes!(bad.then_some("bad"))}>
                 <h4>{ &side.label }</h4>
-                <p>{ icon(if bad { Icon::Bad } else { Icon::Good }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
+                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
                 <dl>
                     { for side.accounts.iter().map(|(name, balance)| html! {
                         <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div>

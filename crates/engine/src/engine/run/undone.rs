@@ -2,7 +2,7 @@
 //!
 //! Such a run says nothing of the faults that somebody wanted to see, so its laws are no answer.
 
-use super::instruction::Instruction;
+use super::instruction::{Instruction, Rule};
 use super::timeline::Timeline;
 use crate::kernel::{Action, Refusal};
 use crate::sorted;
@@ -16,11 +16,45 @@ pub struct Undone {
     pub refused: Option<(u32, Refusal)>,
 }
 
+impl Undone {
+    /// Tells whether it can no longer happen, seen from the run's current step.
+    #[doc(hidden)]
+    pub fn is_final(&self, run: &Timeline) -> bool {
+        self.refused.is_some() || run.is_quiet()
+    }
+
+    #[doc(hidden)]
+    pub fn is_of(&self, rule: &Rule) -> bool {
+        self.line == rule.line && self.instruction == rule.instruction
+    }
+
+    /// Tells whether it only waits in vain for the damage of another run, which has this [`Timeline::aftermath`].
+    #[doc(hidden)]
+    pub fn is_excused_by(&self, aftermath: &[Undone]) -> bool {
+        self.refused.is_none() && aftermath.iter().any(|late| late.instruction == self.instruction)
+    }
+}
+
 impl Timeline {
     /// Up to the current step, in the order of lines. What only ends a fault does not count: if nobody is paused,
     /// nobody has to resume.
     pub fn undone(&self) -> Vec<Undone> {
-        let here = self.position();
+        self.undone_at(self.position())
+    }
+
+    /// Lists the faults that are still to come when the first law breaks, and that do come.
+    #[doc(hidden)]
+    pub fn aftermath(&self) -> Vec<Undone> {
+        let Some(broken) = self.index().breaks().iter().map(|(_, step)| *step).min() else {
+            return Vec::new();
+        };
+        let (mut late, never) =
+            (self.undone_at((broken as usize).saturating_sub(1)), self.undone_at(self.len()));
+        late.retain(|fault| !never.contains(fault));
+        late
+    }
+
+    fn undone_at(&self, here: usize) -> Vec<Undone> {
         let misfires = self.index().misfires().iter().filter(|one| one.step as usize <= here);
         let refused = misfires.map(|one| Undone {
             line: one.line,

@@ -2,7 +2,6 @@
 
 use super::Script;
 use crate::engine::instruction::{Move, Until};
-use crate::engine::undone::Undone;
 
 impl Script {
     /// Takes out of a changed script what waits in vain for the damage that `written` does: a lesson's last stop,
@@ -20,24 +19,11 @@ impl Script {
         }
         let missed = played.timeline.undone();
         if !missed.is_empty() {
-            let late = written.faults_after_the_damage();
+            let late = written.play().timeline.aftermath();
             self.rules.retain(|rule| {
-                let is_missed =
-                    missed.iter().any(|fault| fault.line == rule.line && fault.refused.is_none());
-                !(is_missed && late.iter().any(|fault| fault.instruction == rule.instruction))
+                !missed.iter().any(|fault| fault.is_of(rule) && fault.is_excused_by(&late))
             });
         }
         self
-    }
-
-    /// Lists the faults that are still to come when the first law breaks, and that do come.
-    fn faults_after_the_damage(&self) -> Vec<Undone> {
-        let mut run = self.play().timeline;
-        let never = run.undone();
-        let Some(broken) = run.index().breaks().iter().map(|(_, step)| *step).min() else {
-            return Vec::new();
-        };
-        run.seek((broken as usize).saturating_sub(1));
-        run.undone().into_iter().filter(|fault| !never.contains(fault)).collect()
     }
 }

@@ -235,6 +235,10 @@ impl fmt::Display for Halt {
         }
         write!(f, "'{}' is not possible: ", self.text)?;
         match self.why {
+            MoveError::Refused(Refusal::NoSuchCommand(_)) => {
+                let request = self.text.rsplit("submit ").next().unwrap_or_default();
+                write!(f, "{request} can be submitted only once")?;
+            }
             MoveError::Refused(refusal) => write!(f, "{refusal}")?,
             MoveError::Play(PlayError::StandsStill) => {
                 f.write_str("the run ends before that")?;

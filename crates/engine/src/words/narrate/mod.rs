@@ -20,6 +20,7 @@ mod settings;
 mod steps;
 #[cfg(test)]
 mod tests;
+mod undone;
 mod units;
 
 #[doc(hidden)]
@@ -44,4 +45,6 @@ pub use refusals::{misfire_sentence, refusal};
 pub use scripts::{halt, link_error, script_error, unmet};
 pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;
+#[doc(hidden)]
+pub use undone::{undone, why_refused, why_undone};
 pub use units::{list, span};

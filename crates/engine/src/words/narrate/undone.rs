@@ -1,0 +1,112 @@
+//! Why a rule of a script had no effect, and what would have one.
+
+use super::money::times;
+use super::refusals::refusal;
+use crate::engine::script::Vocabulary;
+use crate::engine::undone::Undone;
+use crate::engine::{Instruction, Timeline, Trigger};
+use crate::kernel::{Action, InFlight, Refusal};
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+
+/// Says what a rule asked for and why the run has not done it, without the rule's line.
+pub fn undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
+    let text = if undone.is_final(run) {
+        Text::new("“{}” never happened: {}.", "“{}”没有发生：{}。")
+    } else {
+        Text::new("“{}” has not happened yet: {}.", "“{}”还没有发生：{}。")
+    };
+    let rule = Vocabulary::of(run.setup()).say(&undone.instruction);
+    fill(text.say(lang), &[rule, why_undone(lang, run, undone)])
+}
+
+/// Gives the reason alone, as a clause.
+pub fn why_undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
+    let Some((step, why)) = undone.refused else { return why_not_due(lang, run, undone) };
+    let why = why_refused(lang, run, step, &undone.instruction, why);
+    fill(Text::new("at step {}, {}", "在第 {} 步，{}").say(lang), &[step.to_string(), why])
+}
+
+/// Says why a rule's instruction was refused at a step, as a clause.
+pub fn why_refused(
+    lang: Lang,
+    run: &Timeline,
+    step: u32,
+    instruction: &Instruction,
+    why: Refusal,
+) -> String {
+    let said = match lang {
+        Lang::En => why.to_string(),
+        // The rest is advice for somebody who clicks.
+        Lang::Zh => {
+            refusal(lang, &run.world().names(), &why).split('。').next().unwrap_or_default().into()
+        }
+    };
+    match why {
+        Refusal::NoSuchCommand(_) => {
+            let command = Vocabulary::of(run.setup()).say(instruction);
+            let text = Text::new("{} can be submitted only once", "同一个请求只能提交一次");
+            fill(text.say(lang), &[command.trim_start_matches("submit ")])
+        }
+        Refusal::NotInFlight(at) => {
+            said + &sent_later(lang, run, step, instruction, at).unwrap_or_default()
+        }
+        _ => said,
+    }
+}
+
+/// Names the step that sends the message for which a rule came too early, and the fault of the link that would meet it.
+fn sent_later(
+    lang: Lang,
+    run: &Timeline,
+    step: u32,
+    instruction: &Instruction,
+    at: InFlight,
+) -> Option<String> {
+    let (link, index) = ((at.from, at.to), run.index());
+    let later = &index.messages()[index.sent_between(step as usize + 1, run.len())];
+    let sent = later.iter().find(|line| at.nth == 0 && (line.from, line.to) == link)?.sent;
+    let names = Vocabulary::of(run.setup());
+    let text = Text::new("; {} sends it later, at step {}", "；{} 要到第 {} 步才发出它");
+    let told = fill(text.say(lang), &[names.name(at.from), sent.to_string()]);
+    let flights = run.branch().world(sent as usize).flights();
+    let is_fifo =
+        flights.iter().any(|flight| flight.fifo && (flight.at.from, flight.at.to) == link);
+    let (text, fault) = match instruction {
+        Instruction::Do(Action::Drop(_)) if is_fifo => (
+            Text::new(", and “{}” would hold it back", "，用“{}”可以拦住它"),
+            Action::Cut(at.from, at.to),
+        ),
+        Instruction::Do(Action::Drop(_)) => (
+            Text::new(", and “{}” would lose it", "，用“{}”可以让它丢失"),
+            Action::Cut(at.from, at.to),
+        ),
+        Instruction::Do(Action::Delay(_, by)) => (
+            Text::new(", and “{}” would delay it", "，用“{}”可以延迟它"),
+            Action::Delay(InFlight::every(at.from, at.to), *by),
+        ),
+        _ => return Some(told),
+    };
+    Some(told + &fill(text.say(lang), &[names.action(&fault)]))
+}
+
+fn why_not_due(lang: Lang, run: &Timeline, undone: &Undone) -> String {
+    let said = if undone.is_final(run) {
+        Text::new("the run ended before its moment came", "直到运行结束，触发条件都没有满足")
+    } else {
+        Text::new("the run stops before its moment comes", "运行停下时，触发条件还没有满足")
+    };
+    let rule = run.rules().iter().find(|rule| undone.is_of(rule));
+    let Some(Trigger::When(anchor)) = rule.map(|rule| rule.trigger) else {
+        return said.say(lang).into();
+    };
+    let events = run.index().events_between(1, run.position());
+    let seen = events.iter().filter(|(_, event)| anchor.is(event)).count() as u32;
+    let text = match seen {
+        0 => Text::new("{} (“{}” did not occur)", "{}（“{}”没有出现过）"),
+        _ if seen < anchor.nth => Text::new("{} (“{}” occurred only {})", "{}（“{}”只出现了{}）"),
+        _ => return said.say(lang).into(),
+    };
+    let event = format!("{} {}", Vocabulary::of(run.setup()).name(anchor.node), anchor.verb);
+    fill(text.say(lang), &[said.say(lang), &event, &times(lang, seen)])
+}

@@ -1,0 +1,100 @@
+//! The faults of somebody's own script that have not happened. The run says nothing about them, so it gets no tick.
+//!
+//! Built-in lessons and free play are left alone: nobody has written their lines.
+
+use super::place::{Editor, Place};
+use super::run::Run;
+use crate::engine::undone::Undone;
+use crate::engine::{Move, Rule, Script, Timeline, Until};
+use crate::lessons::{Lesson, Side};
+use crate::words::text::fill;
+use crate::words::{Lang, Text, narrate};
+
+/// The editor plays so many steps of each run after a key, which takes a browser about 50 ms.
+const MOST_STEPS_WHILE_TYPING: usize = 1_000;
+
+const WITH_CURE: Text = Text::new("With the cure, {}", "修复后，{}");
+
+/// A line of a script whose fault has not happened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Untested {
+    pub(crate) line: usize,
+    /// What the line asks for, and why the run has not done it.
+    pub(crate) what: String,
+    /// Whether it can no longer happen.
+    pub(crate) is_final: bool,
+}
+
+impl Run {
+    /// Lists the faults that have not happened up to the current step.
+    pub(crate) fn untested(&self, lang: Lang) -> Vec<Untested> {
+        let (run, lecture) = (self.look(), self.lecture());
+        let (written, aftermath) = match (&lecture, &self.origin) {
+            (Some(lecture), _) => {
+                let lesson = lecture.lesson();
+                if !lesson.is_own() || lecture.tryout_number().is_some() {
+                    return Vec::new();
+                }
+                let is_cured = lecture.side() == Side::Cure && lesson.script.task.cure.is_some();
+                let aftermath = is_cured.then(|| lecture.rehearsed(Side::Mistake).aftermath());
+                (lecture.rehearsed(lecture.side()).rules(), aftermath)
+            }
+            (None, Some(origin)) => {
+                let script = &origin.lesson.script;
+                let is_changed = script.setup != *run.setup();
+                (&script.rules[..], is_changed.then(|| origin.aftermath().to_vec()))
+            }
+            (None, None) if self.place == Place::Code(Editor::Script) => (run.rules(), None),
+            (None, None) => return Vec::new(),
+        };
+        list(lang, &run, written, &aftermath.unwrap_or_default())
+    }
+}
+
+/// Lists the faults of a script that never happen, even if its runs are played on to their ends.
+pub(crate) fn in_script(lang: Lang, lesson: &Lesson) -> Vec<Untested> {
+    let Some(first) = played(&lesson.script) else { return Vec::new() };
+    let has_cure = lesson.script.task.cure.is_some();
+    let aftermath = if has_cure { first.aftermath() } else { Vec::new() };
+    let mut all = list(lang, &first, first.rules(), &[]);
+    for run in lesson.later_runs().iter().filter_map(played) {
+        let with_cure = |fault: Untested| match has_cure {
+            true => Untested { what: fill(WITH_CURE.say(lang), &[&fault.what]), ..fault },
+            false => fault,
+        };
+        all.extend(list(lang, &run, run.rules(), &aftermath).into_iter().map(with_cure));
+    }
+    all.retain(|fault| fault.is_final);
+    crate::sorted::sort_by_key(&mut all, |fault| fault.line);
+    all.dedup_by_key(|fault| fault.line);
+    all
+}
+
+/// Plays a script as far as it goes. `None` if it has a program, whose interpreter may not be loaded yet.
+fn played(script: &Script) -> Option<Timeline> {
+    if script.setup.entry.knobs.language().is_some() {
+        return None;
+    }
+    let mut run = script.timeline();
+    run.limit(MOST_STEPS_WHILE_TYPING);
+    let moves = script.moves.iter().map(|step| &step.what);
+    // A move that fails is reported when the script is run.
+    let _ = moves.chain([&Move::Play(Until::Quiet)]).try_for_each(|step| run.make(step));
+    Some(run)
+}
+
+/// `written` are the rules with the user's line numbers: a restored run has those of its saved script.
+fn list(lang: Lang, run: &Timeline, written: &[Rule], aftermath: &[Undone]) -> Vec<Untested> {
+    let untested = |fault: &Undone| {
+        let mut pairs = run.rules().iter().zip(written);
+        let pair = pairs.find(|(rule, as_written)| {
+            fault.is_of(rule) && rule.instruction == as_written.instruction
+        });
+        Untested {
+            line: pair.map_or(fault.line, |(_, as_written)| as_written.line) as usize,
+            what: narrate::undone(lang, run, fault),
+            is_final: fault.is_final(run),
+        }
+    };
+    run.undone().iter().filter(|fault| !fault.is_excused_by(aftermath)).map(untested).collect()
+}

@@ -1,0 +1,29 @@
+//! The ledger's note on a fault that has not happened.
+
+use yew::prelude::*;
+
+use crate::engine::Timeline;
+use crate::page::untested::Untested;
+use crate::words::grid::in_line;
+use crate::words::{Lang, Text};
+
+const NOT_TESTED: Text = Text::new("Not tested. ", "未测到。");
+
+/// Names the first fault that can no longer happen. One that still can is named only where the run looks finished.
+pub(super) fn note(lang: Lang, run: &Timeline, untested: &[Untested]) -> Html {
+    let looks_finished = || {
+        !run.is_empty()
+            && run.position() == run.len()
+            && run.broken().is_empty()
+            && !run.is_unsettled()
+    };
+    let told = untested.iter().find(|fault| fault.is_final);
+    let told = told.or_else(|| untested.first().filter(|_| looks_finished()));
+    html! {
+        if let Some(fault) = told {
+            <p class="untested" role="note">
+                <b>{ NOT_TESTED.say(lang) }</b>{ in_line(lang, fault.line as u32, fault.what.clone()) }
+            </p>
+        }
+    }
+}
