@@ -44,7 +44,7 @@ Exit codes:
   1  a law is broken, an expectation is not met, the compared runs differ, or the history is not
      linearizable
   2  the request is invalid or failed; a program needs something that is not simulated; or no law
-     broke, but a fault of the script never happened
+     broke, but a fault of the script never happened or the race in the SQL was not tested
   3  a search gave up or was stopped before it had an answer, or random runs found nothing";
 
 /// Real payment protocols over a simulated network.

@@ -5,12 +5,11 @@ use std::io::{self, Write};
 use clap::Args;
 use serde::Serialize;
 
-use super::explore::cells_until_broken;
+use super::explore::{cells_until_broken, outcome_of, verdict_of};
 use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play};
 use super::transcript::TranscriptReport;
 use super::{Outcome, language, write_json};
-use crate::engine::grid::{self, Gap};
 use crate::engine::script::judge;
 use crate::engine::why::{self, Account, Part};
 use crate::engine::{Script, Timeline};
@@ -69,8 +68,8 @@ pub(super) struct Answer {
 #[derive(Default)]
 struct Tried {
     notes: Vec<String>,
-    /// The exit code of a search that ended without a verdict.
-    no_verdict: Option<Outcome>,
+    /// Why a search has no verdict, as `explore --json` names it.
+    no_verdict: Option<&'static str>,
     /// A run that breaks no law, but ends as no serial order does.
     anomalous: Option<Timeline>,
 }
@@ -79,6 +78,9 @@ struct Tried {
 #[derive(Serialize)]
 struct WhyReport {
     title: String,
+    /// For your own SQL, if no account does not mean that it is safe: `not_tested`, `refused` or `unfinished`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    verdict: Option<&'static str>,
     accounts: Vec<AccountReport>,
     /// The limits of what was tried.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -154,13 +156,10 @@ impl Why {
             let notes = vec![words::grid::run_found(self.lang, cell)];
             return Ok((cell.worst().run(), Tried { notes, ..Tried::default() }));
         }
-        let no_verdict = cells.iter().find_map(|cell| match cell.verdict() {
-            grid::Verdict::CannotTell(Gap::Refused(_)) => Some(Outcome::Refused),
-            grid::Verdict::Unfinished => Some(Outcome::Unfinished),
-            _ => None,
-        });
-        let mut notes: Vec<String> =
-            words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text).collect();
+        let no_verdict = Some(verdict_of(&cells)).filter(|verdict| *verdict != "holds");
+        let mut notes =
+            Vec::from_iter(no_verdict.map(|_| words::grid::headline(self.lang, &cells)));
+        notes.extend(words::grid::notes(self.lang, &cells).into_iter().map(|note| note.text));
         notes.push(words::grid::scope(self.lang, &cells));
         let anomalous = cells.iter().find_map(|cell| cell.beside()?.anomalous_run());
         Ok((play(script)?, Tried { notes, no_verdict, anomalous }))
@@ -179,7 +178,7 @@ impl Answer {
     pub(super) fn outcome(&self) -> Outcome {
         match (self.accounts.is_empty(), self.timeline.undone().is_empty()) {
             (false, _) => Outcome::Bad,
-            (true, true) => self.tried.no_verdict.unwrap_or(Outcome::Good),
+            (true, true) => self.tried.no_verdict.map_or(Outcome::Good, outcome_of),
             (true, false) => Outcome::Refused,
         }
     }
@@ -245,6 +244,7 @@ impl Answer {
         let accounts = self.accounts.iter().map(|account| self.account(account)).collect();
         WhyReport {
             title: self.title.clone(),
+            verdict: self.tried.no_verdict,
             accounts,
             notes: self.tried.notes.clone(),
             transcript: self.transcript(),

@@ -56,3 +56,27 @@ fn a_gateway_that_gives_up_loses_no_money_but_needs_a_person() {
     assert!(row(&report, "lost").is_empty() && row(&report, "blocked").contains("transfers"));
     assert!(report["notes"].to_string().contains("A person must then check"), "{report}");
 }
+
+#[test]
+fn a_law_has_one_verdict_and_it_is_that_of_the_headline() {
+    for (protocol, verdict, otherwise) in [
+        (
+            "commit/two-phase",
+            "blocked",
+            "otherwise it holds under 1 fault (drop, duplicate, delay)",
+        ),
+        ("checkout/webhooks --set payment=at-once", "lost", "it also holds under 1 crash of job"),
+        (
+            "lock/redis --victim bank --max-crashes 1",
+            "holds",
+            "a request waits for the restart after 1 crash of bank",
+        ),
+    ] {
+        let report = explore(protocol);
+        let rows = report["laws"].as_array().expect("rows");
+        let about_the_end = rows.iter().find(|row| row["otherwise"].is_string()).expect("a row");
+        assert_eq!(rows.iter().filter(|row| row["law"] == about_the_end["law"]).count(), 1);
+        assert_eq!(about_the_end["verdict"], verdict, "{report}");
+        assert!(text(&about_the_end["otherwise"]).contains(otherwise), "{about_the_end}");
+    }
+}

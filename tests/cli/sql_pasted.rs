@@ -1,7 +1,7 @@
 //! A log lacks the application's logic, so it is not called safe until that is added.
 
-use super::sql::{cells, with_file};
-use crate::common::command::stdout;
+use super::sql::{cells, verdicts, with_file};
+use crate::common::command::{json, run_with_input, stdout};
 
 const LOG: &str = include_str!("../data/sql/pasted/django.sql");
 
@@ -31,6 +31,50 @@ fn a_log_of_a_lost_update_is_in_doubt_until_it_has_its_arithmetic() {
     let computed = kept.replacen("'20.00'", ":balance - 80", 1);
     assert!(warnings("log.sql", &computed).is_empty());
     assert_eq!(with_file("explore", "log.sql", computed, &[]).status.code(), Some(1));
+}
+
+#[test]
+fn a_race_that_was_not_tested_fails_the_build() {
+    let ask = |command, flags: &[&str]| with_file(command, "untested.sql", LOG, flags);
+    for command in ["explore", "why"] {
+        let (text, report) = (ask(command, &[]), ask(command, &["--json"]));
+        assert_eq!([text.status.code(), report.status.code()], [Some(2); 2], "{command}");
+        assert!(stdout(&text).starts_with("Not tested"), "{}", stdout(&text));
+        assert_eq!(json(&report)["verdict"], "not_tested", "{command}");
+    }
+    let grid = ask("explore", &["--json"]);
+    assert_eq!(verdicts(&grid), ["not_tested"; 6]);
+
+    let script = cells(&grid)[0]["script"].as_str().unwrap().to_owned();
+    let arguments = ["explore", "--from", "-", "--faults", "0", "--json"];
+    let onward = run_with_input(&arguments, script.as_bytes());
+    assert_eq!((onward.status.code(), &json(&onward)["verdict"]), (Some(2), &"not_tested".into()));
+}
+
+#[test]
+fn a_race_that_is_found_counts_although_a_read_is_unused() {
+    let sql = "CREATE TABLE items (id INT PRIMARY KEY, stock INT);
+        INSERT INTO items VALUES (1, 5);
+        -- transaction: buy()
+        BEGIN;
+        SELECT id FROM items;
+        SELECT stock INTO :stock FROM items WHERE id = 1;
+        UPDATE items SET stock = :stock - 1 WHERE id = 1;
+        COMMIT;";
+    let grid =
+        with_file("explore", "found-anyway.sql", sql, &["--set", "engine=postgres", "--json"]);
+    assert_eq!(verdicts(&grid), ["broken", "not_tested", "not_tested"]);
+    assert_eq!(grid.status.code(), Some(1));
+}
+
+#[test]
+fn why_does_not_pass_a_single_call_which_has_nothing_to_race_with() {
+    let sql = "CREATE TABLE t (v INT); INSERT INTO t VALUES (0);
+        -- transaction: add()
+        UPDATE t SET v = v + 1;
+        -- run: add()";
+    let why = with_file("why", "single-call.sql", sql, &[]);
+    assert!(why.status.code() == Some(2) && stdout(&why).starts_with("No verdict"), "{why:?}");
 }
 
 #[test]

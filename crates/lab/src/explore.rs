@@ -16,12 +16,13 @@ use crate::engine::explore::{
     Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, SearchPlan, Way,
     after_script, at_the_start, tries_any_time,
 };
+use crate::engine::grid::missing_logic;
 use crate::engine::{Script, Timeline};
 use crate::judge::Judge;
 use crate::ledger::Law;
 use crate::words::explore::{progress, round};
 use crate::words::survey::{self as say, Row, Standing};
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, grid};
 
 /// The memory that browsers give a page without asking.
 const MOST_BYTES: u64 = 512 << 20;
@@ -209,13 +210,30 @@ impl Search {
         }
     }
 
+    /// Gives the answer about SQL in which nothing was found, but which lacks its application's logic.
+    fn untested(&self, lang: Lang) -> Option<Sheet> {
+        let gaps = missing_logic(self.judge.survey.from.setup());
+        if gaps.is_empty() || self.judge.survey.breaches().next().is_some() {
+            return None;
+        }
+        let sheet = Sheet::new(Text::new("Not tested", "未测到").say(lang))
+            .saying(Tone::Open, grid::NOT_TESTED.say(lang));
+        Some(
+            gaps.iter()
+                .fold(sheet, |sheet, gap| sheet.saying(Tone::Plain, grid::warning(lang, gap))),
+        )
+    }
+
     fn item(&self, lang: Lang, row: Row<'_>) -> Item {
+        let mut said = [vec![row.faults], row.otherwise].concat();
+        said.retain(|clause| !clause.is_empty());
+        let faults = said.join(Text::new("; ", "；").say(lang));
         Item {
             at: row.standing.word().say(lang).to_owned(),
             text: row.law.title.say(lang).to_owned(),
             note: match row.shown_by {
-                Some(_) => row.faults + Text::new(" · Show the run", " · 查看这次运行").say(lang),
-                None => row.faults,
+                Some(_) => faults + Text::new(" · Show the run", " · 查看这次运行").say(lang),
+                None => faults,
             },
             tone: match row.standing {
                 Standing::Holds => Tone::Good,
@@ -266,6 +284,9 @@ impl Job for Search {
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let Some(runs) = &self.runs else { return self.going_on(lang, state) };
+        if let Some(sheet) = self.untested(lang) {
+            return sheet;
+        }
         let (title, tone) = self.title();
         let headline = self.judge.headline(lang, self.judge.survey.worst_breach());
         let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);

@@ -25,10 +25,12 @@ use crate::protocols::wallet::{self, ENGINE, ISOLATION, ROW_COUNT};
 use crate::services::sql::spelling;
 use crate::words::{Lang, anomaly, grid as say, transcript};
 
+pub(super) const NOT_TESTED: &str = "not_tested";
+
 /// `explore FILE.sql --json` prints this.
 #[derive(Serialize)]
 pub(in crate::cli) struct GridReport {
-    /// `broken`, `holds`, `refused` or `unfinished`.
+    /// `broken`, `holds`, `refused`, `not_tested` or `unfinished`.
     verdict: &'static str,
     summary: String,
     cells: Vec<CellReport>,
@@ -42,7 +44,7 @@ pub(in crate::cli) struct GridReport {
 struct CellReport {
     engine: &'static str,
     isolation: &'static str,
-    /// `broken`, `safe`, `safe_error`, `safe_retry`, `safe_deadlock`, `cannot_tell` or `unfinished`.
+    /// `broken`, `safe`, `safe_error`, `safe_retry`, `safe_deadlock`, `not_tested`, `cannot_tell` or `unfinished`.
     verdict: &'static str,
     /// The `never` queries that find a row.
     never: Vec<String>,
@@ -169,12 +171,8 @@ impl Explore {
             ));
         }
         notes.push(self.scope(&cells));
-        let worst =
-            [("broken", "broken"), ("cannot_tell", "refused"), ("unfinished", "unfinished")];
-        let worst =
-            worst.into_iter().find(|(cell, _)| reports.iter().any(|it| it.verdict == *cell));
         Ok(GridReport {
-            verdict: worst.map_or("holds", |it| it.1),
+            verdict: verdict_of(&cells),
             summary: say::headline(Lang::En, &cells),
             cells: reports,
             notes,
@@ -201,7 +199,7 @@ impl Explore {
     /// Says what was tried.
     fn scope(&self, cells: &[Cell]) -> String {
         let (orders, bounds) = (say::scope(Lang::En, cells), self.bounds());
-        let is_safe = |cell: &Cell| cell.verdict().is_safe();
+        let is_safe = |cell: &Cell| cell.verdict().is_safe() && !cell.is_untested();
         let has_notes = |cell: &Cell| cell.is_in_doubt() || !cell.one_way_checks().is_empty();
         let is_unfinished = |cell: &Cell| *cell.verdict() == Verdict::Unfinished;
         match (self.allowed_faults(), cells.iter().all(Cell::is_exhaustive)) {
@@ -264,7 +262,7 @@ impl Explore {
         let worst = runs.into_iter().filter(|(verdict, _)| verdict == cell.verdict());
         let (script, faults) =
             worst.map(|(_, run)| run).min_by_key(|(_, faults)| *faults).unwrap_or_default();
-        let verdict = name_of(cell.verdict());
+        let verdict = name_of(cell, cell.verdict());
         let never =
             if let Verdict::Broken(names) = cell.verdict() { names.clone() } else { Vec::new() };
         let mut text = say::cell(Lang::En, cell);
@@ -276,7 +274,7 @@ impl Explore {
         }
         let settings = &cell.worst().setup.settings;
         let count = |search: &Search| {
-            (search.setup.settings.choice_of(&ROW_COUNT), name_of(&search.verdict))
+            (search.setup.settings.choice_of(&ROW_COUNT), name_of(cell, &search.verdict))
         };
         let both = if cell.searches.len() > 1 { &cell.searches[..] } else { &[] };
         let told = match cell.verdict() {
@@ -296,7 +294,10 @@ impl Explore {
             never,
             anomaly: AnomalyReport::of(cell, &script),
             faults,
-            reason: say::reason(Lang::En, cell.verdict()),
+            reason: match cell.is_untested() {
+                true => Some(say::NOT_TESTED.en.into()),
+                false => say::reason(Lang::En, cell.verdict()),
+            },
             exhaustive: cell.is_exhaustive(),
             warnings: cell.warnings().iter().map(WarningReport::of).collect(),
             row_counts: both.iter().map(count).collect(),
@@ -308,8 +309,31 @@ impl Explore {
     }
 }
 
-fn name_of(verdict: &Verdict) -> &'static str {
+/// Names the verdict of a whole grid, which is that of its worst cell.
+pub(in crate::cli) fn verdict_of(cells: &[Cell]) -> &'static str {
+    let worst = [
+        ("broken", "broken"),
+        ("cannot_tell", "refused"),
+        (NOT_TESTED, NOT_TESTED),
+        ("unfinished", "unfinished"),
+    ];
+    let is_met = |name| cells.iter().any(|cell| name_of(cell, cell.verdict()) == name);
+    worst.into_iter().find(|(name, _)| is_met(*name)).map_or("holds", |(_, verdict)| verdict)
+}
+
+pub(in crate::cli) fn outcome_of(verdict: &str) -> Outcome {
     match verdict {
+        "holds" => Outcome::Good,
+        "broken" => Outcome::Bad,
+        "refused" | NOT_TESTED => Outcome::Refused,
+        _ => Outcome::Unfinished,
+    }
+}
+
+/// Names the verdict of a cell, or of one of its searches.
+fn name_of(cell: &Cell, verdict: &Verdict) -> &'static str {
+    match verdict {
+        _ if cell.is_untested() => NOT_TESTED,
         Verdict::Safe => "safe",
         Verdict::Error => "safe_error",
         Verdict::Retry => "safe_retry",
@@ -365,12 +389,7 @@ pub(in crate::cli) fn cells_until_broken(setup: Setup, fixed: &[String]) -> Vec<
 
 impl GridReport {
     pub(in crate::cli) fn outcome(&self) -> Outcome {
-        match self.verdict {
-            "holds" => Outcome::Good,
-            "broken" => Outcome::Bad,
-            "refused" => Outcome::Refused,
-            _ => Outcome::Unfinished,
-        }
+        outcome_of(self.verdict)
     }
 
     /// Prints the grid. A single cell is followed by its run, so that `faultline run -` can play all of it.

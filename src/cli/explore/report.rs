@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
+use super::grid::NOT_TESTED;
 use crate::checker::Why;
 use crate::cli::real_python::recorded;
 use crate::cli::{Outcome, write_json};
@@ -12,12 +13,14 @@ use crate::engine::explore::{self, Finding, Found, Happened, OutageHarm, Purpose
 use crate::judge::Judge;
 use crate::kernel::NodeId;
 use crate::ledger::Law;
-use crate::words::{Lang, survey as say};
+use crate::protocols::wallet::coverage::Warning;
+use crate::words::{Lang, grid, survey as say};
 
 /// `explore --json` prints this.
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
-    /// `broken`, `holds`, `unfinished`, or `cannot-tell` if a program meets something that is not simulated.
+    /// `broken`, `holds`, `unfinished`, `cannot-tell` if a program meets something that is not simulated, or
+    /// `not_tested` if SQL lacks its application's logic.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
@@ -76,6 +79,9 @@ pub(in crate::cli) struct LawReport {
     /// `holds`, `broken`, `lost`, `blocked` or `undecided`.
     verdict: &'static str,
     faults: String,
+    /// What is known of the law under other faults.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    otherwise: String,
 }
 
 #[derive(Serialize)]
@@ -186,6 +192,7 @@ impl ExploreReport {
             law: row.law.name,
             verdict: row.standing.word().say(Lang::En),
             faults: row.faults,
+            otherwise: row.otherwise.join("; "),
         };
         let breach = survey.breaches().next();
         let run_of = |(_, outage): (NodeId, &Finding)| Some(script_of(outage, outage.found()?));
@@ -233,11 +240,26 @@ impl ExploreReport {
         })
     }
 
+    /// Takes “holds” back if the SQL has `gaps` where its application's logic should be.
+    pub(super) fn unless_untested(self, gaps: &[Warning]) -> ExploreReport {
+        if self.verdict != "holds" || gaps.is_empty() {
+            return self;
+        }
+        ExploreReport {
+            verdict: NOT_TESTED,
+            summary: grid::NOT_TESTED.en.into(),
+            laws: Vec::new(),
+            notes: gaps.iter().map(|gap| grid::warning(Lang::En, gap)).collect(),
+            blocking: None,
+            ..self
+        }
+    }
+
     pub(in crate::cli) fn outcome(&self) -> Outcome {
         match self.verdict {
             "holds" => Outcome::Good,
             "broken" => Outcome::Bad,
-            "cannot-tell" => Outcome::Refused,
+            "cannot-tell" | NOT_TESTED => Outcome::Refused,
             _ => Outcome::Unfinished,
         }
     }
@@ -255,8 +277,11 @@ impl ExploreReport {
             [widest(|it| it.law), widest(|it| it.verdict)].map(Option::unwrap_or_default);
         let mut lines =
             [std::slice::from_ref(&self.summary), &self.advice, &[String::new()]].concat();
-        for LawReport { law, verdict, faults } in &self.laws {
+        for LawReport { law, verdict, faults, otherwise } in &self.laws {
             lines.push(format!("  {law:laws$}  {verdict:verdicts$}  {faults}"));
+            if !otherwise.is_empty() {
+                lines.push(format!("  {:laws$}  {:verdicts$}  {otherwise}", "", ""));
+            }
         }
         lines.extend(self.laws.first().map(|_| String::new()));
         lines.extend(self.notes.iter().cloned());

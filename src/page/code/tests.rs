@@ -1,5 +1,7 @@
 use super::examples::examples;
 use super::*;
+use crate::engine::Script;
+use crate::engine::link::End;
 use crate::lab::runner::Runner;
 use crate::lab::sheet;
 use crate::page::message::Message;
@@ -7,7 +9,7 @@ use crate::page::route::Route;
 use crate::page::saved::{restore, save};
 use crate::page::state::{LabAct, OpenRun};
 use crate::page::view::app::{App, AppProps};
-use crate::page::{scripts, view::written};
+use crate::page::{scripts, untested, view::written};
 use crate::words::Lang;
 
 const GRID: &str = "lab-table";
@@ -237,4 +239,80 @@ fn a_scripts_run_keeps_its_changed_settings_through_back_and_forward() {
     assert!(page.shows("You have changed this run"));
     page.send(Message::Go(player));
     assert_eq!(*page.state.run().look().setup(), changed);
+}
+
+const TOO_EARLY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\n\
+    when bank charges drop worker-a -> gateway\nplay until quiet\n";
+const GREEN: &str = "class=\"panel board\"";
+
+#[test]
+fn a_fault_that_never_happens_is_named_while_typing_and_gets_no_tick() {
+    let mut page = Page::at(Editor::Script);
+    page.act(Editor::Script.write(TOO_EARLY.into()));
+    assert!(page.shows("data-troubles=\"4 “drop") && page.shows("worker-a sends it later"));
+    page.press(CodeMessage::Watch);
+    for _ in ["as it is", "reloaded"] {
+        assert!(page.shows("Not tested. ") && page.shows("Line 4: “drop") && !page.shows(GREEN));
+        page.reload();
+    }
+    page.act(Act::NextLang);
+    assert!(page.shows("worker-a 要到第 10 步才发出它"));
+
+    let mut page = Page::at(Editor::Script);
+    page.act(Editor::Script.write(TOO_EARLY.replace("drop worker-a -> gateway", "pause bank 1s")));
+    assert!(!page.shows("never happened"));
+    page.press(CodeMessage::Watch);
+    assert!(page.shows(GREEN) && !page.shows("Not tested"));
+}
+
+#[test]
+fn a_link_names_its_fault_that_never_happens() {
+    let printed = Script::parse(TOO_EARLY).unwrap().to_string();
+    for (text, line) in [(TOO_EARLY, 4), (&printed, 5)] {
+        let end = End::of(&Script::parse(text).unwrap().play().timeline);
+        let mut page = Page::at(Editor::Sql);
+        page.act(Act::Follow("playground".into()));
+        let link = scripts::link(text, None, &end).unwrap();
+        let Ok(scripts::Linked::Run(run, None)) = scripts::open_link(Lang::En, &link) else {
+            panic!("the link opens");
+        };
+        page.act(Act::Open(OpenRun(run)));
+        assert!(page.shows(&format!("Line {line}: “drop")) && !page.shows(GREEN));
+    }
+}
+
+#[test]
+fn a_lesson_whose_rule_never_fires_says_so_while_typing_and_at_its_end() {
+    let lesson = "run lock/redis\nat 0s submit order 42\nwhen bank charges #9 crash bank\n\
+        play until quiet\nsay All is well.\n";
+    let mut page = Page::at(Editor::Script);
+    page.act(Editor::Script.write(lesson.into()));
+    assert!(page.shows("“bank charges” occurred only once"));
+    page.press(CodeMessage::Watch);
+    assert!(page.shows("Line 3: “crash bank” never happened") && !page.shows(GREEN));
+}
+
+#[test]
+fn a_cure_may_prevent_a_fault_that_follows_the_damage_but_not_dodge_an_earlier_one() {
+    let warnings = |rule: &str, cure: &str| {
+        let text = format!(
+            "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s\n\
+             {rule}\nplay until quiet\ncure set {cure}\nplay until quiet\n"
+        );
+        untested::in_script(Lang::En, &scripts::read(Lang::En, &text).unwrap())
+    };
+    assert_eq!(warnings("when bank charges #2 pause gateway 1s", "fencing on"), []);
+    let dodged = warnings("when redis expires pause gateway 1s", "lease 60s");
+    assert!(dodged[0].line == 5 && dodged[0].what.starts_with("With the cure"), "{dodged:?}");
+}
+
+#[test]
+fn sql_whose_race_was_not_tested_is_not_green_in_either_search() {
+    let mut page = Page::at(Editor::Sql);
+    page.act(Act::Sql(include_str!("../../../tests/data/sql/pasted/django.sql").into()));
+    page.press(CodeMessage::Ask);
+    assert!(page.shows("Not tested: the SQL lacks") && !page.shows("class=\"good"));
+    page.press(CodeMessage::Watch);
+    page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
+    assert_eq!(page.state.lab.sheet().unwrap().title, "Not tested");
 }

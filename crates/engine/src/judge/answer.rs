@@ -52,13 +52,13 @@ impl Judge {
     pub fn rows(&self, lang: Lang) -> Vec<Row<'_>> {
         let mut rows = say::rows(lang, &self.survey);
         let Some((finding, gap)) = self.first_gap() else { return rows };
-        let of_laws = rows.iter_mut().take(self.survey.question.laws.len());
-        for row in of_laws.filter(|row| row.standing != Standing::Broken) {
+        for row in rows.iter_mut().filter(|row| row.standing != Standing::Broken) {
             *row = if row.law == Law::EVERY_LINE_IS_SIMULATED {
                 let words = Text::new("line {}, {}", "第 {} 行，{}");
                 let faults =
                     fill(words.say(lang), &[gap.line.to_string(), say::with(lang, finding)]);
-                Row { law: row.law, standing: Standing::Broken, faults, shown_by: Some(finding) }
+                let (standing, shown_by) = (Standing::Broken, Some(finding));
+                Row { standing, faults, shown_by, ..Row::undecided(row.law) }
             } else {
                 Row::undecided(row.law)
             };

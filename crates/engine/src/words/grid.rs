@@ -9,6 +9,10 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 pub const TITLE: Text = Text::new("Every engine, every level", "每种数据库，每个隔离级别");
+pub const NOT_TESTED: Text = Text::new(
+    "Not tested: the SQL lacks what your application decides or computes, so a race can go unseen.",
+    "未测到：SQL 里缺少应用的判断或计算，即使有竞态也可能查不出来。",
+);
 
 const LINE: Text = Text::new("Line {}: {}", "第 {} 行：{}");
 const RETRY: Text = Text::new(
@@ -67,13 +71,13 @@ pub(crate) fn verdict(lang: Lang, verdict: &Verdict) -> String {
 
 /// Says the verdict of a cell. A result that no serial order gives, or missing logic, takes the place of “safe”.
 pub fn cell(lang: Lang, cell: &Cell) -> String {
+    if cell.is_untested() {
+        return Text::new("not tested: see below", "未测到，见下文").say(lang).to_owned();
+    }
     if cell.verdict().is_safe() && cell.beside().is_some() {
         return Text::new("rule holds, not serializable", "规则成立，但不可串行化")
             .say(lang)
             .to_owned();
-    }
-    if cell.verdict().is_safe() && cell.lacks_logic() {
-        return Text::new("not tested: see below", "未测到，见下文").say(lang).to_owned();
     }
     verdict(lang, cell.verdict())
 }
@@ -195,6 +199,9 @@ fn reason_of(lang: Lang, cell: &Cell) -> Option<String> {
 
 /// Sums up the verdicts in one line.
 pub fn headline(lang: Lang, cells: &[Cell]) -> String {
+    if cells.iter().any(Cell::is_untested) && !cells.iter().any(|cell| cell.verdict().is_broken()) {
+        return NOT_TESTED.say(lang).to_owned();
+    }
     if let Some((answered, other)) = answered_and_not(cells) {
         let text = Text::new("{} – {} No verdict for {}.", "{} – {}{} 没有结论。");
         return fill(
@@ -369,7 +376,7 @@ pub fn notes(lang: Lang, cells: &[Cell]) -> Vec<Note> {
         is_urgent,
     });
     let mut notes = Vec::new();
-    let is_any_safe = cells.iter().any(|cell| cell.verdict().is_safe());
+    let is_any_safe = cells.iter().any(|cell| cell.verdict().is_safe() && !cell.is_untested());
     notes.extend(is_any_safe.then(|| THESE_VALUES.say(lang).to_owned()));
     let fails = cells.iter().map(Cell::verdict).any(|one| one.is_safe() && *one != Verdict::Safe);
     notes.extend(fails.then(|| RETRY.say(lang).to_owned()));

@@ -1,4 +1,4 @@
-//! The table of a survey: a row for each law, and for the crashes that were tried alone.
+//! The table of a survey: one row for each law, with its worst standing in any search.
 
 use super::{names, under, with, with_faults};
 use crate::engine::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};
@@ -36,27 +36,41 @@ pub struct Row<'s> {
     pub standing: Standing,
     /// The faults under which the law has this standing, in words.
     pub faults: String,
+    /// Clauses on what is known of the law under other faults.
+    pub otherwise: Vec<String>,
     /// The search whose run breaks or blocks the law.
     pub shown_by: Option<&'s Finding>,
 }
 
 impl Row<'_> {
     pub(crate) const fn undecided(law: Law) -> Self {
-        Row { law, standing: Standing::Undecided, faults: String::new(), shown_by: None }
+        Row::new(law, Standing::Undecided, String::new())
+    }
+
+    const fn new(law: Law, standing: Standing, faults: String) -> Self {
+        Row { law, standing, faults, otherwise: Vec::new(), shown_by: None }
+    }
+
+    /// Says its standing as a clause, for a row that has a worse one.
+    fn as_clause(&self, lang: Lang) -> String {
+        let words = match self.standing {
+            Standing::Holds => Text::new("otherwise it holds {}", "除此之外，{}成立"),
+            Standing::Blocked => Text::new("it is also blocked {}", "另外，{}会造成阻塞"),
+            _ => Text::new("other faults were not searched to the end", "其他故障没有搜完"),
+        };
+        fill(words.say(lang), &[&self.faults])
     }
 }
 
 pub(crate) fn rows(lang: Lang, survey: &SearchPlan) -> Vec<Row<'_>> {
-    let of_laws = survey.question.laws.iter().map(|law| row(lang, survey, *law));
-    let of_outages =
-        [Standing::Holds, Standing::Lost, Standing::Blocked].map(|it| outage_row(lang, survey, it));
-    of_laws.chain(of_outages.into_iter().flatten()).collect()
+    let laws = survey.question.laws.iter();
+    laws.map(|law| with_outages(lang, survey, row(lang, survey, *law))).collect()
 }
 
 fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
     if let Some((finding, _)) = survey.breaches().find(|(_, found)| found.laws.contains(&law)) {
         let faults = with(lang, finding);
-        return Row { law, standing: Standing::Broken, faults, shown_by: Some(finding) };
+        return Row { shown_by: Some(finding), ..Row::new(law, Standing::Broken, faults) };
     }
     let artefacts = survey.findings.iter().filter(|finding| finding.is_artefact);
     if artefacts.filter_map(Finding::found).any(|found| found.laws.contains(&law)) {
@@ -82,12 +96,46 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
             (Standing::Undecided, Text::new("not searched yet", "尚未搜索").say(lang).to_owned())
         }
     };
-    Row { law, standing, faults, shown_by: None }
+    Row::new(law, standing, faults)
 }
 
-fn outage_row(lang: Lang, survey: &SearchPlan, standing: Standing) -> Option<Row<'_>> {
+/// Adds to a law's row the crashes that were tried alone. They change its standing where they change the headline.
+fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row<'s> {
+    let is_broken = row.standing == Standing::Broken;
+    for standing in [Standing::Holds, Standing::Blocked, Standing::Lost] {
+        let Some((crash, finding)) = outage(lang, survey, row.law, standing) else { continue };
+        let say = |en, zh| fill(Text::new(en, zh).say(lang), &[&crash]);
+        match standing {
+            Standing::Holds if is_broken => {}
+            Standing::Holds => row.otherwise.push(say("it also holds under {}", "{}时也成立")),
+            Standing::Lost if is_broken => {
+                row.otherwise.push(say("money is lost for good by {}", "{}会造成永久资损"));
+            }
+            Standing::Blocked if is_broken || survey.blocking().is_none() => {
+                row.otherwise
+                    .push(say("a request waits for the restart after {}", "{}后，请求要等它重启"));
+                row.shown_by = row.shown_by.or(Some(finding));
+            }
+            _ => {
+                row.otherwise.insert(0, row.as_clause(lang));
+                (row.law, row.shown_by) = (finding.part.question.laws[0], Some(finding));
+                (row.standing, row.faults) = (standing, say("by {}", "{}"));
+            }
+        }
+    }
+    row
+}
+
+/// Names the crashes that leave a law in a standing, and returns the search that shows it best.
+fn outage<'s>(
+    lang: Lang,
+    survey: &'s SearchPlan,
+    law: Law,
+    standing: Standing,
+) -> Option<(String, &'s Finding)> {
     let servers = survey.from.world().nodes_as(Role::Server);
     let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
+        .filter(|(_, finding)| finding.part.question.laws[0].name == law.name)
         .filter(|(node, it)| match it.answer.outcome {
             // While a gateway is down, nothing happens that a law could judge.
             Outcome::Holds => {
@@ -99,17 +147,13 @@ fn outage_row(lang: Lang, survey: &SearchPlan, standing: Standing) -> Option<Row
         })
         .unzip();
     let first = *findings.first()?;
-    let words = match (standing != Standing::Holds, nodes.len()) {
-        (true, 1) => Text::new("by 1 crash of {}", "{} 崩溃一次"),
-        (true, _) => Text::new("by 1 crash of any of: {}", "以下任一节点崩溃一次：{}"),
-        (false, 1) => Text::new("under 1 crash of {}", "{} 崩溃一次"),
-        (false, _) => Text::new("under 1 crash of any of: {}", "以下任一节点崩溃一次：{}"),
+    let words = match nodes.len() {
+        1 => Text::new("1 crash of {}", "{} 崩溃一次"),
+        _ => Text::new("1 crash of any of: {}", "{} 中任一节点崩溃一次"),
     };
-    let faults = fill(words.say(lang), &[names(lang, survey, &nodes)]);
-    let shown_by = match standing {
-        Standing::Blocked => Some(survey.blocking().map_or(first, |(_, finding)| finding)),
-        Standing::Lost => Some(first),
-        _ => None,
+    let shown_by = match (standing, survey.blocking()) {
+        (Standing::Blocked, Some((_, finding))) => finding,
+        _ => first,
     };
-    Some(Row { law: first.part.question.laws[0], standing, faults, shown_by })
+    Some((fill(words.say(lang), &[names(lang, survey, &nodes)]), shown_by))
 }

@@ -97,6 +97,19 @@ pub fn answered_and_not(cells: &[Cell]) -> Option<(&[Cell], &[Cell])> {
     })
 }
 
+/// Lists the signs that somebody's SQL lacks what the application decides or computes.
+pub fn missing_logic(setup: &Setup) -> Vec<Warning> {
+    if setup.entry.id != wallet::OWN {
+        return Vec::new();
+    }
+    let coverage = Coverage::new(wallet::recipe_of(wallet::OWN, &setup.settings));
+    coverage.warnings(false).into_iter().filter(is_about_logic).collect()
+}
+
+fn is_about_logic(warning: &Warning) -> bool {
+    matches!(warning, Warning::UnusedRead(_) | Warning::LoggedValue(_))
+}
+
 /// Lists a setup with each value of a switch, or as it is if the switch is `fixed`.
 fn varied(setup: Setup, switch: &Switch, fixed: &[String]) -> Vec<Setup> {
     if fixed.iter().any(|name| name == switch.name) {
@@ -223,11 +236,9 @@ impl Cell {
         self.warnings().iter().any(Warning::casts_doubt)
     }
 
-    /// Tells whether the SQL seems to lack what the application decides or computes.
-    pub(crate) fn lacks_logic(&self) -> bool {
-        self.warnings()
-            .iter()
-            .any(|warning| matches!(warning, Warning::UnusedRead(_) | Warning::LoggedValue(_)))
+    /// Tells whether nothing broke, but the SQL lacks the [logic](missing_logic) in which the race would be.
+    pub fn is_untested(&self) -> bool {
+        self.verdict().is_safe() && self.warnings().iter().any(is_about_logic)
     }
 
     /// Searches on from one state. Returns whether there was one.
