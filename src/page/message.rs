@@ -9,6 +9,7 @@ use super::playground::choice::Choice;
 use super::route::{ATTACK, Route};
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
+use crate::engine::interference::Interference;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -26,6 +27,8 @@ pub(crate) enum Message {
     /// Show or hide the tools beside a lesson.
     ToggleTools,
     Playground(Choice),
+    /// Play these faults in the place of the run's own, to their result.
+    Replay(Vec<Interference>),
     Teach(TeachMessage),
 }
 
@@ -44,6 +47,7 @@ impl State {
             Message::Code(message) => self.in_code(message),
             Message::Act(act) => self.act(act),
             Message::Playground(choice) => self.choose(choice),
+            Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => self.go(&route),
             Message::Learn(message) => self.update_learn(message),

@@ -3,6 +3,8 @@
 use faultline::engine::script::judge;
 use faultline::lab::sheet::{Block, Item, Tone};
 use faultline::page::state::{Act, LabAct, PlayAct};
+use faultline::words::Lang;
+use faultline::words::narrate::{caption, news_of_run};
 
 use super::session::Session;
 use crate::common::command::{run_with_input, said};
@@ -37,6 +39,35 @@ play 7 steps
 delay worker-a -> bank 40s
 play 20 steps
 ";
+
+const SLOW_WIRE: &str = "run lock/redis
+set fencing off
+set ask-again 25s
+set bank-timeout 60s
+at 0s submit order 42
+at 1s slow worker-a -> bank 40s
+play until quiet
+";
+
+const COORDINATOR_CRASHES: &str = "run commit/two-phase
+at 0s submit transfer 7
+play 4 steps
+crash transfers
+play until quiet
+";
+
+const COMES_BACK_LATE: &str = "restart transfers\nplay until quiet\n";
+
+/// Asks why a law broke, and returns the steps of the answer.
+fn causes(session: &mut Session, law: &str) -> Vec<Item> {
+    session.ask(&format!("why {law}"), None);
+    let Block::List(causes) = &session.sheet().blocks[0] else { panic!("{}", session.text()) };
+    causes.clone()
+}
+
+fn rows(session: &Session, heading: &str) -> Vec<String> {
+    listed(session, heading).iter().map(|row| format!("{}: {}", row.at, row.text)).collect()
+}
 
 /// Returns the first list below a heading.
 fn listed(session: &Session, heading: &str) -> Vec<Item> {
@@ -87,7 +118,7 @@ fn what_if_looks_far_enough_to_see_the_late_charge_do_harm() {
     let same = listed(&session, "These make no difference here");
     let delay = same.iter().find(|number| number.text.starts_with("How long to delay"));
     let tried = &delay.expect("the delay is a number, too").note;
-    assert!(tried.starts_with("Tried 0 s, 5 s, ") && tried.ends_with("2 min"), "{tried}");
+    assert!(tried.starts_with("Tried ") && tried.ends_with(" values from 0 s to 2 min"), "{tried}");
 }
 
 #[test]
@@ -180,4 +211,106 @@ fn a_payment_is_committed_before_its_server_hears_of_it() {
     let overdrawn = session.page.run().look().index().breaks()[0].1;
     session.act(Act::Seek(overdrawn as usize));
     assert!(session.is_red() && !session.ledger().contains("not done"));
+}
+
+#[test]
+fn why_and_what_if_both_blame_the_slow_wire() {
+    let mut session = Session::with(SLOW_WIRE);
+    let causes = causes(&mut session, "an_order_is_charged_once");
+    let blamed: Vec<_> =
+        causes.iter().filter(|cause| cause.note.to_lowercase().contains("without")).collect();
+    assert!(blamed.len() == 1 && blamed[0].text.contains("becomes slow"), "{blamed:?}");
+    session.ask("what-if", None);
+    let decided = &listed(&session, "When was it lost?")[0];
+    assert!(decided.note.starts_with("This step decided it"), "{decided:?}");
+    assert_eq!(decided.place, blamed[0].place);
+}
+
+fn headline(lang: Lang, session: &Session) -> String {
+    let run = session.page.run().look();
+    news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law)).0
+}
+
+#[test]
+fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer() {
+    let mut session = Session::with(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"));
+    assert_eq!(
+        Lang::ALL.map(|lang| headline(lang, &session)),
+        [
+            "Transfer 7 blocked for 160 s, then aborted; the customer got no answer",
+            "转账 7 阻塞了 160 秒，之后已中止；顾客没有得到答复"
+        ]
+    );
+    let told = |session: &Session| caption(Lang::En, &session.page.run().look()).expect("a step");
+    assert!(session.is_red() && told(&session).starts_with("The customer got no answer. "));
+    causes(&mut session, "every_transfer_is_settled");
+    assert!(!session.text().contains("never settled"), "{}", session.text());
+    session.act(Act::Seek(60));
+    assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
+    assert!(told(&session).starts_with("Transfer never settled: "));
+}
+
+#[test]
+fn an_order_that_is_charged_after_its_customer_gave_up_lacks_only_the_answer() {
+    let mut session = Session::with(
+        "run lock/redis\nset lease 600s\nat 0s submit order 42\n\
+         when worker-a acquires pause worker-a 150s\nplay until quiet\n",
+    );
+    assert_eq!(headline(Lang::En, &session), "Order 42 given up, yet charged");
+    let told = caption(Lang::En, &session.page.run().look()).expect("a step");
+    assert!(!told.contains("never settled"), "{told}");
+    let why = causes(&mut session, "every_order_is_settled").pop().expect("a cause");
+    assert_eq!(why.note, "Here the law breaks: the customer got no answer.");
+}
+
+#[test]
+fn why_says_what_blocks_two_phase_commit_and_ends_on_the_banks() {
+    let causes = causes(&mut Session::with(COORDINATOR_CRASHES), "every_transfer_is_settled");
+    let last = &causes.last().expect("a cause").note;
+    assert!(last.contains("may neither commit nor abort by itself"), "{last}");
+    assert!(last.ends_with("bank-north and bank-south stays locked until the decision arrives."));
+}
+
+#[test]
+fn what_if_brings_a_crashed_coordinator_back() {
+    let mut session = Session::with(COORDINATOR_CRASHES);
+    session.ask("what-if", None);
+    let returns = listed(&session, "transfers comes back after: never");
+    assert_eq!(returns[0].tone, Tone::Good, "{returns:?}");
+    assert!(returns.last().is_some_and(|late| late.text.ends_with("the customer got no answer")));
+    session.fill("dial-0", "1000000");
+    assert!(!session.is_red() && session.text().contains("transfers comes back after: 1 s"));
+
+    let same = listed(&session, "These make no difference here");
+    assert!(same.iter().any(|number| number.text == "Alice’s balance"), "{same:?}");
+    assert!(same.iter().all(|number| number.note.matches(", ").count() < 6), "{same:?}");
+}
+
+#[test]
+fn what_if_moves_a_restart_that_was_made_by_hand() {
+    let mut session = Session::with(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"));
+    session.ask("what-if", None);
+    assert_eq!(listed(&session, "transfers comes back after: 119.99 s")[0].tone, Tone::Good);
+}
+
+#[test]
+fn what_if_crashes_the_coordinator_some_steps_earlier_and_later() {
+    let by_rule = "run commit/two-phase\nat 0s submit transfer 7\n\
+        when bank-south promises crash transfers\nplay until quiet\n";
+    for script in [COORDINATOR_CRASHES, by_rule] {
+        let mut session = Session::with(script);
+        session.ask("what-if", None);
+        assert_eq!(
+            rows(&session, "When to crash transfers"),
+            [
+                "3 steps earlier: Transfer 7 not done; transfer never settled",
+                "1 step earlier: Transfer 7 blocked: banks in doubt",
+                "1 step later: Transfer 7 blocked: banks in doubt",
+                "2 steps later: Transfer 7 done",
+            ]
+        );
+        let after_the_decision = listed(&session, "When to crash transfers").remove(3);
+        session.act(Act::Lab(LabAct::Visit(after_the_decision.place.expect("a run"))));
+        assert_eq!(headline(Lang::En, &session), "Transfer 7 done");
+    }
 }

@@ -39,6 +39,14 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   await close();
 });
 
+test("after a harmless delay, slowing the whole wire charges twice", async () => {
+  const { page, close } = await visit();
+  await runScript(page, LATE_CHARGE);
+  await button(page, "Slow the whole wire").click();
+  await headlineIs(page, "Order 42 charged twice");
+  await close();
+});
+
 test("the question about the cure stands over the cured run, also after a reload", async () => {
   const { page, close } = await visit("#learn/the-lock-that-expired/fix");
   await headlineIs(page, "Order 42 charged twice");

@@ -10,11 +10,13 @@ use super::runner::{Job, Working};
 use super::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
 use crate::engine::Timeline;
 use crate::engine::lost::{Lost, WAYS};
+use crate::engine::outage::{Outage, Shift, Shifts};
 use crate::engine::script::Script;
-use crate::engine::what_if::{Ending, Stretch, Sweep};
+use crate::engine::what_if::{Dial, Ending, Stretch, Sweep};
+use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate, what_if as say};
 
-/// How the fields of sliders begin; their places among [`Sweep::all`] follow.
+/// How the fields of sliders begin; their places among the run's sweeps follow.
 pub const DIAL: &str = "dial-";
 /// The field that says which run the page shows: the name of a slider, or the number of one of the sheet's runs.
 #[doc(hidden)]
@@ -24,12 +26,17 @@ pub const SHOWN: &str = "shown";
 const WIDTH: u64 = 1_000;
 /// What a label needs of it.
 const ROOM: u32 = 300;
+/// Only the first crashes and pauses of a run are tried at other steps.
+const MOST_SHIFTED: usize = 2;
+
+const SAME_LAWS: Text = Text::new("each breaks the same laws", "违反的不变量都一样");
 
 pub struct WhatIf {
     run: Timeline,
     /// `None` if the run broke no law.
     lost: Option<Lost>,
     sweeps: Vec<Sweep>,
+    shifts: Vec<Shifts>,
     /// The runs that the sheet leads to, by dial and value. The sheet is made anew at every move of a slider.
     turned: RefCell<LiteMap<(usize, u64), Shown>>,
 }
@@ -37,8 +44,9 @@ pub struct WhatIf {
 impl WhatIf {
     pub fn of(mut run: Timeline) -> WhatIf {
         run.play_out();
-        let sweeps = Sweep::all(&run).into_iter().map(Sweep::widened).collect();
-        WhatIf { lost: Lost::of(&run), sweeps, run, turned: RefCell::default() }
+        let sweeps = Sweep::with_returns(&run).into_iter().map(Sweep::widened).collect();
+        let shifts = Outage::all(&run).into_iter().take(MOST_SHIFTED).map(Shifts::of).collect();
+        WhatIf { lost: Lost::of(&run), sweeps, shifts, run, turned: RefCell::default() }
     }
 
     /// Step by step, how many ways to go on end badly, and the step that decided it.
@@ -126,9 +134,28 @@ impl WhatIf {
             name,
             label: say::dial(lang, &names, &sweep.dial),
             kind: Kind::Slider { least: sweep.least, most, step: sweep.unit() },
-            value: chosen.to_string(),
+            value: chosen.min(most).to_string(),
         }));
         sheet.blocks.push(Block::List(items));
+    }
+
+    /// What comes of a crash or a pause at the steps around its own.
+    fn shifts(&self, lang: Lang, shifts: &Shifts, sheet: &mut Sheet) {
+        let item = |shift: &Shift| {
+            sheet.runs.push(shift.script.clone());
+            Item {
+                at: say::shift(lang, shift.by),
+                text: say::ending(lang, self.run.setup().entry.arena, &shift.ending),
+                tone: tone(&shift.ending, shift.is_unsettled),
+                place: Some(Place { run: sheet.runs.len() as u32, step: shift.steps as u32 }),
+                ..Item::default()
+            }
+        };
+        let items: Vec<Item> = shifts.found.iter().map(item).collect();
+        if !items.is_empty() {
+            let when = say::when(lang, &self.run.world().names(), &shifts.outage.fault);
+            sheet.blocks.extend([Block::Heading(when), Block::List(items)]);
+        }
     }
 
     /// Adds the run with another value to the sheet's.
@@ -159,7 +186,9 @@ fn tone(ending: &Ending, is_unsettled: bool) -> Tone {
 impl Job for WhatIf {
     fn work(&mut self) -> bool {
         let is_open = self.lost.as_mut().is_some_and(|lost| lost.go_on(&self.run));
-        !is_open && !self.sweeps.iter_mut().any(|sweep| sweep.go_on(&self.run))
+        !is_open
+            && !self.sweeps.iter_mut().any(|sweep| sweep.go_on(&self.run))
+            && !self.shifts.iter_mut().any(|shifts| shifts.go_on(&self.run))
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
@@ -172,10 +201,18 @@ impl Job for WhatIf {
             self.lost(lang, lost, &mut sheet);
         }
         sheet = sheet.saying(Tone::Quiet, gloss.say(lang));
-        let matters = |dial: &usize| self.sweeps[*dial].stretches().len() > 1;
+        let matters = |dial: &usize| self.sweeps[*dial].matters();
         let (matter, others): (Vec<usize>, Vec<usize>) = (0..self.sweeps.len()).partition(matters);
-        for dial in matter {
-            self.sweep(lang, dial, &mut sheet, state);
+        let is_fault = |dial: &usize| matches!(self.sweeps[*dial].dial, Dial::Fault(..));
+        let (faults, settings) = matter.split_at(matter.partition_point(is_fault));
+        for dial in faults {
+            self.sweep(lang, *dial, &mut sheet, state);
+        }
+        for shifts in self.shifts.iter().filter(|_| state.done) {
+            self.shifts(lang, shifts, &mut sheet);
+        }
+        for dial in settings {
+            self.sweep(lang, *dial, &mut sheet, state);
         }
         if !state.done {
             return sheet;
@@ -184,7 +221,10 @@ impl Job for WhatIf {
             let names = self.run.world().names();
             let others = others.iter().map(|at| &self.sweeps[*at]).map(|sweep| Item {
                 text: say::dial(lang, &names, &sweep.dial),
-                note: say::tried(lang, sweep),
+                note: match sweep.stretches().len() {
+                    1 => say::tried(lang, sweep),
+                    _ => labelled(lang, &say::tried(lang, sweep), SAME_LAWS.say(lang)),
+                },
                 ..Item::default()
             });
             let same = Text::new("These make no difference here", "这些数字在这里没有影响");

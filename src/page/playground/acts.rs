@@ -10,7 +10,7 @@ use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::run;
 use crate::page::run::Run;
-use crate::page::state::State;
+use crate::page::state::{Act, State};
 use crate::protocols::settings::Setting;
 
 /// An action of free play. Numbers are places in the lists that the page shows.
@@ -126,6 +126,18 @@ impl State {
         flipped.extend(
             settings.iter().map(|setting| (setting.name.into(), setting.value.to_string())),
         );
+    }
+
+    /// Shows the result of other faults in the place of the run's own.
+    pub(crate) fn replay_with(&mut self, faults: &[Interference]) {
+        let old = self.run().look();
+        let (mut new, lapses) = replay::played_out(&old, faults, old.setup().clone());
+        drop(old);
+        seek_result(&mut new);
+        let result = new.position();
+        self.playing = false;
+        self.revise((new, lapses));
+        self.act(Act::Seek(result));
     }
 
     /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.

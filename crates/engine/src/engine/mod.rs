@@ -23,7 +23,7 @@ pub use replay::rerun;
 pub use run::{branch, director, index, instruction, timeline, undone};
 
 #[doc(hidden)]
-pub use explain::cures;
+pub use explain::{cures, outage};
 #[doc(hidden)]
 pub use own_code::grid;
 #[doc(hidden)]

@@ -6,7 +6,7 @@ use super::{Lang, Text};
 use crate::catalog::Arena;
 use crate::engine::lost::WAYS;
 use crate::engine::map::Map;
-use crate::engine::what_if::{Dial, Ending, Stretch, Sweep};
+use crate::engine::what_if::{Dial, Ending, FOR_GOOD, Stretch, Sweep};
 use crate::engine::{Instruction, Timeline};
 use crate::figure::{self, Kind};
 use crate::kernel::{Action, Span};
@@ -52,6 +52,10 @@ pub fn dial(lang: Lang, names: &[String], dial: &Dial) -> String {
             let how_long = Text::new("How long to delay {}", "把{}延迟多久").say(lang);
             fill(how_long, &[message_phrase(lang, names, *at)])
         }
+        Dial::Fault(_, Instruction::Do(Action::Restart(node) | Action::Resume(node))) => {
+            let back = Text::new("{} comes back after", "{} 多久后恢复").say(lang);
+            fill(back, &[&names[node.index()]])
+        }
         Dial::Fault(_, fault) => {
             let how_long = Text::new("How long to {}", "{}：持续多久").say(lang);
             fill(how_long, &[instruction_phrase(lang, names, fault, None)])
@@ -60,7 +64,30 @@ pub fn dial(lang: Lang, names: &[String], dial: &Dial) -> String {
 }
 
 pub fn value(lang: Lang, dial: &Dial, value: u64) -> String {
-    if dial.is_time() { span(lang, Span::us(value)) } else { value.to_string() }
+    match value {
+        _ if !dial.is_time() => value.to_string(),
+        FOR_GOOD => Text::new("never", "不再恢复").say(lang).to_owned(),
+        _ => span(lang, Span::us(value)),
+    }
+}
+
+/// `When to crash transfers`
+#[doc(hidden)]
+pub fn when(lang: Lang, names: &[String], fault: &Instruction) -> String {
+    let when = Text::new("When to {}", "{}：早一点或晚一点").say(lang);
+    fill(when, &[instruction_phrase(lang, names, fault, None)])
+}
+
+/// `1 step earlier`
+#[doc(hidden)]
+pub fn shift(lang: Lang, by: isize) -> String {
+    let text = match by {
+        ..-1 => Text::new("{} steps earlier", "提前 {} 步"),
+        -1 => Text::new("{} step earlier", "提前 {} 步"),
+        1 => Text::new("{} step later", "推迟 {} 步"),
+        _ => Text::new("{} steps later", "推迟 {} 步"),
+    };
+    fill(text.say(lang), &[by.abs().to_string()])
 }
 
 /// `up to 29.9 s`
@@ -76,11 +103,16 @@ pub fn range(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     fill(text.say(lang), &values)
 }
 
-/// Names every value that was tried: `Tried 2, 3, 4`.
+/// Names the values that were tried: `Tried 2, 3, 4`, or `Tried 26 values from 100 ms to 10 min`.
 #[doc(hidden)]
 pub fn tried(lang: Lang, sweep: &Sweep) -> String {
     let mut values: Vec<String> = sweep.tried().map(|at| value(lang, &sweep.dial, at)).collect();
     values.dedup();
+    if let [first, _, _, _, _, _, .., last] = &values[..] {
+        let many =
+            Text::new("Tried {} values from {} to {}", "从 {1} 到 {2}，试过 {0} 个值").say(lang);
+        return fill(many, &[&values.len().to_string(), first, last]);
+    }
     fill(
         Text::new("Tried {}", "试过 {}").say(lang),
         &[values.join(Text::new(", ", "、").say(lang))],

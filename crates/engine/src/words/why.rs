@@ -1,12 +1,14 @@
 //! Why a law broke, in sentences generated from the records of the steps.
 
-use super::narrate::step_sentence;
+use super::narrate::{list, step_sentence};
 use super::report::stamp;
+use super::text::fill;
 use super::{Lang, Text};
 use crate::engine::why::{Account, Link, Part};
-use crate::engine::{Instruction, Timeline, news};
+use crate::engine::{By, Instruction, Timeline, news};
 use crate::kernel::{Action, Fate};
-use crate::ledger::Law;
+use crate::ledger::{Claimed, Law};
+use crate::protocols::simulation::Health;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
@@ -130,12 +132,55 @@ fn is_fault(timeline: &Timeline, step: u32) -> bool {
     })
 }
 
-/// Tells whether a step that is not needed is a fault that is not spare either.
+/// Tells whether a step that is not needed is a fault that is not spare either. A slow wire's delay is no fault of its
+/// own: it follows from the step that slowed the wire.
 fn is_replaceable(timeline: &Timeline, account: &Account, step: u32) -> bool {
-    let action = timeline.branch().log()[step as usize - 1].step.action;
-    news::is_fault(action)
+    let entry = &timeline.branch().log()[step as usize - 1];
+    let action = entry.step.action;
+    entry.by != By::Director
+        && news::is_fault(action)
         && !Instruction::Do(action).is_harmless()
         && !account.spare.contains(&step)
+}
+
+/// Why a bank with such a claim cannot end its wait by itself.
+const WAITS: [(Claimed, Text); 3] = [
+    (
+        Claimed::InDoubt,
+        Text::new(
+            "A bank that has promised its part may neither commit nor abort by itself: the others might do the opposite. \
+             So the money at {} stays locked until the decision arrives.",
+            "银行一旦作出承诺，就既不能自行提交，也不能自行中止，因为其他银行可能正好相反。所以在收到决定之前，{} 的资金一直被锁定。",
+        ),
+    ),
+    (
+        Claimed::Reserved,
+        Text::new(
+            "Only a Confirm or a Cancel ends a reservation. Until one arrives, the money at {} stays reserved.",
+            "只有 Confirm 或 Cancel 才能结束预留。在收到之前，{} 的资金一直被冻结。",
+        ),
+    ),
+    (
+        Claimed::Undoable,
+        Text::new(
+            "Only the coordinator decides whether a change stands. Until it does, the change at {} may still be undone.",
+            "修改是否生效，只能由协调者决定。在此之前，{} 的修改仍可能被回滚。",
+        ),
+    ),
+];
+
+/// Says why the banks that are up still wait at a step. No step shows that, as it is what they do not do.
+fn waiting_banks(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
+    let world = timeline.branch().world(step);
+    let names = world.names();
+    let told = |(kind, text): (Claimed, Text)| {
+        let banks = kind.among(timeline.index().claims(step)).map(|claim| claim.lane);
+        let up = banks.filter(|bank| world.health(*bank) == Some(Health::Up));
+        let mut banks: Vec<String> = up.map(|bank| names[bank.index()].clone()).collect();
+        banks.dedup();
+        (!banks.is_empty()).then(|| fill(text.say(lang), &[list(lang, &banks)]))
+    };
+    WAITS.into_iter().filter_map(told).collect()
 }
 
 fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> String {
@@ -148,11 +193,14 @@ fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> Stri
             let text = Text::new("Here the law breaks. ", "不变量在此被违反。");
             text.say(lang).to_owned() + &differences.unwrap_or_default()
         }
-        (Part::Decisive, Lang::En) if last => {
-            format!("Here the law breaks: {}.", account.law.breach.say(lang))
-        }
-        (Part::Decisive, Lang::Zh) if last => {
-            format!("不变量在此被违反：{}。", account.law.breach.say(lang))
+        (Part::Decisive, _) if last => {
+            let text = Text::new("Here the law breaks: {}.", "不变量在此被违反：{}。").say(lang);
+            let breach = timeline.as_it_stands(account.law).breach.say(lang);
+            let mut sentences = vec![fill(text, &[breach])];
+            if account.law.is_of_the_end {
+                sentences.extend(waiting_banks(lang, timeline, link.step as usize));
+            }
+            sentences.join(Text::new(" ", "").say(lang))
         }
         (Part::Needed, _) if !account.thorough => String::new(),
         (Part::Needed, _) if !is_fault(timeline, link.step) => String::new(),

@@ -31,7 +31,7 @@ impl Outcome {
         let arena = timeline.setup().entry.arena;
         let reports = judge(timeline).into_iter();
         let broken = reports.filter(|it| it.verdict == Verdict::Broken).map(|it| it.law);
-        let broken: Vec<Law> = broken.collect();
+        let broken: Vec<Law> = broken.map(|law| timeline.as_it_stands(law)).collect();
         let (headline, _) = news(lang, arena, &books, broken.iter().copied());
         let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
         let shown = if narrate::has_balances(timeline) { &books.accounts[..] } else { &[] };

@@ -136,14 +136,14 @@ pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
 pub(super) fn flags(plan: &Plan<'_>, placer: &mut Placer) -> Vec<Flag> {
     let mut flags: Vec<Flag> = Vec::new();
     for (law, step) in plan.index.standing_breaks(plan.position) {
-        let step = *step as usize;
+        let (law, step) = (plan.timeline.as_it_stands(*law), *step as usize);
         if step < plan.track.first_visible {
             continue;
         }
         match flags.iter_mut().find(|flag| flag.step == step) {
-            Some(flag) => flag.laws.push(*law),
+            Some(flag) => flag.laws.push(law),
             None => {
-                let (x, laws) = (plan.track.x(step), vec![*law]);
+                let (x, laws) = (plan.track.x(step), vec![law]);
                 flags.push(Flag { step, x, laws, label: None, name: String::new() });
             }
         }

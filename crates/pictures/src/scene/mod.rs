@@ -319,7 +319,8 @@ fn summary(plan: &Plan<'_>, lanes: &[Lane], flights: usize, timers: usize) -> St
     }
     for (law, step) in plan.index.standing_breaks(plan.position) {
         text.push(' ');
-        text.push_str(&fill(words.summary_break, &[&step.to_string(), words.breach(*law)]));
+        let breach = words.breach(plan.timeline.as_it_stands(*law));
+        text.push_str(&fill(words.summary_break, &[&step.to_string(), breach]));
     }
     text
 }

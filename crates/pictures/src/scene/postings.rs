@@ -78,11 +78,27 @@ fn short(posting: &Posting) -> String {
 
 const COMMITTED: Text = Text::new("{}: committed", "{}：已提交");
 const COMMITTED_AGAIN: Text = Text::new("{}: committed {} times", "{}：提交 {} 次");
+const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时待定");
+const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍待定");
+
+/// Chooses the words for a pending payment by what is known at the playhead, so that they agree with the ledger.
+fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {
+    let changes = plan.index.posting_changes();
+    let (_, now) =
+        &changes[changes.partition_point(|(step, _)| *step as usize <= plan.position) - 1];
+    if !now.contains(posting) {
+        WAS_PENDING.say(plan.words.lang)
+    } else if now.iter().any(|other| other.payment == posting.payment && other.times > 0) {
+        PENDING_HERE.say(plan.words.lang)
+    } else {
+        plan.words.promised
+    }
+}
 
 fn cell(plan: &Plan<'_>, lane: NodeId, since: usize, posting: &Posting, (x, w): (f64, f64)) -> Bar {
     let (lang, calls) = (plan.words.lang, plan.timeline.world().calls());
     let (kind, says) = match posting.times {
-        0 => (BarKind::Promised, plan.words.promised),
+        0 => (BarKind::Promised, pending(plan, posting)),
         1 if !calls.is_empty() => (BarKind::Booked, COMMITTED.say(lang)),
         _ if !calls.is_empty() => (BarKind::Doubt, COMMITTED_AGAIN.say(lang)),
         1 => (BarKind::Booked, plan.words.booked),

@@ -204,6 +204,7 @@ pub fn duration(span: Span) -> String {
         1..1_000 => return format!("{us} µs"),
         1_000..1_000_000 => (1_000, "ms"),
         1_000_000..120_000_000 => (1_000_000, "s"),
+        120_000_000..600_000_000 if !us.is_multiple_of(60_000_000) => (1_000_000, "s"),
         120_000_000..7_200_000_000 => (60_000_000, "min"),
         _ => (3_600_000_000, "h"),
     };
@@ -215,13 +216,13 @@ pub fn duration(span: Span) -> String {
     format!("{} {name}", decimal((us.saturating_add(part / 2) / part) as i64, places))
 }
 
-/// `12.345 s`, `2:05.678` or `24:04:08`.
+/// `125.678 s` as on the player's clock; from ten minutes on, `12:05.678` or `24:04:08`.
 pub fn moment(time: Span) -> String {
     let ms = time.as_us() / 1_000;
     let (minutes, s, ms) = (ms / 60_000, ms / 1_000 % 60, ms % 1_000);
     match minutes {
-        0 => format!("{s}.{ms:03} s"),
-        1..100 => format!("{minutes}:{s:02}.{ms:03}"),
+        0..10 => format!("{}.{ms:03} s", minutes * 60 + s),
+        10..100 => format!("{minutes}:{s:02}.{ms:03}"),
         _ => format!("{}:{:02}:{s:02}", minutes / 60, minutes % 60),
     }
 }
@@ -238,12 +239,14 @@ mod tests {
             (Span::us(12_340), "12.3 ms"),
             (Span::ms(2_000), "2 s"),
             (Span::ms(24_912), "24.9 s"),
+            (Span::ms(160_015), "160 s"),
             (Span::s(600), "10 min"),
         ] {
             assert_eq!(duration(span), text);
         }
         assert_eq!(moment(Span::ms(12_345)), "12.345 s");
-        assert_eq!(moment(Span::ms(125_678)), "2:05.678");
+        assert_eq!(moment(Span::ms(125_678)), "125.678 s");
+        assert_eq!(moment(Span::ms(725_678)), "12:05.678");
     }
 
     #[test]

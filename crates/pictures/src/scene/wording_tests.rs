@@ -78,3 +78,33 @@ fn the_phones_first_balance_replaces_none() {
         "{changes:?}"
     );
 }
+
+fn scene_of(script: &str) -> Scene {
+    let run = Script::parse(script).unwrap().play().timeline;
+    Scene::of(&run, &Viewport { width: 1440.0, height: 600.0, lang: Lang::En, fit: true })
+}
+
+#[test]
+fn a_transfer_that_is_done_is_no_longer_uncertain() {
+    for (until, label) in [
+        ("3 steps", "Transfer 7: not yet certain"),
+        ("until bank-south applies", "Transfer 7: still pending here"),
+        ("until quiet", "Transfer 7: was pending"),
+    ] {
+        let scene = scene_of(&format!("run commit/card\nat 0s submit transfer 7\nplay {until}"));
+        let transfers = scene.lanes.iter().position(|lane| lane.name == "transfers");
+        let bars = scene.bars.iter().filter(|bar| Some(bar.lane.index()) == transfers);
+        assert_eq!(bars.map(|bar| &bar.name).collect::<Vec<_>>(), [label]);
+    }
+}
+
+#[test]
+fn the_flag_of_a_transfer_that_was_aborted_late_names_the_missing_answer() {
+    let blocked = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\nplay until quiet";
+    let flag = |script: &str| scene_of(script).flags[0].name.clone();
+    assert_eq!(flag(blocked), "Law broken at step 60: transfer never settled.");
+    assert_eq!(
+        flag(&format!("{blocked}\nrestart transfers\nplay until quiet")),
+        "Law broken at step 60: the customer got no answer."
+    );
+}

@@ -6,7 +6,7 @@ use super::Icon;
 use super::pen::{Pen, WRONG, bold};
 use crate::engine::Timeline;
 use crate::kernel::{Action, NodeId};
-use crate::ledger::PaymentId;
+use crate::ledger::{Fact, Law, PaymentId, Score};
 use crate::protocols::damage::{self, Mark, Subject};
 use crate::scene::labels::Rect;
 use crate::words::stage as words;
@@ -22,8 +22,9 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
     }
     let (broken, is_over, forgotten) = (run.broken(), run.is_over(), forgotten(run));
     let mut marks = Vec::new();
-    for (law, _) in &broken {
-        marks.extend(damage::marks(run.world(), *law, is_over, &forgotten));
+    for &(law, step) in &broken {
+        let own = damage::marks(run.world(), law, is_over, &forgotten);
+        marks.extend(if own.is_empty() { unrepaired(run, law, step) } else { own });
     }
     if let (Some(&(law, step)), []) = (broken.first(), &marks[..]) {
         // A law stays broken when its facts have passed, as when one of two holders has released the lock.
@@ -38,6 +39,19 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
         }
     }
     marks
+}
+
+/// Lists the marks of the step that broke a law, if only a message under way keeps the law from seeing them now. To the law
+/// any message may carry a lost task, but that task was lost while there was none.
+fn unrepaired(run: &Timeline, law: Law, step: u32) -> Vec<Mark> {
+    let then = run.branch().world(step as usize);
+    let now = (law.facts)(&Score { under_way: false, ..run.world().score() }, false);
+    let mut guilty = (law.facts)(&then.score(), false).into_iter().filter(Fact::is_guilty);
+    if guilty.clone().next().is_some() && guilty.all(|fact| now.contains(&fact)) {
+        damage::marks(&then, law, false, &[])
+    } else {
+        Vec::new()
+    }
 }
 
 /// Lists the promises that crashes have erased so far.

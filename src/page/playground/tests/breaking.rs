@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::lessons::with_cures;
+use crate::page::message::Message;
 use crate::page::notice::Notice;
 
 impl Page {
@@ -150,4 +151,27 @@ fn play_hurries_through_the_heartbeats_of_a_long_pause() {
     page.give(Action::Pause(page.node("replica-c")), Some(Span::s(15)));
     let watched = page.watch();
     assert!(page.run().len() > 500 && watched < 30_000, "{watched} ms");
+}
+
+#[test]
+fn after_a_harmless_delay_the_slow_wire_is_offered_if_it_charges_twice() {
+    let delayed = |fencing: &str| {
+        let mut page = Page::of("lock/redis");
+        page.0.act(Act::Set("fencing", fencing.into()));
+        page.0.update(Message::GoToStep(7));
+        let charge = page.run().world().flights()[0].at;
+        page.give(Action::Delay(charge, Span::s(40)), None);
+        page.0.act(Act::ToEnd);
+        assert_eq!(page.charges(), 1);
+        page
+    };
+    assert_eq!(cures::harm_of_slow_wire(&delayed("on").run()), None);
+
+    let mut page = delayed("off");
+    let offered = cures::harm_of_slow_wire(&page.run()).expect("the retry is late too");
+    assert_eq!(offered.law, Law::AN_ORDER_IS_CHARGED_ONCE);
+    page.0.update(Message::Replay(offered.list));
+    assert_eq!((page.faults(), page.charges()), (vec!["slow worker-a → bank".to_owned()], 2));
+    page.play(PlayAct::Undo);
+    assert!(page.faults()[0].starts_with("delay"));
 }

@@ -1,15 +1,17 @@
-//! Says which cure has kept a run's faults from doing harm, and offers its switch.
+//! Says which cure has kept a run's faults from doing harm, and offers its switch. After a harmless delay, it offers a
+//! slow wire if that does harm.
 
 use yew::prelude::*;
 
 use super::story::{PlayProps, use_in_sight};
 use crate::engine::Timeline;
-use crate::engine::cures::{self, Harm};
+use crate::engine::cures::{self, Harm, Slowed};
 use crate::engine::interference::{Interference, Source};
+use crate::page::message::Message;
 use crate::page::playground;
 use crate::page::state::{Act, PlayAct};
 use crate::page::view::busy;
-use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::context::{use_act, use_lang, use_send};
 use crate::page::view::on_click;
 use crate::protocols::settings::Setting;
 use crate::words::text::fill;
@@ -24,6 +26,11 @@ const REPEATED: Text = Text::new(
 const NEEDED: Text =
     Text::new("This run depends on {}. Without: {}.", "这次运行依赖于{}。否则：{}。");
 const RISK: Text = Text::new("Run it with {}", "改成{}再运行");
+const SLOWER: Text = Text::new(
+    "Only one message was late. If all from {} to {} take {} longer: {}.",
+    "只有一条消息迟到了。如果 {} 发往 {} 的消息全都慢 {}：{}。",
+);
+const SLOW_WIRE: Text = Text::new("Slow the whole wire", "让整条链路变慢");
 /// A run with a later fault is not played again for this.
 const MOST_STEPS: usize = 2_000;
 
@@ -39,18 +46,26 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
 
 #[component]
 pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
-    let (lang, act) = (use_lang(), &use_act());
+    let (lang, act, send) = (use_lang(), &use_act(), use_send());
     let course = playground::course(&run.look());
     let asked = is_unharmed(&run.look(), &course.1).then_some(course);
     // The course that is looked into, the mistakes that are still to be tried, and the most telling harm so far.
     let search = use_mut_ref(|| (None, Vec::new(), None::<Harm>));
     let repeat = use_mut_ref(|| None);
+    let slowed = use_mut_ref(|| None);
     let redraw = use_force_update();
     if asked.is_some() && search.borrow().0 != asked {
         let end = cures::unharmed_end(&run.look());
         *repeat.borrow_mut() = end.as_ref().and_then(cures::recognised_repeat);
-        let mistakes =
-            if end.is_some() { cures::avoided_mistakes(run.look().setup()) } else { Vec::new() };
+        let is_free = end.is_some() && run.lecture().is_none();
+        *slowed.borrow_mut() = is_free.then(|| cures::harm_of_slow_wire(&run.look())).flatten();
+        // The repeat says why no harm was done, and the slow wire is the next move.
+        let is_told = repeat.borrow().is_some() && slowed.borrow().is_some();
+        let mistakes = if end.is_some() && !is_told {
+            cures::avoided_mistakes(run.look().setup())
+        } else {
+            Vec::new()
+        };
         *search.borrow_mut() = (asked.clone(), mistakes, None);
     }
     let left = asked.as_ref().map_or(0, |_| search.borrow().1.len());
@@ -77,7 +92,23 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
         html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> }
     });
     let saved = if repeat.is_some() { NEEDED } else { SAVED };
-    let place = use_in_sight(harm.as_ref().map(drop));
+    let slowed = asked.as_ref().and(slowed.borrow().clone());
+    let place = use_in_sight((harm.is_some() || slowed.is_some()).then_some(()));
+    let slower = slowed.map(|Slowed { wire, list, law }| {
+        let names = run.look().world().names();
+        let (from, to) = (names[wire.from.index()].as_str(), names[wire.to.index()].as_str());
+        let told = fill(
+            SLOWER.say(lang),
+            &[from, to, &narrate::span(lang, wire.by), law.breach.say(lang)],
+        );
+        let onclick = send.reform(move |_: MouseEvent| Message::Replay(list.clone()));
+        html! {
+            <>
+                <p>{ told }</p>
+                <button type="button" {onclick}>{ SLOW_WIRE.say(lang) }</button>
+            </>
+        }
+    });
     let named = |settings: &[Setting]| {
         let each: Vec<_> =
             settings.iter().map(|it| format!("“{}”", narrate::setting(lang, it))).collect();
@@ -97,5 +128,5 @@ pub(crate) fn Saviour(PlayProps { run }: &PlayProps) -> Html {
             </>
         }
     });
-    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ told }</div> }
+    html! { <div class="saviour" role="status" ref={place}>{ repeat }{ told }{ slower }</div> }
 }

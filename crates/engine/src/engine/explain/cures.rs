@@ -2,7 +2,9 @@
 
 use crate::catalog::Setup;
 use crate::engine::interference::{self, Interference, Timing};
-use crate::engine::timeline::Timeline;
+use crate::engine::slow::Slow;
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::Action;
 use crate::ledger::Law;
 use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Event;
@@ -65,6 +67,31 @@ pub fn recognised_repeat(run: &Timeline) -> Option<Event> {
         .iter()
         .rfind(|(_, event)| event.verb.name == "recognises")
         .map(|(_, event)| event.clone())
+}
+
+/// The faults of a run with a slow wire in the place of a delay, and the law that they break.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Slowed {
+    pub wire: Slow,
+    pub list: Vec<Interference>,
+    pub law: Law,
+}
+
+/// Finds the damage of slowing the whole wire on which a run last delays a message. A retry overtakes one late message,
+/// but on a slow wire it is late too.
+pub fn harm_of_slow_wire(run: &Timeline) -> Option<Slowed> {
+    let mut list = interference::list(run, run.len());
+    let (delay, wire) = list.iter_mut().rev().find_map(|made| match made.action()? {
+        Action::Delay(at, by) if !at.is_every() => {
+            Some((made, Slow { from: at.from, to: at.to, by }))
+        }
+        _ => None,
+    })?;
+    delay.instructions = vec![Instruction::Do(wire.action())];
+    let (mut slowed, _) = interference::play(run, &list, run.setup().clone(), Timing::ByCue);
+    slowed.play_out_within(MOST_STEPS);
+    let (law, _) = slowed.first_damage(slowed.len()).filter(|(law, _)| !law.is_of_the_end)?;
+    Some(Slowed { wire, list, law })
 }
 
 /// Returns the harm that a run's faults do under a setup with these mistakes, unless they do it without any fault.

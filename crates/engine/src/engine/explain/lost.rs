@@ -61,7 +61,7 @@ impl Lost {
 }
 
 fn ends_badly(run: &Timeline, step: usize, seed: Seed, law: Law) -> bool {
-    let mut way = run.undisturbed(step, seed);
+    let mut way = run.without_new_faults(step, seed);
     way.play_out_within(MOST_STEPS);
     way.broken().iter().any(|(broken, _)| *broken == law)
 }

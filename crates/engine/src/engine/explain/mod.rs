@@ -5,6 +5,7 @@ pub mod cures;
 pub mod lost;
 pub mod map;
 pub mod minimise;
+pub mod outage;
 mod reduce;
 pub mod what_if;
 pub mod why;

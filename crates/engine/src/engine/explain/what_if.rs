@@ -5,6 +5,7 @@
 
 use litemap::LiteMap;
 
+use super::outage::Outage;
 use crate::catalog::Arena;
 use crate::engine::instruction::Instruction;
 use crate::engine::interference::{self, Interference};
@@ -24,12 +25,15 @@ const LADDER: [u64; 6] = [10, 15, 20, 30, 50, 70];
 const GRID: u64 = 16;
 /// A border is found to about so many parts of the range.
 const PRECISION: u64 = 400;
+/// The length of a fault that lasts for good.
+pub(crate) const FOR_GOOD: u64 = u64::MAX;
 
 /// A number of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dial {
     Setting(&'static Quantity),
-    /// How long a fault lasts: its place in [`faults`].
+    /// How long a fault lasts: its place in [`faults`]. Later places are those of the outages without a length, each
+    /// with its repair as the instruction.
     Fault(usize, Instruction),
 }
 
@@ -50,6 +54,11 @@ fn lengths(all: &[Interference]) -> impl Iterator<Item = (usize, Span)> {
     lasting
         .chain(others)
         .filter_map(|(at, fault)| Some((at, fault.length().flatten().or(fault.lasts)?)))
+}
+
+/// Lists the crashes and pauses that do not end by themselves.
+fn untimed(run: &Timeline) -> impl Iterator<Item = Outage> {
+    Outage::all(run).into_iter().filter(|outage| !outage.is_timed)
 }
 
 /// What became of the money with one value.
@@ -121,6 +130,10 @@ impl Dial {
                 let _ = setup.settings.set(quantity.name, &value);
             }
             Dial::Fault(place, _) => {
+                let beyond = place.checked_sub(lengths(&list).count());
+                if let Some(outage) = beyond.and_then(|nth| untimed(run).nth(nth)) {
+                    return outage.lasting(run, (value != FOR_GOOD).then(|| Span::us(value)));
+                }
                 let turned = lengths(&list).nth(*place);
                 if let Some((at, _)) = turned {
                     list[at].set_length(Some(Span::us(value)));
@@ -160,6 +173,21 @@ impl Sweep {
         faults.chain(quantities).collect()
     }
 
+    /// Lists [`Sweep::all`], and among its faults the time after which a node that stays away could come back.
+    #[doc(hidden)]
+    pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
+        let (mut all, timed) = (Sweep::all(run), faults(run).len());
+        let returns = (timed..).zip(untimed(run)).filter_map(|(place, outage)| {
+            let rest = run.index().time(run.len()).minus(run.index().time(outage.step));
+            let most = Span::s(2 * outage.lasts.unwrap_or(rest).as_ms().div_ceil(1_000).max(1));
+            let dial = Dial::Fault(place, outage.fault.inverse()?);
+            let now = outage.lasts.map_or(FOR_GOOD, Span::as_us);
+            Some(Sweep { now, ..Sweep::of(run, dial, most.as_us(), (0, most.as_us())) })
+        });
+        let settings = all.split_off(timed);
+        all.into_iter().chain(returns).chain(settings).collect()
+    }
+
     /// Up to twice the value in the run.
     fn of(run: &Timeline, dial: Dial, now: u64, (least, most): (u64, u64)) -> Sweep {
         let most = if dial.is_time() { most.min(now * 2).max(least + 1) } else { most };
@@ -191,7 +219,21 @@ impl Sweep {
     #[doc(hidden)]
     pub fn reach(&self) -> u64 {
         let border = self.stretches().get(1).map_or(0, |second| second.from);
+        if !self.dial.is_time() {
+            return self.most.min(GRID.max(2 * self.now.max(border)));
+        }
         self.most.min(if border < self.near { self.near } else { 2 * border })
+    }
+
+    /// Tells whether its values lead to different ends. A count, such as a balance, changes the work and not its timing:
+    /// where laws break, it matters only if it changes which.
+    #[doc(hidden)]
+    pub fn matters(&self) -> bool {
+        let stretches = self.stretches();
+        stretches.windows(2).any(|pair| {
+            let [one, next] = [&pair[0].ending.broken, &pair[1].ending.broken];
+            self.dial.is_time() || one.is_empty() || one != next
+        })
     }
 
     pub(crate) fn tried(&self) -> impl Iterator<Item = u64> {
@@ -233,7 +275,8 @@ impl Sweep {
     fn next(&self) -> Option<u64> {
         let ladder = (2..16).flat_map(|power| LADDER.map(|tenths| tenths * 10u64.pow(power)));
         let far = ladder.filter(|value| self.near < *value && *value < self.most.min(self.endless));
-        let grid = self.grid(GRID).into_iter().chain([self.now]).chain(far).chain([self.most]);
+        let now = (self.now != FOR_GOOD).then_some(self.now);
+        let grid = self.grid(GRID).into_iter().chain(now).chain(far).chain([self.most]);
         let mut untried = grid.filter(|value| !self.tried.contains_key(value));
         untried.next().or_else(|| {
             let mut pairs = self.tried.iter().zip(self.tried.iter().skip(1));
@@ -274,10 +317,15 @@ impl Ending {
     pub fn of(run: &Timeline) -> Ending {
         let broken = judge(run).into_iter().filter(|report| report.verdict == Verdict::Broken);
         Ending {
-            broken: broken.map(|report| report.law).collect(),
+            broken: broken.map(|report| run.as_it_stands(report.law)).collect(),
             books: run.world().books(),
             expired_late: expired_late(run),
         }
+    }
+
+    /// Tells whether the same laws break, and the payments end alike.
+    pub(super) fn is_like(&self, other: &Ending, arena: &Arena) -> bool {
+        self.broken == other.broken && self.payments(arena) == other.payments(arena)
     }
 
     /// Tells whether a payment is made again and again. Nobody needs the border between 90 and 91 times.

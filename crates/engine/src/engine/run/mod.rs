@@ -16,6 +16,7 @@ mod repeats;
 pub mod slow;
 pub mod timeline;
 pub mod turns;
+mod unanswered;
 pub mod undone;
 
 pub use outcome::is_precursor;

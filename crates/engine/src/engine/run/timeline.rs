@@ -6,7 +6,7 @@ use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};
 use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
-use super::slow::Slow;
+use super::slow::{Slow, SlowWires};
 use crate::catalog::Setup;
 use crate::kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
 use crate::protocols::simulation::{Simulation, StepRecord};
@@ -52,9 +52,20 @@ impl Timeline {
 
     /// A run that goes on from the moment after `step`, with other latencies and without further faults.
     pub fn undisturbed(&self, step: usize, seed: Seed) -> Timeline {
+        self.go_on_from(step, seed, SlowWires::default())
+    }
+
+    /// Goes on like [`Timeline::undisturbed`], but a slow wire stays slow, as a cut one stays cut.
+    pub(crate) fn without_new_faults(&self, step: usize, seed: Seed) -> Timeline {
+        self.go_on_from(step, seed, self.branch().director(step).slow.clone())
+    }
+
+    fn go_on_from(&self, step: usize, seed: Seed, slow: SlowWires) -> Timeline {
         let world = self.branch().world(step);
         let director = self.branch().director(step).into_owned();
-        let trunk = Branch::new(seed, &world, director.undisturbed(self.index().time(step)));
+        let mut director = director.undisturbed(self.index().time(step));
+        director.slow = slow;
+        let trunk = Branch::new(seed, &world, director);
         Timeline {
             setup: Setup { seed, ..self.setup.clone() },
             rules: Vec::new(),

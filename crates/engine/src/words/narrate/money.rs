@@ -1,12 +1,18 @@
 //! The ledger in words.
 
+use super::units::span;
 use crate::catalog::Arena;
 use crate::engine::Timeline;
+use crate::kernel::Span;
 use crate::ledger::{Books, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::Outcome;
 use crate::protocols::agree::event::SEES;
 use crate::protocols::simulation::call_name;
+use crate::words::text::fill;
 use crate::words::{Lang, Text};
+
+const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");
+const ABORTED: Text = Text::new("aborted", "已中止");
 
 /// `Order 42 charged twice`, and the money that was created or lost. Nothing is said of a payment that nobody has
 /// asked for, unless there is no other.
@@ -21,13 +27,29 @@ pub(crate) fn headline_of_calls(
     calls: &[String],
     books: &Books,
 ) -> String {
+    headline_with(lang, arena, calls, books, &|_| None)
+}
+
+/// `blocked_for` tells for how long a payment was blocked before it came to its end.
+fn headline_with(
+    lang: Lang,
+    arena: &Arena,
+    calls: &[String],
+    books: &Books,
+    blocked_for: &dyn Fn(&Payment) -> Option<Span>,
+) -> String {
     let is_begun = |payment: &Payment| {
         payment.settlement != Settlement::NotSubmitted || !payment.bookings.is_empty()
     };
     let is_any = books.payments.iter().any(is_begun);
     let told = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
     let payments = told.map(|payment| {
-        let (outcome, _) = payment_outcome(lang, arena, payment);
+        let (mut outcome, _) = payment_outcome(lang, arena, payment);
+        if let Some(blocked) = blocked_for(payment) {
+            let seconds = span(lang, Span::s((blocked.as_ms() + 500) / 1_000));
+            let end = if payment.times() == 0 { ABORTED.say(lang) } else { &outcome };
+            outcome = fill(BLOCKED.say(lang), &[&seconds, end]);
+        }
         format!("{} {outcome}", request_name(lang, arena, calls, payment.id))
     });
     let parts: Vec<String> = payments.chain(drift(lang, books.drift())).collect();
@@ -42,7 +64,7 @@ pub fn news(
     books: &Books,
     broken: impl IntoIterator<Item = Law>,
 ) -> (String, bool) {
-    news_of_calls(lang, arena, &[], books, &mut broken.into_iter())
+    with_breach(lang, arena, headline(lang, arena, books), books, &mut broken.into_iter())
 }
 
 /// Tells the [`news`] of a run at its current step.
@@ -52,17 +74,19 @@ pub fn news_of_run(
     broken: impl IntoIterator<Item = Law>,
 ) -> (String, bool) {
     let (arena, world) = (run.setup().entry.arena, run.world());
-    news_of_calls(lang, arena, world.calls(), &world.books(), &mut broken.into_iter())
+    let books = world.books();
+    let told =
+        headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment));
+    with_breach(lang, arena, told, &books, &mut broken.into_iter().map(|law| run.as_it_stands(law)))
 }
 
-fn news_of_calls(
+fn with_breach(
     lang: Lang,
     arena: &Arena,
-    calls: &[String],
+    told: String,
     books: &Books,
     broken: &mut dyn Iterator<Item = Law>,
 ) -> (String, bool) {
-    let told = headline_of_calls(lang, arena, calls, books);
     let looks_bad = books.payments.iter().any(|payment| (arena.outcome)(payment).is_bad);
     if looks_bad || books.drift() != Cents(0) {
         return (told, true);

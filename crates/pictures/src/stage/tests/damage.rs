@@ -126,6 +126,16 @@ fn a_breach_that_has_passed_is_marked_as_earlier() {
 }
 
 #[test]
+fn a_lost_task_stays_marked_while_other_messages_are_under_way() {
+    let mut show = Show::cover("the-task-that-died-with-its-worker");
+    for step in show.run.index().breaks()[0].1 as usize..=show.run.len() {
+        show.run.seek(step);
+        assert_eq!(show.damage(), ["bank: alice not credited", "redis: task 1 lost"], "{step}");
+        assert!(show.red_texts().contains(&"alice".to_owned()), "{step}");
+    }
+}
+
+#[test]
 fn a_wall_stands_on_the_cover_and_leaves_a_trace_when_it_heals() {
     let mut show = Show::cover("three-phases-and-a-partition");
     let (split, healed) = (show.at(show.run.position()), show.at(show.run.len()));

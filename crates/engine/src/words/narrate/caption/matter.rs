@@ -20,7 +20,7 @@ pub(super) fn damage(lang: Lang, run: &Timeline, is_news: bool) -> Option<String
     if *law == Law::MONEY_IS_CONSERVED {
         return drift(lang, run.world().books().drift());
     }
-    let mut breach = law.breach.say(lang).to_owned();
+    let mut breach = run.as_it_stands(*law).breach.say(lang).to_owned();
     if lang == Lang::En
         && let Some(initial) = breach.get_mut(..1)
     {

@@ -1,0 +1,70 @@
+//! Payments that came to an end without their customer, who had given up.
+//!
+//! The law that every payment is settled stays broken, but “never settled” would be untrue of them.
+
+use super::index::Posting;
+use super::timeline::Timeline;
+use crate::kernel::Span;
+use crate::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
+use crate::text::Text;
+
+const UNANSWERED: Text = Text::new("the customer got no answer", "顾客没有得到答复");
+
+impl Timeline {
+    /// Words a broken law for what is still wrong at the current step.
+    #[doc(hidden)]
+    pub fn as_it_stands(&self, law: Law) -> Law {
+        if self.lacks_only_answers(law) { Law { breach: UNANSWERED, ..law } } else { law }
+    }
+
+    fn lacks_only_answers(&self, law: Law) -> bool {
+        if !law.is_of_the_end {
+            return false;
+        }
+        let score = self.world().score();
+        let guilty = |facts: Vec<Fact>| facts.into_iter().filter(Fact::is_guilty);
+        let unanswered = score.books.payments.iter().filter(|payment| self.is_unanswered(payment));
+        let unanswered = unanswered.count();
+        unanswered > 0
+            && guilty(settled(&score, true)).count() == unanswered
+            && guilty((law.facts)(&score, true)).eq(guilty(settled(&score, true)))
+    }
+
+    /// Tells whether a payment that its customer has given up was done, or was begun and then called off.
+    fn is_unanswered(&self, payment: &Payment) -> bool {
+        let is_fine = !(self.setup().entry.arena.outcome)(payment).is_bad;
+        let has_ended = payment.booked(Booked::Pending).next().is_none();
+        let mut postings = self.postings_so_far().iter().flat_map(|(_, postings)| postings);
+        payment.settlement == Settlement::GivenUp
+            && match payment.times() {
+                0 => is_fine && has_ended && postings.any(|posting| posting.payment == payment.id),
+                // A replica may lag behind, but a transfer that is half done has not ended.
+                _ => is_fine || has_ended,
+            }
+    }
+
+    /// Returns for how long a payment was pending, if that ended only after a law about the end had broken.
+    pub(crate) fn blocked_for(&self, payment: &Payment) -> Option<Span> {
+        if !self.is_unanswered(payment) {
+            return None;
+        }
+        let index = self.index();
+        let (_, broken) =
+            index.standing_breaks(self.position()).find(|(law, _)| law.is_of_the_end)?;
+        let changes = self.postings_so_far();
+        let (before, after) = changes.split_at(changes.partition_point(|(step, _)| step <= broken));
+        let waits = |(_, postings): &&(u32, Vec<Posting>)| is_pending(postings, payment.id);
+        let (began, _) = before.iter().rev().take_while(waits).last()?;
+        let (ended, _) = after.iter().find(|change| !waits(change))?;
+        Some(index.time(*ended as usize).minus(index.time(*began as usize)))
+    }
+
+    fn postings_so_far(&self) -> &[(u32, Vec<Posting>)] {
+        let changes = self.index().posting_changes();
+        &changes[..changes.partition_point(|(step, _)| *step as usize <= self.position())]
+    }
+}
+
+fn is_pending(postings: &[Posting], payment: PaymentId) -> bool {
+    postings.iter().any(|posting| posting.payment == payment && posting.times == 0)
+}
