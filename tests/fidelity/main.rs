@@ -12,6 +12,8 @@ mod etcd;
 #[cfg(target_os = "linux")]
 mod files;
 mod libraries;
+#[cfg(target_os = "linux")]
+mod listings;
 mod memcached;
 mod redis;
 #[cfg(target_os = "linux")]
@@ -68,6 +70,16 @@ fn main() -> ExitCode {
         },
         needing! { [redis, python_with_libraries]:
             libraries::snippets_print_and_send_what_they_do_with_the_real_libraries,
+        },
+        #[cfg(target_os = "linux")]
+        needing! { [postgres, redis, python_with_libraries]:
+            listings::statements::the_sql_of_every_listing_runs_in_postgresql,
+            listings::races::tcc_books_once_and_leaves_nothing_frozen,
+            listings::races::a_confirm_that_looks_first_books_twice,
+            listings::races::an_event_or_a_charge_that_comes_twice_is_booked_once,
+            listings::races::a_paid_order_ships_once_whichever_events_tell_of_it,
+            listings::races::a_job_is_credited_once_even_if_its_claim_runs_out,
+            listings::wait::wait_confirms_a_lock_only_on_the_same_connection,
         },
         needing! { [memcached]:
             memcached::random_requests_are_answered_as_memcached_answers,

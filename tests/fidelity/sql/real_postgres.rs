@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Runs until it is dropped.
 pub(crate) struct RealPostgres {
-    port: u16,
+    pub(crate) port: u16,
     /// Starts it.
     command: Command,
     process: Child,
