@@ -76,6 +76,9 @@ impl Code {
         for setting in &report.listings.settings {
             writeln!(out, "{}", narrate::setting(lang, setting))?;
         }
+        for assumption in &report.listings.assumptions {
+            writeln!(out, "{}", assumption.say(lang))?;
+        }
         for role in &report.listings.roles {
             writeln!(out, "\n{}", role.heading(lang, &report.names))?;
             for line in &role.lines {
@@ -108,7 +111,9 @@ impl Report {
             .map(|setting| (setting.name.into(), setting.value.to_string().into()))
             .collect();
         let roles: Value = self.listings.roles.iter().map(role).collect();
-        json!({ "protocol": self.protocol, "settings": settings, "roles": roles })
+        let assumptions: Value =
+            self.listings.assumptions.iter().map(|text| text.say(lang)).collect();
+        json!({ "protocol": self.protocol, "settings": settings, "assumptions": assumptions, "roles": roles })
     }
 }
 

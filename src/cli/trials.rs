@@ -145,6 +145,9 @@ impl Trials {
                     writeln!(out, "  {}: {}", trial.title.say(self.lang), ending.said)?;
                 }
             }
+            for assumption in candidate.assumptions() {
+                writeln!(out, "  {}", assumption.say(self.lang))?;
+            }
             for cost in &report.costs {
                 writeln!(out, "  {}", cost.said)?;
             }

@@ -17,13 +17,14 @@ pub enum Kind {
 pub(crate) enum Syntax {
     Rust,
     Python,
+    Java,
     Sql,
 }
 
 impl Syntax {
     fn comment(self) -> &'static str {
         match self {
-            Syntax::Rust => "//",
+            Syntax::Rust | Syntax::Java => "//",
             Syntax::Python => "#",
             Syntax::Sql => "--",
         }
@@ -38,6 +39,10 @@ impl Syntax {
             Syntax::Python => {
                 "False None True and as async await break class continue def del elif else except \
                 finally for from if import in is lambda not or pass raise return try while with yield"
+            }
+            Syntax::Java => {
+                "boolean break catch else false finally for if long new null public return this throw throws true \
+                try var void while"
             }
             Syntax::Sql => {
                 "and begin call commit delete else end for from if insert into not or return rollback \

@@ -221,7 +221,15 @@ fn advice_names_what_its_cure_silently_rests_on() {
 }
 
 /// The conditions without which a lesson's advice loses money, where its own search does not show that.
-const CONDITIONS: [(&str, [&str; 2]); 11] = [
+const CONDITIONS: [(&str, [&str; 2]); 19] = [
+    ("did-the-charge-go-through", ["“not found” proves nothing", "“没查到”不能说明没扣款"]),
+    ("double-spend", ["ignores it before 8.0.16", "8.0.16 之前的 MySQL 会忽略它"]),
+    ("shipped-twice", ["signature and amount", "验签，并核对金额"]),
+    ("shipped-twice", ["after the event is stored", "事件落库之后"]),
+    ("the-replica-did-not-know", ["a master that restarts empty", "重启后数据为空"]),
+    ("the-task-that-died-with-its-worker", ["appendfsync always", "appendfsync always"]),
+    ("the-balance-that-came-back", ["not a lost delete", "挡不住丢失的删除"]),
+    ("the-balance-that-came-back", ["only the flag W", "带标志 W"]),
     ("the-event-that-came-late", ["give each account a version", "给每个账户加一个版本号"]),
     ("the-lock-that-expired", ["records the token of every request", "记下每个请求的令牌"]),
     ("the-lock-that-expired", ["can forget its counter", "可能丢失计数器"]),

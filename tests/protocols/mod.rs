@@ -2,6 +2,7 @@
 
 mod advice;
 mod as_in_reality;
+mod assumptions;
 mod deadlock_locks;
 mod etcd_locks;
 mod failover;

@@ -4,6 +4,7 @@ use crate::kernel::Seed;
 use crate::ledger::Law;
 use crate::protocols::settings::Settings;
 use crate::protocols::simulation::Simulation;
+use crate::text::Text;
 
 pub use crate::protocols::{ARENAS, Arena, Entry, Name};
 
@@ -62,6 +63,12 @@ impl Setup {
     /// Sets up a protocol with default settings and seed 1.
     pub fn of(entry: &'static Entry) -> Setup {
         Setup { entry, settings: Settings::defaults(entry.knobs), seed: Seed::Number(1) }
+    }
+
+    /// Lists the conditions on which good results of this setup rest.
+    #[doc(hidden)]
+    pub fn assumptions(&self) -> Vec<Text> {
+        self.entry.assumptions(&self.settings)
     }
 
     /// Builds the simulation, before its first step.

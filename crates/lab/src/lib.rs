@@ -22,6 +22,7 @@ pub mod explore;
 pub mod filled;
 #[doc(hidden)]
 pub mod fix;
+mod footnotes;
 mod grid;
 mod grid_markdown;
 pub mod history;

@@ -1,5 +1,6 @@
 //! The faults of one run under every protocol of its arena, one row a protocol.
 
+use super::footnotes::Footnotes;
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::interference::{self, Interference};
@@ -98,6 +99,7 @@ impl MyFaults {
     pub(super) fn add_to(&self, mut sheet: Sheet, lang: Lang, asked: u32) -> Sheet {
         let quiet =
             |text: Text| Item { text: text.say(lang).into(), tone: Tone::Quiet, ..Item::default() };
+        let mut footnotes = Footnotes::default();
         let mut cell = |ending @ Ending { run, broken }: &Ending, settings: &[Setting]| {
             let step = run.telling_step() as u32;
             let place = Some(Place { run: asked + sheet.runs.len() as u32, step });
@@ -108,13 +110,14 @@ impl MyFaults {
                 run.world().books().payments.iter().any(|it| it.settlement == Settlement::Open);
             let (tone, remark) = match broken {
                 Some(_) if ending.is_damaged() => (Tone::Bad, None),
-                Some(law) => (Tone::Open, Some(law.breach)),
+                Some(law) => (Tone::Open, Some(run.as_it_stands(*law).breach)),
                 None if waits => (Tone::Open, Some(UNANSWERED)),
                 None if run.is_unsettled() => (Tone::Open, Some(UNSETTLED)),
                 None => (Tone::Good, None),
             };
             notes.extend(remark.map(|it| it.say(lang).to_owned()).filter(|it| !text.contains(it)));
-            Item { text, note: notes.join(" · "), tone, place, ..Item::default() }
+            let item = Item { text, note: notes.join(" · "), tone, place, ..Item::default() };
+            footnotes.star(item, run.setup().assumptions())
         };
         let line = |Row { entry, own, mistaken }: &Row| Line {
             head: Item {
@@ -131,10 +134,11 @@ impl MyFaults {
         let lines = self.rows.iter().map(line).collect();
         let faults = self.list.iter().filter(|it| !it.is_routine()).take(8);
         let faults: Vec<_> = faults.map(|it| narrate::interference(lang, &self.run, it)).collect();
-        sheet
+        let sheet = sheet
             .with(Block::Heading(TITLE.say(lang).into()))
             .saying(Tone::Plain, faults.join(Text::new("; ", "；").say(lang)))
             .saying(Tone::Quiet, GLOSS.say(lang))
-            .with(Block::Table(HEADS.map(|it| it.say(lang).to_owned()).into(), lines))
+            .with(Block::Table(HEADS.map(|it| it.say(lang).to_owned()).into(), lines));
+        footnotes.add_to(sheet, lang)
     }
 }

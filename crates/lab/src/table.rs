@@ -1,5 +1,6 @@
 //! Every protocol of an arena under the same faults, as a table of runs.
 
+use super::footnotes::Footnotes;
 use super::my_faults::MyFaults;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
@@ -41,7 +42,7 @@ impl Table {
     }
 
     /// The first table: a cell for each trial, which leads to its run.
-    fn fates(&self, lang: Lang, runs: &mut Vec<String>) -> Vec<Line> {
+    fn fates(&self, lang: Lang, runs: &mut Vec<String>, footnotes: &mut Footnotes) -> Vec<Line> {
         let mut line = |row: &Row| {
             let mut cell = |ending: &Option<Ending>| {
                 let Some(ending) = ending else {
@@ -55,7 +56,8 @@ impl Table {
                     Fate::Stuck => Tone::Open,
                 };
                 let text = say::ending(lang, self.arena, ending);
-                Item { text, tone, place: Some(place), ..Item::default() }
+                let item = Item { text, tone, place: Some(place), ..Item::default() };
+                footnotes.star(item, row.candidate.assumptions())
             };
             let cells = row.endings.iter().map(&mut cell).collect();
             Line { head: head(lang, &row.candidate), cells }
@@ -109,9 +111,10 @@ impl Job for Table {
                 mine.add_to(sheet, lang, self.asked).with(Block::Heading(USUAL.say(lang).into()));
         }
         sheet = sheet.saying(Tone::Quiet, trials.gloss.say(lang));
-        let lines = self.fates(lang, &mut sheet.runs);
+        let mut footnotes = Footnotes::default();
+        let lines = self.fates(lang, &mut sheet.runs, &mut footnotes);
         let heads = trials.all.iter().map(|trial| trial.title.say(lang).to_owned());
-        sheet = sheet.with(Block::Table(heads.collect(), lines));
+        sheet = footnotes.add_to(sheet.with(Block::Table(heads.collect(), lines)), lang);
         if let Some(costs) = trials.costs.as_ref().filter(|_| state.done) {
             let heads = costs.columns.iter().map(|column| column.title.say(lang).to_owned());
             sheet = sheet.with(Block::Heading(costs.title.say(lang).to_owned()));

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::rows::{Badge, Row};
+use super::rows::{Badge, Change, Row};
 use crate::listings::{LineId, Reading};
 use crate::page::tokens::{Syntax, tokens_in};
 use crate::page::view::context::use_lang;
@@ -20,6 +20,7 @@ const SELECT: Text =
 const CLEARED: Text = Text::new("not this one", "不是这一行");
 const MARK: Text = Text::new("Mark this line", "标记这一行");
 const CHANGED: Text = Text::new("changed", "已修改");
+const UNSAFE: Text = Text::new("changed to a known mistake", "已改成已知的错误做法");
 const CAUSE: Text = Text::new("why: step {}", "原因：第 {} 步");
 
 #[derive(Properties, PartialEq)]
@@ -45,7 +46,11 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
     let class = classes!(
         row.has_run.then_some("ran"),
         (!row.badges.is_empty()).then_some("at"),
-        row.is_changed.then_some("changed"),
+        row.change.map(|change| match change {
+            Change::Cure => "changed cure",
+            Change::Mistake => "changed mistake",
+            Change::Other => "changed",
+        }),
         (!row.causes.is_empty()).then_some("cause"),
         row.is_to_blame.then_some("blamed"),
         props.rank.map(|rank| if rank == 0 { "current" } else { "current further" }),
@@ -110,8 +115,8 @@ fn notes(lang: Lang, row: &Row) -> Vec<Html> {
         let steps: Vec<String> = row.causes.iter().map(usize::to_string).collect();
         add("why", &fill(CAUSE.say(lang), &[steps.join(", ")]), None);
     }
-    if row.is_changed {
-        add("change", CHANGED.say(lang), None);
+    if let Some(change) = row.change {
+        add("change", if change == Change::Mistake { UNSAFE } else { CHANGED }.say(lang), None);
     }
     let note = |(kind, text, machines): (&'static str, String, Vec<Html>)| {
         html! { <span class="line-note" data-kind={kind}>{ for machines }{ text }</span> }

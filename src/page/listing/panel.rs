@@ -132,6 +132,7 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let line = |id: LineId, row: Row| {
         let line = &listings.roles[id.role].lines[id.line];
         let selected = kept.selected.as_ref().filter(|selected| selected.line == id);
+        let syntax = if line.is_java { Syntax::Java } else { syntax };
         html! {
             <CodeLine {id} text={line.text(lang)} number={line.number} {syntax} {row} {is_marking}
                 rank={current.iter().position(|current| *current == id)}
@@ -142,7 +143,8 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     let sections = of_roles.into_iter().enumerate().map(|(role, rows)| {
         let lines =
             rows.into_iter().enumerate().map(|(nth, row)| line(LineId { role, line: nth }, row));
-        section(lang, &listings.roles[role], &names, lines.collect())
+        let assumptions = if role == 0 { &listings.assumptions[..] } else { &[] };
+        section(lang, &listings.roles[role], &names, lines.collect(), assumptions)
     });
     let toggle = {
         let is_open = is_open.clone();
@@ -173,9 +175,9 @@ fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
     for id in wanted {
         let row = of_roles.get(id.role).and_then(|rows| rows.get(id.line));
         let leads = current.is_empty();
-        if row
-            .is_some_and(|row| row.is_to_blame || leads && row.is_changed || !row.badges.is_empty())
-            && !current.contains(id)
+        if row.is_some_and(|row| {
+            row.is_to_blame || leads && row.change.is_some() || !row.badges.is_empty()
+        }) && !current.contains(id)
         {
             current.push(*id);
         }
@@ -200,7 +202,13 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     (panel, roles)
 }
 
-fn section(lang: Lang, listing: &Listing, names: &[String], lines: Html) -> Html {
+fn section(
+    lang: Lang,
+    listing: &Listing,
+    names: &[String],
+    lines: Html,
+    assumptions: &[Text],
+) -> Html {
     let mut title = phrase(lang, &listing.title);
     if let [only] = listing.nodes[..]
         && !title.eq_ignore_ascii_case(&names[only.index()])
@@ -211,6 +219,9 @@ fn section(lang: Lang, listing: &Listing, names: &[String], lines: Html) -> Html
         <div class="role">
             <h3 title={title.clone()}>{ &title }</h3>
             <ol class="listing" tabindex="0" aria-label={title}>
+                for assumption in assumptions {
+                    <li class="assumption">{ assumption.say(lang) }</li>
+                }
                 { lines }
                 for omitted in listing.omissions(lang) {
                     <li class="omits">{ omitted }</li>

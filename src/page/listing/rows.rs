@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::catalog::Setup;
 use crate::engine::Timeline;
+use crate::engine::explore::Mistake;
 use crate::kernel::NodeId;
 use crate::lessons::{ReviewTask, Side};
 use crate::listings::{LineId, Listings, Reading, Tracker};
@@ -24,6 +26,16 @@ pub(super) struct Badge {
     pub(super) has_ended: bool,
 }
 
+/// The effect of the change that a line belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Change {
+    /// It is a lesson's cure, or it removes a listed mistake.
+    Cure,
+    /// It brings in a listed mistake.
+    Mistake,
+    Other,
+}
+
 /// The marks on one line.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Row {
@@ -31,8 +43,8 @@ pub(super) struct Row {
     pub(super) readings: Vec<(Badge, Reading)>,
     /// Whether the current step ran it.
     pub(super) has_run: bool,
-    /// Whether the latest change of settings, or the lesson's cure, has changed it.
-    pub(super) is_changed: bool,
+    /// `Some` if the latest change of settings, or the lesson's cure, has changed it.
+    pub(super) change: Option<Change>,
     pub(super) is_to_blame: bool,
     /// Whether the learner has marked it in a review, wrongly.
     pub(super) is_cleared: bool,
@@ -52,28 +64,56 @@ pub(super) struct Rows {
 /// The listings of whichever run the player shows.
 pub(super) struct Follower {
     pub(super) tracker: Tracker,
-    /// The listings to compare with.
-    before: Option<Rc<Listings>>,
+    /// The lesson that the run belongs to.
+    lesson: Option<&'static str>,
+    /// The listings to compare with, and the effect of the change from them.
+    before: Option<(Rc<Listings>, Change)>,
+}
+
+impl Change {
+    fn between(old: &Setup, new: &Setup) -> Change {
+        let has_more = |one: &Setup, other: &Setup| {
+            let mut mistakes = Mistake::all_in(one);
+            mistakes
+                .any(|mistake| Mistake::all_in(other).all(|known| known.setting != mistake.setting))
+        };
+        if has_more(new, old) {
+            Change::Mistake
+        } else if has_more(old, new) {
+            Change::Cure
+        } else {
+            Change::Other
+        }
+    }
+}
+
+fn lesson_of(run: &Run) -> Option<&'static str> {
+    run.lecture().map(|lecture| lecture.lesson().id)
 }
 
 impl Follower {
     pub(super) fn new(run: &Run) -> Follower {
+        let tracker = Tracker::new(&run.look());
         let uncured = run.lecture().map(|lecture| {
             // An introduction's runs cure nothing, so none of their lines counts as changed.
             let side =
                 if lecture.lesson().is_introduction() { lecture.side() } else { Side::Mistake };
-            Rc::new(Listings::of(lecture.timeline_of(side).setup()))
+            // A fix that the learner tries may be wrong.
+            let is_cure = lecture.side() == Side::Cure && !lecture.is_at_fix();
+            let change = if is_cure { Change::Cure } else { Change::Other };
+            (Rc::new(Listings::of(lecture.timeline_of(side).setup())), change)
         });
-        Follower { tracker: Tracker::new(&run.look()), before: uncured }
+        Follower { tracker, lesson: lesson_of(run), before: uncured }
     }
 
     /// Marks the lines. `causes` are the steps of an open "Why?".
     pub(super) fn rows(&mut self, run: &Run, causes: &[usize]) -> Rows {
         let timeline = run.look();
-        if self.tracker.setup() != timeline.setup() {
+        if self.tracker.setup() != timeline.setup() || self.lesson != lesson_of(run) {
             let old = std::mem::replace(self, Follower::new(run)).tracker;
             if old.setup().entry.id == timeline.setup().entry.id {
-                self.before.get_or_insert_with(|| old.listings().clone());
+                let change = Change::between(old.setup(), timeline.setup());
+                self.before.get_or_insert_with(|| (old.listings().clone(), change));
             }
         }
         let step = timeline.position();
@@ -127,7 +167,7 @@ impl Follower {
     /// Makes a row for each line, and finds the changed ones. If most are, this is other code, and none is marked.
     fn unmarked(&self) -> Vec<Vec<Row>> {
         let is_new = |code: &str| {
-            self.before.as_ref().is_some_and(|before| {
+            self.before.as_ref().is_some_and(|(before, _)| {
                 !before
                     .roles
                     .iter()
@@ -141,7 +181,8 @@ impl Follower {
             let changed: Vec<usize> =
                 (0..rows.len()).filter(|line| is_new(&role.lines[*line].code)).collect();
             if changed.len() * 2 <= rows.len() {
-                changed.into_iter().for_each(|line| rows[line].is_changed = true);
+                let change = self.before.as_ref().map(|(_, change)| *change);
+                changed.into_iter().for_each(|line| rows[line].change = change);
             }
             of_roles.push(rows);
         }
@@ -203,7 +244,7 @@ impl Rows {
     /// Asks for the changed lines to be in sight.
     fn want_changes(&mut self) {
         for (role, lines) in self.of_roles.iter().enumerate() {
-            let changed = (0..lines.len()).filter(|line| lines[*line].is_changed);
+            let changed = (0..lines.len()).filter(|line| lines[*line].change.is_some());
             self.wanted.extend(changed.map(|line| LineId { role, line }));
         }
     }

@@ -1,4 +1,5 @@
-use super::rows::{Follower, Row};
+use super::rows::{Change, Follower, Row};
+use crate::engine::Timeline;
 use crate::lessons::{self, LessonState};
 use crate::listings::LineId;
 use crate::page::run::Run;
@@ -55,10 +56,24 @@ fn the_charge_is_blamed_at_the_damage_and_changed_by_the_cure() {
     reader.turn_to(5);
     assert!(!reader.row("charge").is_to_blame);
     reader.turn_to(7);
-    assert!(reader.row("charge").is_to_blame && !reader.row("charge").is_changed);
+    assert!(reader.row("charge").is_to_blame && reader.row("charge").change.is_none());
     reader.turn_to(9);
-    assert!(!reader.row("charge").is_to_blame && reader.row("charge").is_changed);
-    assert!(!reader.row("prepare").is_changed);
+    assert!(!reader.row("charge").is_to_blame && reader.row("charge").change == Some(Change::Cure));
+    assert_eq!(reader.row("prepare").change, None);
+}
+
+#[test]
+fn a_removed_cure_is_marked_as_a_mistake_and_no_mark_enters_a_lesson() {
+    let mut reader = Reader::of("the-lock-that-expired");
+    let (lesson, unfenced) = (reader.run.clone(), reader.run.look().setup().clone());
+    let mut fenced = unfenced.clone();
+    fenced.settings.set("fencing", "on").unwrap();
+    for (setup, change) in [(fenced, Change::Cure), (unfenced, Change::Mistake)] {
+        reader.run = Run::new(Timeline::new(setup, Vec::new()));
+        assert_eq!(reader.row("charge").change, Some(change));
+    }
+    reader.run = lesson;
+    assert_eq!(reader.row("charge").change, None);
 }
 
 #[test]

@@ -259,6 +259,9 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
             &[],
         ));
     }
+    if ruling.grade().works() {
+        said.extend(ruling.assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
+    }
     let is_searched = ruling.grade().works() || matches!(ruling.conclusion, Conclusion::Broken(_));
     if is_searched && !ruling.workload.is_empty() {
         let settings: Vec<String> =

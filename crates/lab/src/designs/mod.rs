@@ -9,6 +9,7 @@ mod words;
 mod worst;
 
 use super::ask::Command;
+use super::footnotes::Footnotes;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
 use crate::kernel::{Action, InFlight};
@@ -107,6 +108,7 @@ impl Job for Designs {
         let gloss = fill(words::GLOSS.say(lang), &[table.gloss.say(lang)]);
         let mut sheet = Sheet::default().saying(Tone::Plain, gloss);
         let (mut cells, mut lines) = (self.cells.iter(), Vec::new());
+        let mut footnotes = Footnotes::default();
         for design in table.designs {
             let item = |fault: &&Fault| {
                 let Some(Some(cell)) = cells.next() else {
@@ -114,13 +116,16 @@ impl Job for Designs {
                 };
                 let place = Place { run: sheet.runs.len() as u32, step: cell.step as u32 };
                 sheet.runs.push(words::script(table, design, fault, cell));
-                Item { place: Some(place), ..words::item(lang, table, fault, cell) }
+                let item = Item { place: Some(place), ..words::item(lang, table, fault, cell) };
+                footnotes.star(item, cell.script.setup.assumptions())
             };
             let [text, note] = [design.title, design.advice].map(|text| text.say(lang).into());
             let head = Item { text, note, ..Item::default() };
             lines.push(Line { head, cells: columns.iter().map(item).collect() });
         }
         let heads = columns.iter().map(|fault| words::head(lang, fault)).collect();
-        sheet.with(Block::Table(heads, lines)).saying(Tone::Quiet, words::SMALL_PRINT.say(lang))
+        footnotes
+            .add_to(sheet.with(Block::Table(heads, lines)), lang)
+            .saying(Tone::Quiet, words::SMALL_PRINT.say(lang))
     }
 }

@@ -71,3 +71,15 @@ fn playing_on_neither_spoils_a_tick_nor_ends_a_blockage() {
         }
     }
 }
+
+#[test]
+fn a_tick_that_rests_on_an_assumption_has_a_star_and_a_footnote() {
+    let queues = FILLED.iter().find(|job| job.table.chapter == "queues").unwrap();
+    let sheet = queues.sheet(Lang::En, &Working::default());
+    let [.., Block::Table(_, lines), Block::Text(footnote), _] = &sheet.blocks[..] else {
+        panic!("{:?}", sheet.blocks)
+    };
+    let first_cells: Vec<&str> = lines.iter().map(|line| line.cells[0].text.as_str()).collect();
+    assert_eq!(first_cells[2..], ["credited once*", "credited once"], "in Redis, and in a table");
+    assert!(footnote.text.starts_with("* Assumes “appendfsync always”"), "{}", footnote.text);
+}

@@ -5,7 +5,7 @@ use super::rehearsal::Rehearsal;
 use crate::engine::Timeline;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
-use crate::words::narrate::{self, account_name, news};
+use crate::words::narrate::{self, account_name, news_of_run};
 use crate::words::{Lang, Text};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,8 +31,8 @@ impl Outcome {
         let arena = timeline.setup().entry.arena;
         let reports = judge(timeline).into_iter();
         let broken = reports.filter(|it| it.verdict == Verdict::Broken).map(|it| it.law);
-        let broken: Vec<Law> = broken.map(|law| timeline.as_it_stands(law)).collect();
-        let (headline, _) = news(lang, arena, &books, broken.iter().copied());
+        let broken: Vec<Law> = broken.collect();
+        let (headline, _) = news_of_run(lang, timeline, broken.iter().copied());
         let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
         let shown = if narrate::has_balances(timeline) { &books.accounts[..] } else { &[] };
         let accounts = shown.iter().map(named).collect();

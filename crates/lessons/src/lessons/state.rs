@@ -10,6 +10,7 @@
 
 mod asking;
 mod fixing;
+mod marks;
 mod order;
 mod own_try;
 mod pages;

@@ -9,7 +9,7 @@ use crate::text::Lang;
 use crate::words::narrate::{phrase, protocol_title};
 
 /// Another protocol whose diff has more rows is a rewrite. Only its new lines are shown then, and at most so many.
-/// A transaction in SQL is short, and always compared whole.
+/// A transaction in SQL is short, and always compared whole with other SQL.
 const MOST_ROWS: usize = 10;
 
 /// The changes that lead from one setup to another.
@@ -74,10 +74,15 @@ impl Diff {
 pub fn diff(old: &Setup, new: &Setup) -> Diff {
     let listings = Listings::of(new);
     let protocol = (old.entry.id != new.entry.id).then_some(new.entry);
-    let whole = changed_roles(&Listings::of(old), &listings);
+    let before = Listings::of(old);
+    let whole = changed_roles(&before, &listings);
     let mut roles: Vec<RoleDiff> = whole.iter().map(RoleDiff::hunks).collect();
     let rows: usize = roles.iter().map(|role| role.rows.len()).sum();
-    let is_rewrite = protocol.is_some() && !new.open().interleaves() && rows > MOST_ROWS;
+    let is_java = |listings: &Listings| {
+        listings.roles.iter().any(|role| role.lines.iter().any(|line| line.is_java))
+    };
+    let is_sql = new.open().interleaves() && is_java(&before) == is_java(&listings);
+    let is_rewrite = protocol.is_some() && !is_sql && rows > MOST_ROWS;
     if is_rewrite {
         let grown = whole.iter().filter(|role| role.has(Edit::Added));
         let share = MOST_ROWS / grown.clone().count().max(1);

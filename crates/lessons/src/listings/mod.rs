@@ -36,6 +36,8 @@ pub struct Listings {
     /// The settings to show above the code, as they configure a server and change no line.
     pub settings: Vec<Setting>,
     pub roles: Vec<Listing>,
+    /// The conditions without which the code is not safe.
+    pub assumptions: Vec<Text>,
     /// Lessons by id, each with a piece of the line that causes its damage.
     blames: Vec<(&'static str, &'static str)>,
     /// Reviews by id, each with a piece of a line that is not to blame, and the reason.
@@ -55,6 +57,8 @@ pub struct Listing {
     pub omits: Vec<Text>,
     /// The cues of those parts.
     unlisted: Vec<(Mark, Cue)>,
+    /// The patterns of the names of values that a machine drops, with the cue for that.
+    forgets: Vec<(&'static str, Cue)>,
 }
 
 /// A line of a listing.
@@ -65,6 +69,10 @@ pub struct Line {
     pub comment: Option<Text>,
     /// The line's number in a file of SQL or Python.
     pub number: Option<u32>,
+    /// Whether it is Java. Other lines are like Python, unless they come from a file of SQL.
+    pub is_java: bool,
+    /// The numbers of the lines of a protocol's SQL that it stands for.
+    stands_for: Vec<u32>,
     cues: Vec<(Mark, Cue)>,
     variables: Vec<Variable>,
     /// The state of a machine whose badge is here. Only tests read it.
@@ -111,8 +119,10 @@ impl Listings {
     fn read(files: &[File], setup: &Setup) -> Result<Listings, String> {
         let world = setup.open();
         let mut listings = parse::listings(files, setup.entry.id, setup, &world.names())?;
+        listings.assumptions = setup.assumptions();
         for (node, member) in (0..).map(NodeId).zip(&world.world().protocol().members) {
-            let Some(source) = member.actor.source(node) else { continue };
+            let source = member.actor.source(node).filter(|_| listings.role_of(node).is_none());
+            let Some(source) = source else { continue };
             let line = |(number, code)| Line { code, number: Some(number), ..Line::default() };
             let lines: Vec<Line> = source.lines.into_iter().map(line).collect();
             match listings.roles.iter_mut().find(|role| role.lines == lines) {
@@ -159,7 +169,19 @@ impl Listings {
 
 impl Listing {
     fn new(title: Phrase, nodes: Vec<NodeId>) -> Listing {
-        Listing { title, nodes, lines: Vec::new(), omits: Vec::new(), unlisted: Vec::new() }
+        Listing {
+            title,
+            nodes,
+            lines: Vec::new(),
+            omits: Vec::new(),
+            unlisted: Vec::new(),
+            forgets: Vec::new(),
+        }
+    }
+
+    /// Tells whether its machines run SQL or Python, and so say themselves which line they are on.
+    fn is_of_a_program(&self) -> bool {
+        self.lines.iter().any(|line| line.number.is_some() || !line.stands_for.is_empty())
     }
 }
 
@@ -167,6 +189,7 @@ impl Line {
     /// Prints the code with its comment.
     pub fn text(&self, lang: Lang) -> String {
         match self.comment {
+            Some(comment) if self.is_java => format!("{}// {}", self.code, comment.say(lang)),
             Some(comment) => format!("{}# {}", self.code, comment.say(lang)),
             None => self.code.clone(),
         }
@@ -174,6 +197,8 @@ impl Line {
 
     /// Tells whether a step can mark the line. None marks an empty line, or one without a cue or number.
     pub fn can_run(&self) -> bool {
-        self.number.is_some() && !self.code.trim().is_empty() || !self.cues.is_empty()
+        self.number.is_some() && !self.code.trim().is_empty()
+            || !self.cues.is_empty()
+            || !self.stands_for.is_empty()
     }
 }

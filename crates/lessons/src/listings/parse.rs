@@ -8,6 +8,12 @@ use crate::kernel::NodeId;
 use crate::protocols::settings::Value;
 use crate::text::Text;
 
+/// The first line of a role whose handlers are safe only one at a time, as the simulation runs them.
+const SERIAL: Text = Text::new(
+    "All handlers share one lock. Waits free it",
+    "所有处理函数共用一把锁，等待期间才释放",
+);
+
 /// Reads a file of the setup's arena, if it exists. `names` are those of its machines.
 pub(super) fn listings(
     files: &[File],
@@ -15,7 +21,14 @@ pub(super) fn listings(
     setup: &Setup,
     names: &[String],
 ) -> Result<Listings, String> {
-    let mut reader = Reader { files, setup, names, listings: Listings::default(), origin: ("", 0) };
+    let mut reader = Reader {
+        files,
+        setup,
+        names,
+        listings: Listings::default(),
+        origin: ("", 0),
+        is_java: false,
+    };
     if let Some(file) = reader.find(name) {
         reader.file(file, 0)?;
     }
@@ -30,6 +43,7 @@ struct Reader<'a> {
     listings: Listings,
     /// The file and number of the latest line that is not an `@`.
     origin: (&'static str, usize),
+    is_java: bool,
 }
 
 impl Reader<'_> {
@@ -82,6 +96,7 @@ impl Reader<'_> {
             let mut is_among = false;
             for value in values.split(',') {
                 is_among |= name == "protocol" && value == self.setup.entry.id;
+                is_among |= (name, value) == ("language", "java") && self.is_java;
                 if settings.offers(name) {
                     let mut wanted = settings.clone();
                     wanted.set(name, value).ok()?;
@@ -114,6 +129,16 @@ impl Reader<'_> {
                 let (piece, reason) = detail.split_once(" => ")?;
                 self.listings.clears.push((subject, piece, bilingual(reason)?));
             }
+            "language" if rest == "java" => self.is_java = true,
+            "serial" => {
+                let line = Line { comment: Some(SERIAL), is_java: self.is_java, ..Line::default() };
+                self.listings.roles.last_mut()?.lines.push(line);
+            }
+            "forgets" => {
+                let cue = Cue { text: detail.strip_prefix("when ")?, origin: self.origin };
+                let names = subject.split(',').map(|name| (name, cue));
+                self.listings.roles.last_mut()?.forgets.extend(names);
+            }
             "twin" => self.listings.twin = Some(rest),
             "omits" => self.listings.roles.last_mut()?.omits.push(bilingual(rest)?),
             "skips" | "leaves" => {
@@ -133,7 +158,8 @@ impl Reader<'_> {
             None => (text.trim_end(), None),
         };
         let code = " ".repeat(indent) + &self.filled(code)?;
-        self.listings.roles.last_mut()?.lines.push(Line { code, comment, ..Line::default() });
+        let line = Line { code, comment, is_java: self.is_java, ..Line::default() };
+        self.listings.roles.last_mut()?.lines.push(line);
         if annotation.is_empty() { Some(()) } else { self.annotation(annotation) }
     }
 
@@ -164,6 +190,10 @@ impl Reader<'_> {
             "runs" => line.cues.push((Mark::Runs, cue(rest))),
             "ends" => line.cues.push((Mark::Ends, cue(rest))),
             "waits" => line.cues.push((Mark::Waits, cue(rest))),
+            "sql" => {
+                line.stands_for =
+                    rest.split(' ').map(|number| number.parse().ok()).collect::<Option<_>>()?
+            }
             "while" => line.invariant = Some(cue(rest)),
             "reads" => {
                 let (name, rest) = rest.split_once(" = ")?;

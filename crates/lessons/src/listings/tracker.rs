@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::cue::capture;
+use super::cue::{capture, matches};
 use super::{Line, LineId, Listing, Listings, Mark, facts};
 use crate::catalog::Setup;
 use crate::engine::Timeline;
@@ -155,7 +155,7 @@ impl Tracker {
         };
         let has_crashed =
             matches!(record.step.action, Action::Crash { .. }) || !record.unsent.is_empty();
-        let is_program = listing.lines.first().is_some_and(|line| line.number.is_some());
+        let is_program = listing.is_of_a_program();
         let mut facts = facts::of_step(record, &self.names);
         let ran = if facts.is_empty() || is_program && has_crashed {
             Vec::new()
@@ -257,6 +257,9 @@ impl Position {
         }
         let ran: Vec<usize> = marks.into_iter().map(|(_, line)| line).collect();
         self.readings.retain(|reading| !ran.contains(&reading.line));
+        for (name, _) in listing.forgets.iter().filter(|(_, cue)| cue.fits(facts)) {
+            self.readings.retain(|reading| matches(name, &reading.name).is_none());
+        }
         for (index, line) in listing.lines.iter().enumerate() {
             for variable in &line.variables {
                 let Some(captured) = capture(variable.read.text, facts) else { continue };
@@ -350,9 +353,11 @@ impl Position {
 }
 
 impl Listing {
-    /// Finds a line by its number in the file.
+    /// Finds the line that has a number in the file, or stands for it.
     fn numbered(&self, number: u32) -> Option<usize> {
-        self.lines.iter().position(|line| line.number == Some(number))
+        self.lines
+            .iter()
+            .position(|line| line.number == Some(number) || line.stands_for.contains(&number))
     }
 
     /// Finds the first line that has a variable's name as a word, beginning at `from` and wrapping around.

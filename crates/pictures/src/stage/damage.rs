@@ -41,11 +41,19 @@ pub(super) fn marks(run: &Timeline) -> Vec<Mark> {
     marks
 }
 
-/// Lists the marks of the step that broke a law, if only a message under way keeps the law from seeing them now. To the law
-/// any message may carry a lost task, but that task was lost while there was none.
-fn unrepaired(run: &Timeline, law: Law, step: u32) -> Vec<Mark> {
-    let then = run.branch().world(step as usize);
+/// Lists the marks of the last step without a message under way, if only such a message keeps the law from seeing them now.
+/// To the law any message may carry a lost task, but that task was lost while there was none.
+fn unrepaired(run: &Timeline, law: Law, broke_at: u32) -> Vec<Mark> {
+    /// Each step back replays a part of the run.
+    const MOST_STEPS_BACK: usize = 16;
     let now = (law.facts)(&Score { under_way: false, ..run.world().score() }, false);
+    if !now.iter().any(Fact::is_guilty) {
+        return Vec::new();
+    }
+    let world = |step| run.branch().world(step);
+    let recent = (broke_at as usize..run.position()).rev().take(MOST_STEPS_BACK);
+    let calm = recent.map(world).find(|world| !world.score().under_way);
+    let then = calm.unwrap_or_else(|| world(broke_at as usize));
     let mut guilty = (law.facts)(&then.score(), false).into_iter().filter(Fact::is_guilty);
     if guilty.clone().next().is_some() && guilty.all(|fact| now.contains(&fact)) {
         damage::marks(&then, law, false, &[])

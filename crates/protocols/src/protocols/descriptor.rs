@@ -2,6 +2,7 @@
 //!
 //! A protocol's module has its `DESCRIPTORS` beside its `ENTRIES`, and its arena lists them.
 
+use super::assumption::Assumption;
 use super::dialect::Dialect;
 use super::fault::Fault;
 use super::program::Language;
@@ -9,7 +10,7 @@ use super::settings::{Setting, Settings};
 use super::{Arena, DESCRIPTORS, Entry};
 use crate::ledger::Law;
 
-/// A protocol's language and dialect, and how its mistakes show.
+/// A protocol's language, dialect and assumptions, and how its mistakes show.
 pub struct Descriptor {
     id: &'static str,
     /// The language of the program that somebody brings for it to run.
@@ -19,11 +20,19 @@ pub struct Descriptor {
     /// The mistakes that cost messages or time, but break no law.
     pub only_costly: &'static [&'static str],
     pub dialect: Option<&'static Dialect>,
+    pub(super) assumptions: &'static [Assumption],
 }
 
 impl Descriptor {
     pub(super) const fn of(id: &'static str) -> Descriptor {
-        Descriptor { id, language: None, workloads: &[], only_costly: &[], dialect: None }
+        Descriptor {
+            id,
+            language: None,
+            workloads: &[],
+            only_costly: &[],
+            dialect: None,
+            assumptions: &[],
+        }
     }
 
     pub(super) const fn running(self, language: Language) -> Descriptor {
@@ -32,6 +41,10 @@ impl Descriptor {
 
     pub(super) const fn speaking(self, dialect: &'static Dialect) -> Descriptor {
         Descriptor { dialect: Some(dialect), ..self }
+    }
+
+    pub(super) const fn assuming(self, assumptions: &'static [Assumption]) -> Descriptor {
+        Descriptor { assumptions, ..self }
     }
 
     pub(super) const fn workloads(self, workloads: &'static [Workload]) -> Descriptor {

@@ -2,6 +2,7 @@
 
 pub mod actor;
 pub mod agree;
+mod assumption;
 pub mod cache;
 pub mod call;
 pub mod card;

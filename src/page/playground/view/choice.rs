@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::catalog::{self, Entry};
+use crate::catalog::{self, Entry, Setup};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::page::find;
 use crate::page::learn::view::finder::Field;
@@ -92,6 +92,11 @@ fn protocols(lang: Lang, chapter: &Chapter, shown: &[&'static Entry]) -> Html {
                     <span>
                         if line.is_none { <em>{ icon(Icon::Bad) }{ NONE.say(lang) }</em> }
                         { line.text.say(lang) }
+                        if !line.is_none {
+                            for assumption in Setup::of(entry).assumptions() {
+                                <small class="assumption">{ assumption.say(lang) }</small>
+                            }
+                        }
                     </span>
                 }
             </>

@@ -2,7 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::catalog::Setup;
 use crate::engine::Timeline;
+use crate::engine::script::fix_it::Expected;
 use crate::lessons::{LessonState, Side};
 use crate::listings::{LineId, Listings, diff};
 use crate::words::{Lang, Text, fix as words, narrate};
@@ -18,6 +20,7 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
     for setting in &listings.settings {
         rows.push(row("printed-note", narrate::setting(lang, setting)));
     }
+    rows.extend(assumptions(lang, run.setup()));
     for (role, listing) in listings.roles.iter().enumerate() {
         rows.push(row("printed-role", listing.heading(lang, &names)));
         for (line, code) in listing.lines.iter().enumerate() {
@@ -44,6 +47,9 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
             rows.push(row("printed-line", line));
         }
         rows.push(row("printed-note", words::foretold(lang, fix_it, fix)));
+        if matches!(fix.expected, Some(Expected::Holds | Expected::Remains)) {
+            rows.extend(assumptions(lang, &fix.setup(setup)));
+        }
         html! { <div>{ rows }</div> }
     });
     Some(html! {
@@ -60,9 +66,13 @@ pub(super) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
     lecture.lesson().script.task.cure.as_ref()?;
     let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
     let lines = diff(broken, cured).lines(lang).into_iter();
-    Some(
-        html! { <div class="printed-cure">{ for lines.map(|line| row("printed-line", line)) }</div> },
-    )
+    let rows = lines.map(|line| row("printed-line", line)).chain(assumptions(lang, cured));
+    Some(html! { <div class="printed-cure">{ for rows }</div> })
+}
+
+fn assumptions(lang: Lang, setup: &Setup) -> Vec<Html> {
+    let all = setup.assumptions().into_iter();
+    all.map(|assumption| row("printed-note", assumption.say(lang).into())).collect()
 }
 
 pub(super) fn row(class: &'static str, text: String) -> Html {

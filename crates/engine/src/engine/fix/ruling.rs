@@ -8,6 +8,7 @@ use crate::engine::program::Raised;
 use crate::engine::{Script, grid};
 use crate::ledger::Law;
 use crate::protocols::settings::Setting;
+use crate::text::Text;
 
 /// The four answers about a fix, or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,6 +50,8 @@ pub struct Ruling {
     pub(crate) end_bounds: Vec<Bounds>,
     /// The settings in which the search differs from the fix.
     pub(crate) workload: Vec<Setting>,
+    /// The conditions on which a good answer rests.
+    pub(crate) assumptions: Vec<Text>,
     /// The steps of the lesson's run that come before the search.
     pub(crate) opening: usize,
     pub states: u64,

@@ -48,6 +48,7 @@ impl Trial {
             bounds: case.bounds.clone(),
             end_bounds: case.end_bounds(),
             workload: case.workload(case.from.setup()),
+            assumptions: setup.assumptions(),
             opening: case.opening(),
             states: 0,
             cut_off: 0,

@@ -10,8 +10,9 @@ use crate::engine::{Timeline, Until};
 use crate::kernel::NodeId;
 use crate::ledger::{Law, Payment};
 use crate::protocols::Role;
-use crate::protocols::settings::Setting;
+use crate::protocols::settings::{Setting, Settings};
 use crate::protocols::trial::Trial;
+use crate::text::Text;
 
 /// Whoever is not done by then is stuck: the longest run that ends takes hundreds of steps.
 const MOST_STEPS: usize = 5_000;
@@ -85,6 +86,17 @@ pub struct Ending {
 }
 
 impl Candidate {
+    /// Lists the conditions on which its good endings rest.
+    #[doc(hidden)]
+    pub fn assumptions(&self) -> Vec<Text> {
+        let mut settings = Settings::defaults(self.entry.knobs);
+        for Setting { name, value, .. } in &self.set {
+            // The value comes from the same protocol.
+            let _ = settings.set(name, &value.to_string());
+        }
+        self.entry.assumptions(&settings)
+    }
+
     /// `None`: the protocol has nothing that this trial could hit.
     pub fn put_to(&self, trial: &Trial) -> Option<Ending> {
         let rules = self.fill(trial.rules)?;

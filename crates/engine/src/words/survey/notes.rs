@@ -16,6 +16,8 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     }
     let bounds = &survey.question.bounds;
     let mut notes = mistakes(lang, survey);
+    let assumptions = survey.from.setup().assumptions();
+    notes.extend(assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
     notes.extend(cut_short(lang, survey));
     if survey.outages().any(|(_, finding)| !finding.is_loss() && finding.is_given_up()) {
         let given_up = Text::new(

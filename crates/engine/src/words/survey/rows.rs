@@ -127,12 +127,12 @@ fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: Row<'s>) -> Row
 }
 
 /// Names the crashes that leave a law in a standing, and returns the search that shows it best.
-fn outage<'s>(
+fn outage(
     lang: Lang,
-    survey: &'s SearchPlan,
+    survey: &SearchPlan,
     law: Law,
     standing: Standing,
-) -> Option<(String, &'s Finding)> {
+) -> Option<(String, &Finding)> {
     let servers = survey.from.world().nodes_as(Role::Server);
     let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
         .filter(|(_, finding)| finding.part.question.laws[0].name == law.name)

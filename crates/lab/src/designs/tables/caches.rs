@@ -44,8 +44,8 @@ pub(super) static TABLE: Table = Table {
             title: Text::new("A lease to fill the cache", "凭租约回填"),
             setup: "run cache/leases",
             advice: Text::new(
-                "When no old value may stay; even then, approve payments in the database.",
-                "适合不允许旧值残留的场景；即便如此，批准付款仍要以数据库为准。",
+                "It stops a slow reader, not a lost delete. Approve payments in the database all the same.",
+                "它能挡住慢的读请求，挡不住丢失的删除。批准付款仍要以数据库为准。",
             ),
         },
     ],

@@ -37,8 +37,8 @@ pub(super) static TABLE: Table = Table {
             title: Text::new("At least once, with a key", "至少一次 + 幂等键"),
             setup: "run queue/redis-reliable",
             advice: Text::new(
-                "The first choice when a job moves money in another system.",
-                "任务要改动另一个系统里的资金时的首选。",
+                "For jobs that call another system. If they move money, record them in the database, too.",
+                "适合要调用其他系统的任务。涉及资金时，任务还要在数据库里留一条记录。",
             ),
         },
         Design {

@@ -34,7 +34,7 @@ pub(super) static TABLE: Table = Table {
         },
         Design {
             title: Text::new("Webhook’s id in a unique index", "用唯一索引给回调去重"),
-            setup: "run checkout/webhooks",
+            setup: "run checkout/webhooks\nset paid-order left-alone",
             advice: Text::new(
                 "The minimum for any webhook: the id and the work commit together.",
                 "处理回调的底线：id 和业务操作在同一个事务里提交。",

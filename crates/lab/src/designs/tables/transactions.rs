@@ -29,8 +29,9 @@ pub(super) static TABLE: Table = Table {
             title: Text::new("Two-phase commit", "两阶段提交（2PC）"),
             setup: "run commit/two-phase",
             advice: Text::new(
-                "When nobody may see half a transfer, and accounts may stay locked until the coordinator is back.",
-                "适合中间状态不能被看到的场景，代价是协调者恢复前账户一直锁定。",
+                "When both must commit or neither, and accounts may stay locked until the coordinator is back. Only \
+                 readers that lock both accounts never see half.",
+                "适合两边必须同时提交或同时回滚的场景，代价是协调者恢复前账户一直锁定。只有给两个账户都加锁的读，才看不到中间状态。",
             ),
         },
         Design {

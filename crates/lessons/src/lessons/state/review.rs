@@ -3,7 +3,7 @@
 //! Its script has three parts and Fix it. In the first two parts the run is the learner's own, and the lecture has no
 //! way to come back to. The third tells the script's run, as any lesson does.
 
-use super::LessonState;
+use super::{LessonState, marks};
 use crate::engine::Timeline;
 use crate::lessons::break_it::BreakIt;
 use crate::listings::{LineId, Listings};
@@ -56,8 +56,8 @@ impl Review {
     /// Writes the progress as a bookmark's answers.
     pub(in crate::lessons) fn answers(&self) -> Vec<(String, String)> {
         let mut answers = Vec::new();
-        for LineId { role, line } in &self.marks {
-            answers.push(("line".into(), format!("{role}.{line}")));
+        for line in &self.marks {
+            answers.push(("line".into(), marks::write(&self.listings, *line)));
         }
         for (name, count) in [("hints", self.hints), ("broken", self.has_broken.into())] {
             if count > 0 {
@@ -69,14 +69,10 @@ impl Review {
 
     /// Takes one of those answers. `None`: it does not fit this release.
     pub(in crate::lessons) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
-        match (name, value.split_once('.')) {
-            ("line", Some((role, line))) => {
-                let id = LineId { role: role.parse().ok()?, line: line.parse().ok()? };
-                self.listings.roles.get(id.role)?.lines.get(id.line)?;
-                self.mark(id);
-            }
-            ("hints", _) => self.hints = value.parse().ok()?,
-            ("broken", _) => self.has_broken = true,
+        match name {
+            "line" => self.mark(marks::read(&self.listings, self.id, value)?),
+            "hints" => self.hints = value.parse().ok()?,
+            "broken" => self.has_broken = true,
             _ => return None,
         }
         Some(())

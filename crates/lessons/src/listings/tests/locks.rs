@@ -26,3 +26,19 @@ fn a_node_is_stale_when_its_session_has_expired() {
 fn a_node_on_the_disk_of_a_crashed_server_is_not_stale() {
     assert!(!is_node_stale_after("crash zookeeper"));
 }
+
+#[test]
+fn a_worker_that_has_released_the_lock_no_longer_shows_locked() {
+    let lesson = crate::scripts::find("whose-lock-did-you-delete").unwrap();
+    let run = Script::parse(lesson.text).unwrap().play().timeline;
+    let mut tracker = Tracker::new(&run);
+    tracker.follow(&run, run.len(), usize::MAX);
+    let shows_locked = |step| {
+        tracker.position(NodeId(1), step).readings.iter().any(|reading| reading.name == "locked")
+    };
+    let releases = |step: &usize| {
+        run.record(*step).unwrap().events.iter().any(|event| event.verb.name == "releases")
+    };
+    let release = (1..=run.len()).find(releases).unwrap();
+    assert!(shows_locked(release - 1) && !shows_locked(release));
+}

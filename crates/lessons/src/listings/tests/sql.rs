@@ -51,6 +51,10 @@ impl Race {
         self.1.listings().roles[0].lines[line].number.unwrap()
     }
 
+    fn code(&self, line: usize) -> &str {
+        self.1.listings().roles[0].lines[line].code.trim()
+    }
+
     fn badge(&self, app: NodeId) -> u32 {
         self.number(self.1.position(app, self.0.len()).line.unwrap())
     }
@@ -142,5 +146,25 @@ fn only_the_branch_that_is_taken_runs() {
 fn the_unlock_to_blame_is_the_one_before_the_commit() {
     let race = Race::of("unlock-before-commit");
     let blamed = race.1.listings().to_blame("the-lock-that-was-released-before-the-commit");
-    assert_eq!(race.number(blamed.unwrap().line), 14);
+    assert_eq!(race.code(blamed.unwrap().line), "lock.unlock();");
+}
+
+#[test]
+fn the_java_of_a_locked_transaction_follows_its_sql() {
+    for (recipe, last_lines) in [
+        ("unlock-before-commit", ["lock.unlock();", "}"]),
+        ("unlock-after-commit", ["tx -> debit(amount));", "lock.unlock();"]),
+    ] {
+        let Race(mut run, mut tracker) = Race::of(recipe);
+        while turns::take_turn(&mut run, A).is_ok() {}
+        tracker.follow(&run, usize::MAX, usize::MAX);
+        let ran: Vec<_> = (1..=run.len()).flat_map(|step| tracker.lines_at(step)).collect();
+        let race = Race(run, tracker);
+        let mut ran: Vec<&str> = ran.iter().map(|id| race.code(id.line)).collect();
+        ran.dedup();
+        assert!(
+            ran.contains(&"long balance = jdbc.queryForObject(") && ran.ends_with(&last_lines),
+            "{ran:?}"
+        );
+    }
 }

@@ -115,9 +115,10 @@ impl Audit {
         let cues = ran.iter().flat_map(|line| &line.cues).chain(&listing.unlisted);
         let fitting: Vec<_> = cues.filter(|(_, cue)| cue.fits(&all)).collect();
         for effect in did.iter().filter(|fact| fact.starts_with("sends ") || *fact == "syncs") {
-            let is_declared = match listing.lines[0].number {
-                Some(_) => effect == "syncs" || !ran.is_empty() || is_down,
-                None => fitting.iter().any(|(_, cue)| cue.declares(effect)),
+            let is_declared = if listing.is_of_a_program() {
+                effect == "syncs" || !ran.is_empty() || is_down
+            } else {
+                fitting.iter().any(|(_, cue)| cue.declares(effect))
             };
             if !is_declared {
                 let kind = effect.replace(|letter: char| letter.is_ascii_digit(), "");

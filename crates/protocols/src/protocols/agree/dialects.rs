@@ -1,5 +1,6 @@
 //! The other protocols' names for Raft's term: view, ballot and epoch.
 
+use crate::ledger::Law;
 use crate::protocols::descriptor::Descriptor;
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::{Verb, verbs};
@@ -7,16 +8,43 @@ use crate::text::Text;
 
 pub(super) const DESCRIPTORS: &[Descriptor] = &[
     Descriptor::of("primary-backup").speaking(&VIEWS),
-    Descriptor::of("chain-replication").speaking(&VIEWS),
+    Descriptor::of("chain-replication").speaking(&CHAIN),
     Descriptor::of("multi-paxos").speaking(&BALLOTS),
     Descriptor::of("zab").speaking(&EPOCHS),
 ];
 
-static VIEWS: Dialect = Dialect { term: Text::new("view", "视图"), ..Dialect::PLAIN };
-static BALLOTS: Dialect =
-    Dialect { term: Text::new("ballot", "轮次"), verbs: &ballots::VERBS, ..Dialect::PLAIN };
-static EPOCHS: Dialect =
-    Dialect { term: Text::new("epoch", "纪元"), verbs: &epochs::VERBS, ..Dialect::PLAIN };
+static VIEWS: Dialect = Dialect {
+    term: Text::new("view", "视图"),
+    as_broken: |law, _| {
+        two_leaders(law, Text::new("split brain: two primaries", "脑裂：两个主节点"))
+    },
+    ..Dialect::PLAIN
+};
+static CHAIN: Dialect = Dialect {
+    as_broken: |law, _| two_leaders(law, Text::new("split brain: two heads", "脑裂：两个链头")),
+    ..VIEWS
+};
+static BALLOTS: Dialect = Dialect {
+    term: Text::new("ballot", "轮次"),
+    verbs: &ballots::VERBS,
+    as_broken: |law, _| {
+        two_leaders(law, Text::new("two leaders in a ballot", "一个轮次有两位领导者"))
+    },
+    ..Dialect::PLAIN
+};
+static EPOCHS: Dialect = Dialect {
+    term: Text::new("epoch", "纪元"),
+    verbs: &epochs::VERBS,
+    as_broken: |law, _| {
+        two_leaders(law, Text::new("two leaders in an epoch", "一个纪元有两位领导者"))
+    },
+    ..Dialect::PLAIN
+};
+
+/// Words the breach of “One leader a term” for a protocol that has no terms.
+fn two_leaders(law: Law, breach: Text) -> Law {
+    if law == Law::ONE_LEADER_A_TERM { Law { breach, ..law } } else { law }
+}
 
 mod ballots {
     use super::{Text, Verb, verbs};

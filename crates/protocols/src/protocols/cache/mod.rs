@@ -33,6 +33,7 @@ use std::sync::Arc;
 use crate::kernel::{Delivery, Link, NodeId, Span};
 use crate::ledger::{Booked, Cents, Law, Payment, PaymentId, Settlement};
 use crate::protocols::actor::{Member, Message, System};
+use crate::protocols::assumption::Assumption;
 use crate::protocols::descriptor::Descriptor;
 use crate::protocols::entry::protocols;
 use crate::protocols::gateway::{Gateway, Submit};
@@ -59,7 +60,16 @@ protocols! {
     through = ("write-through", "Write-through and write-behind", "直写与延迟回写");
 }
 
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[lease::DESCRIPTORS, nodes::DESCRIPTORS];
+const PAYMENT_IS_RETRIED: Assumption = Assumption {
+    with: &[],
+    text: Text::new(
+        "Assumes that a payment is retried until its key is deleted. One lost delete leaves the old balance: send deletes from an outbox or the database’s log, and expire keys.",
+        "前提：付款请求会一直重试，直到缓存被删除。删除只要丢一次，旧余额就会留下：应通过本地消息表或数据库日志发出删除，并设置过期时间。",
+    ),
+};
+
+pub(super) static DESCRIPTORS: &[&[Descriptor]] =
+    &[aside::DESCRIPTORS, lease::DESCRIPTORS, nodes::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "cache",

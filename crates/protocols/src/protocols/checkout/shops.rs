@@ -4,8 +4,8 @@
 use super::handler::{Completion, Early, Older, Shop};
 use super::notification::Notification;
 use super::words::{
-    ANSWER, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EVENTS, EXPIRY, OLDER, PAYMENT,
-    PAYS_AFTER, RECOVERY,
+    ANSWER, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EVENTS, EXPIRY, OLDER,
+    ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY,
 };
 use super::{ARENA, open};
 use crate::ledger::Law;
@@ -26,13 +26,20 @@ pub(super) static ENTRIES: &[Entry] = &[
             "只要回调说“已支付”，商户就发货。它从不主动查单，回调没说的事就不知道。",
         ),
         knobs: Knobs {
-            switches: &[DUPLICATES, OLDER, EARLY, ANSWER, CANCEL, PAYMENT, EVENTS],
+            switches: &[DUPLICATES, PAID_ORDER, OLDER, EARLY, ANSWER, CANCEL, PAYMENT, EVENTS],
             quantities: &[PAYS_AFTER, EXPIRY],
         },
         sources: &["handler.rs", "server.rs"],
         open: |settings| {
-            let (completion, asks, reconciles) = (Completion::Always, false, false);
-            open(settings, Shop { completion, asks, reconciles, ..shop(settings) }, false)
+            let completion = match settings.choice_of(&PAID_ORDER) {
+                "left-alone" => Completion::Conditional,
+                _ => Completion::Always,
+            };
+            open(
+                settings,
+                Shop { completion, asks: false, reconciles: false, ..shop(settings) },
+                false,
+            )
         },
     },
     Entry {
@@ -56,7 +63,7 @@ pub(super) static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("webhooks").workloads(&[shows(
+    Descriptor::of("webhooks").assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[shows(
         "cancel shop-only",
         Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED,
     )

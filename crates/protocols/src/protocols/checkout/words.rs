@@ -2,6 +2,7 @@
 
 use crate::kernel::Span;
 use crate::protocols::Notes;
+use crate::protocols::assumption::Assumption;
 use crate::protocols::entry::notes;
 use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
@@ -47,6 +48,41 @@ pub(super) const DUPLICATES: Switch = Switch {
             ),
         ),
     ],
+};
+
+pub(super) const PAID_ORDER: Switch = Switch {
+    name: "paid-order",
+    title: Text::new("An order that is paid already", "已支付的订单"),
+    gloss: Text::new(
+        "A second “paid” can pass the check for duplicates, if it has another id.",
+        "第二条“已支付”回调如果 ID 不同，就能通过去重检查。",
+    ),
+    values: &[
+        choice(
+            "shipped-again",
+            Text::new("Ship it again", "再发一次货"),
+            Text::new(
+                "The UPDATE also finds a paid order, so only the check for duplicates protects it.",
+                "UPDATE 也会命中已支付的订单，所以只能靠去重来保护。",
+            ),
+        ),
+        choice(
+            "left-alone",
+            Text::new("Leave it alone", "不再处理"),
+            Text::new(
+                "The UPDATE names only the statuses before “paid”. If it changes no row, nothing ships.",
+                "UPDATE 的条件只列出“已支付”之前的状态。没有改动任何行，就不发货。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const ONE_EVENT_A_PAYMENT: Assumption = Assumption {
+    with: &["paid-order shipped-again", "duplicates unique-id", "events one"],
+    text: Text::new(
+        "Assumes one event for each payment. Stripe can send two with different ids, and this shop then ships twice: leave a paid order alone.",
+        "前提：一笔支付只产生一个事件。Stripe 可能发出两个 ID 不同的事件，这家商户就会发两次货：已支付的订单不应再处理。",
+    ),
 };
 
 pub(super) const COMPLETE: Switch = Switch {

@@ -55,7 +55,8 @@ protocols! {
     bullmq = ("bullmq", "Locked jobs, as in BullMQ", "BullMQ 式任务锁");
 }
 
-pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[claims::DESCRIPTORS, broker::DESCRIPTORS];
+pub(super) static DESCRIPTORS: &[&[Descriptor]] =
+    &[redis::DESCRIPTORS, claims::DESCRIPTORS, broker::DESCRIPTORS, bullmq::DESCRIPTORS];
 
 pub static ARENA: Arena = Arena {
     id: "queue",

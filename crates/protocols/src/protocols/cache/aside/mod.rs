@@ -19,12 +19,18 @@ mod words;
 
 use super::memcached::{balance, cached};
 use super::words::{DECIDE_ON, EXPTIME, ON_WRITE};
-use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
+use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
 use crate::ledger::Cents;
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::{Entry, Notes};
 use crate::services::memcached::{Content, Key, Reply, Request};
 use words::{CACHE_ASIDE, DECISION, QUANTITIES};
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("cached-decision").assuming(&[PAYMENT_IS_RETRIED]),
+    Descriptor::of("cache-aside").assuming(&[PAYMENT_IS_RETRIED]),
+];
 
 pub static ENTRIES: &[Entry] = &[
     Entry {

@@ -23,7 +23,7 @@ mod words;
 
 use super::memcached::{balance, cached};
 use super::words::EXPTIME;
-use super::{ARENA, Caching, Found, ON_RETRY, ORDER, WORKLOAD, open};
+use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
 use crate::ledger::{Cents, Law};
 use crate::protocols::Entry;
 use crate::protocols::descriptor::{Descriptor, shows};
@@ -52,10 +52,15 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("leases").workloads(&[shows("order cache-first", Law::THE_CACHE_CATCHES_UP)
-        .with(&["payments 1"])
-        .under(&[Fault::Pause])]),
-    Descriptor::of("stampede").only_costly(&["on-expiry everybody-reads"]),
+    Descriptor::of("leases").assuming(&[PAYMENT_IS_RETRIED]).workloads(&[shows(
+        "order cache-first",
+        Law::THE_CACHE_CATCHES_UP,
+    )
+    .with(&["payments 1"])
+    .under(&[Fault::Pause])]),
+    Descriptor::of("stampede")
+        .assuming(&[PAYMENT_IS_RETRIED])
+        .only_costly(&["on-expiry everybody-reads"]),
 ];
 
 pub use words::NOTES;

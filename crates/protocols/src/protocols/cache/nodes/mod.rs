@@ -25,7 +25,7 @@ mod words;
 use super::lease::Leases;
 use super::memcached::key;
 use super::words::{PLACE, THIRD_NODE};
-use super::{ARENA, CACHES, Caching, Found, cache_name, open};
+use super::{ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open};
 use crate::ledger::Cents;
 use crate::protocols::cache::words::CACHED;
 use crate::protocols::descriptor::Descriptor;
@@ -45,8 +45,9 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| open(settings, Nodes::of(settings)),
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("several-nodes").only_costly(&["place modulo"])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("several-nodes")
+    .assuming(&[PAYMENT_IS_RETRIED])
+    .only_costly(&["place modulo"])];
 
 pub use words::NOTES;
 

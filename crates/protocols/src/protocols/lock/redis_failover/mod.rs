@@ -65,16 +65,17 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("redis-failover").workloads(&[
-    shows("wait off", Law::AN_ORDER_IS_CHARGED_ONCE)
-        .with(&["work 18s"])
-        .under(&[Fault::Crash, Fault::Drop])
-        .of(&["redis-1"]),
-    shows("persistence off", Law::AN_ORDER_IS_CHARGED_ONCE)
-        .with(&["work 18s"])
-        .under(&[Fault::Crash])
-        .of(&["redis-1"]),
-])];
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("redis-failover").assuming(&[words::MASTER_KEEPS_ALL]).workloads(&[
+        shows("wait off", Law::AN_ORDER_IS_CHARGED_ONCE)
+            .with(&["work 18s"])
+            .under(&[Fault::Crash, Fault::Drop])
+            .of(&["redis-1"]),
+        shows("persistence off", Law::AN_ORDER_IS_CHARGED_ONCE)
+            .with(&["work 18s"])
+            .under(&[Fault::Crash])
+            .of(&["redis-1"]),
+    ])];
 
 pub use words::NOTES;
 

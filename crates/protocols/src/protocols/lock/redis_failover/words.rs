@@ -1,5 +1,6 @@
 use crate::kernel::Span;
 use crate::protocols::Notes;
+use crate::protocols::assumption::Assumption;
 use crate::protocols::entry::notes;
 use crate::protocols::lock::redis_server::{
     FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE,
@@ -24,6 +25,14 @@ pub(super) const SWITCHES: [Switch; 5] = [
     KEY,
     WATCHDOG,
 ];
+
+pub(super) const MASTER_KEEPS_ALL: Assumption = Assumption {
+    with: &["wait one-replica", "persistence fsync-always"],
+    text: Text::new(
+        "Assumes “appendfsync always”, which is not Redis’ default. WAIT does not survive a master that restarts empty.",
+        "前提：Redis 配置了 appendfsync always（默认并非如此）。主节点一旦重启后数据为空，WAIT 也无济于事。",
+    ),
+};
 
 pub(super) const WAIT: Switch = Switch {
     name: "wait",

@@ -35,6 +35,7 @@ mod consumer;
 mod server;
 mod words;
 
+use super::redis::REDIS_KEEPS_ALL;
 use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, Offset, Span};
 use crate::ledger::PaymentId;
@@ -90,8 +91,10 @@ pub static ENTRIES: &[Entry] = &[
     },
 ];
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("sharing").only_costly(&["share round-robin"])];
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("celery").assuming(&[REDIS_KEEPS_ALL]),
+    Descriptor::of("sharing").assuming(&[REDIS_KEEPS_ALL]).only_costly(&["share round-robin"]),
+];
 
 pub use words::NOTES;
 

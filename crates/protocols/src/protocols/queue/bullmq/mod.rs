@@ -20,11 +20,13 @@ mod server;
 mod words;
 
 use super::keepalive::{Blocking, Keepalive, Silence};
+use super::redis::REDIS_KEEPS_ALL;
 use super::worker::{Context, Feed, Heard, IGNORED, Token};
 use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, phrase, says};
@@ -33,6 +35,9 @@ use crate::text::Text;
 use crate::{ran, rule};
 
 use server::Queue;
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("bullmq").assuming(&[REDIS_KEEPS_ALL])];
 
 pub static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,

@@ -21,6 +21,8 @@ use super::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload, short};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Member, Message};
+use crate::protocols::assumption::Assumption;
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::settings::{Knobs, Settings};
 use crate::protocols::simulation::Simulation;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase};
@@ -31,6 +33,19 @@ use crate::text::Text;
 
 use reaper::Reaper;
 use server::Server;
+
+pub(super) const REDIS_KEEPS_ALL: Assumption = Assumption {
+    with: &[],
+    text: Text::new(
+        "Assumes “appendfsync always”, which is not Redis’ default. Without it a restart loses jobs, and a failover can even with it.",
+        "前提：Redis 配置了 appendfsync always（默认并非如此）。否则重启就会丢任务；即使配置了，主从切换仍可能丢。",
+    ),
+};
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("redis-list").assuming(&[REDIS_KEEPS_ALL]),
+    Descriptor::of("redis-reliable").assuming(&[REDIS_KEEPS_ALL]),
+];
 
 pub static ENTRIES: &[Entry] = &[
     Entry {

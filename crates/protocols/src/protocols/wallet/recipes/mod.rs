@@ -7,6 +7,7 @@ use super::source::FILES;
 use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
 use super::{ARENA, open, own, refunds};
 use crate::ledger::{Cents, Law};
+use crate::protocols::assumption::Assumption;
 use crate::protocols::descriptor::Descriptor;
 use crate::protocols::program::Language;
 use crate::protocols::settings::Settings;
@@ -130,5 +131,15 @@ pub(super) static ENTRIES: &[Entry] = entries! {
         "你自己的表和事务，由两台或更多应用服务器同时执行。";
 };
 
-pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("sql").running(Language::Sql).speaking(&own::DIALECT)];
+const CHECK_IS_ENFORCED: Assumption = Assumption {
+    with: &[],
+    text: Text::new(
+        "Assumes PostgreSQL, or MySQL 8.0.16 or later. An older MySQL accepts CHECK and ignores it, without a warning.",
+        "前提：使用 PostgreSQL，或 MySQL 8.0.16 及以上。更早的 MySQL 会接受 CHECK 却不执行，也没有任何警告。",
+    ),
+};
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("check-constraint").assuming(&[CHECK_IS_ENFORCED]),
+    Descriptor::of("sql").running(Language::Sql).speaking(&own::DIALECT),
+];

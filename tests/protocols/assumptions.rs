@@ -1,0 +1,78 @@
+//! A good result names what it rests on. Each test first shows the damage that comes without that condition.
+
+use faultline::engine::Script;
+use faultline::ledger::{Cents, Claim, Claimed, Law};
+use faultline::scripts::find;
+
+use crate::common::command::{run, stdout};
+
+fn is_broken(script: &str, law: Law) -> bool {
+    let played = Script::parse(script).expect("a script").play();
+    played.timeline.broken().iter().any(|(broken, _)| *broken == law)
+}
+
+#[track_caller]
+fn assert_prints(arguments: &[&str], words: &str) {
+    let printed = stdout(&run(arguments));
+    assert!(printed.contains(words), "{printed}");
+}
+
+#[test]
+fn wait_does_not_survive_a_master_that_restarts_empty() {
+    let script = "run lock/redis-failover\nset ask-again 5s\nset persistence off\nset work 20s\nseed least\n\
+        at 0s submit order 42\nwhen gateway asks #2 crash redis-1 0s\nplay 50 steps";
+    assert!(is_broken(script, Law::AN_ORDER_IS_CHARGED_ONCE));
+
+    let assumption = "Assumes “appendfsync always”";
+    assert_prints(&["code", "the-replica-did-not-know", "--cured"], assumption);
+    assert_prints(&["explore", "lock/redis-failover", "--faults", "0"], assumption);
+    assert!(!stdout(&run(&["code", "the-replica-did-not-know"])).contains("Assumes"));
+}
+
+#[test]
+fn a_lease_does_not_make_up_for_a_lost_delete() {
+    let script = "run cache/leases\nset payments 1\nat 0s show balance 1\nat 1s submit payment 1\n\
+        when database charges crash app-a\nwhen database charges crash gateway-a\nplay until quiet\n\
+        expect balance alice 20.00";
+    let played = Script::parse(script).expect("a script").play();
+    let claims = played.timeline.index().claims(played.timeline.len());
+    let shows = |claim: &Claim| claim.kind == Claimed::Shows(Cents::whole(100));
+    assert!(played.unmet.is_empty() && claims.iter().any(shows));
+
+    assert_prints(
+        &["run", "the-balance-that-came-back", "--fixes"],
+        "One lost delete leaves the old balance",
+    );
+}
+
+#[test]
+fn every_queue_in_redis_names_its_persistence() {
+    for queue in ["redis-list", "redis-reliable", "celery", "sharing", "bullmq"] {
+        assert_prints(&["code", &format!("queue/{queue}")], "a failover can even with it");
+    }
+}
+
+#[test]
+fn two_events_ship_twice_by_default_but_in_no_lessons_cure() {
+    let two_events = |mut script: Script| {
+        script.setup.settings.set("events", "two").expect("a setting");
+        let settings =
+            script.setup.settings.changed().into_iter().map(|setting| format!("set {setting}\n"));
+        let settings: String = settings.collect();
+        let text =
+            format!("run checkout/webhooks\n{settings}at 0s submit order 42\nplay until quiet");
+        is_broken(&text, Law::AN_ORDER_IS_SHIPPED_ONCE)
+    };
+    assert!(two_events(Script::parse("run checkout/webhooks").expect("a script")));
+    assert_prints(&["code", "checkout/webhooks"], "Assumes one event for each payment");
+
+    for id in [
+        "how-an-online-payment-works",
+        "shipped-twice",
+        "the-status-that-went-back",
+        "paid-and-cancelled",
+    ] {
+        let lesson = Script::parse(find(id).expect("a lesson").text).expect("a script");
+        assert!(!two_events(lesson.cured().unwrap_or(lesson)), "{id}");
+    }
+}
