@@ -73,6 +73,18 @@ test("a changed setting changes its line", async () => {
   await close();
 });
 
+test("selected code is copied with its indentation, and without badges", async () => {
+  const { page, close } = await open(DAMAGE);
+  await line(page, "bank.charge").waitFor();
+  const copied = await page.locator(".listing").evaluate((listing) => {
+    getSelection().selectAllChildren(listing);
+    return getSelection().toString();
+  });
+  assert.match(copied, /def pay\(order\):\n+ {2}while not [^\n]*\n+ {4}sleep\(1\)\n+ {2}paid = /);
+  assert.doesNotMatch(copied, /the line to blame/);
+  await close();
+});
+
 test("the Rust of a step is one press away, and Why marks its lines", async () => {
   const { page, close } = await open(DAMAGE);
   await button(page, "The Rust source of this step").click();

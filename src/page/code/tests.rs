@@ -315,4 +315,6 @@ fn sql_whose_race_was_not_tested_is_not_green_in_either_search() {
     page.press(CodeMessage::Watch);
     page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
     assert_eq!(page.state.lab.sheet().unwrap().title, "Not tested");
+    page.act(Act::ToEnd);
+    assert!(!page.state.run().look().is_unsettled() && page.shows("panel board unsettled"));
 }

@@ -56,6 +56,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         props.rank.map(|rank| if rank == 0 { "current" } else { "current further" }),
     );
     let code = props.text.trim_start();
+    let indent = props.text[..props.text.len() - code.len()].to_owned();
     let onclick = props.on_select.as_ref().map(|select| select.reform(move |_: MouseEvent| id));
     let tabindex = onclick.as_ref().map(|_| if props.rank == Some(0) { "0" } else { "-1" });
     let title = if props.is_marking { MARK } else { SELECT };
@@ -63,9 +64,9 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         <li {class} aria-current={row.has_run.then_some("step")}>
             <@{if onclick.is_some() { "button" } else { "div" }} class="code-line" title={tabindex.map(|_| title.say(lang))} {tabindex} {onclick}>
                 <span class="gutter" data-number={props.number.map(|number| number.to_string())}>{ for row.badges.iter().map(badge) }</span>
-                <code class="indent">{ &props.text[..props.text.len() - code.len()] }</code>
+                <code class="indent" data-indent={indent.clone()} />
                 <span class="code-text">
-                    <code>{ for tokens_in(code, props.syntax).into_iter().map(token) }</code>
+                    <code><span class="copied-indent">{ indent }</span>{ for tokens_in(code, props.syntax).into_iter().map(token) }</code>
                     { for notes(lang, row) }
                 </span>
             </@>

@@ -21,7 +21,7 @@ pub(super) const WELL_KNOWN: [(&str, Text); 11] = [
     ("lock/zookeeper-sequential", Text::new("ZooKeeper", "ZooKeeper")),
     ("lock/etcd", Text::new("etcd", "etcd")),
     ("queue/celery", Text::new("Celery", "Celery")),
-    ("checkout/webhooks", Text::new("Webhooks", "支付回调")),
+    ("checkout/ask-and-reconcile", Text::new("Webhooks", "支付回调")),
 ];
 
 pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::icons::{Icon, icon};
 use super::laws::ask;
 use super::on_click;
+use crate::engine::grid;
 use crate::lab::Command;
 use crate::ledger::{Books, Law};
 use crate::page::run::Run;
@@ -60,9 +61,10 @@ pub fn board(props: &BoardProps) -> Html {
     let usual = HEADLINE_LAWS.iter().find_map(|usual| breaks.iter().find(|(law, _)| law == usual));
     let broken = usual.or(breaks.first());
     let untested = props.run.untested(props.lang);
+    let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if run.is_unsettled() || !untested.is_empty() {
+    } else if run.is_unsettled() || !untested.is_empty() || lacks_logic {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)

@@ -74,7 +74,7 @@ pub(crate) fn a_paid_order_ships_once_whichever_events_tell_of_it() {
     assert_eq!(
         shop.outcomes("", [first, second], PARCELS),
         ["2"],
-        "the line that is marked unsafe"
+        "the line that is marked as a mistake"
     );
 
     for setup in

@@ -192,7 +192,8 @@ impl Screen<'_> {
     }
 }
 
-/// Scrolls the story to the chosen card, or to its end if it is too high. The page itself stays where it is.
+/// Scrolls the story to the chosen card, or towards its end if it is too high: its verdict stays in sight. The page
+/// itself stays where it is.
 fn show_chosen() -> Option<()> {
     const MARGIN: f64 = 8.0;
     let list = gloo::utils::document().query_selector(".fix-it").ok()??;
@@ -201,9 +202,16 @@ fn show_chosen() -> Option<()> {
         story.set_scroll_top(0);
         return None;
     };
+    let rect_of = |within: &Element, selector| {
+        Some(within.query_selector(selector).ok()??.get_bounding_client_rect())
+    };
+    let verdict = rect_of(&card, ".fix-answer:last-child .fix-verdict");
+    let covered = rect_of(&list, ".fix-back").map_or(0.0, |back| back.height());
     let [room, card] = [&story, &card].map(Element::get_bounding_client_rect);
     let down =
         (card.top() - room.top() - MARGIN).min(0.0).max(card.bottom() - room.bottom() + MARGIN);
+    let down =
+        verdict.map_or(down, |verdict| down.min(verdict.top() - room.top() - covered - MARGIN));
     story.set_scroll_top(story.scroll_top() + down as i32);
     Some(())
 }
