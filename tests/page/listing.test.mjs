@@ -80,7 +80,7 @@ test("selected code is copied with its indentation, and without badges", async (
     getSelection().selectAllChildren(listing);
     return getSelection().toString();
   });
-  assert.match(copied, /def pay\(order\):\n+ {2}while not [^\n]*\n+ {4}sleep\(1\)\n+ {2}paid = /);
+  assert.match(copied, /def pay\(order\):\n+ {2}while not [^\n]*\n+ {4}sleep\(5\)\n+ {2}paid = /);
   assert.doesNotMatch(copied, /the line to blame/);
   await close();
 });
