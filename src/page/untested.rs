@@ -19,7 +19,7 @@ const WITH_CURE: Text = Text::new("With the cure, {}", "修复后，{}");
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Untested {
     pub(crate) line: usize,
-    /// What the line asks for, and why the run has not done it.
+    /// The line's fault, and the reason why it has not happened.
     pub(crate) what: String,
     /// Whether it can no longer happen.
     pub(crate) is_final: bool,

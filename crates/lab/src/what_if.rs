@@ -139,7 +139,7 @@ impl WhatIf {
         sheet.blocks.push(Block::List(items));
     }
 
-    /// What comes of a crash or a pause at the steps around its own.
+    /// Adds the results of moving a crash or a pause to the steps around it.
     fn shifts(&self, lang: Lang, shifts: &Shifts, sheet: &mut Sheet) {
         let item = |shift: &Shift| {
             sheet.runs.push(shift.script.clone());

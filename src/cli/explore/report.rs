@@ -79,7 +79,7 @@ pub(in crate::cli) struct LawReport {
     /// `holds`, `broken`, `lost`, `blocked` or `undecided`.
     verdict: &'static str,
     faults: String,
-    /// What is known of the law under other faults.
+    /// The law's verdicts under other faults.
     #[serde(skip_serializing_if = "String::is_empty")]
     otherwise: String,
 }

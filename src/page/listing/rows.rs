@@ -29,9 +29,9 @@ pub(super) struct Badge {
 /// The effect of the change that a line belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
-    /// It is a lesson's cure, or it removes a listed mistake.
+    /// A lesson's cure, or the removal of a listed mistake.
     Cure,
-    /// It brings in a listed mistake.
+    /// A listed mistake that was not set before.
     Mistake,
     Other,
 }
