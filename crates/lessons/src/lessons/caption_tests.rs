@@ -1,7 +1,7 @@
-//! The captions of the lessons' runs say what matters first. `--nocapture` prints them, to be read.
+//! The captions of the lessons' runs are one short sentence, cause first. `--nocapture` prints them, to be read.
 
 use super::*;
-use crate::words::narrate::{caption, has_balances};
+use crate::words::narrate::{caption, has_balances, phrase};
 
 fn lecture(id: &str) -> LessonState {
     LessonState::new(Arc::clone(find(id).unwrap())).unwrap()
@@ -23,14 +23,15 @@ fn begins(caption: &str, expected: &str) {
 #[test]
 fn redlock_counts_its_grants_whichever_reply_comes_last() {
     let at = |step| at("the-clock-that-jumped", step);
-    begins(&at(8), "worker-a has 1 of 5 grants, and needs 3. It got “OK” from redis-1.");
-    begins(&at(11), "worker-a gets no reply in time; it has 3 of 5 grants, and now believes");
-    begins(&at(27), "Two hold the lock. worker-b has 3 of 5 grants, and now believes");
+    begins(&at(8), "worker-a gets OK from redis-1, has 1 of 5 grants, and needs 3.");
+    begins(&at(11), "worker-a gets no reply in time, has 3 of 5 grants, and now believes");
+    assert!(at(27).contains("has 3 of 5 grants, and now believes"), "{}", at(27));
 }
 
 #[test]
 fn the_vote_that_wins_an_election_is_counted() {
-    begins(&at("committed-almost", 9), "replica-a has 2 of 3 votes, and is the leader of term 1.");
+    let told = at("committed-almost", 9);
+    assert!(told.ends_with("has 2 of 3 votes, and is the leader of term 1."), "{told}");
 }
 
 #[test]
@@ -39,13 +40,12 @@ fn committed_almost_rests_on_the_wrong_commit() {
     lecture.turn_to(3);
     lecture.arrive();
     let told = caption(Lang::En, lecture.timeline()).unwrap();
-    begins(&told, "replica-a commits “deposit 1” of term 1, which is on 2 of 3 replicas");
+    assert!(told.contains("commits “deposit 1” of term 1, which a majority has"), "{told}");
 }
 
 #[test]
 fn a_blocked_run_says_what_is_the_matter() {
-    let matter =
-        "Transfer never settled: bank-north and bank-south are in doubt; transfers is down.";
+    let matter = "bank-north and bank-south are in doubt, and transfers is down, so gateway gives up on transfer 7.";
     begins(&at("in-doubt-for-ever", 60), matter);
 }
 
@@ -62,20 +62,41 @@ fn no_cover_says_that_nothing_happens() {
 }
 
 #[test]
-fn every_step_has_a_whole_caption_in_both_languages() {
-    let mut flawed = Vec::new();
-    for lesson in LESSONS.iter() {
-        let mut run = lesson.script.play().timeline;
-        for step in 1..=run.len().min(70) {
-            run.seek(step);
-            let [en, zh] = Lang::ALL.map(|lang| caption(lang, &run).unwrap());
-            println!("{} {step}: {en}\n{zh}", lesson.id);
-            if en.contains("  ") || en.contains("“”") || crate::words::unspaced(&zh).is_some() {
-                flawed.push((en, zh));
+fn every_step_has_one_short_sentence_without_wire_text() {
+    let (mut flawed, mut lengths) = (Vec::new(), Vec::new());
+    for lesson in with_recipes() {
+        for script in std::iter::once(&lesson.script).chain(&lesson.later_runs()) {
+            let mut run = script.play().timeline;
+            for step in 1..=run.len().min(70) {
+                run.seek(step);
+                let [en, zh] = Lang::ALL.map(|lang| caption(lang, &run).unwrap());
+                println!("{} {step}: {en}\n{zh}", lesson.id);
+                let (words, record) = (en.split(' ').count(), run.record(step).unwrap());
+                let sent = record.sent.iter().map(|sent| (&sent.text, &sent.short));
+                let arrived = record.arrived.iter().map(|arrived| (&arrived.text, &arrived.short));
+                let quotes_wire = sent.chain(arrived).any(|(wire, label)| {
+                    *wire != phrase(Lang::En, label) && en.contains(&format!("“{wire}”"))
+                });
+                let is_one = !en.contains(". ") && zh.matches('。').count() == 1;
+                let is_garbled = ["  ", "“”", "{", "="].iter().any(|flaw| en.contains(flaw))
+                    || zh.contains("  ")
+                    || crate::words::unspaced(&zh).is_some();
+                if words > 24 || !is_one || quotes_wire || is_garbled {
+                    flawed.push((en, zh));
+                }
+                lengths.push(words);
             }
         }
     }
     assert!(flawed.is_empty(), "{flawed:#?}");
+    lengths.sort_unstable();
+    assert!(lengths[lengths.len() / 2] <= 16);
+}
+
+#[test]
+fn a_commit_is_told_as_its_senders_deed() {
+    let mut captions = (1..30).map(|step| at("shipped-twice", step));
+    assert!(captions.any(|told| told.contains(" commits: order 42 is now paid")));
 }
 
 #[test]
@@ -89,5 +110,5 @@ fn alice_sees_no_balance_until_her_phone_has_one() {
 #[test]
 fn the_witness_is_named_when_it_leaves_a_replica_out() {
     let caption = at("answered-before-it-was-copied", 20);
-    assert!(caption.contains("witness takes replica-a for dead"), "{caption}");
+    assert!(caption.contains("takes replica-a for dead"), "{caption}");
 }

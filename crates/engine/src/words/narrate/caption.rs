@@ -1,75 +1,91 @@
-//! The caption under the stage: the damage, then what the step changed, and last its messages.
+//! The caption of a step: one short sentence, cause first.
 //!
-//! `Two hold the lock. worker-b has 3 of 5 grants, and now believes it holds the lock. It got “(nil)” from redis-1, …`
+//! `bank gets a request from worker-b, and charges order 42: alice now has 400.00.`
 //!
-//! The change comes from comparing the node's card before and after the step, so no protocol words its counts, commits
-//! or balances. The list of steps keeps the order of cause and effect instead.
+//! A message goes by what it means or by its envelope, never by its text on the wire. Counts, commits and balances
+//! come from comparing the worlds before and after the step. The list of steps tells the rest.
 
+mod cause;
 mod changes;
 mod matter;
+mod messages;
 
-use super::labels::send_clause;
-use super::steps::{
-    acting, cause_clause, crash_clause, event_clauses, ignored_clause, is_told, speaks_of_another,
-    timer_clauses,
-};
-use super::units::{it, list, name, quoted, sentence, subject};
+use super::steps::{acting, crash_clause, event_clauses, ignored_clause, timer_clauses};
+use super::units::{it, sentence, subject};
 use crate::engine::Timeline;
-use crate::kernel::{Action, Fate};
-use crate::protocols::simulation::{Sent, StepRecord};
+use crate::kernel::Action;
+use crate::protocols::simulation::{Simulation, StepRecord};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
+use cause::Cause;
+
+/// A longer caption leaves out its cause, and then its consequence.
+const MOST_WORDS: usize = 22;
+
+/// A step, and the language in which it is told.
+struct Step<'a> {
+    lang: Lang,
+    names: &'a [String],
+    record: &'a StepRecord,
+    before: &'a Simulation,
+    after: &'a Simulation,
+    /// The node that acts, as the subject of a clause.
+    who: String,
+}
 
 /// Tells the current step of a run. `None` before the first.
 pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
-    let record = run.record(run.position())?;
-    let (before, after) = (run.branch().world(run.position() - 1), run.world());
-    let names = after.names();
-    let arrived = record.arrived.as_ref().filter(|arrived| arrived.fate == Fate::Handled);
-    let who = subject(lang, &acting(&names, &record));
+    let record = &*run.record(run.position())?;
+    let (before, after) = (&run.branch().world(run.position() - 1), run.world());
+    let names = &after.names();
+    let who = subject(lang, &acting(names, record));
+    let step = Step { lang, names, record, before, after, who };
 
-    let mut changed = changes::counts(lang, &record, &before, after);
-    changed.extend(changes::commit(lang, &record, &before, after));
-    let mut changed = event_clauses(lang, &names, &record, &who, changed);
-    if changed.is_empty() && arrived.is_some() {
-        changed.extend(changes::on_card(lang, &who, &record, &before, after));
+    let (news, money) = (step.news(), changes::money(&step));
+    let is_news = !news.is_empty() || money.is_some();
+    let cause = step.cause(&news.concat(), is_news);
+    let mut deeds = if news.is_empty() { step.sends() } else { news };
+    if deeds.is_empty() && !matches!(record.step.action, Action::Crash { .. }) {
+        deeds.extend(timer_clauses(lang, record).take(1));
     }
-    let money = changes::money(lang, run.setup().entry.arena, &record, &before, after);
-    let is_news = !changed.is_empty() || money.is_some();
-    let point = (!changed.is_empty()).then(|| joined(lang, &changed));
+    deeds.extend(crash_clause(lang, names, record).map(|_| step.say("crashes", "随即崩溃", &[])));
 
-    let mut clauses = Vec::from_iter(matter::damage(lang, run, is_news));
-    let mut effects = effects(lang, &names, &record);
-    let cause = cause_clause(lang, &names, &record);
-    let told = match (point, arrived) {
-        (Some(point), Some(arrived)) => {
-            let got = Text::new("got {} from {}", "刚收到 {1} 发来的{0}").say(lang);
-            effects.insert(0, fill(got, &[quoted(&arrived.text), name(&names, arrived.at.from)]));
-            point
-        }
-        // A fault, a timer or a customer is news itself, and comes first.
-        (Some(point), None) => match point.strip_prefix(&who) {
-            Some(rest) if !speaks_of_another(&record) => {
-                fill(Text::new("{}; it{}", "{}；它{}").say(lang), &[cause.trim_end(), rest])
-            }
-            _ => labelled(lang, &cause, &point),
-        },
-        (None, _) => match ignored_clause(lang, it(lang), &record) {
-            Some(ignored) if clauses.is_empty() => labelled(lang, &cause, &ignored),
-            _ => cause,
-        },
+    let is_own = matches!(record.step.action, Action::Deliver(_) | Action::Fire { .. });
+    let is_idle = is_own && deeds.is_empty() && !is_news;
+    let (breach, obstacles) = matter::damage(lang, run, is_idle).unzip();
+    let obstacles = joined(lang, &obstacles.unwrap_or_default());
+    if let Some(breach) = breach.as_ref().filter(|_| is_idle || is_own && !obstacles.is_empty()) {
+        return Some(step.finished(&step.stuck(&obstacles, breach, &deeds)));
+    }
+    let ignored = ignored_clause(lang, it(lang), record).filter(|_| record.rule != Some("ignore"));
+    let end = money.or(breach).or(ignored.filter(|_| deeds.is_empty()));
+    let with_end = |told: String| match &end {
+        Some(end) if told.contains([':', '：']) => step.say("{}; {}", "{}；{}", &[&told, end]),
+        Some(end) => labelled(lang, &told, end),
+        None => told,
     };
-    clauses.push(told + &money.unwrap_or_default());
-    if !effects.is_empty() {
-        clauses.push(fill(Text::new("It {}", "它{}").say(lang), &[joined(lang, &effects)]));
+    let whole = with_end(step.told(&cause, &deeds));
+    if deeds.is_empty() {
+        return Some(step.finished(&whole));
     }
-    let sentences: Vec<String> = clauses.iter().map(|clause| sentence(lang, clause)).collect();
-    Some(sentences.join(Text::new(" ", "").say(lang)))
+    let effect = step.done(&step.who, &deeds);
+    let fitting = [whole, with_end(effect.clone()), effect]
+        .into_iter()
+        .find(|told| length(told) <= MOST_WORDS);
+    Some(step.finished(&fitting.unwrap_or_else(|| step.done(&step.who, &deeds[..1]))))
 }
 
-/// Joins the clauses of one subject: `a, b, and c`.
+/// Counts words. Two Chinese characters make one.
+fn length(text: &str) -> usize {
+    let is_chinese = |letter: char| letter >= '\u{3000}';
+    let words = text.split(|letter| letter == ' ' || is_chinese(letter));
+    words.filter(|word| !word.is_empty()).count() + text.matches(is_chinese).count() / 2
+}
+
+/// Joins clauses with a single “and”: `a, b, and c`.
 fn joined(lang: Lang, clauses: &[String]) -> String {
-    match (lang, clauses) {
+    let clauses: Vec<&str> = clauses.iter().flat_map(|clause| clause.split(", and ")).collect();
+    match (lang, &clauses[..]) {
         (Lang::En, [first @ .., last]) if !first.is_empty() => {
             format!("{}, and {last}", first.join(", "))
         }
@@ -77,25 +93,69 @@ fn joined(lang: Lang, clauses: &[String]) -> String {
     }
 }
 
-/// Lists what the node sends and sets, as clauses without their subject. A broadcast is one clause.
-fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Vec<String> {
-    if matches!(record.step.action, Action::Crash { .. }) {
-        return Vec::new();
+impl Step<'_> {
+    fn say(&self, en: &'static str, zh: &'static str, values: &[&str]) -> String {
+        fill(Text::new(en, zh).say(self.lang), values)
     }
-    let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
-    let sent: Vec<&Sent> = record.sent.iter().filter(|sent| !is_told(record, sent)).collect();
-    let broadcasts = sent.chunk_by(|one, next| {
-        let say_the_same =
-            one.means == next.means && (one.means.is_some() || one.text == next.text);
-        say_the_same && one.at.to != next.at.to
-    });
-    let sends = broadcasts.map(|all| {
-        let to: Vec<String> = all.iter().map(|sent| name(names, sent.at.to)).collect();
-        let answers = all.len() == 1 && asker == Some(all[0].at.to);
-        // The clause is worded for one receiver: “asks each of a and b for its vote”.
-        let each = if lang == Lang::En && to.len() > 1 { "each of " } else { "" };
-        let to = format!("{each}{}", list(lang, &to));
-        send_clause(lang, &to, &all[0].text, all[0].means.as_ref(), answers)
-    });
-    sends.chain(timer_clauses(lang, record)).chain(crash_clause(lang, names, record)).collect()
+
+    /// Lists the counts, commits and events of the step, as clauses without their subject.
+    fn news(&self) -> Vec<String> {
+        if let Some(passed_on) = self.passed_on() {
+            return vec![passed_on];
+        }
+        let mut news = changes::counts(self);
+        news.extend(changes::commit(self));
+        news.extend(event_clauses(self.lang, self.names, self.record, ""));
+        if news.is_empty() {
+            news.extend(changes::appended(self));
+        }
+        news
+    }
+
+    /// Gives deeds their subject.
+    fn done(&self, who: &str, deeds: &[String]) -> String {
+        self.say("{} {}", "{}{}", &[who, &joined(self.lang, deeds)])
+    }
+
+    /// Tells why a run does not go on, and what comes of that.
+    fn stuck(&self, obstacles: &str, breach: &str, deeds: &[String]) -> String {
+        let gives_up = self.record.events.iter().any(|event| event.verb.name == "gives-up");
+        if obstacles.is_empty() {
+            self.say("The result: {}", "结果：{}", &[breach])
+        } else if gives_up {
+            let deed = self.done(&self.who, deeds);
+            let deed = deed.split([':', '，']).next().unwrap_or_default();
+            self.say("{}, so {}", "{}，于是 {}", &[obstacles, deed])
+        } else {
+            labelled(self.lang, obstacles, breach)
+        }
+    }
+
+    fn told(&self, cause: &Cause, deeds: &[String]) -> String {
+        let effect = self.done(&self.who, deeds);
+        match cause {
+            Cause::Whole(told) => told.clone(),
+            Cause::Own(cause) | Cause::Other(cause) | Cause::Moment(cause) if deeds.is_empty() => {
+                cause.clone()
+            }
+            Cause::Own(cause) => joined(self.lang, &[std::slice::from_ref(cause), deeds].concat()),
+            Cause::Other(cause) => self.say("{}, and {}", "{}，{}", &[cause, &effect]),
+            Cause::Moment(cause) => labelled(self.lang, cause, &self.done(it(self.lang), deeds)),
+            Cause::Implied => effect,
+        }
+    }
+
+    /// Makes a sentence of a clause. A name or a key at its start keeps its small letter.
+    fn finished(&self, clause: &str) -> String {
+        let mut told = sentence(self.lang, clause.trim_end());
+        let first = told.split([' ', '’']).next().unwrap_or_default();
+        if self.lang == Lang::En
+            && first.bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'-')
+            && self.names.iter().all(|name| name != first)
+            && let Some(initial) = told.get_mut(..1)
+        {
+            initial.make_ascii_uppercase();
+        }
+        told
+    }
 }

@@ -84,7 +84,7 @@ fn command_clause(lang: Lang, who: &str, command: &str, record: &StepRecord) -> 
     }
     match (lang, command.starts_with("submit ")) {
         (Lang::En, true) => format!("A customer submits {what} to {who}"),
-        (Lang::Zh, true) => format!("一位顾客向 {who} 提交{what}"),
+        (Lang::Zh, true) => format!("用户向 {who} 提交{what}"),
         (Lang::En, false) => format!("Someone asks {who}: {}", quoted(command)),
         (Lang::Zh, false) => format!("有人请求 {who}：{}", quoted(&what)),
     }
@@ -97,7 +97,7 @@ fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<St
     } else {
         it(lang).into()
     };
-    let clauses = event_clauses(lang, names, record, &it, Vec::new());
+    let clauses = event_clauses(lang, names, record, &it);
     if clauses.is_empty() {
         return ignored_clause(lang, &it, record);
     }
@@ -107,17 +107,14 @@ fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<St
     })
 }
 
-/// Adds the step's events to `clauses`, which lack their subject. Only the first of all gets it.
+/// Lists the step's events. Only the first gets the subject.
 pub(super) fn event_clauses(
     lang: Lang,
     names: &[String],
     record: &StepRecord,
     subject: &str,
-    mut clauses: Vec<String>,
 ) -> Vec<String> {
-    if let Some(first) = clauses.first_mut() {
-        *first = format!("{subject}{}{first}", Text::new(" ", "").say(lang));
-    }
+    let mut clauses = Vec::new();
     for event in &record.events {
         let who = if clauses.is_empty() { subject } else { "" };
         let clause = event_clause(lang, names, event, who).trim_start().to_string();
@@ -165,7 +162,7 @@ pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Optio
 }
 
 /// Whether an event says the same as this message: "gateway asks worker-a to pay order 42".
-pub(super) fn is_told(record: &StepRecord, sent: &Sent) -> bool {
+fn is_told(record: &StepRecord, sent: &Sent) -> bool {
     let mut asks = record.events.iter().filter(|event| event.verb.name == "asks");
     asks.any(|event| event.number("node") == Some(sent.at.to.into()))
 }

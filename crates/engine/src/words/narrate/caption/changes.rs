@@ -2,19 +2,16 @@
 
 use faultline_kernel::phrase;
 
-use crate::catalog::Arena;
+use super::Step;
 use crate::kernel::{Action, NodeId};
-use crate::ledger::Account;
-use crate::protocols::card::{Card, Cell, Item, Machine, Slip};
+use crate::protocols::card::{Card, Cell, Item, Machine};
 use crate::protocols::quorum::Count;
-use crate::protocols::simulation::{Health, Simulation, StepRecord};
+use crate::protocols::simulation::Health;
 use crate::protocols::wording::{Phrase, Worded};
-use crate::words::narrate::{self, account_name};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::words::{Text, narrate};
 
 /// Returns the card of a node that has handled a message or a timer, before and after.
-fn cards(record: &StepRecord, before: &Simulation, after: &Simulation) -> Option<(Card, Card)> {
+fn cards(&Step { record, before, after, .. }: &Step<'_>) -> Option<(Card, Card)> {
     let node = record.node?;
     let has_acted = matches!(record.step.action, Action::Deliver(_) | Action::Fire { .. });
     if !has_acted || after.health(node) != Some(Health::Up) {
@@ -28,13 +25,9 @@ pub(super) fn items(card: &Card) -> impl Iterator<Item = &Item> {
 }
 
 /// Lists the counts that the step has raised or ended, as clauses without their subject: `has 3 of 5 grants`.
-pub(super) fn counts(
-    lang: Lang,
-    record: &StepRecord,
-    before: &Simulation,
-    after: &Simulation,
-) -> Vec<String> {
-    let Some((old, new)) = cards(record, before, after) else { return Vec::new() };
+pub(super) fn counts(step: &Step<'_>) -> Vec<String> {
+    let Step { lang, record, before, .. } = *step;
+    let Some((old, new)) = cards(step) else { return Vec::new() };
     let (old, new) = (Count::all_on(&old), Count::all_on(&new));
     let vote = record.arrived.as_ref().and_then(|arrived| {
         let (_, flight) = before.world().network().flights().find(|(at, _)| *at == arrived.at)?;
@@ -95,14 +88,11 @@ fn is_copy(one: &Cell, other: &Cell) -> bool {
     (one.index, one.term, &one.text) == (other.index, other.term, &other.text)
 }
 
-/// Tells of the last entry that the step has committed, and of its copies, as a clause without its subject.
-pub(super) fn commit(
-    lang: Lang,
-    record: &StepRecord,
-    before: &Simulation,
-    after: &Simulation,
-) -> Option<String> {
-    let (old, new) = cards(record, before, after)?;
+/// Tells of the last entry that the step has committed, as a clause without its subject. A majority is not counted
+/// out: the node may know of fewer copies than there are.
+pub(super) fn commit(step: &Step<'_>) -> Option<String> {
+    let Step { lang, after, .. } = *step;
+    let (old, new) = cards(step)?;
     let old = log(&old)?;
     let is_new =
         |cell: &Cell| !old.iter().any(|known| known.is_committed && known.index == cell.index);
@@ -110,72 +100,38 @@ pub(super) fn commit(
         log(&new)?.iter().rfind(|cell| cell.is_committed && cell.term.is_some() && is_new(cell))?;
     let cards: Vec<Card> = (0..).map_while(|node| after.card(NodeId(node))).collect();
     let logs = || cards.iter().filter_map(log);
+    let (copies, all) =
+        (logs().flatten().filter(|other| is_copy(cell, other)).count(), logs().count());
     // A snapshot does not show which entries it has.
     let words = if logs().flatten().any(|other| other.index == cell.index && other.term.is_none()) {
         Text::new("commits {}", "提交{}")
+    } else if 2 * copies > all {
+        Text::new("commits {}, which a majority has", "提交多数派已写入的{}")
     } else {
-        Text::new("commits {}, which is on {} of {} replicas", "提交已写入 {1}/{2} 副本的{0}")
+        Text::new("commits {}, which only {} of {} replicas have", "提交只写入了 {1}/{2} 副本的{0}")
     };
-    let copies = logs().flatten().filter(|other| is_copy(cell, other)).count();
-    Some(narrate::phrase(lang, &words.with([entry(cell), copies.into(), logs().count().into()])))
+    Some(narrate::phrase(lang, &words.with([entry(cell), copies.into(), all.into()])))
 }
 
-/// Tells what is new on the node's card, for a step that has no event.
-pub(super) fn on_card(
-    lang: Lang,
-    who: &str,
-    record: &StepRecord,
-    before: &Simulation,
-    after: &Simulation,
-) -> Option<String> {
-    let (old, new) = cards(record, before, after)?;
-    let said = |words: &Phrase| narrate::phrase(lang, words);
+/// Tells of the last entry that is new in the node's log, as a clause without its subject.
+pub(super) fn appended(step: &Step<'_>) -> Option<String> {
+    let (old, new) = cards(step)?;
     let is_new =
         |cell: &&Cell| !log(&old).unwrap_or_default().iter().any(|known| is_copy(known, cell));
-    if let Some(cell) = log(&new).and_then(|cells| cells.iter().rfind(is_new)) {
-        return Some(said(&phrase!(
-            "{} now has {} in its log",
-            "{}的日志里有了{}",
-            who,
-            entry(cell)
-        )));
-    }
-    let line = |item: &Item| match item {
-        Item::Fact(label, value)
-        | Item::Token(label, value)
-        | Item::Slip(Slip { label, value, left: None, .. })
-            if Count::shown_by(item).is_none() =>
-        {
-            let (label, value) = (said(label), said(value));
-            Some(if value.is_empty() { label } else { labelled(lang, &label, &value) })
-        }
-        _ => None,
-    };
-    let known: Vec<String> = items(&old).filter_map(line).collect();
-    let line = items(&new).filter_map(line).find(|line| !known.contains(line))?;
-    Some(said(&phrase!("{} notes “{}”", "{}记下“{}”", who, line.replace(['“', '”'], ""))))
+    let cell = log(&new)?.iter().rfind(is_new)?;
+    Some(narrate::phrase(step.lang, &phrase!("adds {} to its log", "把{}写入日志", entry(cell))))
 }
 
-/// Tells in brackets how the step has changed balances.
-pub(super) fn money(
-    lang: Lang,
-    arena: &Arena,
-    record: &StepRecord,
-    before: &Simulation,
-    after: &Simulation,
-) -> Option<String> {
+/// Tells the new balance of a customer whose money has moved.
+pub(super) fn money(step: &Step<'_>) -> Option<String> {
     // A phone only shows a balance, and its event says so.
-    if after.machines()[record.node?.index()] == Machine::Phone {
+    if step.machine(step.record.node?) == Machine::Phone {
         return None;
     }
-    let (old, new) = (before.books().accounts, after.books().accounts);
-    let moved = |(old, new): (&Account, &Account)| {
-        (old.owner == new.owner && old.balance != new.balance).then(|| {
-            let change = format!("{} → {}", old.balance, new.balance);
-            labelled(lang, &account_name(lang, arena, new.owner), &change)
-        })
-    };
-    let moved: Vec<String> = old.iter().zip(&new).filter_map(moved).collect();
-    let moved = moved.join(Text::new("; ", "；").say(lang));
-    (!moved.is_empty()).then(|| fill(Text::new(" ({})", "（{}）").say(lang), &[moved]))
+    let (old, new) = (step.before.books().accounts, step.after.books().accounts);
+    let (_, moved) = old.iter().zip(&new).find(|(old, new)| {
+        old.owner == new.owner && old.balance != new.balance && new.owner != "clearing"
+    })?;
+    let values = [moved.owner, &moved.balance.to_string()];
+    Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))
 }

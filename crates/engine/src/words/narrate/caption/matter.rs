@@ -1,4 +1,4 @@
-//! The damage that a caption begins with, and the reason why a blocked run does not go on.
+//! The damage that a caption names, and the reason why a blocked run does not go on.
 
 use super::changes::items;
 use crate::engine::Timeline;
@@ -8,32 +8,25 @@ use crate::protocols::card::{Item, LockState};
 use crate::protocols::simulation::{Health, Simulation};
 use crate::words::narrate::drift;
 use crate::words::narrate::units::{list, name};
-use crate::words::text::{fill, labelled};
+use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
 
-/// Names the law that the current step breaks. A step without news says so if the run is still blocked.
-pub(super) fn damage(lang: Lang, run: &Timeline, is_news: bool) -> Option<String> {
+/// Names the law that the current step breaks, and what blocks the run. An idle step says so if it is still blocked.
+pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(String, Vec<String>)> {
     let step = run.position();
     let breaks = || run.index().standing_breaks(step);
-    let mut older = breaks().filter(|(law, _)| !is_news && law.is_of_the_end);
+    let mut older = breaks().filter(|(law, _)| is_idle && law.is_of_the_end);
     let (law, _) = breaks().find(|(_, at)| *at as usize == step).or_else(|| older.next())?;
-    if *law == Law::MONEY_IS_CONSERVED {
-        return drift(lang, run.world().books().drift());
-    }
-    let mut breach = run.as_it_stands(*law).breach.say(lang).to_owned();
-    if lang == Lang::En
-        && let Some(initial) = breach.get_mut(..1)
-    {
-        initial.make_ascii_uppercase();
-    }
-    if *law == Law::A_SERIAL_ORDER_GIVES_THE_RESULT {
-        return Some(labelled(lang, &breach, &anomaly::briefly(lang, run.world().world())?));
-    }
-    let obstacles = if law.is_of_the_end { obstacles(lang, run.world()) } else { Vec::new() };
-    if obstacles.is_empty() {
-        return Some(breach);
-    }
-    Some(labelled(lang, &breach, &obstacles.join(Text::new("; ", "；").say(lang))))
+    let breach = if *law == Law::MONEY_IS_CONSERVED {
+        drift(lang, run.world().books().drift())?
+    } else if *law == Law::A_SERIAL_ORDER_GIVES_THE_RESULT {
+        anomaly::briefly(lang, run.world().world())?
+    } else {
+        run.as_it_stands(*law).breach.say(lang).to_owned()
+    };
+    let mut obstacles = if law.is_of_the_end { obstacles(lang, run.world()) } else { Vec::new() };
+    obstacles.truncate(2);
+    Some((breach, obstacles))
 }
 
 /// Lists who waits, who keeps a lock, and who is away.
@@ -63,13 +56,13 @@ fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     };
     let has = |kind: Claimed, node| kind.among(&claims).any(|claim| claim.lane == node);
     tell(Text::new("{} {} in doubt", "{} 仍未决"), &|node| has(Claimed::InDoubt, node));
-    tell(Text::new("money is still reserved at {}", "{} 仍预留着钱"), &|node| {
+    tell(Text::new("money is still reserved at {}", "{} 仍冻结着钱"), &|node| {
         has(Claimed::Reserved, node)
     });
     tell(Text::new("the lock still belongs to {}", "锁仍登记在 {} 名下"), &|node| {
         !is_queued && Claimed::OnRecord.among(&claims).any(|claim| claim.whose == node)
     });
-    tell(Text::new("{} {} down", "{} 已停机"), &|node| world.health(node) == Some(Health::Down));
+    tell(Text::new("{} {} down", "{} 已宕机"), &|node| world.health(node) == Some(Health::Down));
     tell(Text::new("{} {} paused", "{} 已暂停"), &|node| {
         world.health(node) == Some(Health::Paused)
     });

@@ -1,0 +1,91 @@
+//! Messages as a caption names them, and what a node sends.
+
+use super::Step;
+use crate::kernel::{Action, NodeId};
+use crate::protocols::card::Machine;
+use crate::protocols::simulation::Sent;
+use crate::protocols::wording::Phrase;
+use crate::words::Lang;
+use crate::words::narrate::labels::{phrase, send_clause};
+use crate::words::narrate::units::{list, name};
+
+/// An envelope's label, as far as a sentence can use it.
+pub(super) enum Label {
+    /// A protocol's name for a message: `PREPARE`, `Promise 2b`.
+    Name(String),
+    /// `unpaid`, `100.00`
+    Words(String),
+    None,
+}
+
+impl Step<'_> {
+    pub(super) fn machine(&self, node: NodeId) -> Machine {
+        self.after.machines()[node.index()]
+    }
+
+    /// Tells whether a node mostly answers requests.
+    pub(super) fn serves(&self, node: NodeId) -> bool {
+        matches!(
+            self.machine(node),
+            Machine::Server | Machine::Cache | Machine::Database | Machine::Bank
+        )
+    }
+
+    pub(super) fn label(&self, from: NodeId, short: &Phrase, wire: &str) -> Label {
+        let label = phrase(self.lang, short);
+        let is_data = matches!(short, Phrase::Data(_));
+        let is_amount = label.trim_matches(|sign: char| "-.0123456789".contains(sign)).is_empty();
+        let is_name = label.is_ascii()
+            && label.starts_with(|letter: char| letter.is_ascii_uppercase())
+            && !label.starts_with("I ");
+        // A database's answer only repeats the statement's keyword.
+        if is_name && self.machine(from) != Machine::Database {
+            Label::Name(label)
+        } else if is_name || is_data && wire.starts_with(&label) && !is_amount {
+            Label::None
+        } else {
+            Label::Words(label.replace(['“', '”'], ""))
+        }
+    }
+
+    /// Tells the node's first message as a clause without its subject. A broadcast counts as one.
+    pub(super) fn sends(&self) -> Vec<String> {
+        let Step { lang, names, record, .. } = *self;
+        let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
+        let telling =
+            record.sent.iter().find(|sent| sent.means.is_some() || Some(sent.at.to) == asker);
+        let Some(first) = telling.or(record.sent.first()) else { return Vec::new() };
+        if matches!(record.step.action, Action::Crash { .. }) {
+            return Vec::new();
+        }
+        let is_same = |sent: &&Sent| sent.means == first.means && sent.short == first.short;
+        let mut to: Vec<_> =
+            record.sent.iter().filter(is_same).map(|sent| name(names, sent.at.to)).collect();
+        to.dedup();
+        let goes_back = to.len() == 1 && asker == Some(first.at.to);
+        let answers = goes_back && self.serves(first.at.from);
+        // The clause is worded for one receiver: “asks each of a and b for its vote”.
+        let to = match (to.len(), lang) {
+            (1, _) | (_, Lang::Zh) => list(lang, &to),
+            (2, Lang::En) => format!("each of {}", list(lang, &to)),
+            (many, Lang::En) => format!("each of {many} machines"),
+        };
+        let label = self.label(first.at.from, &first.short, &first.text);
+        let told = match (label, &first.means) {
+            (Label::Name(label), _) if answers => self.say("answers {}", "返回 {}", &[&label]),
+            (Label::Words(label), _)
+                if answers && !phrase(Lang::En, &first.short).ends_with('?') =>
+            {
+                self.say("answers “{}”", "返回“{}”", &[&label])
+            }
+            (_, Some(means)) => send_clause(lang, &to, "", Some(means), false),
+            (Label::None, _) if goes_back => self.say("answers", "作出响应", &[]),
+            (Label::Name(label), _) => {
+                self.say("sends {} to {}", "向 {1} 发送 {0}", &[&label, &to])
+            }
+            (Label::Words(label), _) => self.say("tells {} “{}”", "告诉 {}“{}”", &[&to, &label]),
+            (Label::None, _) => self.say("sends {} a message", "向 {} 发送消息", &[&to]),
+        };
+        vec![told]
+    }
+}
