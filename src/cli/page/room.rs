@@ -80,7 +80,11 @@ impl Room {
     }
 
     /// `false`: this is known already.
-    pub(super) fn show(&mut self, shown: Shown) -> bool {
+    pub(super) fn show(&mut self, mut shown: Shown) -> bool {
+        // Lessons mark code with backticks, and phones show plain text.
+        for Both { en, zh } in [&mut shown.text, &mut shown.asks, &mut shown.why] {
+            [en, zh].into_iter().for_each(|text| text.retain(|letter| letter != '`'));
+        }
         if shown == self.shown {
             return false;
         }
@@ -199,6 +203,13 @@ mod tests {
     fn shown(question: &str, phase: Phase) -> Shown {
         let choices = vec![Both::default(); 3];
         Shown { question: question.to_owned(), phase, choices, ..Shown::default() }
+    }
+
+    #[test]
+    fn a_phone_sees_code_without_its_backticks() {
+        let mut room = Room::default();
+        room.show(Shown { text: Both::of(|_| "Send `DEL`.".into()), ..Shown::default() });
+        assert_eq!(room.see("a", NOW).unwrap().text.zh, "Send DEL.");
     }
 
     #[test]

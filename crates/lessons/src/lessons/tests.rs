@@ -1,5 +1,7 @@
 //! Every lesson plays, forwards and backwards, and its cure cures.
 
+mod wording;
+
 use super::*;
 use crate::engine::script::Part;
 use crate::engine::{By, Instruction, Until};

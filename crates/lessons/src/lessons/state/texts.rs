@@ -2,19 +2,20 @@
 
 use super::LessonState;
 use super::your_turn::does_harm;
-use crate::engine::script::Part;
+use crate::engine::script::{Change, Part};
 use crate::lessons::outcome::label;
 use crate::lessons::terms::FirstUses;
 use crate::words::terms::{self, Mention};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
-const AGAIN: Text = Text::new(
-    "The same faults again, with one change: “{}”.",
-    "同样的故障再来一遍，只改一处：“{}”。",
-);
-const FAULTLESS: Text = Text::new("Again, with one change: “{}”.", "再来一遍，只改一处：“{}”。");
-const ANEW: Text = Text::new("A new run: “{}”.", "新的一次运行：“{}”。");
+const AGAIN: Text =
+    Text::new("The same faults again, now with the cure.", "修复后，同样的故障再来一遍。");
+const FAULTLESS: Text = Text::new("Once more, now with the cure.", "修复后再来一遍。");
+const COMES_BACK: Text =
+    Text::new("The same crash, but now the machine comes back.", "同样的崩溃，但这次机器会恢复。");
+const ANEW: Text = Text::new("A new run begins.", "重新演示。");
+const OWN: Text = Text::new("Again, with one change ({}).", "再来一遍，只改一处（{}）。");
 
 impl LessonState {
     /// In paragraphs.
@@ -67,13 +68,19 @@ impl LessonState {
         self.at > 0 && self.pages[self.at - 1].run != self.told_run()
     }
 
-    /// Describes what the cure changes, or names the new protocol, at the part where a later run begins.
+    /// Says that a later run begins at this part. What it changes is left to the part's sentence, except in
+    /// somebody's own lesson, which may not say it.
     pub fn change(&self, lang: Lang) -> Option<String> {
         if !self.begins_a_run() {
             return None;
         }
+        let cure = self.lesson.script.task.cure.as_ref().and_then(|cure| cure.changes.first());
         let text = if self.lesson.is_introduction() {
             ANEW
+        } else if self.lesson.is_own() {
+            OWN
+        } else if matches!(cure, Some(Change::Restart(_))) {
+            COMES_BACK
         } else if self.rehearsals[self.told_run()].timeline().branch().log().iter().any(does_harm) {
             AGAIN
         } else {

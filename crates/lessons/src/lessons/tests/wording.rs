@@ -1,0 +1,76 @@
+//! The lessons' prose: each part has a sentence of its own, code is marked, and nothing explains the screen.
+
+use super::super::*;
+use crate::text::Said;
+
+fn all() -> Vec<Arc<Lesson>> {
+    built_in(|_| true)
+}
+
+/// Lists what a learner reads in a lesson's story, in both languages.
+fn prose(lesson: &Lesson) -> Vec<&str> {
+    let mut texts: Vec<&Said> = vec![&lesson.script.task.teaser];
+    for part in &lesson.script.task.parts {
+        texts.extend([&part.text, &part.slide, &part.exercise]);
+        let question = part.question.iter();
+        texts.extend(question.flat_map(|asked| [&asked.premise, &asked.text, &asked.reason]));
+    }
+    texts.into_iter().flat_map(|text| Lang::ALL.map(|lang| text.say(lang))).collect()
+}
+
+#[test]
+fn every_part_has_a_slide_in_both_languages() {
+    for lesson in all() {
+        for Part { text, slide, .. } in &lesson.script.task.parts {
+            let words = slide.own.split_whitespace().count();
+            assert!((3..=24).contains(&words) && slide.say(Lang::Zh) != slide.own, "{text:?}");
+        }
+    }
+}
+
+#[test]
+fn code_stands_between_backticks() {
+    let code =
+        ["=", "_", "()", "lock:order", "SELECT", "UPDATE", "INSERT", "DEL", "SETNX", "BRPOP"];
+    for lesson in all() {
+        for text in prose(&lesson) {
+            let plain = text.split('`').step_by(2).collect::<Vec<_>>().join(" ");
+            assert!(text.matches('`').count().is_multiple_of(2), "{text}");
+            assert!(!code.iter().any(|code| plain.contains(code)), "{text}");
+        }
+    }
+}
+
+#[test]
+fn no_story_explains_the_screen() {
+    let english =
+        ["Timeline", "Tools ›", "the stage", " lane", "ledger turns", "bubble", "envelope"];
+    let chinese = ["时间线", "拓扑图", "泳道", "卡片", "气泡", "信封", "图中"];
+    for lesson in all() {
+        for text in prose(&lesson) {
+            assert!(!english.iter().chain(&chinese).any(|word| text.contains(word)), "{text}");
+        }
+    }
+}
+
+#[test]
+fn the_line_before_a_later_run_names_no_setting() {
+    for lesson in with_recipes() {
+        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
+        while lecture.turn_to(lecture.number() + 1) {
+            let change = lecture.change(Lang::En).unwrap_or_default();
+            assert!(!change.contains([':', '“']) && change.len() < 50, "{change}");
+        }
+    }
+}
+
+#[test]
+fn chinese_uses_the_terms_of_engineers() {
+    let odd =
+        ["结清", "预选", "中止", "断链", "顾客", "停机", "再次请求", "法定集合", "舞台", "对策"];
+    let (lessons, glossary) = (all(), crate::words::glossary(Lang::Zh));
+    let terms = glossary.iter().flat_map(|(name, meaning)| [*name, *meaning]);
+    for text in lessons.iter().flat_map(|lesson| lesson.source.lines()).chain(terms) {
+        assert!(!odd.iter().any(|word| text.contains(word)), "{text}");
+    }
+}
