@@ -238,16 +238,16 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
         Lang::ALL.map(|lang| headline(lang, &session)),
         [
             "Transfer 7 blocked for 160 s, then aborted; the customer got no answer",
-            "转账 7 阻塞了 160 秒，之后已中止；顾客没有得到答复"
+            "转账 #7 阻塞了 160 秒，之后已回滚；用户没有得到答复"
         ]
     );
     let told = |session: &Session| caption(Lang::En, &session.page.run().look()).expect("a step");
-    assert!(session.is_red() && told(&session).starts_with("The customer got no answer. "));
+    assert!(session.is_red() && told(&session).ends_with("the customer got no answer."));
     causes(&mut session, "every_transfer_is_settled");
     assert!(!session.text().contains("never settled"), "{}", session.text());
     session.act(Act::Seek(60));
     assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
-    assert!(told(&session).starts_with("Transfer never settled: "));
+    assert!(told(&session).contains("are in doubt, and transfers is down"));
 }
 
 #[test]
@@ -277,7 +277,8 @@ fn what_if_brings_a_crashed_coordinator_back() {
     session.ask("what-if", None);
     let returns = listed(&session, "transfers comes back after: never");
     assert_eq!(returns[0].tone, Tone::Good, "{returns:?}");
-    assert!(returns.last().is_some_and(|late| late.text.ends_with("the customer got no answer")));
+    let late = &returns.last().expect("a stretch").text;
+    assert!(late.ends_with("Transfer 7 aborted; the customer got no answer"), "{late}");
     session.fill("dial-0", "1000000");
     assert!(!session.is_red() && session.text().contains("transfers comes back after: 1 s"));
 

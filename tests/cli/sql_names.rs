@@ -32,7 +32,7 @@ fn a_booking_is_told_by_its_calls_and_by_the_query_that_finds_a_row() {
         assert!(told.contains("book(7, 3)") && told.contains("“overbooked”"), "{asked}: {told}");
         assert!(!told.contains("“too_many”"), "{asked}: {told}");
         let told = told.replace("wallet/sql", "").to_lowercase();
-        for foreign in ["alice", "pay", "paid", "wallet", "money", "customer", "付款", "顾客", "钱"]
+        for foreign in ["alice", "pay", "paid", "wallet", "money", "customer", "付款", "用户", "钱"]
         {
             assert!(!told.contains(foreign), "{asked} says {foreign}: {told}");
         }

@@ -48,7 +48,7 @@ fn a_lease_does_not_make_up_for_a_lost_delete() {
 #[test]
 fn every_queue_in_redis_names_its_persistence() {
     for queue in ["redis-list", "redis-reliable", "celery", "sharing", "bullmq"] {
-        assert_prints(&["code", &format!("queue/{queue}")], "a failover can even with it");
+        assert_prints(&["code", &format!("queue/{queue}")], "a failover can lose them");
     }
 }
 

@@ -14,7 +14,7 @@ const DOUBLE_CHARGE: Experiment = Experiment {
     name: "double-charge",
     title: Text::new(
         "How long a pause until the customer pays twice?",
-        "暂停多久，顾客会被扣两次款？",
+        "暂停多久，用户会被扣两次款？",
     ),
     gloss: Text::new(
         "The worker that holds the lock needs 5 s for the order, and pauses once at a random moment, for garbage \
@@ -24,7 +24,7 @@ const DOUBLE_CHARGE: Experiment = Experiment {
     finding: Text::new(
         "The lease is the limit: if the pause is as long, about half of the customers pay twice, and a few seconds later all \
          of them. Fencing tokens prevent it.",
-        "界限就是租约：暂停与租约一样长时，约一半顾客被扣两次款；再长几秒，所有人都会。栅栏令牌可以避免。",
+        "界限就是租约：暂停与租约一样长时，约一半用户被扣两次款；再长几秒，所有人都会。栅栏令牌可以避免。",
     ),
     x: Text::new("length of the pause, in seconds", "暂停时长（秒）"),
     y: Text::new("chance of a double charge", "重复扣款的概率"),
@@ -248,7 +248,7 @@ const SURVIVAL: Experiment = Experiment {
         "Each replica crashes about every 100 minutes, and a customer asks for a deposit. Paxos needs a majority. Without \
          repair the curve is the survival function R(t), which can only fall. The formula 1 − e^−(at + b), which is in \
          circulation for it, grows with time: it is the chance of having failed.",
-        "每个副本大约每 100 分钟崩溃一次，这时有顾客请求存款。Paxos 需要多数副本存活。不修复时，曲线就是生存函数 R(t)，只会\
+        "每个副本大约每 100 分钟崩溃一次，这时有用户请求存款。Paxos 需要多数副本存活。不修复时，曲线就是生存函数 R(t)，只会\
          下降。流传的公式 1 − e^−(at + b) 却随时间增大：那其实是已经失效的概率。",
     ),
     finding: Text::new(

@@ -193,7 +193,7 @@ impl Search {
             return (BREAKS, Tone::Bad);
         }
         if self.judge.survey.loss().is_some() {
-            return (Text::new("An outage can lose money", "停机可能造成资损"), Tone::Bad);
+            return (Text::new("An outage can lose money", "宕机可能造成资损"), Tone::Bad);
         }
         if self.judge.passes_program() {
             return (Text::new("Nothing found", "没有发现问题"), Tone::Good);

@@ -22,7 +22,7 @@ const HEADS: [Text; 2] = [
 const DOES_NOT_FIT: Text = Text::new("a fault does not apply here", "有故障不适用于此协议");
 const NONE: Text = Text::new("–", "–");
 const NO_WORSE: Text = Text::new("no worse", "没有更糟");
-const UNANSWERED: Text = Text::new("the customer still waits", "顾客仍在等待");
+const UNANSWERED: Text = Text::new("the customer still waits", "用户仍在等待");
 
 pub(super) struct MyFaults {
     run: Timeline,

@@ -12,7 +12,7 @@ const CLAIMS: [Counted; 7] = [
     (|it| it.kind == Claimed::Held, Text::new("hold a valid lease", "持有有效租约")),
     (|it| it.kind == Claimed::Believed, Text::new("believe they hold the lock", "认为自己持有锁")),
     (|it| it.kind == Claimed::InDoubt, Text::new("are in doubt", "处于未决状态")),
-    (|it| it.kind == Claimed::Reserved, Text::new("have set money aside", "已预留资金")),
+    (|it| it.kind == Claimed::Reserved, Text::new("have set money aside", "已冻结资金")),
     (
         |it| it.kind == Claimed::Undoable,
         Text::new("can still undo their part", "仍可回滚自己的部分"),

@@ -77,8 +77,8 @@ fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
 fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
     let page = opened("fix-it-two-picks");
     assert_eq!(page.notice, None);
-    assert_shows(&page, &["Make the lease longer", "first pick", "The search attacks it"]);
-    assert_shows(&page, &["Use one idempotency key for each order", "The search attacks it"]);
+    assert_shows(&page, &["Make the lease longer", "first pick", "Trying to break it"]);
+    assert_shows(&page, &["Use one idempotency key for each order", "Trying to break it"]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
 }
 

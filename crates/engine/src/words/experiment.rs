@@ -126,7 +126,7 @@ fn percent(share: f64) -> String {
 pub fn costs(lang: Lang, arena: &Arena, costs: &[(&Entry, PaymentCost)]) -> Bars {
     let gloss = Text::new(
         "What one payment costs until the customer has an answer, if nothing goes wrong.",
-        "一切正常时，一笔付款到顾客得到结果为止的代价。",
+        "一切正常时，一笔付款到用户得到结果为止的代价。",
     );
     let heads = [
         Text::new("messages", "消息数"),

@@ -42,7 +42,7 @@ pub(crate) fn kind(lang: Lang, fault: Fault) -> &'static str {
         (Lang::En, _) => fault.words().0,
         (Lang::Zh, Fault::Crash) => "崩溃",
         (Lang::Zh, Fault::Pause) => "暂停",
-        (Lang::Zh, Fault::Cut) => "断链",
+        (Lang::Zh, Fault::Cut) => "网络中断",
         (Lang::Zh, Fault::Drop) => "丢失",
         (Lang::Zh, Fault::Duplicate) => "重复",
         (Lang::Zh, Fault::Delay) => "延迟",

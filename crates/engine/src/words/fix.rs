@@ -42,7 +42,7 @@ pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
     let answer = match fix.expected {
         None => Text::new("", ""),
         Some(Expected::Fails) => Text::new("Fails on the same run. ", "同样的运行就出错。"),
-        Some(Expected::Broken) => Text::new("The search breaks it. ", "会被搜索攻破。"),
+        Some(Expected::Broken) => Text::new("The search breaks it. ", "注入故障后会出错。"),
         Some(Expected::Remains) if fix_it.goal.law.costs_only_time() => Text::new(
             "Cures this, though some faults may still mean waiting. Another problem remains. ",
             "本课的问题解决了，但有些故障下仍可能要等待，而且还有隐患。",
@@ -72,7 +72,12 @@ pub fn attack(lang: Lang, fix_it: &FixIt, harder: bool) -> String {
         _ => say(lang, "The search may use {}.", "搜索最多注入 {}。", &[&budget(lang, &allowed)]),
     }];
     if !allowed.victims.is_empty() {
-        said.push(say(lang, "New machines can fail, too.", "新增的机器也可能出故障。", &[]));
+        said.push(say(
+            lang,
+            "The machines that a fix adds can fail, too.",
+            "新增的机器也可能出故障。",
+            &[],
+        ));
     }
     if fix_it.attack.blocking {
         said.push(say(
@@ -125,7 +130,7 @@ const fn noun(fault: Fault) -> Text {
     match fault {
         Fault::Crash => Text::new("crash", "崩溃"),
         Fault::Pause => Text::new("pause", "暂停"),
-        Fault::Cut => Text::new("cut link", "断链"),
+        Fault::Cut => Text::new("cut link", "网络中断"),
         Fault::Drop => Text::new("lost message", "消息丢失"),
         Fault::Duplicate => Text::new("duplicate", "消息重复"),
         Fault::Delay => Text::new("delay", "消息延迟"),
@@ -175,7 +180,7 @@ pub fn headline(lang: Lang, ruling: &Ruling) -> String {
             Text::new("Fails: the same run never ends.", "同样的运行停不下来。")
         }
         Conclusion::PaysNobody => Text::new("Fails: nobody is paid.", "一笔付款都没有成功。"),
-        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "被搜索攻破：{}。"),
+        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "注入故障后出错：{}。"),
         Conclusion::Remains { .. } if is_goal_spared(ruling) => Text::new(
             "Cures this {}, but a problem remains.",
             "{}时，本课的问题解决了，但还有隐患。",
@@ -237,8 +242,8 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
         ),
         Conclusion::Holds if is_goal_spared(ruling) => say(
             lang,
-            "Further faults may last for ever, so only the money was checked under the whole attack.",
-            "其余故障可能永不恢复，所以在全部攻击下只检查了资金安全。",
+            "With more faults it may get stuck, but no money is lost.",
+            "故障更多时可能卡住，但钱不会出错。",
             &[],
         ),
         Conclusion::Holds => held(lang, ruling),

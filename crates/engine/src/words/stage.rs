@@ -3,18 +3,18 @@
 use super::Text;
 
 pub const TITLE: Text =
-    Text::new("Stage: the machines and their messages", "舞台：各台机器及其消息");
+    Text::new("Stage: the machines and their messages", "拓扑图：各台机器及其消息");
 pub const HINT: Text =
     Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
 pub const LEGEND: Text = Text::new(
     "On the stage, a card shows a machine’s memory, and below it its disk. A ring is time that runs out. Amber is \
      a fault or a danger, red is a broken law. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
      wires to cut them, or between machines to put a wall there.",
-    "舞台上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示故障或隐患，红色表示不变量被违反。\
+    "拓扑图上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示故障或隐患，红色表示不变量被违反。\
      沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断，在机器之间划一道则形成分区。",
 );
 pub const VIEW: Text = Text::new("Picture", "视图");
-pub const STAGE: Text = Text::new("Stage", "舞台");
+pub const STAGE: Text = Text::new("Stage", "拓扑图");
 pub const BOTH: Text = Text::new("Both", "两者");
 pub const TIMELINE: Text = Text::new("Timeline", "时间线");
 
@@ -48,20 +48,20 @@ pub const OVERWRITTEN: Text = Text::new("overwritten", "已被覆盖");
 pub const MORE_ITEMS: Text = Text::new("{} more", "另有 {} 项");
 pub const NEXT: Text = Text::new("next: {}", "下一条 {}");
 pub const SENT: Text = Text::new("{} sent", "已发出 {}");
-pub const ROW: Text = Text::new("row {}", "行锁 {}");
+pub const ROW: Text = Text::new("row: {}", "行锁 {}");
 pub const DEADLOCK: Text = Text::new("deadlock", "死锁");
 
 // Beliefs
 
 pub const HOLDS: Text = Text::new("I hold the lock", "锁在我手里");
-pub const BUT_ON_RECORD: Text = Text::new("but {} is on record", "但记录上是 {}");
-pub const BUT_NOBODY: Text = Text::new("but nobody is on record", "但记录上无人持锁");
+pub const BUT_ON_RECORD: Text = Text::new("but {} has it", "但锁在 {} 手里");
+pub const BUT_NOBODY: Text = Text::new("but the lock is free", "但锁已无人持有");
 pub const BUT_ALSO: Text = Text::new("but so does {}", "但 {} 也这么认为");
 pub const BUT_LEASE_OVER: Text = Text::new("but the lease is over", "但租约已过期");
-pub const IN_DOUBT: Text = Text::new("Commit or abort?", "提交还是中止？");
+pub const IN_DOUBT: Text = Text::new("Commit or abort?", "提交还是回滚？");
 pub const LOCKED: Text = Text::new("account locked", "账户已锁定");
 pub const RESERVED: Text = Text::new("Confirm or cancel?", "确认还是取消？");
-pub const SET_ASIDE: Text = Text::new("money reserved", "资金已预留");
+pub const SET_ASIDE: Text = Text::new("money reserved", "资金已冻结");
 pub const UNDOABLE: Text = Text::new("Keep or undo?", "保留还是回滚？");
 pub const WRITTEN: Text = Text::new("already written", "已写入");
 pub const TASK: Text = Text::new("task {}", "任务 {}");
@@ -89,7 +89,7 @@ pub const CRASH: Text = Text::new("Crash", "崩溃");
 pub const RESTART: Text = Text::new("Restart", "重启");
 pub const DELAY: Text = Text::new("Delay {}", "延迟 {}");
 pub const LOSE: Text = Text::new("Lose", "丢弃");
-pub const DUPLICATE: Text = Text::new("Duplicate", "复制");
+pub const DUPLICATE: Text = Text::new("Duplicate", "重复投递");
 pub const CUT: Text = Text::new("Cut", "切断");
 pub const MEND: Text = Text::new("Mend", "接通");
 pub const CUT_TO: Text = Text::new("Cut → {}", "切断 → {}");

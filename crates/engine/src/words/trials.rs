@@ -25,7 +25,7 @@ pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
                 _ if is_bad || ending.payment.times() == 0 => Text::new("stuck: {}", "卡住：{}"),
                 Settlement::Open | Settlement::GivenUp => Text::new(
                     "stuck: {}, but the customer is not told",
-                    "卡住：{}，但顾客没有得到结果",
+                    "卡住：{}，但用户没有得到结果",
                 ),
                 _ => Text::new("stuck: {}, but others still wait", "卡住：{}，但仍有人在等待"),
             };

@@ -150,14 +150,14 @@ const WAITS: [(Claimed, Text); 3] = [
         Text::new(
             "A bank that has promised its part may neither commit nor abort by itself: the others might do the opposite. \
              So the money at {} stays locked until the decision arrives.",
-            "银行一旦作出承诺，就既不能自行提交，也不能自行中止，因为其他银行可能正好相反。所以在收到决定之前，{} 的资金一直被锁定。",
+            "银行一旦作出承诺，就既不能自行提交，也不能自行回滚，因为其他银行可能正好相反。所以在收到决定之前，{} 的资金一直被锁定。",
         ),
     ),
     (
         Claimed::Reserved,
         Text::new(
             "Only a Confirm or a Cancel ends a reservation. Until one arrives, the money at {} stays reserved.",
-            "只有 Confirm 或 Cancel 才能结束预留。在收到之前，{} 的资金一直被冻结。",
+            "只有 Confirm 或 Cancel 才能解冻。在收到之前，{} 的资金一直被冻结。",
         ),
     ),
     (

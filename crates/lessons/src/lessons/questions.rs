@@ -98,7 +98,7 @@ impl Answer {
             Lang::En => {
                 let service = service.unwrap_or_else(|| "the lock service".into());
                 let asks = match about {
-                    About::OnRecord => format!("who will {service} have on record as the holder?"),
+                    About::OnRecord => format!("who will hold the lock according to {service}?"),
                     About::Believers => "who will believe they hold the lock?".into(),
                     About::BelieverCount => {
                         "how many workers will believe they hold the lock?".into()
@@ -134,9 +134,9 @@ impl Answer {
                     }
                     About::Balance(owner) => format!("{owner} 的账户里会有多少钱？"),
                     About::Told => format!("{service} 会通知几个 worker？"),
-                    About::Waits(Claimed::Reserved) => "哪些银行预留着钱？".into(),
+                    About::Waits(Claimed::Reserved) => "哪些银行冻结着钱？".into(),
                     About::Waits(_) => "哪些银行仍未决？".into(),
-                    About::Done => format!("哪些银行已执行了转账 {order} 中自己的部分？"),
+                    About::Done => format!("哪家银行会提交转账 #{order}？"),
                     About::Leaders => "谁会认为自己是领导者？".into(),
                     About::Total => "所有账户一共会有多少钱？".into(),
                     About::Cached => "缓存里的余额会是多少？".into(),

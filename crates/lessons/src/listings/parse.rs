@@ -10,8 +10,8 @@ use crate::text::Text;
 
 /// The first line of a role whose handlers are safe only one at a time, as the simulation runs them.
 const SERIAL: Text = Text::new(
-    "All handlers share one lock. Waits free it",
-    "所有处理函数共用一把锁，等待期间才释放",
+    "One handler runs at a time, until it waits",
+    "同一时刻只运行一个处理函数，等待时才让出",
 );
 
 /// Reads a file of the setup's arena, if it exists. `names` are those of its machines.

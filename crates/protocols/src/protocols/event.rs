@@ -22,7 +22,8 @@ pub struct Verb {
 
 /// Declares an arena's verbs: each with its name, its label in both languages, its numbers, and its clause in both.
 macro_rules! verbs {
-    ($($verb:ident $name:literal $label:literal $zh_label:literal [$($number:literal),*] $en:literal $zh:literal;)+) => {
+    ($($verb:ident $name:literal $label:literal $zh_label:literal [$($number:literal),*] $en:literal $zh:literal
+        $(if $counted:literal is 1 $singular:literal)?;)+) => {
         pub(super) static VERBS: [&Verb; [$($name),+].len()] = [$(&$verb),+];
         $(#[doc(hidden)]
         #[allow(unreachable_pub, reason = "some arenas keep their events private")]
@@ -30,7 +31,12 @@ macro_rules! verbs {
             name: $name,
             label: Text::new($label, $zh_label),
             numbers: &[$($number),*],
-            says: |_| Text::new($en, $zh),
+            says: |_number| {
+                $(if _number($counted) == Some(1) {
+                    return Text::new($singular, $zh);
+                })?
+                Text::new($en, $zh)
+            },
         };)+
     };
 }

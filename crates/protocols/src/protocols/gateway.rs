@@ -62,7 +62,9 @@ impl Dated for Submit {}
 impl Submit {
     /// `order 42`
     pub fn what(&self) -> Phrase {
-        Text::new("{} {}", "{} {}").with([self.0.into(), self.1.into()])
+        // In Chinese, “存款 1” would be an amount. Nobody takes an order's number for one.
+        let zh = if self.0.en == "order" { "{} {}" } else { "{} #{}" };
+        Text::new("{} {}", zh).with([self.0.into(), self.1.into()])
     }
 }
 
@@ -147,7 +149,7 @@ impl Gateway {
             Settlement::Open => Some(Text::new("open", "待支付")),
             Settlement::Acknowledged => Some(self.errand.done),
             Settlement::Declined => {
-                Some(Text::new("declined, customer told", "已拒绝，已通知顾客"))
+                Some(Text::new("declined, customer told", "已拒绝，已通知用户"))
             }
             Settlement::GivenUp => {
                 Some(Text::new("given up, a person must look", "已放弃，需人工处理"))

@@ -145,7 +145,7 @@ impl TimerWords {
 pub fn ask_again(of: impl Display) -> TimerWords {
     TimerWords::new(
         "ask-again-",
-        Text::new("asks again", "再次请求"),
+        Text::new("asks again", "重试"),
         Text::new("{it} has no answer yet", "{it}还没有收到响应"),
     )
     .of(of)

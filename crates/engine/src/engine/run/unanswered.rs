@@ -8,7 +8,7 @@ use crate::kernel::Span;
 use crate::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
 use crate::text::Text;
 
-const UNANSWERED: Text = Text::new("the customer got no answer", "顾客没有得到答复");
+const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 
 impl Timeline {
     /// Words a broken law for what is still wrong at the current step.

@@ -24,7 +24,7 @@ pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) ->
         Action::Duplicate(at) => (
             Text::new(
                 "A message from {} to {} is duplicated, and will arrive twice",
-                "从 {} 发往 {} 的一条消息被重复发送，会到达两次",
+                "从 {} 发往 {} 的一条消息被重复投递，会到达两次",
             ),
             vec![node(at.from), node(at.to)],
         ),

@@ -83,7 +83,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
                 (text, vec![list(lang, &links.clone().filter_map(wire).collect::<Vec<_>>())])
             }
             (Instruction::Fire { node, timer }, _) if asks_again(timer) => {
-                (Text::new("{} asks again", "{} 再次请求"), vec![name(&names, *node)])
+                (Text::new("{} asks again", "{} 重试"), vec![name(&names, *node)])
             }
             (Instruction::Do(Action::Command(nth)), _) => (
                 Text::new("request: {}", "请求：{}"),
@@ -97,7 +97,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
             ) => {
                 let text = match action {
                     Action::Drop(_) => Text::new("lose {}{} → {}", "丢弃 {}{} → {}"),
-                    Action::Duplicate(_) => Text::new("duplicate {}{} → {}", "复制 {}{} → {}"),
+                    Action::Duplicate(_) => Text::new("duplicate {}{} → {}", "重复投递 {}{} → {}"),
                     _ => Text::new("delay {}{} → {}", "延迟 {}{} → {}"),
                 };
                 let short = envelope(run, it, *at).map(|it| quoted(&phrase(lang, &it)) + " ");
@@ -187,7 +187,7 @@ fn action_phrase(
         Action::Elapse => (Text::new("let time pass", "让时间流逝"), vec![]),
         Action::Deliver(at) => (Text::new("deliver {} now", "立即送达{}"), vec![message(at)]),
         Action::Drop(at) => (Text::new("drop {}", "丢弃{}"), vec![message(at)]),
-        Action::Duplicate(at) => (Text::new("duplicate {}", "重复发送{}"), vec![message(at)]),
+        Action::Duplicate(at) => (Text::new("duplicate {}", "重复投递{}"), vec![message(at)]),
         Action::Delay(at, by) => {
             (Text::new("delay {} by {}", "把{}延迟 {}"), vec![message(at), time(by)])
         }
@@ -196,7 +196,7 @@ fn action_phrase(
             vec![node(id), ordinal(timer)],
         ),
         Action::Command(nth) => (
-            Text::new("send the customer’s request {}", "发出顾客的第 {} 个请求"),
+            Text::new("send the customer’s request {}", "发出用户的第 {} 个请求"),
             vec![ordinal(nth)],
         ),
         Action::Crash { node: id, keep: 0 } => {

@@ -12,7 +12,7 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");
-const ABORTED: Text = Text::new("aborted", "已中止");
+const ABORTED: Text = Text::new("aborted", "已回滚");
 
 /// `Order 42 charged twice`, and the money that was created or lost. Nothing is said of a payment that nobody has
 /// asked for, unless there is no other.
@@ -158,8 +158,8 @@ pub fn settlement_word(lang: Lang, settlement: Settlement) -> &'static str {
     match settlement {
         Settlement::NotSubmitted => Text::new("not submitted", "未提交"),
         Settlement::Open => Text::new("open", "待支付"),
-        Settlement::Acknowledged => Text::new("done, customer told", "已完成，已通知顾客"),
-        Settlement::Declined => Text::new("declined, customer told", "已拒绝，已通知顾客"),
+        Settlement::Acknowledged => Text::new("done, customer told", "已完成，已通知用户"),
+        Settlement::Declined => Text::new("declined, customer told", "已拒绝，已通知用户"),
         Settlement::GivenUp => Text::new("given up, a person must look", "已放弃，需人工处理"),
     }
     .say(lang)

@@ -220,7 +220,7 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
 fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let words = Text::new(
         "Money can be lost for good: 1 crash of {} (down for {}) uses up every retry.",
-        "资金可能永久丢失：{} 崩溃一次（停机 {}），重试就会耗尽。",
+        "资金可能永久丢失：{} 崩溃一次（宕机 {}），重试就会耗尽。",
     );
     let lost =
         fill(words.say(lang), &[names(lang, survey, &[node]), span(lang, finding.downtime())]);

@@ -22,7 +22,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     if survey.outages().any(|(_, finding)| !finding.is_loss() && finding.is_given_up()) {
         let given_up = Text::new(
             "In a long outage the customer’s request is given up. A person must then check whether it went through.",
-            "停机时间一长，顾客的请求就会被放弃，之后需要人工核实它是否已经执行。",
+            "宕机时间一长，用户的请求就会被放弃，之后需要人工核实它是否已经执行。",
         );
         notes.push(given_up.say(lang).to_owned());
     }
@@ -38,7 +38,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     {
         let in_the_end = Text::new(
             "Pauses and cuts may last for ever, so settlement is not checked under them.",
-            "暂停和断链可能永不结束，所以不在这两种故障下检查最终是否有结果。",
+            "暂停和网络中断可能永不结束，所以不在这两种故障下检查最终是否有结果。",
         );
         notes.push(in_the_end.say(lang).to_owned());
     }

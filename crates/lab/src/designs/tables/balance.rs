@@ -53,7 +53,7 @@ pub(super) static TABLE: Table = Table {
             setup: "run wallet/check-then-debit\nset isolation serializable",
             advice: Text::new(
                 "When the rule spans several rows, and your code retries aborted transactions.",
-                "适合规则涉及多行的场景，代码要能重试被中止的事务。",
+                "适合规则涉及多行的场景，代码要能重试被回滚的事务。",
             ),
         },
     ],

@@ -21,7 +21,7 @@ pub(super) static TABLE: Table = Table {
             setup: "run agree/primary-backup\nset failover by-time-out",
             advice: Text::new(
                 "Only if something switches the old primary off first.",
-                "只有能先确保旧主节点停机时才可以用。",
+                "只有能先确保旧主节点宕机时才可以用。",
             ),
         },
         Design {

@@ -56,7 +56,7 @@ pub(super) static TABLE: Table = Table {
             setup: "run checkout/ask-and-reconcile\nset customer closes-tab",
             advice: Text::new(
                 "When the customer cannot wait until the next morning.",
-                "适合顾客等不到第二天的业务。",
+                "适合用户等不到第二天的业务。",
             ),
         },
     ],

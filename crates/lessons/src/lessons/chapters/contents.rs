@@ -249,7 +249,7 @@ pub static CHAPTERS: &[Chapter] = &[
             core(
                 "how-sagas-and-tcc-work",
                 "Commit and compensate, or reserve and confirm",
-                "先提交再补偿，或先预留再确认",
+                "先提交再补偿，或先冻结再确认",
             ),
             core("bob-has-spent-it", "A saga compensates too late", "Saga 的补偿来得太晚"),
             core(

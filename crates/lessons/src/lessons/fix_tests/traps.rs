@@ -87,8 +87,11 @@ fn a_goal_that_stands_only_a_part_of_the_attack_says_why() {
     let answer = says(terms);
     assert!(answer.starts_with("The money is safe. The goal holds with up to 1 fault"), "{answer}");
     assert!(answer.contains("only the money was checked under the whole attack"), "{answer}");
-    assert!(answer.contains("1 fault (crash of worker-a). Further faults may last"), "{answer}");
-    assert!(!says(&terms.replace(" pause", "")).contains("Further faults"));
+    assert!(
+        answer.contains("1 fault (crash of worker-a). With more faults it may get stuck"),
+        "{answer}"
+    );
+    assert!(!says(&terms.replace(" pause", "")).contains("With more faults"));
 }
 
 #[test]

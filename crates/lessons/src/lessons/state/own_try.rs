@@ -16,7 +16,8 @@ const MOST_TOLD: usize = 2;
 
 const COUNTS: Text = Text::new("That counts: the same damage.", "这样也行：后果相同。");
 const OTHER: Text = Text::new("That breaks it in another way.", "也出了问题，但不是这一课的问题。");
-const UNHARMED: Text = Text::new("That does not do the damage.", "这样不会引发本课的问题。");
+const UNHARMED: Text =
+    Text::new("That does not cause this lesson’s problem.", "这样不会引发本课的问题。");
 const TOO_SHORT: Text = Text::new("The right fault, but too short.", "故障选对了，但时间太短。");
 const UNDECIDED: Text =
     Text::new("That only leaves something unfinished.", "这样只是让某一步没能完成。");

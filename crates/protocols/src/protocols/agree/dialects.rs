@@ -25,10 +25,10 @@ static CHAIN: Dialect = Dialect {
     ..VIEWS
 };
 static BALLOTS: Dialect = Dialect {
-    term: Text::new("ballot", "轮次"),
+    term: Text::new("ballot", "提案编号"),
     verbs: &ballots::VERBS,
     as_broken: |law, _| {
-        two_leaders(law, Text::new("two leaders in a ballot", "一个轮次有两位领导者"))
+        two_leaders(law, Text::new("two leaders in a ballot", "一个提案编号有两位领导者"))
     },
     ..Dialect::PLAIN
 };
@@ -51,11 +51,11 @@ mod ballots {
 
     verbs! {
         STANDS "stands" "stands" "参选" ["term"]
-            "{who} stands for election in ballot {term}" "{who}在轮次 {term} 参加选举";
+            "{who} stands for election in ballot {term}" "{who}以提案编号 {term} 参加选举";
         LEADS "leads" "leads" "当选" ["term"]
-            "{who} is the leader of ballot {term}" "{who}成为轮次 {term} 的领导者";
+            "{who} is the leader of ballot {term}" "{who}成为提案编号 {term} 的领导者";
         STEPS_DOWN "steps-down" "steps down" "退位" ["term"]
-            "{who} learns of ballot {term}, and no longer leads" "{who}得知轮次 {term} 已开始，不再是领导者";
+            "{who} learns of ballot {term}, and no longer leads" "{who}得知提案编号 {term} 已开始，不再是领导者";
     }
 }
 

@@ -30,7 +30,7 @@ pub static SUBMITS: Verb = Verb {
     label: Text::new("submits", "提交"),
     numbers: &["deposit"],
     says: |_| {
-        Text::new("{who} records deposit {deposit} as open", "{who}把存款 {deposit} 记为“处理中”")
+        Text::new("{who} records deposit {deposit} as open", "{who}把存款 #{deposit} 记为“处理中”")
     },
 };
 
@@ -39,18 +39,18 @@ pub static ASKS: Verb = Verb {
     label: Text::new("asks", "请求存款"),
     numbers: &["deposit", "node"],
     says: |_| {
-        Text::new("{who} asks {node} for deposit {deposit}", "{who}请 {node} 执行存款 {deposit}")
+        Text::new("{who} asks {node} for deposit {deposit}", "{who}请 {node} 执行存款 #{deposit}")
     },
 };
 
 pub static ACKNOWLEDGES: Verb = Verb {
     name: "acknowledges",
-    label: Text::new("acknowledges", "通知顾客"),
+    label: Text::new("acknowledges", "通知用户"),
     numbers: &["deposit"],
     says: |_| {
         Text::new(
             "{who} tells the customer what became of deposit {deposit}",
-            "{who}把存款 {deposit} 的结果通知顾客",
+            "{who}把存款 #{deposit} 的结果通知用户",
         )
     },
 };
@@ -62,7 +62,7 @@ pub static GIVES_UP: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} gives up on deposit {deposit}: a person has to look at it",
-            "{who}放弃存款 {deposit}，需要人工处理",
+            "{who}放弃存款 #{deposit}，需要人工处理",
         )
     },
 };
@@ -93,7 +93,7 @@ pub static VOTES: Verb = Verb {
     label: Text::new("votes", "投票"),
     numbers: &["term", "node"],
     says: |_| {
-        Text::new("{who} votes for {node} in term {term}", "{who}在任期 {term} 把票投给 {node}")
+        Text::new("{who} votes for {node} in term {term}", "{who}把任期 {term} 的票投给 {node}")
     },
 };
 
@@ -123,11 +123,11 @@ pub static APPENDS: Verb = Verb {
     numbers: &["deposit", "round"],
     says: |number| match number("round") {
         None => {
-            Text::new("{who} has deposit {deposit} in its log", "{who}把存款 {deposit} 写入日志")
+            Text::new("{who} adds deposit {deposit} to its log", "{who}把存款 #{deposit} 写入日志")
         }
         Some(_) => Text::new(
             "{who} accepts deposit {deposit} in round {round}",
-            "{who}在第 {round} 轮接受存款 {deposit}",
+            "{who}在第 {round} 轮接受存款 #{deposit}",
         ),
     },
 };
@@ -139,7 +139,7 @@ pub static OVERWRITES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} deletes its log from entry {entry} on, since the leader’s is different",
-            "{who}的日志与领导者不一致，从第 {entry} 条起删除",
+            "{who}从第 {entry} 条起删除与领导者不一致的日志",
         )
     },
 };
@@ -148,7 +148,7 @@ pub static CREDITS: Verb = Verb {
     name: "credits",
     label: Text::new("credits", "入账"),
     numbers: &["deposit"],
-    says: |_| Text::new("{who} credits deposit {deposit}", "{who}将存款 {deposit} 入账"),
+    says: |_| Text::new("{who} credits deposit {deposit}", "{who}将存款 #{deposit} 入账"),
 };
 
 pub static LEAVES_OUT: Verb = Verb {
@@ -187,7 +187,7 @@ pub static REDOES: Verb = Verb {
     label: Text::new("redoes", "重做"),
     numbers: &["deposit"],
     says: |_| {
-        Text::new("{who} redoes deposit {deposit} from its log", "{who}按日志重做存款 {deposit}")
+        Text::new("{who} redoes deposit {deposit} from its log", "{who}按日志重做存款 #{deposit}")
     },
 };
 

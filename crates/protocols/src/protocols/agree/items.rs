@@ -11,7 +11,7 @@ pub(super) const FOLLOWER: Text = Text::new("follower", "跟随者");
 pub(super) const PROMISES: Text = Text::new("promises", "承诺");
 pub(super) const ACCEPTED: Text = Text::new("accepted", "已接受");
 pub(super) const HEARTBEAT: Text = Text::new("heartbeat", "心跳");
-pub(super) const GOT_IT: Text = Text::new("got it", "收到");
+pub(super) const GOT_IT: Text = Text::new("got it", "ACK");
 
 /// Names an entry of a log. One without a request is a no-op.
 pub(super) fn entry(request: Option<Request>) -> Phrase {

@@ -38,7 +38,7 @@ impl Law {
         title: Text::new("One leader a term", "每个任期只有一位领导者"),
         sentence: Text::new(
             "All replicas that know a leader of a term know the same one. Views, ballots and epochs count as terms.",
-            "对同一个任期，所有副本认定的领导者都相同。视图、轮次和纪元也算任期。",
+            "对同一个任期，所有副本认定的领导者都相同。视图、提案编号和纪元也算任期。",
         ),
         breach: Text::new("two leaders in a term", "一个任期有两位领导者"),
         rests_on_clocks: false,
@@ -51,7 +51,7 @@ impl Law {
         title: Text::new("An acknowledged deposit survives", "已确认的存款不会丢失"),
         sentence: Text::new(
             "If the customer was told that a deposit is done, those who go on with the ledger have it on disk.",
-            "如果已经通知顾客存款成功，继续保管账本的副本就已把这笔存款落盘。",
+            "如果已经通知用户存款成功，继续保管账本的副本就已把这笔存款落盘。",
         ),
         breach: Text::new("acknowledged deposit lost", "已确认的存款丢失"),
         rests_on_clocks: false,
@@ -77,7 +77,7 @@ impl Law {
         title: Text::new("A deposit is credited once", "一笔存款只入账一次"),
         sentence: Text::new(
             "No replica credits a deposit twice, however often the customer asks.",
-            "无论顾客请求多少次，任何副本都不会把同一笔存款入账两次。",
+            "无论用户请求多少次，任何副本都不会把同一笔存款入账两次。",
         ),
         breach: Text::new("deposit credited twice", "存款入账两次"),
         rests_on_clocks: false,
@@ -107,7 +107,7 @@ impl Law {
     pub const EVERY_DEPOSIT_IS_SETTLED: Law = Law {
         name: "every_deposit_is_settled",
         title: Text::new("Every deposit is settled", "每笔存款都有结果"),
-        sentence: Text::new("In the end the customer has an answer.", "最终，顾客得到结果。"),
+        sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
         breach: Text::new("deposit never settled", "存款没有结果"),
         rests_on_clocks: true,
         is_of_the_end: true,

@@ -68,11 +68,11 @@ pub static ARENA: Arena = Arena {
     title: Text::new("Agree: one ledger, several replicas", "共识：一个账本，多个副本"),
     laws: &LAWS,
     verbs: &event::VERBS,
-    payment: Text::new("Deposit {id}", "存款 {id}"),
+    payment: Text::new("Deposit {id}", "存款 #{id}"),
     account: Text::new("Alice sees", "Alice 看到"),
     bars: Text::new(
         "A bar shows whom a replica takes for the leader, and in which term, view, ballot or epoch.",
-        "横条表示副本认定的领导者，以及所在的任期、视图、轮次或纪元。",
+        "横条表示副本认定的领导者，以及所在的任期、视图、提案编号或纪元。",
     ),
     outcome,
     trials: &trials::TRIALS,

@@ -11,8 +11,8 @@ use crate::text::Text;
 /// What the gateways ask the replicas for.
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("deposit", "存款"),
-    asked: Text::new("asked for deposit {}", "请求存款 {}"),
-    done: Text::new("done, customer told", "已完成，已通知顾客"),
+    asked: Text::new("asked for deposit {}", "请求存款 #{}"),
+    done: Text::new("done, customer told", "已完成，已通知用户"),
     request: |deposit| Message::new(Request::Deposit(deposit)),
     answer: |message| match message.get() {
         Some(Answer::Credited { .. }) => Some(Settlement::Acknowledged),

@@ -35,14 +35,14 @@ pub const DEPOSIT_AT: Quantity = Quantity {
     gloss: Text::new(
         "One digit per deposit: with 112, deposits 1 and 2 go to replica-a first, and deposit 3 to replica-b. Digits \
          beyond “Deposits” add deposits, which gateway-a makes. With 0, the replicas take turns.",
-        "每笔存款对应一位数字：112 表示存款 1 和 2 先发给 replica-a，存款 3 先发给 replica-b。位数超过“存款笔数”时，多出的存款由 gateway-a 发起。0 表示各副本轮流。",
+        "每笔存款对应一位数字：112 表示存款 #1 和 #2 先发给 replica-a，存款 #3 先发给 replica-b。位数超过“存款笔数”时，多出的存款由 gateway-a 发起。0 表示各副本轮流。",
     ),
     range: Range::Count { default: 0, least: 0, most: 555_555 },
 };
 
 pub(super) const ASK_AGAIN: Quantity = Quantity {
     name: "ask-again",
-    title: Text::new("Ask again", "再次请求间隔"),
+    title: Text::new("Ask again", "重试间隔"),
     gloss: Text::new(
         "How long gateways and phone wait for an answer before they ask the next replica.",
         "网关和手机多久没收到响应，就改问下一个副本。",
@@ -53,12 +53,12 @@ pub(super) const ASK_AGAIN: Quantity = Quantity {
 pub(super) const LEADER: Text = Text::new("leader", "领导者");
 pub(super) const CANDIDATE: Text = Text::new("candidate", "候选者");
 pub(super) const BALANCE: Text = Text::new("balance", "余额");
-pub(super) const DEPOSIT: Text = Text::new("deposit {}", "存款 {}");
+pub(super) const DEPOSIT: Text = Text::new("deposit {}", "存款 #{}");
 
 /// A customer's request is passed on to the one who may serve it.
 pub(super) fn forward(request: &Request) -> MessageWords {
     let request = request.words().wire;
-    says!("Forward {request}", "passes a customer’s request on to {}", "把顾客的请求转给 {}")
+    says!("Forward {request}", "passes a customer’s request on to {}", "把用户的请求转给 {}")
 }
 
 pub(super) fn leader_silent() -> TimerWords {

@@ -35,7 +35,7 @@ pub static SUBMITS: Verb = Verb {
     label: Text::new("submits", "提交"),
     numbers: &["payment"],
     says: |_| {
-        Text::new("{who} records payment {payment} as open", "{who}把付款 {payment} 记为“处理中”")
+        Text::new("{who} records payment {payment} as open", "{who}把付款 #{payment} 记为“处理中”")
     },
 };
 
@@ -44,18 +44,18 @@ pub static ASKS: Verb = Verb {
     label: Text::new("asks", "请求付款"),
     numbers: &["payment", "node"],
     says: |_| {
-        Text::new("{who} asks {node} for payment {payment}", "{who}请 {node} 执行付款 {payment}")
+        Text::new("{who} asks {node} for payment {payment}", "{who}请 {node} 执行付款 #{payment}")
     },
 };
 
 pub static ACKNOWLEDGES: Verb = Verb {
     name: "acknowledges",
-    label: Text::new("acknowledges", "通知顾客"),
+    label: Text::new("acknowledges", "通知用户"),
     numbers: &["payment"],
     says: |_| {
         Text::new(
             "{who} tells the customer what became of payment {payment}",
-            "{who}把付款 {payment} 的结果通知顾客",
+            "{who}把付款 #{payment} 的结果通知用户",
         )
     },
 };
@@ -67,7 +67,7 @@ pub static GIVES_UP: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} gives up on payment {payment}: a person has to look at it",
-            "{who}放弃付款 {payment}，需要人工处理",
+            "{who}放弃付款 #{payment}，需要人工处理",
         )
     },
 };
@@ -96,7 +96,7 @@ pub static CHARGES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} takes payment {payment} from the account",
-            "{who}从账户中扣除付款 {payment}",
+            "{who}从账户中扣除付款 #{payment}",
         )
     },
 };
@@ -108,7 +108,7 @@ pub static RECOGNISES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} has done payment {payment} before, and charges nothing",
-            "{who}发现付款 {payment} 已执行过，不再扣款",
+            "{who}发现付款 #{payment} 已执行过，不再扣款",
         )
     },
 };
@@ -120,7 +120,7 @@ pub static DECLINES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} declines payment {payment}: the balance does not cover it",
-            "{who}拒绝付款 {payment}：余额不足",
+            "{who}拒绝付款 #{payment}：余额不足",
         )
     },
 };
@@ -132,7 +132,7 @@ pub static ACCEPTS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} takes payment {payment}, and will tell the database later",
-            "{who}受理付款 {payment}，稍后再写入数据库",
+            "{who}受理付款 #{payment}，稍后再写入数据库",
         )
     },
 };

@@ -17,7 +17,7 @@ impl Law {
         title: Text::new("An acknowledged write survives", "已确认的写入不会丢失"),
         sentence: Text::new(
             "If the customer was told that a payment is done, the database has it, or will have it.",
-            "如果已经通知顾客付款成功，数据库里就有这笔付款，或者最终会有。",
+            "如果已经通知用户付款成功，数据库里就有这笔付款，或者最终会有。",
         ),
         breach: Text::new("acknowledged write lost", "已确认的写入丢失"),
         rests_on_clocks: false,
@@ -37,7 +37,7 @@ impl Law {
         title: Text::new("A declined payment is not charged", "被拒绝的付款不会扣款"),
         sentence: Text::new(
             "If the customer was told that a payment is declined, the money stays on the account.",
-            "如果已经通知顾客付款被拒绝，账户里的钱就不会少。",
+            "如果已经通知用户付款被拒绝，账户里的钱就不会少。",
         ),
         breach: Text::new("declined, but charged", "已拒绝，却扣了款"),
         rests_on_clocks: false,
@@ -81,7 +81,7 @@ impl Law {
     pub const EVERY_PAYMENT_IS_SETTLED: Law = Law {
         name: "every_payment_is_settled",
         title: Text::new("Every payment is settled", "每笔付款都有结果"),
-        sentence: Text::new("In the end the customer has an answer.", "最终，顾客得到结果。"),
+        sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
         breach: Text::new("payment never settled", "付款没有结果"),
         rests_on_clocks: true,
         is_of_the_end: true,

@@ -79,7 +79,7 @@ pub static ARENA: Arena = Arena {
     ),
     laws: &LAWS,
     verbs: &event::VERBS,
-    payment: Text::new("Payment {id}", "付款 {id}"),
+    payment: Text::new("Payment {id}", "付款 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
         "A bar shows the balance in the database, and its copy in the cache. An old copy is marked.",

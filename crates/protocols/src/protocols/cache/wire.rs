@@ -12,8 +12,8 @@ use crate::text::Text;
 /// What the gateways ask the application servers for.
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("payment", "付款"),
-    asked: Text::new("asked for payment {}", "请求付款 {}"),
-    done: Text::new("paid, customer told", "已付款，已通知顾客"),
+    asked: Text::new("asked for payment {}", "请求付款 #{}"),
+    done: Text::new("paid, customer told", "已付款，已通知用户"),
     request: |payment| Message::new(Customer::Pay(payment)),
     answer: |message| match message.get() {
         Some(Customer::Paid(_)) => Some(Settlement::Acknowledged),
@@ -96,7 +96,7 @@ impl Worded for Customer {
 
     fn short(&self) -> Phrase {
         match self {
-            Customer::Pay(payment) => phrase!("payment {}", "付款 {}", payment),
+            Customer::Pay(payment) => phrase!("payment {}", "付款 #{}", payment),
             Customer::Paid(_) => phrase!("paid", "已付款"),
             Customer::Declined(_) => phrase!("declined", "已拒绝"),
         }

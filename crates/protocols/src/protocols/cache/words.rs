@@ -42,7 +42,7 @@ pub(super) const READERS: Quantity = Quantity {
 
 pub(super) const ASK_AGAIN: Quantity = Quantity {
     name: "ask-again",
-    title: Text::new("Ask again", "再次请求间隔"),
+    title: Text::new("Ask again", "重试间隔"),
     gloss: Text::new(
         "How long a gateway waits for an answer before it asks the other application server.",
         "网关多久没收到响应，就改问另一台应用服务器。",
@@ -129,7 +129,7 @@ pub const ON_RETRY: Switch = Switch {
             Text::new("delete the cached balance again", "再次删除缓存"),
             Text::new(
                 "The customer has an answer only when the old balance is gone.",
-                "旧余额删除之后，顾客才会得到结果。",
+                "旧余额删除之后，用户才会得到结果。",
             ),
         ),
         mistake(
@@ -143,7 +143,7 @@ pub const ON_RETRY: Switch = Switch {
     ],
 };
 
-pub(super) const PAYMENT: Text = Text::new("payment {}", "付款 {}");
+pub(super) const PAYMENT: Text = Text::new("payment {}", "付款 #{}");
 pub(super) const CACHED: Text = Text::new("cached balance of {}", "缓存的 {} 余额");
 
 pub(super) const NOTES: Notes = notes!("cache");

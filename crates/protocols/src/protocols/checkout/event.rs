@@ -15,7 +15,7 @@ verbs! {
     CHARGES "charges" "takes 100.00" "收款 100.00" []
         "{who} takes the money for order 42" "{who}收到了订单 42 的款项";
     NOTIFIES "notifies" "notifies" "发出回调" ["attempt"]
-        "{who} makes attempt {attempt} of 16" "{who}第 {attempt} 次通知，最多 16 次";
+        "{who} notifies the shop (attempt {attempt} of 16)" "{who}回调商户（第 {attempt} 次，最多 16 次）";
     IGNORES "ignores" "200 too late" "应答超时" ["attempt"]
         "{who} has already counted attempt {attempt} as failed" "{who}已把第 {attempt} 次通知记为失败";
     GIVES_UP "gives-up" "gives up" "不再通知" []
@@ -23,7 +23,7 @@ verbs! {
     CLOSES "closes" "closes" "关单" []
         "{who} closes the payment, so nobody can pay it" "{who}关闭了交易，之后无法再支付";
     DECLINES "declines" "declines" "拒绝支付" []
-        "{who} takes no money, as the payment is closed" "交易已关闭，{who}没有收款";
+        "{who} takes no money, as the payment is closed" "{who}因交易已关闭而没有收款";
     REFUNDS "refunds" "refunds" "退款" []
         "{who} gives the money back" "{who}把钱退了回去";
     REPEATS "repeats" "same refund" "同一笔退款" []
@@ -47,19 +47,19 @@ verbs! {
     FINDS_CANCELLED "finds-cancelled" "cancelled already" "已经取消" []
         "{who} finds the order cancelled" "{who}发现订单已经取消";
     KEEPS "keeps" "order is open" "订单落库" []
-        "{who} commits order 42" "{who}提交了订单 42";
+        "order 42 is now stored" "订单 42 已落库";
     PROCESSES "processes" "processing" "支付中" []
-        "{who} marks order 42 as processing" "{who}把订单 42 标为支付中";
+        "order 42 is now processing" "订单 42 变为支付中";
     COMPLETES "completes" "paid" "已支付" []
-        "{who} marks order 42 as paid" "{who}把订单 42 标为已支付";
+        "order 42 is now paid" "订单 42 变为已支付";
     CANCELS "cancels" "cancelled" "已取消" []
-        "{who} marks order 42 as cancelled" "{who}把订单 42 标为已取消";
+        "order 42 is now cancelled" "订单 42 变为已取消";
     NOTES_REFUND "notes-refund" "refunded" "已退款" []
-        "{who} marks order 42 as refunded" "{who}把订单 42 标为已退款";
+        "order 42 is now refunded" "订单 42 变为已退款";
     GOES_BACK "goes-back" "status goes back" "状态倒退" []
-        "{who} takes order 42 back to an earlier status" "{who}里订单 42 的状态倒退了";
+        "order 42 is back at an earlier status" "订单 42 的状态倒退了";
     SHIPS "ships" "ships" "发货" ["parcel"]
-        "{who} lets parcel {parcel} leave for order 42" "{who}为订单 42 发出第 {parcel} 个包裹";
+        "parcel {parcel} is shipped" "第 {parcel} 个包裹发出";
     ROLLS_BACK "rolls-back" "rolls back" "回滚" ["node"]
         "{who} rolls back the idle transaction of {node}" "{who}回滚了 {node} 空闲的事务";
 }

@@ -49,7 +49,7 @@ impl Law {
         title: Text::new("A paid order is shipped or refunded", "已支付的订单最终发货或退款"),
         sentence: Text::new(
             "In the end, a customer who has paid has a parcel or the money back.",
-            "最终，付了款的顾客要么收到包裹，要么拿回钱。",
+            "最终，付了款的用户要么收到包裹，要么拿回钱。",
         ),
         breach: Text::new("no parcel, no refund", "既不发货也不退款"),
         rests_on_clocks: true,

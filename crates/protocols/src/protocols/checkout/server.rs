@@ -75,7 +75,7 @@ impl Timed for Timer {
 fn title(task: Task) -> Text {
     match task {
         Task::Order => Text::new("new order", "下单"),
-        Task::Return => Text::new("customer’s return", "顾客返回"),
+        Task::Return => Text::new("customer’s return", "用户返回"),
         Task::Notification(attempt) if attempt.of.trade == Trade::Paid => {
             Text::new("notification “paid”", "“已支付”回调")
         }

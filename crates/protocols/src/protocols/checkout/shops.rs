@@ -48,7 +48,7 @@ pub(super) static ENTRIES: &[Entry] = &[
         gloss: Text::new(
             "Four ways lead to “paid”: the notification, the customer’s return, a query for open orders, and the day’s statement. \
              Only one of them may ship.",
-            "得知“已支付”有四条路：回调、顾客返回商户页面、主动查单、次日对账。发货的只能有一条。",
+            "得知“已支付”有四条路：回调、用户返回商户页面、主动查单、次日对账。发货的只能有一条。",
         ),
         knobs: Knobs {
             switches: &[

@@ -42,7 +42,7 @@ pub(super) static TRIALS: Trials = Trials {
         },
         Trial {
             name: "pays-late",
-            title: Text::new("customer pays too late", "顾客超时后才付款"),
+            title: Text::new("customer pays too late", "用户超时后才付款"),
             rules: "at 2s pause phone 30m",
         },
         Trial {

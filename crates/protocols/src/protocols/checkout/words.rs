@@ -90,7 +90,7 @@ pub(super) const COMPLETE: Switch = Switch {
     title: Text::new("Completing an order", "完成订单"),
     gloss: Text::new(
         "The notification and the customer’s return can reach two servers at once. The return has no id to store.",
-        "回调和顾客返回可能同时到达两台服务器，而顾客返回没有 ID 可以去重。",
+        "回调和用户返回可能同时到达两台服务器，而用户返回没有 ID 可以去重。",
     ),
     values: &[
         choice(
@@ -146,7 +146,7 @@ pub(super) const EARLY: Switch = Switch {
     title: Text::new("A notification before its order", "回调比订单先到"),
     gloss: Text::new(
         "A request that commits at its end takes 6 s more, and a quick customer has paid by then.",
-        "如果请求结束时才提交事务，还要再等 6 秒，手快的顾客已经付完款了。",
+        "如果请求结束时才提交事务，还要再等 6 秒，手快的用户已经付完款了。",
     ),
     values: &[
         choice(
@@ -203,7 +203,7 @@ pub(super) const ANSWER: Switch = Switch {
 pub(super) const CANCEL: Switch = Switch {
     name: "cancel",
     title: Text::new("Cancelling an unpaid order", "取消未支付的订单"),
-    gloss: Text::new("The customer may be paying at that very moment.", "顾客可能恰好正在付款。"),
+    gloss: Text::new("The customer may be paying at that very moment.", "用户可能恰好正在付款。"),
     values: &[
         choice(
             "close-first",
@@ -218,7 +218,7 @@ pub(super) const CANCEL: Switch = Switch {
             Text::new("Only refund", "只退款"),
             Text::new(
                 "The customer can still pay, and gets the money back.",
-                "顾客仍然可以付款，之后钱会退回。",
+                "用户仍然可以付款，之后钱会退回。",
             ),
         ),
         mistake(
@@ -261,7 +261,7 @@ pub(super) const RECOVERY: Switch = Switch {
             Text::new("Wait for it", "一直等"),
             Text::new(
                 "The shop learns of the payment when the customer complains.",
-                "直到顾客投诉，商户才知道这笔钱。",
+                "直到用户投诉，商户才知道这笔钱。",
             ),
         ),
     ],
@@ -305,7 +305,7 @@ pub(super) const EVENTS: Switch = Switch {
             "two",
             Text::new("Two, with different ids", "两个，ID 不同"),
             Text::new(
-                "A shop that stores only the id takes both for news.",
+                "A shop that stores only the id treats both as new.",
                 "只按 ID 去重的商户会把两个都当成新事件。",
             ),
         ),
@@ -314,7 +314,7 @@ pub(super) const EVENTS: Switch = Switch {
 
 pub(super) const CUSTOMER: Switch = Switch {
     name: "customer",
-    title: Text::new("The customer, after paying", "顾客付款之后"),
+    title: Text::new("The customer, after paying", "用户付款之后"),
     gloss: Text::new("The provider’s page redirects to the shop.", "支付页面会跳转回商户。"),
     values: &[
         choice(
@@ -338,7 +338,7 @@ pub(super) const PAYS_AFTER: Quantity = Quantity {
     title: Text::new("Time to pay", "付款用时"),
     gloss: Text::new(
         "How long the customer stays on the provider’s page.",
-        "顾客在支付页面停留多久才付款。",
+        "用户在支付页面停留多久才付款。",
     ),
     range: Range::Time { default: Span::s(3), least: Span::ms(100), most: Span::s(7200) },
 };

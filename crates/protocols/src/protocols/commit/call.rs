@@ -19,7 +19,7 @@ pub(super) static TRANSFER: Call = Call {
 static SPEND: Call = Call {
     on: &ACCOUNTS,
     does: Effect::Add,
-    says: Text::new("lets its customer spend the money", "的顾客花掉收到的钱"),
+    says: Text::new("lets its customer spend the money", "的用户花掉收到的钱"),
     answers: &[],
 };
 

@@ -69,7 +69,7 @@ impl Timed for InDoubtFor {
     fn words(&self) -> TimerWords {
         TimerWords::new(
             "in-doubt",
-            Text::new("decision late", "决定迟迟未到"),
+            Text::new("decision time-out", "等待决议超时"),
             Text::new("{it} has not heard the decision", "{it}没有收到决定"),
         )
     }
@@ -104,7 +104,7 @@ impl Decision {
     pub fn told(self) -> Text {
         match self {
             Decision::Commit => Text::new("tells {} to commit", "通知 {} 提交"),
-            Decision::Abort => Text::new("tells {} to abort", "通知 {} 中止"),
+            Decision::Abort => Text::new("tells {} to abort", "通知 {} 回滚"),
         }
     }
 
@@ -112,7 +112,7 @@ impl Decision {
     pub fn logged(self, txn: Transaction) -> Phrase {
         let ended = match self {
             Decision::Commit => Text::new("committed {}", "已提交 {}"),
-            Decision::Abort => Text::new("aborted {}", "已中止 {}"),
+            Decision::Abort => Text::new("aborted {}", "已回滚 {}"),
         };
         ended.with([txn.into()])
     }

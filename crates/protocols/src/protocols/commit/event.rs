@@ -34,7 +34,7 @@ pub static SUBMITS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} records transfer {transfer} as open",
-            "{who}把转账 {transfer} 记为“处理中”",
+            "{who}把转账 #{transfer} 记为“处理中”",
         )
     },
 };
@@ -44,18 +44,21 @@ pub static ASKS: Verb = Verb {
     label: Text::new("asks", "请求转账"),
     numbers: &["transfer", "node"],
     says: |_| {
-        Text::new("{who} asks {node} for transfer {transfer}", "{who}请 {node} 执行转账 {transfer}")
+        Text::new(
+            "{who} asks {node} for transfer {transfer}",
+            "{who}请 {node} 执行转账 #{transfer}",
+        )
     },
 };
 
 pub static ACKNOWLEDGES: Verb = Verb {
     name: "acknowledges",
-    label: Text::new("acknowledges", "通知顾客"),
+    label: Text::new("acknowledges", "通知用户"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(
             "{who} tells the customer what became of transfer {transfer}",
-            "{who}把转账 {transfer} 的结果通知顾客",
+            "{who}把转账 #{transfer} 的结果通知用户",
         )
     },
 };
@@ -67,7 +70,7 @@ pub static GIVES_UP: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} gives up on transfer {transfer}: a person has to look at it",
-            "{who}放弃转账 {transfer}，需要人工处理",
+            "{who}放弃转账 #{transfer}，需要人工处理",
         )
     },
 };
@@ -78,20 +81,20 @@ pub static PROMISES: Verb = Verb {
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} can do its part of transfer {transfer}, locks the account, and promises",
-            "{who}能执行转账 {transfer} 中自己的部分：锁定账户并作出承诺",
+            "{who} locks the account and promises its part of transfer {transfer}",
+            "{who}锁定账户，承诺执行转账 #{transfer}",
         )
     },
 };
 
 pub static RESERVES: Verb = Verb {
     name: "reserves",
-    label: Text::new("reserves", "预留"),
+    label: Text::new("reserves", "冻结"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(
             "{who} reserves its part of transfer {transfer}",
-            "{who}为转账 {transfer} 预留金额",
+            "{who}为转账 #{transfer} 冻结金额",
         )
     },
 };
@@ -103,7 +106,7 @@ pub static REFUSES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} refuses its part of transfer {transfer}",
-            "{who}拒绝执行转账 {transfer} 中自己的部分",
+            "{who}拒绝执行转账 #{transfer} 中自己的部分",
         )
     },
 };
@@ -115,7 +118,7 @@ pub static INSERTS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} inserts event {event}, of transfer {transfer}, which is not committed yet",
-            "{who}插入事件 {event}（转账 {transfer}），尚未提交",
+            "{who}插入事件 {event}（转账 #{transfer}），尚未提交",
         )
     },
 };
@@ -127,7 +130,7 @@ pub static PUBLISHES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} publishes event {event}, of transfer {transfer}",
-            "{who}发送事件 {event}（转账 {transfer}）",
+            "{who}发送事件 {event}（转账 #{transfer}）",
         )
     },
 };
@@ -139,7 +142,7 @@ pub static PRE_COMMITS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} learns that all banks have promised their part of transfer {transfer}",
-            "{who}得知所有银行都已承诺执行转账 {transfer}",
+            "{who}得知所有银行都已承诺执行转账 #{transfer}",
         )
     },
 };
@@ -151,7 +154,7 @@ pub static TAKES_OVER: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} takes over as coordinator of transfer {transfer}",
-            "{who}接替协调者处理转账 {transfer}",
+            "{who}接替协调者处理转账 #{transfer}",
         )
     },
 };
@@ -161,16 +164,16 @@ pub static COMMITS: Verb = Verb {
     label: Text::new("commits", "决定提交"),
     numbers: &["transfer"],
     says: |_| {
-        Text::new("{who} decides to commit transfer {transfer}", "{who}决定提交转账 {transfer}")
+        Text::new("{who} decides to commit transfer {transfer}", "{who}决定提交转账 #{transfer}")
     },
 };
 
 pub static ABORTS: Verb = Verb {
     name: "aborts",
-    label: Text::new("aborts", "决定中止"),
+    label: Text::new("aborts", "决定回滚"),
     numbers: &["transfer"],
     says: |_| {
-        Text::new("{who} decides to abort transfer {transfer}", "{who}决定中止转账 {transfer}")
+        Text::new("{who} decides to abort transfer {transfer}", "{who}决定回滚转账 #{transfer}")
     },
 };
 
@@ -181,7 +184,7 @@ pub static APPLIES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} does its part of transfer {transfer}",
-            "{who}执行了转账 {transfer} 中自己的部分",
+            "{who}执行了转账 #{transfer} 中自己的部分",
         )
     },
 };
@@ -193,7 +196,7 @@ pub static DROPS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} drops its part of transfer {transfer}, and unlocks the account",
-            "{who}放弃转账 {transfer} 中自己的部分，并解锁账户",
+            "{who}放弃转账 #{transfer} 中自己的部分，并解锁账户",
         )
     },
 };
@@ -205,7 +208,7 @@ pub static RELEASES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} releases what it has reserved for transfer {transfer}",
-            "{who}释放为转账 {transfer} 预留的金额",
+            "{who}释放为转账 #{transfer} 冻结的金额",
         )
     },
 };
@@ -217,7 +220,7 @@ pub static FENCES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} has nothing to cancel, and will refuse a late Try of transfer {transfer}",
-            "{who}没有可取消的预留（空回滚），记录下来，之后会拒绝转账 {transfer} 迟到的 Try",
+            "{who}没有可解冻的资金（空回滚），记录下来，之后会拒绝转账 #{transfer} 迟到的 Try",
         )
     },
 };
@@ -229,11 +232,11 @@ pub static UNDOES: Verb = Verb {
     says: |number| match number("taken") {
         Some(0) => Text::new(
             "{who} gives back money that transfer {transfer} never took",
-            "{who}退回了转账 {transfer} 从未扣过的钱",
+            "{who}退回了转账 #{transfer} 从未扣过的钱",
         ),
         _ => Text::new(
             "{who} undoes its part of transfer {transfer}",
-            "{who}冲正转账 {transfer} 中自己的部分",
+            "{who}冲正转账 #{transfer} 中自己的部分",
         ),
     },
 };
@@ -245,7 +248,7 @@ pub static DECIDES_ALONE: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} has waited too long, and decides about transfer {transfer} by itself",
-            "{who}等得太久，自行决定转账 {transfer} 的结果",
+            "{who}等得太久，自行决定转账 #{transfer} 的结果",
         )
     },
 };
@@ -257,7 +260,7 @@ pub static CONTRADICTS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} learns that transfer {transfer} was decided the other way",
-            "{who}得知转账 {transfer} 的决定与自己的相反",
+            "{who}得知转账 #{transfer} 的决定与自己的相反",
         )
     },
 };

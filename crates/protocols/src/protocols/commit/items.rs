@@ -16,7 +16,7 @@ pub(super) const IN_OUTBOX: Text = Text::new("in outbox", "在消息表中");
 
 /// Makes the slip that says how far a transfer is, or what it has booked.
 pub(super) fn transfer(id: PaymentId, value: impl Into<Phrase>, stamp: Stamp) -> Item {
-    Slip::new(phrase!("transfer {}", "转账 {}", id), value, stamp).about(id).into()
+    Slip::new(phrase!("transfer {}", "转账 #{}", id), value, stamp).about(id).into()
 }
 
 pub(super) fn under_way(id: PaymentId) -> Item {
@@ -57,7 +57,7 @@ pub(super) fn promise(
 ) -> Slip {
     let (mut label, stamp) = match state {
         Booked::Pending => (phrase!("promised", "已承诺"), Stamp::Tentative),
-        Booked::Refused => (phrase!("aborted", "已中止"), Stamp::Refused),
+        Booked::Refused => (phrase!("aborted", "已回滚"), Stamp::Refused),
         Booked::Done => {
             (phrase!("committed", "已提交"), if is_repeated { Stamp::Wrong } else { Stamp::Done })
         }

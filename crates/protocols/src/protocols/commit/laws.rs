@@ -85,7 +85,7 @@ impl Law {
         title: Text::new("A transfer happens once", "一笔转账只执行一次"),
         sentence: Text::new(
             "No bank does its part of a transfer twice, however often the customer asks.",
-            "无论顾客请求多少次，任何银行都不会把同一笔转账执行两次。",
+            "无论用户请求多少次，任何银行都不会把同一笔转账执行两次。",
         ),
         breach: Text::new("transfer done twice", "转账执行了两次"),
         rests_on_clocks: false,
@@ -101,7 +101,7 @@ impl Law {
         title: Text::new("An acknowledged transfer survives", "已确认的转账不会丢失"),
         sentence: Text::new(
             "If the customer was told that a transfer is done, every bank does its part of it.",
-            "如果已经通知顾客转账成功，每家银行就一定会执行自己的部分。",
+            "如果已经通知用户转账成功，每家银行就一定会执行自己的部分。",
         ),
         breach: Text::new("acknowledged transfer lost", "已确认的转账丢失"),
         rests_on_clocks: false,
@@ -138,7 +138,7 @@ impl Law {
         title: Text::new("Every transfer is settled", "每笔转账都有结果"),
         sentence: Text::new(
             "In the end the customer has an answer, and no bank is in doubt.",
-            "最终，顾客得到结果，也没有银行未决。",
+            "最终，用户得到结果，也没有银行未决。",
         ),
         breach: Text::new("transfer never settled", "转账没有结果"),
         rests_on_clocks: true,

@@ -82,7 +82,7 @@ pub static ARENA: Arena = Arena {
     title: Text::new("Commit: one transfer, several banks", "提交：一笔转账，多家银行"),
     laws: &ALL_LAWS,
     verbs: &event::VERBS,
-    payment: Text::new("Transfer {id}", "转账 {id}"),
+    payment: Text::new("Transfer {id}", "转账 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
         "A bar shows that a bank is in doubt: it has promised its part, and does not know the decision.",
@@ -108,6 +108,9 @@ fn outcome(transfer: &Payment) -> Outcome {
             (Text::new("not done, but a bank still waits", "未执行，但仍有银行在等待"), false)
         }
         0 if pending => (Text::new("under way", "进行中"), false),
+        0 if transfer.booked(Booked::Refused).count() > 1 => {
+            (Text::new("aborted", "已回滚"), false)
+        }
         0 => (Text::new("not done", "未执行"), false),
         2 if net < 0 => (Text::new("debited twice", "扣款两次"), true),
         3.. if net < 0 => (Text::new("debited {times} times", "扣款 {times} 次"), true),

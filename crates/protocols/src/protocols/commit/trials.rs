@@ -48,7 +48,7 @@ pub(super) static TRIALS: Trials = Trials {
         },
         Trial {
             name: "request-doubled",
-            title: Text::new("customer’s request arrives twice", "顾客的请求重复到达"),
+            title: Text::new("customer’s request arrives twice", "用户的请求重复到达"),
             rules: "when gateway asks duplicate gateway -> transfers",
         },
     ],

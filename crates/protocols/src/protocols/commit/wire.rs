@@ -11,8 +11,8 @@ use crate::text::Text;
 /// What the gateway asks the transfer service for.
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("transfer", "转账"),
-    asked: Text::new("asked for transfer {}", "请求转账 {}"),
-    done: Text::new("done, customer told", "已完成，已通知顾客"),
+    asked: Text::new("asked for transfer {}", "请求转账 #{}"),
+    done: Text::new("done, customer told", "已完成，已通知用户"),
     request: |transfer| Message::new(Request::Transfer(transfer)),
     answer: |message| match message.get() {
         Some(Request::Done(_)) => Some(Settlement::Acknowledged),
@@ -68,7 +68,7 @@ impl Worded for Request {
 
     fn short(&self) -> Phrase {
         match self {
-            Request::Transfer(id) => phrase!("transfer {}", "转账 {}", id),
+            Request::Transfer(id) => phrase!("transfer {}", "转账 #{}", id),
             Request::Done(_) => phrase!("done", "已完成"),
             Request::Declined(_) => phrase!("declined", "已拒绝"),
         }

@@ -12,7 +12,7 @@ pub(super) const BANKS: Quantity = Quantity {
     title: Text::new("Banks", "银行数量"),
     gloss: Text::new(
         "How many banks take part. Alice pays 100.00 to a customer of each of the others.",
-        "有多少家银行参与。Alice 向其他每家银行的一位顾客各付 100.00。",
+        "有多少家银行参与。Alice 向其他每家银行的用户各付 100.00。",
     ),
     range: Range::Count { default: 2, least: 2, most: 7 },
 };
@@ -37,10 +37,10 @@ pub(super) const FUNDS: Quantity = Quantity {
 
 pub(super) const ASK_AGAIN: Quantity = Quantity {
     name: "ask-again",
-    title: Text::new("Ask again", "再次请求间隔"),
+    title: Text::new("Ask again", "重试间隔"),
     gloss: Text::new(
         "How long the gateway waits for an answer before it asks again.",
-        "网关多久没收到响应，就再次请求。",
+        "网关多久没收到响应，就重试。",
     ),
     range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
 };

@@ -11,7 +11,7 @@ use crate::text::Text;
 type Marker<'a> = &'a mut dyn FnMut(NodeId, Subject, Phrase);
 type Rule = fn(&Case, Marker);
 
-const DEPOSIT_MISSING: Text = Text::new("deposit {} missing", "缺少存款 {}");
+const DEPOSIT_MISSING: Text = Text::new("deposit {} missing", "缺少存款 #{}");
 const OVERDRAWN: Text = Text::new("{} overdrawn", "{} 已透支");
 const MISSING: Text = Text::new("{} missing", "少了 {}");
 
@@ -122,7 +122,9 @@ fn half_done(case: &Case, mark: Marker) {
             }
             0 if nth == 0 => phrase!("not debited", "没有扣款"),
             0 => MISSING.with([transfer.amount.into()]),
-            net => phrase!("transfer {} {}", "转账 {} 已{}", transfer.id, debited_or_credited(net)),
+            net => {
+                phrase!("transfer {} {}", "转账 #{} 已{}", transfer.id, debited_or_credited(net))
+            }
         };
         mark(*bank, Subject::Payment(transfer.id), text.clone());
         mark(*bank, Subject::Money, text);

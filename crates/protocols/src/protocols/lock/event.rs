@@ -108,11 +108,11 @@ pub static LOSES: Verb = Verb {
 
 pub static KEEPS: Verb = Verb {
     name: "keeps",
-    label: Text::new("still on record", "仍登记着"),
+    label: Text::new("still the holder", "仍登记着"),
     numbers: &["order"],
     says: |_| {
         Text::new(
-            "{who} had taken the lock twice, so Redis still has it on record as the holder",
+            "{who} had taken the lock twice, so Redis still counts it as the holder",
             "{who}加锁时重入过，所以 Redis 仍把它登记为持有者",
         )
     },
@@ -189,7 +189,7 @@ pub static GRANTS: Verb = Verb {
     name: "grants",
     label: Text::new("grants", "登记持有者"),
     numbers: &["order", "node"],
-    says: |_| Text::new("{who} records {node} as the holder", "{who}把 {node} 登记为持有者"),
+    says: |_| Text::new("{who} grants the lock to {node}", "{who}把锁授予 {node}"),
 };
 
 pub static EXPIRES: Verb = Verb {
@@ -213,12 +213,12 @@ pub static DELETES: Verb = Verb {
 
 pub static ACKNOWLEDGES: Verb = Verb {
     name: "acknowledges",
-    label: Text::new("acknowledges", "通知顾客"),
+    label: Text::new("acknowledges", "通知用户"),
     numbers: &["order"],
     says: |_| {
         Text::new(
             "{who} tells the customer that order {order} is paid",
-            "{who}通知顾客：订单 {order} 已付款",
+            "{who}通知用户：订单 {order} 已付款",
         )
     },
 };

@@ -59,7 +59,7 @@ impl Law {
         sentence: Text::new(
             "If a customer was told that an order is paid, the bank has charged it and will not \
              forget it.",
-            "如果已经告诉顾客订单付款成功，银行就一定扣过款，而且不会忘记。",
+            "如果已经告诉用户订单付款成功，银行就一定扣过款，而且不会忘记。",
         ),
         breach: Text::new("acknowledged payment lost", "确认过的付款丢失"),
         rests_on_clocks: false,
@@ -79,7 +79,7 @@ impl Law {
         sentence: Text::new(
             "When nothing more happens by itself, every order that was submitted is paid and its \
              customer knows.",
-            "当不会再有事情自行发生时，每个提交过的订单都已付款，顾客也已得知。",
+            "当不会再有事情自行发生时，每个提交过的订单都已付款，用户也已得知。",
         ),
         breach: Text::new("order never settled", "订单没有结果"),
         rests_on_clocks: true,

@@ -104,7 +104,7 @@ pub static ARENA: Arena = Arena {
     payment: Text::new("Order {id}", "订单 {id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
-        "Bars show who has the lock on record, and who believes they hold it.",
+        "Bars show who really has the lock, and who believes they hold it.",
         "横条：锁服务登记的持有者，以及谁认为自己持有锁。",
     ),
     outcome: charged,

@@ -46,7 +46,7 @@ pub(super) static TRIALS: Trials = Trials {
             name: "fails-over",
             title: Text::new(
                 "first server down 30 s, next takes over",
-                "首台服务器停机 30 秒，由下一台接替",
+                "首台服务器宕机 30 秒，由下一台接替",
             ),
             rules: "at 0s cut {server} -> {next} 20s\nwhen worker-a acquires crash {server} 30s",
         },

@@ -13,7 +13,7 @@ use crate::text::Text;
 pub(super) static ERRAND: Errand = Errand {
     noun: Text::new("order", "订单"),
     asked: Text::new("workers asked to pay order {}", "为订单 {} 派单"),
-    done: Text::new("paid, customer told", "已付款，已通知顾客"),
+    done: Text::new("paid, customer told", "已付款，已通知用户"),
     request: |order| Message::new(Request::Pay(order)),
     answer: |message| match message.get() {
         Some(Request::Paid(_)) => Some(Settlement::Acknowledged),

@@ -149,7 +149,7 @@ pub const CLOCKS: Switch = Switch {
 
 pub const CARD: Switch = Switch {
     name: "card",
-    title: Text::new("The customer’s card", "客户的银行卡"),
+    title: Text::new("The customer’s card", "用户的银行卡"),
     gloss: Text::new("A declined charge is no payment.", "扣款被拒绝，就不算已付款。"),
     values: &[
         choice(

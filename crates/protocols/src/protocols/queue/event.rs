@@ -26,14 +26,14 @@ pub static TAKES: Verb = Verb {
     name: "takes",
     label: Text::new("takes", "取得任务"),
     numbers: &["top-up"],
-    says: |_| Text::new("{who} begins with top-up {top-up}", "{who}开始处理充值 {top-up}"),
+    says: |_| Text::new("{who} begins with top-up {top-up}", "{who}开始处理充值 #{top-up}"),
 };
 
 pub static CREDITS: Verb = Verb {
     name: "credits",
     label: Text::new("credits", "入账"),
     numbers: &["top-up"],
-    says: |_| Text::new("{who} credits top-up {top-up}", "{who}为充值 {top-up} 入账"),
+    says: |_| Text::new("{who} credits top-up {top-up}", "{who}为充值 #{top-up} 入账"),
 };
 
 pub static RECOGNISES: Verb = Verb {
@@ -43,7 +43,7 @@ pub static RECOGNISES: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} knows the key of top-up {top-up}, and credits nothing",
-            "{who}认得充值 {top-up} 的幂等键，不再入账",
+            "{who}认得充值 #{top-up} 的幂等键，不再入账",
         )
     },
 };
@@ -52,7 +52,7 @@ pub static FINISHES: Verb = Verb {
     name: "finishes",
     label: Text::new("finishes", "完成"),
     numbers: &["top-up"],
-    says: |_| Text::new("{who} is done with top-up {top-up}", "{who}处理完充值 {top-up}"),
+    says: |_| Text::new("{who} is done with top-up {top-up}", "{who}处理完充值 #{top-up}"),
 };
 
 pub static RETURNS: Verb = Verb {
@@ -62,7 +62,7 @@ pub static RETURNS: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} takes the worker for dead, and returns top-up {top-up} to the queue",
-            "{who}认为 worker 已死，把充值 {top-up} 放回队列",
+            "{who}认为 worker 已死，把充值 #{top-up} 放回队列",
         )
     },
 };
@@ -74,7 +74,7 @@ pub static GIVES_UP: Verb = Verb {
     says: |_| {
         Text::new(
             "{who} gives up top-up {top-up}: its worker has died too often",
-            "{who}放弃充值 {top-up}：处理它的 worker 死亡次数过多",
+            "{who}放弃充值 #{top-up}：处理它的 worker 死亡次数过多",
         )
     },
 };
@@ -84,6 +84,6 @@ pub static SPARES: Verb = Verb {
     label: Text::new("gives away", "让出"),
     numbers: &["top-up", "node"],
     says: |_| {
-        Text::new("{who} leaves top-up {top-up} to {node}", "{who}把充值 {top-up} 让给 {node}")
+        Text::new("{who} leaves top-up {top-up} to {node}", "{who}把充值 #{top-up} 让给 {node}")
     },
 };

@@ -51,7 +51,7 @@ impl Law {
         title: Text::new("Every top-up is settled", "每笔充值都有结果"),
         sentence: Text::new(
             "In the end every customer who has paid finds the money in the account.",
-            "最终，每位付了款的顾客都能在账户里看到这笔钱。",
+            "最终，每位付了款的用户都能在账户里看到这笔钱。",
         ),
         breach: Text::new("top-up never credited", "充值一直没有入账"),
         rests_on_clocks: true,

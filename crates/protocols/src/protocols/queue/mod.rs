@@ -63,7 +63,7 @@ pub static ARENA: Arena = Arena {
     title: Text::new("Queue: a batch of top-ups, a pool of workers", "队列：一批充值，一组 worker"),
     laws: &LAWS,
     verbs: &event::VERBS,
-    payment: Text::new("Top-up {id}", "充值 {id}"),
+    payment: Text::new("Top-up {id}", "充值 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
         "A bar shows that a worker works on a top-up. Two bars for the same one are marked.",
@@ -82,9 +82,7 @@ fn outcome(top_up: &Payment) -> Outcome {
     let is_somewhere = top_up.booked(Booked::Pending).next().is_some();
     let (text, is_bad) = match (top_up.times(), top_up.settlement) {
         (0, Settlement::GivenUp) => (Text::new("given up", "已放弃"), true),
-        (0, Settlement::Open) if !is_somewhere => {
-            (Text::new("in nobody’s hands", "无人负责"), true)
-        }
+        (0, Settlement::Open) if !is_somewhere => (Text::new("in nobody’s hands", "已丢失"), true),
         (0, _) => (Text::new("not credited", "未入账"), false),
         (1, _) => (Text::new("credited", "已入账"), false),
         (2, _) => (Text::new("credited twice", "入账了两次"), true),

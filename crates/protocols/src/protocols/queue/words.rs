@@ -11,7 +11,7 @@ pub(super) const TOP_UPS: Quantity = Quantity {
     title: Text::new("Top-ups", "充值笔数"),
     gloss: Text::new(
         "How many top-ups are in the batch, each for another customer.",
-        "这一批有多少笔充值，每笔属于不同的顾客。",
+        "这一批有多少笔充值，每笔属于不同的用户。",
     ),
     range: Range::Count { default: 3, least: 1, most: 9 },
 };

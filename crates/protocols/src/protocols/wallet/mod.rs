@@ -87,7 +87,7 @@ protocols! {
         ("check-then-insert", "Look for the request, then insert", "先查请求，再插入"),
         ("unique-request", "A unique key for each request", "用唯一键防重"),
         ("two-refunds", "Two refunds of one payment", "同一笔付款退款两次"),
-        ("opposite-transfers", "Two customers pay each other", "两位顾客互相转账"),
+        ("opposite-transfers", "Two customers pay each other", "两位用户互相转账"),
         ("unlock-before-commit", "Unlock, then commit", "先解锁，后提交"),
         ("unlock-after-commit", "Commit, then unlock", "先提交，后解锁"),
         ("sql", "Your own SQL", "你自己的 SQL");
@@ -100,7 +100,7 @@ pub static ARENA: Arena = Arena {
     title: Text::new("Wallet: two payments at once, in SQL", "钱包：用 SQL 同时处理两笔付款"),
     laws: &laws::ALL,
     verbs: &event::VERBS,
-    payment: Text::new("Payment {id}", "付款 {id}"),
+    payment: Text::new("Payment {id}", "付款 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
         "A bar shows the committed balance in the database.",

@@ -29,7 +29,7 @@ pub(super) const REPLICATE: Switch = Switch {
             Text::new("before the answer", "先复制，再响应"),
             Text::new(
                 "The customer hears of a deposit when the backup has it on disk.",
-                "备节点落盘之后，才通知顾客存款成功。",
+                "备节点落盘之后，才通知用户存款成功。",
             ),
         ),
         mistake(

@@ -128,14 +128,14 @@ impl Actor for Replica {
         let slots = (1..=node.disk.last()).filter_map(|slot| {
             let label = match node.disk.accepted.get(&slot) {
                 Some(Proposal { ballot, .. }) if !node.disk.decisions.contains_key(&slot) => {
-                    Text::new("slot {}, proposed in ballot {}", "槽位 {}（轮次 {} 的提案）")
+                    Text::new("slot {}, proposed in ballot {}", "槽位 {}（提案编号 {} 的提案）")
                         .with([slot.into(), ballot.into()])
                 }
                 _ => Text::new("slot {}", "槽位 {}").with([slot.into()]),
             };
             Some(Row { label, value: node.disk.command(slot)?.what() })
         });
-        let mut disk = vec![Row::new(Text::new("ballot", "轮次"), node.disk.promised)];
+        let mut disk = vec![Row::new(Text::new("ballot", "提案编号"), node.disk.promised)];
         disk.extend(slots);
         disk.push(Row::new(BALANCE, balance(node.disk, node.disk.slot_out())));
         Glance { badge, ..Glance::of([], disk) }
@@ -173,7 +173,7 @@ impl Actor for Replica {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        const BALLOT: Text = Text::new("ballot {}", "轮次 {}");
+        const BALLOT: Text = Text::new("ballot {}", "提案编号 {}");
         let Stored { promised, accepted, decisions } = node.disk;
         let cells = (1..=node.disk.last()).filter_map(|slot| {
             let command = node.disk.command(slot)?;

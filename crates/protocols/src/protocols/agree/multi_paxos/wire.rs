@@ -87,7 +87,7 @@ impl Worded for Packet {
                 says!(
                     "Promise ballot={ballot}{accepted}",
                     "promises {} to ignore lower ballots",
-                    "向 {} 承诺忽略更低的轮次"
+                    "向 {} 承诺忽略更小的提案编号"
                 )
             }
             Packet::Accept { ballot, slot, command } => says!(
@@ -104,7 +104,7 @@ impl Worded for Packet {
                 says!(
                     "Preempted ballot={ballot}",
                     "tells {} of a higher ballot",
-                    "告诉 {} 已有更高的轮次"
+                    "告诉 {} 已有更大的提案编号"
                 )
             }
             Packet::Heartbeat { ballot, slot_out } => says!(
@@ -133,8 +133,8 @@ impl Worded for Packet {
             Packet::Prepare { ballot, .. } => format!("Prepare {ballot}").into(),
             Packet::Promise { ballot, .. } => format!("Promise {ballot}").into(),
             Packet::Accept { command, .. } => items::plus(items::entry(command.request())),
-            Packet::Accepted { .. } => items::ACCEPTED.into(),
-            Packet::Preempted { .. } => phrase!("too low", "轮次太低"),
+            Packet::Accepted { .. } => phrase!("accepted", "Accepted"),
+            Packet::Preempted { .. } => phrase!("too low", "编号太小"),
             Packet::Heartbeat { .. } => items::HEARTBEAT.into(),
             Packet::Decision { slot, .. } => phrase!("{} decided", "{} 已决定", slot),
             Packet::Missing { slot } => phrase!("slot {}?", "槽位 {}？", slot),

@@ -127,7 +127,7 @@ impl Actor for Replica {
         let promised = promised.map(|number| {
             Row::new(Text::new("promised", "已承诺"), numbered.with([number.into()]))
         });
-        let proposal = Text::new("deposit {}, number {}", "存款 {}，编号 {}");
+        let proposal = Text::new("deposit {}, number {}", "存款 #{}，编号 {}");
         let accepted = accepted.map(|it| {
             let proposal = proposal.with([it.value.into(), it.number.into()]);
             Row::new(Text::new("accepted", "已接受"), proposal)

@@ -4,7 +4,6 @@ use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
-use crate::protocols::agree::items;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
@@ -85,7 +84,7 @@ impl Worded for Packet {
             Packet::Prepare(number) => format!("Prepare {number}").into(),
             Packet::Promise(number, _) => format!("Promise {number}").into(),
             Packet::Accept(proposal) => format!("Accept {}", proposal.number).into(),
-            Packet::Accepted(_) => items::ACCEPTED.into(),
+            Packet::Accepted(_) => phrase!("accepted", "Accepted"),
             Packet::Overtaken(_) => phrase!("too low", "编号太小"),
             Packet::Chosen(_) => phrase!("chosen", "已选定"),
         }

@@ -195,7 +195,7 @@ impl Actor for Server {
         let Persistent { current_term, voted_for, log } = node.disk;
         let badge = node.memory.and_then(|me| match me.part {
             Part::Follower { .. } => None,
-            Part::PreCandidate(_) => Some(Text::new("could it win?", "预选").into()),
+            Part::PreCandidate(_) => Some(Text::new("could it win?", "预投票").into()),
             Part::Candidate(_) => Some(CANDIDATE.into()),
             Part::Leader(_) => Some(LEADER.into()),
         });
@@ -220,7 +220,7 @@ impl Actor for Server {
                     Text::new("no-op (term {})", "空操作（任期 {}）").with([term.into()])
                 }
                 Command::Deposit { deposit, .. } => {
-                    Text::new("deposit {} (term {})", "存款 {}（任期 {}）")
+                    Text::new("deposit {} (term {})", "存款 #{}（任期 {}）")
                         .with([deposit.into(), term.into()])
                 }
                 Command::Add(server) => Text::new("with {} (term {})", "加入 {}（任期 {}）")
@@ -293,7 +293,7 @@ impl Actor for Server {
             None => (None, None),
             Some(Part::Follower { .. }) => (Some(items::FOLLOWER), None),
             Some(Part::PreCandidate(votes)) => {
-                (Some(items::FOLLOWER), count(Text::new("pre-votes", "预选票"), votes))
+                (Some(items::FOLLOWER), count(Text::new("pre-votes", "预投票"), votes))
             }
             Some(Part::Candidate(votes)) => {
                 (Some(CANDIDATE), count(Text::new("votes", "选票"), votes))

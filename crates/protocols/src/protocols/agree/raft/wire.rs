@@ -192,11 +192,10 @@ impl Worded for Rpc {
 
     fn short(&self) -> Phrase {
         match self {
-            Rpc::PreVote { .. } => phrase!("may I stand?", "能参选吗？"),
-            Rpc::RequestVote { .. } => phrase!("vote?", "投我吗？"),
-            Rpc::PreVoted { granted: true, .. } | Rpc::Voted { granted: true, .. } => {
-                phrase!("yes", "同意")
-            }
+            Rpc::PreVote { .. } => phrase!("may I stand?", "PreVote"),
+            Rpc::RequestVote { .. } => phrase!("vote?", "RequestVote"),
+            Rpc::PreVoted { granted: true, .. } => phrase!("yes", "可以参选"),
+            Rpc::Voted { granted: true, .. } => phrase!("yes", "赞成票"),
             Rpc::PreVoted { .. } | Rpc::Voted { .. } | Rpc::Appended { matches: None, .. } => {
                 phrase!("no", "拒绝")
             }
@@ -204,11 +203,11 @@ impl Worded for Rpc {
                 items::plus(entry.command.label())
             }
             Rpc::AppendEntries(AppendEntries { read: Some(_), .. }) => {
-                phrase!("do I lead?", "仍是我吗？")
+                phrase!("do I lead?", "ReadIndex")
             }
             Rpc::AppendEntries(_) => items::HEARTBEAT.into(),
             Rpc::InstallSnapshot { .. } => phrase!("snapshot", "快照"),
-            Rpc::Appended { .. } => items::GOT_IT.into(),
+            Rpc::Appended { .. } => phrase!("got it", "Append OK"),
             Rpc::Forward { request, .. } => request.short(),
             Rpc::TransferLeadership { .. } => phrase!("hand over", "移交领导权"),
             Rpc::AddServer { .. } => phrase!("add replica", "添加副本"),

@@ -216,7 +216,7 @@ pub(super) const SESSIONS: Switch = Switch {
     title: Text::new("Sessions", "会话"),
     gloss: Text::new(
         "A customer who has no answer asks again, though the deposit may be done.",
-        "顾客收不到结果就会重试，而存款可能早已完成。",
+        "用户收不到结果就会重试，而存款可能早已完成。",
     ),
     values: &[
         choice(

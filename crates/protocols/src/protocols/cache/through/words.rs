@@ -18,7 +18,7 @@ pub(super) const WRITE: Switch = Switch {
             Text::new("through: before the answer", "直写：响应之前"),
             Text::new(
                 "The customer has an answer when the database has the payment.",
-                "数据库写入付款之后，顾客才得到结果。",
+                "数据库写入付款之后，用户才得到结果。",
             ),
         ),
         choice(

@@ -71,7 +71,7 @@ impl Timed for Timer {
         match self {
             Timer::ChargeLate => TimerWords::new(
                 "charge-late",
-                Text::new("charge late", "扣款无响应"),
+                Text::new("charge time-out", "扣款超时"),
                 Text::new(
                     "{it} does not know whether the card was charged",
                     "{it}不知道扣款是否成功",
@@ -143,7 +143,7 @@ impl Actor for Service {
                 Order::Paid => Text::new("paid", "已支付"),
                 Order::Declined => Text::new("declined", "已拒绝"),
             };
-            Row::nth(Text::new("transfer {}", "转账 {}"), self.transfer, word)
+            Row::nth(Text::new("transfer {}", "转账 #{}"), self.transfer, word)
         });
         let unpublished = node.memory.and_then(|it| events(TO_PUBLISH, &it.unpublished));
         let charges = node.memory.is_some() && node.disk.order == Some(Order::Charging);

@@ -219,7 +219,7 @@ impl Actor for Database {
     }
 }
 
-const OF_TRANSFER: Text = Text::new("of transfer {}", "转账 {}");
+const OF_TRANSFER: Text = Text::new("of transfer {}", "转账 #{}");
 
 impl Tables {
     /// Whether the transfer has committed.

@@ -89,16 +89,18 @@ impl Actor for Coordinator {
             Phase::Decided(_) => None,
         });
         let disk = node.disk.iter().flat_map(|(transfer, Acceptor { promised, accepted })| {
-            let ballot = Text::new("ballot of transfer {}", "转账 {} 的轮次");
+            let ballot = Text::new("ballot of transfer {}", "转账 #{} 的提案编号");
             let promised = (*promised > 0).then(|| Row::nth(ballot, transfer, promised));
             promised.into_iter().chain(accepted.values.iter().map(move |(bank, value)| {
                 let bank = BANKS[usize::from(bank.0 - FIRST_BANK)];
                 let value = match value {
-                    Value::Prepared => Text::new("prepared, ballot {}", "已准备，轮次 {}"),
-                    Value::Aborted => Text::new("aborted, ballot {}", "已中止，轮次 {}"),
+                    Value::Prepared => Text::new("prepared, ballot {}", "已准备，提案编号 {}"),
+                    Value::Aborted => Text::new("aborted, ballot {}", "已回滚，提案编号 {}"),
                 };
-                let label =
-                    Text::new("accepted of bank-{}, transfer {}", "已接受的 bank-{} 状态，转账 {}");
+                let label = Text::new(
+                    "accepted of bank-{}, transfer {}",
+                    "已接受的 bank-{} 状态，转账 #{}",
+                );
                 Row::new(
                     label.with([bank.into(), transfer.into()]),
                     value.with([accepted.ballot.into()]),
@@ -135,7 +137,7 @@ impl Actor for Coordinator {
             }
         }
         let ballot = node.disk.values().map(|it| it.promised).max().filter(|it| *it > 0);
-        let status = ballot.map(|ballot| phrase!("ballot {}", "轮次 {}", ballot));
+        let status = ballot.map(|ballot| phrase!("ballot {}", "提案编号 {}", ballot));
         let memory = node.memory.into_iter().flatten().filter_map(leads);
         Card { status, ..Card::of(memory, disk) }.role(items::COORDINATOR)
     }

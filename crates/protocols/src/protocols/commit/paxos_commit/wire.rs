@@ -40,7 +40,7 @@ impl Worded for About {
     fn short(&self) -> Phrase {
         match &self.1 {
             Packet::Prepare(_) => "PREPARE".into(),
-            Packet::Phase1a(ballot) => phrase!("ballot {}?", "轮次 {}？", ballot),
+            Packet::Phase1a(ballot) => phrase!("ballot {}?", "提案编号 {}？", ballot),
             Packet::Phase1b(..) => phrase!("promise", "承诺"),
             Packet::Phase2a(Votes { ballot: 0, values }) => {
                 let is_prepared = values.values().all(|it| *it == Value::Prepared);

@@ -72,7 +72,7 @@ impl Actor for Tablet {
             let Version { start_ts, value, state } = version;
             let column = Text::new("data at {}", "data 列 @{}");
             let balance = Phrase::from(value.balance);
-            let by = Text::new("{}, by transfer {}", "{}，来自转账 {}");
+            let by = Text::new("{}, by transfer {}", "{}，来自转账 #{}");
             let data = Row::nth(
                 column,
                 start_ts,

@@ -44,7 +44,7 @@ pub(super) const LOCK_ORDER: Switch = Switch {
     title: Text::new("Order of locks", "加锁顺序"),
     gloss: Text::new(
         "Which row a transaction locks first. If it finds a row locked, it gives up, and the customer asks again.",
-        "事务先锁哪一行。遇到已被锁住的行，它就放弃，由顾客再次请求。",
+        "事务先锁哪一行。遇到已被锁住的行，它就放弃，由用户重试。",
     ),
     values: &[
         choice(

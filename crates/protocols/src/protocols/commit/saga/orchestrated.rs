@@ -63,7 +63,7 @@ impl Timed for Late {
     fn words(&self) -> TimerWords {
         TimerWords::new(
             "bank-late",
-            Text::new("bank late", "银行未响应"),
+            Text::new("bank time-out", "银行超时"),
             Text::new("{it} has no answer from the bank", "{it}没有收到银行的响应"),
         )
     }

@@ -115,8 +115,8 @@ pub(super) const BOB: Switch = Switch {
 };
 
 pub(super) const SAGA: Text = Text::new("saga", "Saga 进度");
-pub(super) const TO_PUBLISH: Text = Text::new("to publish, transfer {}", "转账 {} 待发送的事件");
+pub(super) const TO_PUBLISH: Text = Text::new("to publish, transfer {}", "转账 #{} 待发送的事件");
 pub(super) const IN_OUTBOX: Text =
-    Text::new("in the outbox, transfer {}", "本地消息表中，转账 {} 的事件");
+    Text::new("in the outbox, transfer {}", "本地消息表中，转账 #{} 的事件");
 
 pub const NOTES: Notes = notes!("commit/saga");

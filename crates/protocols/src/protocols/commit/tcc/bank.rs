@@ -62,7 +62,7 @@ impl Status {
     fn what(self) -> Phrase {
         match self {
             Status::Tried(amount) => {
-                Text::new("TRIED, {} reserved", "TRIED，已预留 {}").with([amount.into()])
+                Text::new("TRIED, {} reserved", "TRIED，已冻结 {}").with([amount.into()])
             }
             Status::Committed => Text::new("COMMITTED", "COMMITTED，已入账").into(),
             Status::Rollbacked => Text::new("ROLLBACKED", "ROLLBACKED，已释放").into(),
@@ -106,10 +106,10 @@ impl Actor for Bank {
         let Ledger { balance, bookings, fence } = node.disk;
         let mut disk = vec![Row::account(self.customer.owner, *balance)];
         disk.extend((1..).zip(bookings).map(|(n, (_, amount))| Row::nth(BOOKING, n, amount)));
-        let fence_log = Text::new("fence log, transfer {}", "fence 表，转账 {}");
+        let fence_log = Text::new("fence log, transfer {}", "fence 表，转账 #{}");
         disk.extend(fence.iter().map(|(transfer, it)| Row::nth(fence_log, transfer, it.what())));
         let is_reserved = node.disk.reserved().next().is_some();
-        Glance::of([], disk).busy_with(is_reserved.then(|| Text::new("reserved", "已预留")))
+        Glance::of([], disk).busy_with(is_reserved.then(|| Text::new("reserved", "已冻结")))
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -140,7 +140,7 @@ impl Actor for Bank {
         for (&id, status) in fence {
             disk.extend(match *status {
                 Status::Tried(amount) => {
-                    let slip = Slip::new(phrase!("set aside", "已预留"), amount, Stamp::Tentative);
+                    let slip = Slip::new(phrase!("set aside", "已冻结"), amount, Stamp::Tentative);
                     Some(slip.by(self.workload.service_of(id)).into())
                 }
                 Status::Rollbacked | Status::Suspended => {

@@ -133,7 +133,7 @@ impl Actor for Manager {
         let (label, stamp) = match node.disk {
             Some(Phase::Confirming | Phase::Confirmed) => (items::ACKS, Stamp::Done),
             Some(Phase::Cancelling | Phase::Cancelled) => (items::ACKS, Stamp::Refused),
-            Some(Phase::Trying) | None => (Text::new("holds", "预留"), Stamp::Open),
+            Some(Phase::Trying) | None => (Text::new("holds", "冻结"), Stamp::Open),
         };
         let calls = node.memory.filter(|calls| !calls.missing.is_empty());
         let answers = calls.map(|calls| items::answers(label, self.workload, &calls.missing));

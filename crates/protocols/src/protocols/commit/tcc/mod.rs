@@ -94,19 +94,19 @@ impl Worded for Packet {
             Packet::Try(transfer, amount) => says!(
                 "POST /try {amount} transfer={transfer}",
                 "asks {} to reserve its part",
-                "请 {} 预留（Try）"
+                "请 {} 冻结（Try）"
             ),
             Packet::Tried(transfer, true) => {
                 says!(
                     "200 reserved transfer={transfer}",
                     "tells {} that it is reserved",
-                    "告诉 {} 已预留"
+                    "告诉 {} 已冻结"
                 )
             }
             Packet::Tried(transfer, false) => says!(
                 "409 not reserved transfer={transfer}",
                 "tells {} that it refuses",
-                "告诉 {} 拒绝预留"
+                "告诉 {} 拒绝冻结"
             ),
             Packet::Confirm(transfer, amount) => says!(
                 "POST /confirm {amount} transfer={transfer}",
@@ -141,7 +141,7 @@ impl Worded for Packet {
     fn short(&self) -> Phrase {
         match self {
             Packet::Try(..) => "Try".into(),
-            Packet::Tried(_, true) => phrase!("reserved", "已预留"),
+            Packet::Tried(_, true) => phrase!("reserved", "已冻结"),
             Packet::Tried(_, false) => phrase!("refused", "已拒绝"),
             Packet::Confirm(..) => "Confirm".into(),
             Packet::Confirmed(_) => phrase!("confirmed", "已确认"),

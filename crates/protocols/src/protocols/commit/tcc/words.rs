@@ -8,7 +8,7 @@ use crate::text::Text;
 pub(super) const GLOSS: Text = Text::new(
     "Every bank first reserves its part, and leaves the account unlocked. If all can, the transfer is \
      confirmed, else the reservations are cancelled.",
-    "每家银行先预留自己的部分，账户不加锁。全部预留成功就 Confirm，否则 Cancel，释放预留。",
+    "每家银行先冻结自己的部分，账户不加锁。全部冻结成功就 Confirm，否则 Cancel，解冻资金。",
 );
 
 pub(super) const SWITCHES: [Switch; 2] = [EMPTY_ROLLBACK, CONFIRM];
@@ -34,7 +34,7 @@ pub(super) const EMPTY_ROLLBACK: Switch = Switch {
             Text::new("ignored", "忽略"),
             Text::new(
                 "A late Try hangs: it reserves money that nobody will release.",
-                "迟到的 Try 会造成悬挂：预留的金额再也没有人释放。",
+                "迟到的 Try 会造成悬挂：冻结的金额再也没有人释放。",
             ),
         ),
         mistake(

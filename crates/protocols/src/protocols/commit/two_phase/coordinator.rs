@@ -114,7 +114,7 @@ impl Actor for Coordinator {
         let badge = running.map(|running| match running.phase {
             Phase::Preparing => COLLECTS_VOTES,
             Phase::Telling(Decision::Commit) => Text::new("commits", "提交中"),
-            Phase::Telling(Decision::Abort) => Text::new("aborts", "中止中"),
+            Phase::Telling(Decision::Abort) => Text::new("aborts", "回滚中"),
         });
         let memory = running.into_iter().flat_map(|running| {
             let transaction = Row::new(Text::new("transaction", "事务"), running.txn);

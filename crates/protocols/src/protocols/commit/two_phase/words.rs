@@ -14,7 +14,7 @@ pub(super) const SWITCHES: [Switch; 5] =
 
 pub(super) const PRESUME: Switch = Switch {
     name: "presume",
-    title: Text::new("Presumption", "假定结果"),
+    title: Text::new("Presumption", "推定结果"),
     gloss: Text::new(
         "What the coordinator answers about a transaction that it does not know. Banks need not \
          force that outcome to disk, or acknowledge it.",
@@ -23,10 +23,10 @@ pub(super) const PRESUME: Switch = Switch {
     values: &[
         choice(
             "abort",
-            Text::new("abort", "中止"),
+            Text::new("abort", "回滚"),
             Text::new(
                 "Presumed abort: aborts cost least. Most databases do this.",
-                "假定中止：中止的代价最小。多数数据库采用这种方式。",
+                "推定回滚：回滚的代价最小。多数数据库采用这种方式。",
             ),
         ),
         choice(
@@ -35,7 +35,7 @@ pub(super) const PRESUME: Switch = Switch {
             Text::new(
                 "Presumed nothing: both outcomes are forced to disk and acknowledged. The \
                  answer is still abort.",
-                "不作假定：两种结果都要强制落盘并确认；没有记录时，仍返回中止。",
+                "不作推定：两种结果都要强制落盘并确认；没有记录时，仍返回回滚。",
             ),
         ),
         choice(
@@ -44,7 +44,7 @@ pub(super) const PRESUME: Switch = Switch {
             Text::new(
                 "Presumed commit: commits cost least. Before it asks for votes, the coordinator \
                  forces a record of that to disk.",
-                "假定提交：提交的代价最小。协调者在收集投票之前，要先写一条日志并强制落盘。",
+                "推定提交：提交的代价最小。协调者在收集投票之前，要先写一条日志并强制落盘。",
             ),
         ),
     ],
@@ -83,7 +83,7 @@ pub(super) const REFUSAL_LOG: Switch = Switch {
     gloss: Text::new(
         "Whether an abort is on disk before the customer hears “declined”. Presumed abort spares the banks \
          that write, and it is tempting to spare the coordinator, too.",
-        "中止的结果，是否先落盘，再向顾客返回“已拒绝”。假定中止省去了银行的这次落盘，于是协调者也容易跟着省掉。",
+        "回滚的结果，是否先落盘，再向用户返回“已拒绝”。推定回滚省去了银行的这次落盘，于是协调者也容易跟着省掉。",
     ),
     values: &[
         choice(
@@ -91,7 +91,7 @@ pub(super) const REFUSAL_LOG: Switch = Switch {
             Text::new("first", "先落盘"),
             Text::new(
                 "After a crash the coordinator still knows what it told the customer.",
-                "协调者崩溃重启后，仍然知道自己给顾客返回了什么。",
+                "协调者崩溃重启后，仍然知道自己给用户返回了什么。",
             ),
         ),
         mistake(
@@ -161,7 +161,7 @@ pub(super) const IN_DOUBT: Switch = Switch {
             Text::new("decides alone", "自行决定"),
             Text::new(
                 "It aborts, to unlock the account. The others may have committed.",
-                "它中止转账以解锁账户，而其他银行可能已经提交。",
+                "它回滚转账以解锁账户，而其他银行可能已经提交。",
             ),
         ),
     ],

@@ -21,7 +21,7 @@ pub(super) const MAEKAWA: Text = Text::new(
     "Every worker asks only its quorum, and any two quorums share a member. A member is locked for \
      one request at a time. A worker that holds members but cannot get them all is asked to give \
      them back, or there would be a deadlock.",
-    "每个 worker 只询问自己的法定集合（quorum），任意两个集合都有共同成员，而成员一次只为一个请求\
+    "每个 worker 只询问自己那一组成员（法定人数，quorum），任意两组都有共同成员，而成员一次只为一个请求\
      锁定。占着成员却凑不齐的 worker 会被要求让出，否则就会死锁。",
 );
 

@@ -290,7 +290,7 @@ const LOCK_ORDER: Switch = Switch {
     title: Text::new("Order of locking", "加锁顺序"),
     gloss: Text::new(
         "The order in which workers lock the order’s row and the customer’s row.",
-        "worker 按什么顺序锁订单行和顾客行。",
+        "worker 按什么顺序锁订单行和用户行。",
     ),
     values: &[
         choice(

@@ -37,7 +37,7 @@ use server::Server;
 pub(super) const REDIS_KEEPS_ALL: Assumption = Assumption {
     with: &[],
     text: Text::new(
-        "Assumes “appendfsync always”, which is not Redis’ default. Without it a restart loses jobs, and a failover can even with it.",
+        "Assumes “appendfsync always”, which is not Redis’ default. Without it, a restart loses jobs. Even with it, a failover can lose them.",
         "前提：Redis 配置了 appendfsync always（默认并非如此）。否则重启就会丢任务；即使配置了，主从切换仍可能丢。",
     ),
 };

@@ -7,8 +7,8 @@ INSERT INTO payments VALUES (1, 100);
 -- transaction: refund(request, amount)
 BEGIN;
 SELECT amount INTO :paid FROM payments WHERE id = 1;
-SELECT COALESCE(SUM(amount), 0) INTO :back FROM refunds WHERE payment = 1;
-IF :back + :amount > :paid THEN ROLLBACK; RETURN; END IF;
+SELECT COALESCE(SUM(amount), 0) INTO :refunded FROM refunds WHERE payment = 1;
+IF :refunded + :amount > :paid THEN ROLLBACK; RETURN; END IF;
 INSERT INTO refunds VALUES (:request, 1, :amount);
 COMMIT;
 

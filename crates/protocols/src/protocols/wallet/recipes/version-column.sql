@@ -5,12 +5,12 @@ INSERT INTO accounts VALUES (1, 100, 1);
 
 -- transaction: withdraw(request, amount)
 BEGIN;
-SELECT balance, version INTO :balance, :seen
+SELECT balance, version INTO :balance, :version
   FROM accounts WHERE id = 1;
 IF :balance < :amount THEN ROLLBACK; RETURN; END IF;
 UPDATE accounts SET balance = balance - :amount,
   version = version + 1
-  WHERE id = 1 AND version = :seen;
+  WHERE id = 1 AND version = :version;
 IF ROW_COUNT() = 0 THEN ROLLBACK; RETURN; END IF;
 INSERT INTO payouts VALUES (:request, :amount);
 COMMIT;
