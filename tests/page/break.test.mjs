@@ -62,7 +62,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await button(page, /by a delay alone/).click();
   await onStage(page, /worker-a and bank/).press("Enter");
   const menu = page.locator(".stage-menu");
-  await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast “bank time-out”/).waitFor();
+  await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast the .* timer \(bank time-out\)/).waitFor();
   await button(menu, "5 s").click();
   await menu.getByText(/Does not outlast the lease \(30 s\)/).waitFor();
   await assertAccessible(page, "the menu of a wire");
@@ -93,7 +93,7 @@ test("Enter alone leads from free play's first task to the damage, and to its cu
 
 test("a protocol that is opened by itself says which cures are on", async () => {
   const { page, close } = await site.open({ first: true, path: "#play-lock/redis" });
-  await page.getByText(/^Cures that are on: [1-9]/).click();
+  await page.getByText(/^Cures in use: [1-9]/).click();
   await page.locator(".switches li").getByText("Fencing tokens: on").waitFor();
   await close();
 });

@@ -29,7 +29,7 @@ test("the pictures take no room of their own, and follow the language", async ()
   const { page, close } = await site.open({ ...MAP, ...PHONE });
   await page.locator(".close-up").getByText("debited twice").waitFor();
   await page.locator(".lang").click();
-  await page.locator(".close-up").nth(6).getByText("缺少存款 1").waitFor();
+  await page.locator(".close-up").nth(6).getByText("缺少存款 #1").waitFor();
   const size = () => page.locator("main").evaluate((main) => [main.scrollWidth, main.scrollHeight]);
   const [, height] = await size();
   await page.locator(".close-up").evaluateAll((pictures) => pictures.forEach((picture) => picture.remove()));

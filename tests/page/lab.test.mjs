@@ -106,7 +106,7 @@ test("the double charge is found, opened where it happens, and explained", async
   await sentences.first().click();
   await stepIs(page, number);
   await sentences.first().getByText("worker-a gets “OK” from redis").waitFor();
-  await page.locator(".caption").getByText("worker-a now believes it holds the lock. It got “OK” from redis").waitFor();
+  await page.locator(".caption").getByText("worker-a gets OK from redis, and now believes it holds the lock").waitFor();
   await assertAccessible(page, "the cause");
 
   await inLab(page, "Close").click();

@@ -61,8 +61,8 @@ const further = [
   {
     title: "The Try that came late",
     mistake: "Transfer 7 not done, but a bank still waits",
-    cured: "Transfer 7 not done",
-    sides: [/a bank still waits[^]*alice\s+1000\.00/, /not done[^]*alice\s+1000\.00/],
+    cured: "Transfer 7 aborted",
+    sides: [/a bank still waits[^]*alice\s+1000\.00/, /aborted[^]*alice\s+1000\.00/],
   },
   {
     title: "Nobody waits: Paxos Commit",

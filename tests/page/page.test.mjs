@@ -96,7 +96,7 @@ test("every key does what the ? sheet says", async () => {
   const { of } = await place(page);
   await press("Home", 0);
   await page.keyboard.press(".");
-  await page.locator(".caption").getByText("worker-a gets “POST /pay").waitFor();
+  await page.locator(".caption").getByText("gateway asks worker-a to pay order 42").waitFor();
   const { step } = await place(page);
   assert(step > 1, "straight to the node's own event");
   await page.keyboard.press(".");
@@ -200,7 +200,7 @@ for (const [by, open] of [
     await page.keyboard.press("Escape");
     await use("Deliver now");
     await stepIs(page, 5);
-    await page.locator(".caption").getByText("worker-a gets “POST /pay order=42”").waitFor();
+    await page.locator(".caption").getByText("gateway asks worker-a to pay order 42").waitFor();
     await close();
   });
 }

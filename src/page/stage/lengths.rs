@@ -8,10 +8,10 @@ use crate::sorted;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, narrate};
 
-const OUTLASTS: Text = Text::new("Outlasts {}.", "长于{}。");
-const SHORTER: Text = Text::new("Does not outlast {}.", "不超过{}。");
-const LEASE: Text = Text::new("the lease ({})", "租约（{}）");
-const TIMER: Text = Text::new("“{}” ({})", "“{}”（{}）");
+const OUTLASTS: Text = Text::new("Outlasts {}.", "会触发{}。");
+const SHORTER: Text = Text::new("Does not outlast {}.", "不会触发{}。");
+const LEASE: Text = Text::new("the lease ({})", "租约到期（{}）");
+const TIMER: Text = Text::new("the {1} timer ({0})", "{}（{}）");
 
 /// The lengths that are always offered.
 const USUAL: [Span; 4] = [Span::s(1), Span::s(5), Span::s(15), Span::s(40)];

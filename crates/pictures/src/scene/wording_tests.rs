@@ -32,7 +32,7 @@ fn without_a_lock_nobody_holds_one() {
     let told = |lang| told(lang, "lock/none\nset ask-again 1s", "order 42");
     says(
         &told(Lang::En),
-        &["Two work on one order", "and so does"],
+        &["two work on one order", "and so does"],
         &["lock", "lease", "believes"],
     );
     says(&told(Lang::Zh), &["开始处理订单 42"], &["锁", "持有", "租约"]);
@@ -43,7 +43,7 @@ fn only_raft_has_terms() {
     for (protocol, english, chinese) in [
         ("agree/primary-backup", "leads view", "领导视图"),
         ("agree/chain-replication", "leads view", "领导视图"),
-        ("agree/multi-paxos", "leads ballot", "领导轮次"),
+        ("agree/multi-paxos", "leads ballot", "领导提案"),
         ("agree/zab", "leads epoch", "领导纪元"),
     ] {
         says(&told(Lang::En, protocol, "deposit 1"), &[english], &["term"]);
@@ -55,7 +55,7 @@ fn only_raft_has_terms() {
 fn a_refund_is_no_payment() {
     let told = |lang| told(lang, "wallet/two-refunds", "payment 1");
     says(&told(Lang::En), &["submits refund 1", "Refund 1"], &["payment 1", "Payment"]);
-    says(&told(Lang::Zh), &["退款 1"], &["付款"]);
+    says(&told(Lang::Zh), &["退款 #1"], &["付款"]);
 }
 
 #[test]

@@ -83,12 +83,7 @@ fn shapes(card: &CardDrawing) -> impl Iterator<Item = &Shape> {
 fn a_frozen_worker_believes_in_a_lock_that_another_has() {
     Show::lesson("the-lock-that-expired").plays(&[
         &["lock, worker-a, 30 s left", "I hold the lock"],
-        &[
-            "paused 30 s",
-            "but worker-b is on record",
-            "lock, worker-b",
-            "unpaid for worker-a: Unread",
-        ],
+        &["paused 30 s", "but worker-b has it", "lock, worker-b", "unpaid for worker-a: Unread"],
         &["alice, 300.00", "worker-b, order 42", "worker-a, order 42"],
     ]);
 }

@@ -59,7 +59,7 @@ fn lines(entry: &'static Entry) -> Vec<(String, Text)> {
     let mut inside = events.filter(|it| world.role(it.node) != Some(Role::Gateway));
     let mut lines = vec![(
         format!("at 0s {}", known.action(&Action::Command(0))),
-        Text::new("a customer’s request", "顾客的请求"),
+        Text::new("a customer’s request", "用户的请求"),
     )];
     if let Some(event) =
         inside.clone().find(|it| world.role(it.node) == Some(Role::Worker)).or(inside.next())

@@ -85,7 +85,7 @@ fn a_flip_shows_the_cure_at_work_and_no_task_sets_it_back() {
     let cured = Setup::of(page.run().setup().entry).settings;
     page.play(PlayAct::Risk(cured.iter().filter(|setting| setting.name == "fencing").collect()));
     let caption = narrate::caption(Lang::En, &page.run()).unwrap();
-    assert!(caption.starts_with("bank refuses"), "{caption}");
+    assert!(caption.starts_with("bank gets a request from worker-a, and refuses"), "{caption}");
     for task in [1, 0] {
         page.do_task(task);
         page.watch();

@@ -17,15 +17,19 @@ use crate::protocols::settings::Setting;
 use crate::words::text::fill;
 use crate::words::{Text, narrate};
 
-const SAVED: Text =
-    Text::new("No harm done, thanks to {}. Without: {}.", "没有造成损失，靠的是{}。否则：{}。");
+const SAVED: Text = Text::new(
+    "No harm done, thanks to the setting {}. Without it: {}.",
+    "没有造成损失，靠的是设置{}。否则：{}。",
+);
 const REPEATED: Text = Text::new(
     "No harm done, though a request comes twice: {}",
     "同一个请求来了两次，但没有造成损失：{}",
 );
-const NEEDED: Text =
-    Text::new("This run depends on {}. Without: {}.", "这次运行依赖于{}。否则：{}。");
-const RISK: Text = Text::new("Run it with {}", "改成{}再运行");
+const NEEDED: Text = Text::new(
+    "This run depends on the setting {}. Without it: {}.",
+    "这次运行依赖于设置{}。否则：{}。",
+);
+const RISK: Text = Text::new("Run it without that", "去掉它再运行");
 const SLOWER: Text = Text::new(
     "Only one message was late. If all from {} to {} take {} longer: {}.",
     "只有一条消息迟到了。如果 {} 发往 {} 的消息全都慢 {}：{}。",

@@ -22,7 +22,7 @@ use crate::page::view::on_click;
 use crate::words::narrate::phrase;
 use crate::words::{Text, Ui};
 
-const CUSTOMERS: Text = Text::new("Customers", "顾客");
+const CUSTOMERS: Text = Text::new("Customers", "用户");
 
 /// Draws the story outside the lessons.
 pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {

@@ -14,7 +14,7 @@ use crate::words::{Text, Ui, narrate};
 
 const TITLE: Text =
     Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");
-const CURES: Text = Text::new("Cures that are on: {} of {}", "已启用的对策：{}/{}");
+const CURES: Text = Text::new("Cures in use: {} of {}", "已启用的防护措施：{}/{}");
 const ALL: Text = Text::new("All settings", "全部设置");
 const MOST_SHOWN: usize = 2;
 

@@ -22,7 +22,7 @@ const SEVERAL: Text = Text::new("{} faults, one after the other", "依次制造 
 const NO_FAULT: Text =
     Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
 const OWN_SETUP: Text = Text::new("This task sets: {}.", "此任务会设置：{}。");
-const AFRESH: Text = Text::new("Begins again.", "会从头开始。");
+const AFRESH: Text = Text::new("This restarts the run.", "会从头开始运行。");
 const MORE: Text = Text::new("More to try", "再试试");
 const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
 const NOW: Text = Text::new("Now: {}", "就是现在：{}");

@@ -11,7 +11,7 @@ use crate::page::view::context::Link;
 use crate::page::view::icons::{Icon, icon};
 use crate::words::{Text, fix as words};
 
-const ATTACKING: Text = Text::new("The search attacks it…", "搜索正在尝试攻破它……");
+const ATTACKING: Text = Text::new("Trying to break it…", "正在注入故障来检验……");
 const NO_WORKER: Text = Text::new("The search could not start.", "搜索无法启动。");
 const HARDER_ROUND: Text = Text::new("With one more fault, of any kind", "再加一个故障，类型不限");
 const STOP: Text = Text::new("Stop", "停止");

@@ -27,8 +27,8 @@ pub(crate) use diff::CodeDiff;
 pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");
 pub(super) const GOAL: Text = Text::new("Goal: ", "目标：");
 const CHOOSE: Text = Text::new(
-    "Pick one of {} fixes. A search then attacks it. ",
-    "从 {} 个方案里选一个，搜索会设法攻破它。",
+    "Pick one of {} fixes. Faultline then tries to break it. ",
+    "从 {} 个方案里选一个，系统会自动注入故障来检验。",
 );
 const FIRST: Text = Text::new("first pick", "最先选的");
 const NEW: Text = Text::new("new", "新方案");
