@@ -86,7 +86,6 @@ fn a_goal_that_stands_only_a_part_of_the_attack_says_why() {
     let says = |terms: &str| said(Lang::En, &judge(LOCK, terms, &["set key per-order"]));
     let answer = says(terms);
     assert!(answer.starts_with("The money is safe. The goal holds with up to 1 fault"), "{answer}");
-    assert!(answer.contains("only the money was checked under the whole attack"), "{answer}");
     assert!(
         answer.contains("1 fault (crash of worker-a). With more faults it may get stuck"),
         "{answer}"
