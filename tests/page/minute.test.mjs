@@ -191,7 +191,7 @@ test("when the cure begins, the text says at once what is different", async () =
   }
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();
-  await page.locator(".lesson-change").getByText("The same faults again, with one change: “Fencing tokens: on”.").waitFor();
+  await page.locator(".lesson-change").getByText("The same faults again, now with the cure.").waitFor();
   await close();
 });
 

@@ -162,7 +162,7 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
   await page.getByText("Press the card of worker-a, and choose “Pause”.").waitFor();
   await onStage(page, /^worker-a/).tap();
   await tool("Crash").tap();
-  await page.locator(".tried", { hasText: /does not do the damage.*deletes the lock.*charged once/ }).waitFor();
+  await page.locator(".tried", { hasText: /does not cause this lesson’s problem.*deletes the lock.*charged once/ }).waitFor();
   await assertInSight(button(page, "Try again"));
   await assertAccessible(page, "a wrong try");
   await focusIs(button(page, "Try again"));
