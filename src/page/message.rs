@@ -10,6 +10,7 @@ use super::route::{ATTACK, Route};
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 use crate::engine::interference::Interference;
+use crate::engine::script::View;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -24,8 +25,13 @@ pub(crate) enum Message {
     Arrive(DisplayMode, String),
     /// Go to a step, also beyond the last one that was taken.
     GoToStep(usize),
-    /// Show or hide the tools beside a lesson.
     ToggleTools,
+    /// Show or hide the whole code.
+    ToggleCode,
+    /// Show or hide a lesson's paragraphs.
+    ToggleMore,
+    /// Choose the pictures, or leave that to the lesson and the window.
+    View(Option<View>),
     Playground(Choice),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
@@ -65,7 +71,10 @@ impl State {
                 self.act(Act::Seek(step));
                 self.change(|timeline| super::run::go_to(timeline, step));
             }
-            Message::ToggleTools => self.shows_tools = !self.shows_tools,
+            Message::ToggleTools => self.toggle_tools(),
+            Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
+            Message::ToggleMore => self.wants_more = !self.wants_more,
+            Message::View(view) => self.view = view,
         }
         self.leave_exercise(before != (self.route(), self.slides_turned));
         self.judge_next();

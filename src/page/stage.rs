@@ -5,6 +5,7 @@ mod lengths;
 mod menu;
 mod motion;
 mod plan;
+mod quiet;
 pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
@@ -62,7 +63,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
-    let cards = cards.map(|card| {
+    let quiet = quiet::machines(&props.run, survey, moment);
+    let cards = cards.map(|mut card| {
+        if quiet.contains(&card.node) {
+            card.class += " s-idle";
+        }
         let target = Target::Node(card.node);
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
         marked(target.button(card.class, card.spoken, layers.collect()), next == Some(target))

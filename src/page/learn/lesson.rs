@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::engine::script::Show;
 use crate::lessons::{self, Bookmark, LessonState};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
@@ -38,6 +39,11 @@ impl State {
     /// Where the whole run is in sight, only news are drawn.
     fn tells_of_messages(&self) -> bool {
         self.run().lecture().is_some_and(|it| it.number() > 0 && it.lesson().is_about_messages())
+            && !self.calls_timeline()
+    }
+
+    fn calls_timeline(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| lecture.show() == Show::Timeline)
     }
 
     /// Whether nothing more is said in this lesson.
@@ -123,9 +129,7 @@ impl State {
             plays
         });
         (self.selected, self.to_beat, self.playing) = (None, true, plays == Some(true));
-        if self.tells_of_messages() {
-            self.fit = false;
-        }
+        self.fit = self.calls_timeline() || self.fit && !self.tells_of_messages();
         self.note_done();
     }
 

@@ -30,8 +30,8 @@ pub(super) struct LineProps {
     pub(super) number: Option<u32>,
     pub(super) syntax: Syntax,
     pub(super) row: Row,
-    /// The place among the lines that a phone shows, from 0. The first also takes the keyboard's focus.
-    pub(super) rank: Option<usize>,
+    /// Whether it is the line that matters most now, which takes the keyboard's focus.
+    pub(super) is_current: bool,
     /// `None` for a line that no step can run.
     pub(super) on_select: Option<Callback<LineId>>,
     /// Whether selecting the line marks it, in a review.
@@ -53,12 +53,12 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         }),
         (!row.causes.is_empty()).then_some("cause"),
         row.is_to_blame.then_some("blamed"),
-        props.rank.map(|rank| if rank == 0 { "current" } else { "current further" }),
+        props.is_current.then_some("current"),
     );
     let code = props.text.trim_start();
     let indent = props.text[..props.text.len() - code.len()].to_owned();
     let onclick = props.on_select.as_ref().map(|select| select.reform(move |_: MouseEvent| id));
-    let tabindex = onclick.as_ref().map(|_| if props.rank == Some(0) { "0" } else { "-1" });
+    let tabindex = onclick.as_ref().map(|_| if props.is_current { "0" } else { "-1" });
     let title = if props.is_marking { MARK } else { SELECT };
     html! {
         <li {class} aria-current={row.has_run.then_some("step")}>

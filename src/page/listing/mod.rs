@@ -2,6 +2,7 @@
 //!
 //! `rows` decides what each line shows, in plain Rust. `panel` and `line` draw that, and `sight` scrolls to it.
 
+mod excerpt;
 mod line;
 mod panel;
 mod rows;

@@ -3,6 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::excerpt;
 use super::line::CodeLine;
 use super::rows::{Follower, Row, Rows};
 use super::sight::{move_focus, scroll_to};
@@ -46,8 +47,6 @@ const UNSENT: Text = Text::new("Crash before it sends", "发送前崩溃");
 
 /// A pause that outlasts the usual leases.
 const A_WHILE: Span = Span::s(40);
-/// A phone shows so many lines until the panel is opened.
-const CURRENT_LINES: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PanelProps {
@@ -55,6 +54,9 @@ pub(crate) struct PanelProps {
     /// The steps of an open "Why?".
     #[prop_or_default]
     pub(crate) causes: Vec<usize>,
+    /// Shows only a few lines: around the first with this text, or if it is empty those that matter now.
+    #[prop_or_default]
+    pub(crate) excerpt: Option<String>,
 }
 
 /// A line that was selected. It stays so until the playhead moves.
@@ -98,7 +100,7 @@ impl Kept {
 }
 
 #[component]
-pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
+pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send());
     let kept =
         use_mut_ref(|| Kept { follower: Follower::new(run), run: run.clone(), selected: None });
@@ -121,12 +123,15 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
         is_marking || !selected.run.is(run) || selected.step != timeline.position()
     });
     let Rows { of_roles, wanted, is_behind } = kept.follower.rows(run, causes);
-    let wanted: Vec<LineId> =
-        kept.selected.iter().map(|selected| selected.line).chain(wanted).collect();
-    let current = current_lines(&wanted, &of_roles);
-    let (panel, roles) = use_sight(wanted, is_behind);
-
     let listings = kept.follower.tracker.listings();
+    let named =
+        excerpt.as_ref().filter(|text| !text.is_empty()).and_then(|text| listings.line_with(text));
+    let selected = kept.selected.as_ref().map(|selected| selected.line);
+    let wanted: Vec<LineId> = selected.into_iter().chain(named).chain(wanted).collect();
+    let current = wanted.first().copied().unwrap_or(LineId { role: 0, line: 0 });
+    let few = excerpt.as_ref().map(|_| excerpt::around(listings, &wanted));
+    let (panel, roles) = use_sight(if few.is_some() { Vec::new() } else { wanted }, is_behind);
+
     let names = timeline.world().names();
     let syntax = if timeline.world().interleaves() { Syntax::Sql } else { Syntax::Python };
     let line = |id: LineId, row: Row| {
@@ -135,11 +140,24 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
         let syntax = if line.is_java { Syntax::Java } else { syntax };
         html! {
             <CodeLine {id} text={line.text(lang)} number={line.number} {syntax} {row} {is_marking}
-                rank={current.iter().position(|current| *current == id)}
+                is_current={current == id}
                 on_select={(line.can_run() || is_marking && !line.code.trim().is_empty()).then(|| on_select.clone())}
                 menu={selected.map(|selected| menu(lang, &timeline, selected, &on_select, &act))} />
         }
     };
+    if let Some(few) = few {
+        let Some((role, lines)) = few else { return Html::default() };
+        // The stage has the values that were read.
+        let row = |nth: usize| Row { readings: Vec::new(), ..of_roles[role][nth].clone() };
+        let lines = lines.map(|nth| line(LineId { role, line: nth }, row(nth)));
+        let title = title(lang, &listings.roles[role], &names);
+        return html! {
+            <section class="code-panel excerpt" aria-label={CODE.say(lang)} onkeydown={move_focus}>
+                <h3>{ &title }</h3>
+                <ol class="listing" aria-label={title}>{ for lines }</ol>
+            </section>
+        };
+    }
     let sections = of_roles.into_iter().enumerate().map(|(role, rows)| {
         let lines =
             rows.into_iter().enumerate().map(|(nth, row)| line(LineId { role, line: nth }, row));
@@ -169,25 +187,6 @@ pub(crate) fn CodePanel(PanelProps { run, causes }: &PanelProps) -> Html {
     }
 }
 
-/// Chooses the first few lines of one role with a badge, the blame or a leading change, or else the very first line.
-fn current_lines(wanted: &[LineId], of_roles: &[Vec<Row>]) -> Vec<LineId> {
-    let mut current = Vec::new();
-    for id in wanted {
-        let row = of_roles.get(id.role).and_then(|rows| rows.get(id.line));
-        let leads = current.is_empty();
-        if row.is_some_and(|row| {
-            row.is_to_blame || leads && row.change.is_some() || !row.badges.is_empty()
-        }) && !current.contains(id)
-        {
-            current.push(*id);
-        }
-    }
-    let role = current.first().map(|first| first.role);
-    current.retain(|id| Some(id.role) == role);
-    current.resize(current.len().clamp(1, CURRENT_LINES), LineId { role: 0, line: 0 });
-    current
-}
-
 /// Keeps lines in sight, and draws again while the run is being read. Returns the panel and the box of its roles.
 #[hook]
 fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
@@ -202,6 +201,17 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
     (panel, roles)
 }
 
+/// Names a role, and its machine if only one runs it.
+fn title(lang: Lang, listing: &Listing, names: &[String]) -> String {
+    let title = phrase(lang, &listing.title);
+    match listing.nodes[..] {
+        [only] if !title.eq_ignore_ascii_case(&names[only.index()]) => {
+            format!("{title} · {}", names[only.index()])
+        }
+        _ => title,
+    }
+}
+
 fn section(
     lang: Lang,
     listing: &Listing,
@@ -209,12 +219,7 @@ fn section(
     lines: Html,
     assumptions: &[Text],
 ) -> Html {
-    let mut title = phrase(lang, &listing.title);
-    if let [only] = listing.nodes[..]
-        && !title.eq_ignore_ascii_case(&names[only.index()])
-    {
-        title = format!("{title} · {}", names[only.index()]);
-    }
+    let title = title(lang, listing, names);
     html! {
         <div class="role">
             <h3 title={title.clone()}>{ &title }</h3>

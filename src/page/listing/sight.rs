@@ -17,8 +17,8 @@ pub(super) fn scroll_to(roles: &Element, wanted: &[LineId]) {
     let section = |role: usize| format!(".role:nth-child({})", role + 1);
     for role in 0..roles.child_element_count() as usize {
         let lines = wanted.iter().filter(|id| id.role == role);
-        let mut lines =
-            lines.filter_map(|id| find(format!("{} li:nth-child({})", section(role), id.line + 1)));
+        let line = |id: &LineId| format!("li:nth-child({} of :not(.assumption))", id.line + 1);
+        let mut lines = lines.filter_map(|id| find(format!("{} {}", section(role), line(id))));
         if let Some(list) = find(section(role) + " ol") {
             show(&list, &mut lines);
         }

@@ -106,6 +106,8 @@ preferences! {
     theme: Theme,
     tabs: Vec<Tab>,
     shows_tools: bool,
+    shows_code: Option<bool>,
+    wants_more: bool,
     fit: bool,
     view: Option<View>,
 }

@@ -77,11 +77,13 @@ impl Picture {
     }
 }
 
-/// Lays the stage out. Machines keep the places that they had `before`, unless the stage has another width.
+/// Lays the stage out. Machines keep the places that they had `before`, unless the stage has a very different width.
 fn lay_out(cast: &Cast, (width, height): (i32, i32), before: Option<&Motion>) -> Layout {
     let room = (width.into(), height.into());
     match before {
-        Some(Motion { layout, planned: (_, size), .. }) if size.0 == width => {
+        Some(Motion { layout, planned: (_, size), .. })
+            if 3 * size.0.min(width) > 2 * size.0.max(width) - 60 =>
+        {
             layout.rearranged(cast, room)
         }
         _ => Layout::of(cast, room),

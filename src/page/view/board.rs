@@ -1,4 +1,4 @@
-//! The scoreboard: what happened to the money.
+//! The verdict at the top of the stage: what happened to the money.
 
 use yew::prelude::*;
 
@@ -69,6 +69,9 @@ pub fn board(props: &BoardProps) -> Html {
     } else {
         ("panel board", Icon::Good)
     };
+    // A lesson's stage has a verdict only when there is one to give.
+    let is_pending = untested.is_empty() && !bad && (run.position() == 0 || run.is_unsettled());
+    let class = classes!(class, is_pending.then_some("pending"));
     let has_balances = narrate::has_balances(&run);
     let drift = say::drift(ui, books.drift());
     html! {

@@ -30,7 +30,7 @@ pub(crate) fn crumb(state: &State) -> Html {
             &[number.to_string(), count.to_string()],
         );
         return html! {
-            <p class="crumb"><Link to={Route::Home(place)}>{ chapter.title.say(lang) }</Link>{ " · " }{ counted }</p>
+            <p class="crumb"><Link to={Route::Home(place)}>{ chapter.title.say(lang) }</Link><span>{ " · " }{ counted }</span></p>
         };
     }
     let home = match place {

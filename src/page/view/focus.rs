@@ -37,7 +37,14 @@ pub(super) fn use_next(state: &State) {
     let phase = (has_tried, state.shows_question(), state.is_at_fix(), state.watches_attack());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
-    use_effect(move || if before.replace(screen) == screen { follow() } else { focus_next() });
+    use_effect(move || {
+        if before.replace(screen) == screen {
+            return follow();
+        }
+        // On a phone, the last screen may have been longer than the window.
+        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        focus_next();
+    });
 }
 
 /// Moves the focus on if its control has gone, or is no longer the next thing to do.

@@ -67,9 +67,18 @@ pub(super) fn place(place: Place) -> Html {
     match place {
         Place::Learn => icon(Icon::Lesson),
         Place::Playground => icon(Icon::Bolt),
-        Place::Code(_) => drawn("icon", "M4.5 4.5 1 8l3.5 3.5M11.5 4.5 15 8l-3.5 3.5M9.3 3 6.7 13"),
+        Place::Code(_) => code(),
         Place::Teach => drawn("icon", "M1 2.5h14M2.5 2.5v8h11v-8M5 14l3-3.5 3 3.5"),
     }
+}
+
+pub(super) fn code() -> Html {
+    drawn("icon", "M4.5 4.5 1 8l3.5 3.5M11.5 4.5 15 8l-3.5 3.5M9.3 3 6.7 13")
+}
+
+/// Draws two lanes, with a message and its answer between them.
+pub(super) fn timeline() -> Html {
+    drawn("icon", "M1 3h14M1 13h14M3.5 3 7 13M9 13l3.500-10")
 }
 
 /// Draws an arrow that goes round.

@@ -1,4 +1,4 @@
-//! Names of nodes in a text, in the colours of their cards and lanes.
+//! Names of nodes in a text, in the colours of their cards and lanes, and its `code` as code.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -35,5 +35,20 @@ fn marked(names: &[String], colours: &[&'static str], text: &str) -> Html {
             html! { <b class={classes!("who", *colours.get(node).unwrap_or(&GREY))}>{ text }</b> }
         }
     };
-    parts(names, text).into_iter().map(part).collect()
+    with_code(text, |words| parts(names, words).into_iter().map(part).collect())
+}
+
+/// Draws a text that names no machines.
+pub(crate) fn prose(text: &str) -> Html {
+    with_code(text, Html::from)
+}
+
+/// Sets what stands between backticks as code, and has `draw` draw the rest. A lone backtick stays text.
+fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
+    let mut pieces = Vec::new();
+    while let [words, code, rest] = text.splitn(3, '`').collect::<Vec<_>>()[..] {
+        pieces.extend([draw(words), html! { <code>{ code }</code> }]);
+        text = rest;
+    }
+    pieces.into_iter().chain([draw(text)]).collect()
 }

@@ -1,4 +1,4 @@
-//! The player: a run's story, its two pictures, the ledger and the tools.
+//! The player: a run's story, its picture and verdict, and whatever else is called in.
 
 use std::rc::Rc;
 
@@ -10,10 +10,11 @@ use super::lab::lab_sheet;
 use super::laws::laws;
 use super::named::point_out;
 use super::node::{InspectorProps, inspector};
+use super::panes::{Code, use_panes};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
-use super::stage::{stage_place, timeline_place, use_sight_of_lane, use_view, views};
-use super::steps::{caption, steps, use_steps};
+use super::stage::{stage_place, timeline_place, use_sight_of_lane};
+use super::steps::{step_told, steps, use_steps};
 use super::tools::Tools;
 use super::transport::transport;
 use crate::lessons::ReviewTask;
@@ -31,7 +32,6 @@ use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::slide;
 use crate::protocols::program::Language;
 use crate::words::Ui;
-use crate::words::stage::HINT;
 
 #[derive(Properties)]
 pub(super) struct PlayerProps {
@@ -54,7 +54,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let size = use_size(&place, props.size);
     let above = use_node_ref();
     let stage_size = use_size(&above, super::FIRST_STAGE.get());
-    let view = use_view(state);
+    let panes = use_panes(state);
     use_sight_of_lane(&place, size, state);
     use_opened(state.tabs.len());
     let list = use_steps(state);
@@ -62,6 +62,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
 
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
+    let is_told = run.lecture().is_some() && !state.lab.is_open() && !state.is_at_fix();
     // These are too slow to follow a dragged playhead.
     let mut beside = beside.borrow_mut();
     if !state.dragged {
@@ -73,7 +74,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         } else {
             story(state, &act)
         }),
-        caption: caption(&facts),
+        // A lesson's story has it, in the place of its sentence.
+        caption: if is_told { Html::default() } else { step_told(&facts, !state.playing) },
         panels: {
             let panel = |tab: &Tab| match tab {
                 Tab::Steps => steps(&facts, &list),
@@ -92,16 +94,20 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             frozen(state.tabs.iter().filter(|_| !state.hides_tools()).map(panel).collect())
         },
     });
-    // A cover shows only the damage. Of the sheets, only "Why?" is about lines.
-    let causes = if state.lab.is_open() {
-        state.lab.causes(&run)
-    } else {
-        (!state.is_at_prologue()).then(Vec::new)
+    let causes = state.lab.causes(&run).unwrap_or_default();
+    let code = match &panes.code {
+        Code::Hidden => Html::default(),
+        Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
+        Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
     let class = classes!(
         "page",
         state.guise.name(),
-        format!("view-{}", view.map_or("auto", |it| it.name())),
+        format!("view-{}", panes.view.map_or("auto", |it| it.name())),
+        if panes.has_band { "banded" } else { "sided" },
+        run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
+        panes.is_called.then_some("called"),
+        state.shows_more().then_some("more"),
         state.lab.is_wide().then_some("wide"),
         state.lab.is_open().then_some("asks"),
         state.hides_tools().then_some("no-tools"),
@@ -116,29 +122,28 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             { state.is_at_opening().then(|| opening(state, &act)) }
             <div class="screen">
                 { story.clone() }
-                if let Some(causes) = causes { <CodePanel run={run.clone()} {causes} /> }
+                { code }
+                <div class="controls">
+                    { transport(state, &act) }
+                    { panes.buttons(state, size.1) }
+                    { remote(state, &act) }
+                </div>
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
-                    <div class="controls">
-                        { transport(state, &act) }
-                        { views(lang, stage_size.1, size.1, &act) }
-                        { remote(state, &act) }
-                    </div>
-                    <p class="stage-hint">{ HINT.say(lang) }</p>
                     { stage_place(state, &act, &above, stage_size) }
                     { caption.clone() }
                     { timeline_place(state, &act, &place, size) }
                 </section>
                 { board(&facts) }
-                <Tools open={state.tabs.clone()} can_hide={run.lecture().is_some()} are_hidden={state.hides_tools()} />
+                if !state.hides_tools() { <Tools open={state.tabs.clone()} /> }
             </div>
             if !state.tabs.is_empty() && !state.hides_tools() { <div class="drawer">{ panels.clone() }</div> }
         </main>
     }
 }
 
-/// Draws the panel beside the stage: the lesson, a program's story, or free play.
+/// Draws the story: the lesson, a program's story, or free play.
 pub(crate) fn story(state: &State, act: &Callback<Act>) -> Html {
     let lecture = state.run().lecture();
     html! {

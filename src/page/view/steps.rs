@@ -11,18 +11,20 @@ use super::board::BoardProps;
 use super::named::coloured;
 use super::on_click;
 use crate::engine::{By, Timeline, partition};
-use crate::kernel::TimerChange;
+use crate::kernel::{InFlight, TimerChange};
 use crate::page::say;
 use crate::page::state::{Act, State};
 use crate::protocols::simulation::StepRecord;
 use crate::scene::slots::Slots;
 use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Ui, narrate, stage};
+use crate::words::{Lang, Text, Ui, narrate, stage};
+
+const WIRE_TEXT: Text = Text::new("Wire text", "报文");
 
 /// Steps listed before the current one.
 const LISTED: usize = 12;
 
-/// Tells the current step under the stage. Screen readers announce it.
+/// Tells the current step. Screen readers announce it.
 pub fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
     let ui = Ui::of(props.lang);
@@ -39,6 +41,27 @@ pub fn caption(props: &BoardProps) -> Html {
     // A new element for each step: words that move within one count as a shift of the page.
     html! {
         <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>
+    }
+}
+
+/// Draws the caption, with the step's messages a tap away. One that is not shown is still read aloud.
+pub(crate) fn step_told(props: &BoardProps, is_shown: bool) -> Html {
+    let run = props.run.look();
+    let (names, record) = (run.world().names(), run.record(run.position()).filter(|_| is_shown));
+    let arrived = record.iter().flat_map(|record| &record.arrived).map(|it| (it.at, &it.text));
+    let sent = record.iter().flat_map(|record| &record.sent).map(|it| (it.at, &it.text));
+    let line = |(at, text): (InFlight, &String)| {
+        let way = format!("{} → {} ", names[at.from.index()], names[at.to.index()]);
+        html! { <li>{ coloured(run.world(), &way) }<code>{ text }</code></li> }
+    };
+    let lines: Vec<Html> = arrived.chain(sent).map(line).collect();
+    html! {
+        <div class={classes!("step-told", (!is_shown).then_some("unseen"))}>
+            { caption(props) }
+            if !lines.is_empty() {
+                <details class="wire-text"><summary>{ WIRE_TEXT.say(props.lang) }</summary><ul>{ lines }</ul></details>
+            }
+        </div>
     }
 }
 

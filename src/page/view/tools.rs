@@ -2,14 +2,11 @@
 
 use yew::prelude::*;
 
-use super::context::{use_act, use_lang, use_send};
-use super::icons::{Icon, icon};
+use super::context::{use_act, use_lang};
 use super::laws::ask;
 use super::on_click;
 use crate::lab::{Command, Goal};
-use crate::page::message::Message;
 use crate::page::state::{Act, Dialog, Tab};
-use crate::words::stage::HINT;
 use crate::words::{Text, Ui};
 
 const SETTINGS: Text = Text::new("Settings", "设置");
@@ -18,14 +15,11 @@ const SETTINGS: Text = Text::new("Settings", "设置");
 pub(super) struct ToolsProps {
     /// The open panels.
     pub(super) open: Vec<Tab>,
-    /// Whether they are behind a button, as in a lesson.
-    pub(super) can_hide: bool,
-    pub(super) are_hidden: bool,
 }
 
 #[component]
-pub(super) fn Tools(ToolsProps { open, can_hide, are_hidden }: &ToolsProps) -> Html {
-    let (lang, act, send) = (use_lang(), use_act(), use_send());
+pub(super) fn Tools(ToolsProps { open }: &ToolsProps) -> Html {
+    let (lang, act) = (use_lang(), use_act());
     let ui = Ui::of(lang);
     let panels = Tab::ALL.into_iter().zip([ui.steps, ui.laws, ui.inspector, ui.runs]);
     let others = [
@@ -36,22 +30,15 @@ pub(super) fn Tools(ToolsProps { open, can_hide, are_hidden }: &ToolsProps) -> H
     ];
     html! {
         <nav class="tabs" aria-label={ui.panels}>
-            if *can_hide {
-                <button type="button" class="toolbox" name="tools" aria-expanded={(!are_hidden).to_string()}
-                    onclick={send.reform(|_| Message::ToggleTools)}>{ icon(Icon::Settings) }{ ui.tools }</button>
+            <button type="button" aria-label={ui.settings} aria-haspopup="dialog"
+                onclick={on_click(&act, Act::Dialog(Some(Dialog::Settings)))}>{ SETTINGS.say(lang) }</button>
+            for (label, does) in others {
+                <button type="button" onclick={on_click(&act, does)}>{ label }</button>
             }
-            if !are_hidden {
-                <button type="button" aria-label={ui.settings} aria-haspopup="dialog"
-                    onclick={on_click(&act, Act::Dialog(Some(Dialog::Settings)))}>{ SETTINGS.say(lang) }</button>
-                for (label, does) in others {
-                    <button type="button" onclick={on_click(&act, does)}>{ label }</button>
-                }
-                for (tab, label) in panels {
-                    <button type="button" aria-expanded={open.contains(&tab).to_string()}
-                        onclick={on_click(&act, Act::Tab(tab))}>{ label }</button>
-                }
+            for (tab, label) in panels {
+                <button type="button" aria-expanded={open.contains(&tab).to_string()}
+                    onclick={on_click(&act, Act::Tab(tab))}>{ label }</button>
             }
-            <p class="gloss">{ HINT.say(lang) }</p>
         </nav>
     }
 }

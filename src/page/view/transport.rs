@@ -5,12 +5,15 @@ use yew::prelude::*;
 
 use super::icons::{Icon, icon};
 use super::on_click;
-use crate::engine::Timeline;
+use crate::engine::{News, Timeline};
 use crate::page::pace::Speed;
 use crate::page::say;
 use crate::page::state::{Act, State};
 use crate::scene::digits::decimal;
 use crate::words::{Lang, Ui};
+
+/// More marks of faults would only fill the slider.
+const MOST_MARKS: usize = 40;
 
 pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     let (ui, lang) = (Ui::of(state.lang), state.lang);
@@ -30,11 +33,11 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     html! {
         <section class="transport" aria-label={ui.transport}>
                 <div class="group">
-                    { button(ui.to_start, Icon::Start, "", here == 0, Act::ToStart) }
+                    { button(ui.to_start, Icon::Start, "far", here == 0, Act::ToStart) }
                     { button(ui.back, Icon::Back, "", here == 0, Act::Back) }
                     { button(play, play_icon, "primary", false, Act::TogglePlay) }
                     { button(ui.step, Icon::Step, "", ended, Act::Step) }
-                    { button(ui.to_end, Icon::End, "", ended, Act::ToEnd) }
+                    { button(ui.to_end, Icon::End, "far", ended, Act::ToEnd) }
                 </div>
                 { scrubber(&run, state.run().seen(), lang, act) }
                 <p class="clock">
@@ -42,7 +45,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                     <span class="count">{ (ui.step_of)(here, last) }</span>
                 </p>
                 <div class="group minor">
-                    <button type="button" aria-pressed={state.fit.to_string()} title={ui.fit_gloss}
+                    <button type="button" class="fit" aria-pressed={state.fit.to_string()} title={ui.fit_gloss}
                         onclick={on_click(act, Act::Fit)}>{ ui.fit }</button>
                     { speed_choice(state.speed, lang, act) }
                 </div>
@@ -50,7 +53,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// A slider over all steps, with marks where laws break.
+/// A slider over all steps, with marks where faults are made and laws break.
 fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Html {
     let ui = Ui::of(lang);
     let last = run.len();
@@ -61,6 +64,9 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
     let at = |step: usize| format!("{}%", decimal((step * 100_000 / last.max(1)) as i64, 3));
     let words = format!("{}, {}", (ui.step_of)(run.position(), last), say::clock(lang, run.now()));
     let breaks = run.index().standing_breaks(seen).map(|(_, step)| at(*step as usize));
+    let news = run.index().news().iter().take_while(|(step, _)| *step as usize <= seen);
+    let faults = news.filter(|(_, news)| *news == News::Fault).take(MOST_MARKS);
+    let faults = faults.map(|(step, _)| at(*step as usize));
     let forks = run.branches().iter().filter_map(|branch| branch.parent);
     let forks = forks.filter(|(from, _)| *from == run.current()).map(|(_, step)| at(step));
     html! {
@@ -68,6 +74,7 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
             <svg class="marks" aria-hidden="true" focusable="false">
                 <line class="rail" x1="0%" x2="100%" y1="50%" y2="50%" />
                 <line class="gone" x1="0%" x2={at(run.position())} y1="50%" y2="50%" />
+                { for faults.map(|x| html! { <line class="fault" x1={x.clone()} x2={x} y1="22%" y2="78%" /> }) }
                 { for forks.map(|x| html! { <circle class="fork" cx={x} cy="50%" r="4" /> }) }
                 { for breaks.map(|x| html! { <line class="break" x1={x.clone()} x2={x} y1="8%" y2="92%" /> }) }
             </svg>

@@ -12,17 +12,15 @@ use yew::prelude::*;
 use super::bar::header;
 use super::board::{BoardProps, board};
 use super::player::story;
-use super::stage::{stage_place, timeline_place};
-use super::steps::caption;
+use super::stage::stage_place;
 use super::transport::transport;
-use super::{begin, begin_with_texts, first_places, memory};
+use super::{begin, begin_with_texts, first_stage, memory};
 use crate::kernel::Span;
 use crate::page::state::State;
-use crate::scene::{Focus, Scene, Viewport};
 use crate::stage::{CardDrawing, Layout, Moment, StageNeeds};
 use crate::words::Lang;
 
-/// Width and height of the pictures that the worker computes. Other sizes call nearly the same functions.
+/// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
 const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
 
 /// Computes all of the first drawing that needs no document, and forgets it.
@@ -33,8 +31,6 @@ pub(super) fn compute_first_drawing() {
     let moment = Moment::of(&run, &mut survey);
     let layout = Layout::of(&survey.cast, ANY_SIZE);
     black_box(CardDrawing::all(&survey, &layout, &moment, Span::ZERO));
-    let viewport = Viewport { width: ANY_SIZE.0, height: ANY_SIZE.1, lang, fit: state.fit };
-    black_box(Scene::focused(&run, &viewport, &Focus::default()));
     drop(run);
     let _ = black_box(panels(&state));
 }
@@ -47,7 +43,7 @@ pub(super) fn begin_first_visit() {
     later(|| {
         // Another tab may have saved a session meanwhile.
         if memory::is_first_visit() {
-            draw_unseen(memory::opening(), &[panels, stage, timeline]);
+            draw_unseen(memory::opening(), &[panels, stage]);
         } else {
             begin_with_texts();
         }
@@ -81,7 +77,6 @@ fn panels(state: &State) -> Html {
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     Html::from_iter([
         board(&facts),
-        caption(&facts),
         transport(state, &act),
         header(state, &act),
         story(state, &act),
@@ -89,11 +84,5 @@ fn panels(state: &State) -> Html {
 }
 
 fn stage(state: &State) -> Html {
-    let [size, _] = first_places(state.lang);
-    stage_place(state, &Callback::noop(), &NodeRef::default(), size)
-}
-
-fn timeline(state: &State) -> Html {
-    let [_, size] = first_places(state.lang);
-    timeline_place(state, &Callback::noop(), &NodeRef::default(), size)
+    stage_place(state, &Callback::noop(), &NodeRef::default(), first_stage(state.lang))
 }

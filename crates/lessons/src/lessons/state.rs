@@ -15,6 +15,7 @@ mod order;
 mod own_try;
 mod pages;
 pub(super) mod review;
+mod showing;
 mod texts;
 mod your_turn;
 
@@ -24,7 +25,7 @@ use super::changes::Changes;
 use super::rehearsal::Rehearsal;
 use super::terms::FirstUses;
 use super::{Lesson, Side, cover};
-use crate::engine::script::{FixIt, Halt, Part, PartNames};
+use crate::engine::script::{FixIt, Halt, Part, PartNames, Show};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
 pub use fixing::FIX_IT;
@@ -41,6 +42,8 @@ pub struct LessonState {
     pub(super) rehearsals: Vec<Rehearsal>,
     pub(super) pages: Vec<Page>,
     pub(super) names: Vec<PartNames>,
+    /// What the script asks each part to call in.
+    shows: Vec<Option<Show>>,
     pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
@@ -82,6 +85,7 @@ impl LessonState {
         let mut lecture = LessonState {
             cover: cover::telling_step(script, &rehearsals[0]),
             names: lesson.names(),
+            shows: Show::of_script(&lesson.source, &script.task.parts),
             changes: Changes::default(),
             first_uses: Default::default(),
             fix_it: lesson.fix_it(),

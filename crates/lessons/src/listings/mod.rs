@@ -158,7 +158,7 @@ impl Listings {
         })
     }
 
-    fn line_with(&self, piece: &str) -> Option<LineId> {
+    pub fn line_with(&self, piece: &str) -> Option<LineId> {
         self.roles.iter().enumerate().find_map(|(role, listing)| {
             let whole = listing.lines.iter().position(|line| line.code == piece);
             let line = whole.or(listing.lines.iter().position(|line| line.code.contains(piece)))?;

@@ -93,7 +93,7 @@ impl Painter<'_> {
         }
         let (y, mut x) = (head.y + head.h / 2.0, head.x + (head.w / 16.0).min(12.0));
         if head.w > 120.0 {
-            let radius = if head.w > 190.0 { 16.0 } else { 13.0 };
+            let radius = if head.w > 190.0 { 15.0 } else { 13.0 };
             let centre = (x + radius, y);
             let is_grey = self.survey.colour(node) == GREY || self.state.health == Health::Down;
             let (ground, ink) = if is_grey { ("s-soft", "s-ink") } else { ("s-own", "s-on") };
@@ -117,7 +117,7 @@ impl Painter<'_> {
         }
         let room = head.x + head.w - x - 4.0;
         let status = self.status(room);
-        let font = bold((7.8 + head.w / 26.0).min(15.0));
+        let font = bold((9.5 + head.w / 26.0).min(16.0));
         self.pen.text(
             "s-ink s-name",
             font,
@@ -125,7 +125,7 @@ impl Painter<'_> {
             room,
             self.survey.name(node),
         );
-        self.pen.text("s-quiet", plain(12.0), (x, y + 8.5), room, &status);
+        self.pen.text("s-quiet", plain(13.5), (x, y + 8.5), room, &status);
     }
 
     /// Says the node's role and what it does, as far as there is room.
@@ -148,7 +148,7 @@ impl Painter<'_> {
             }
             _ => return String::new(),
         };
-        if plain(12.0).fits(&long, room) { long } else { short }
+        if plain(13.5).fits(&long, room) { long } else { short }
     }
 
     fn ice(&mut self) {
@@ -220,13 +220,13 @@ impl Painter<'_> {
         let mut right = head.x + head.w - if head.w > 150.0 { 8.0 } else { 0.0 };
         for (icon, text, value) in tags {
             let long = fill(text.say(self.lang), &[&value]);
-            let is_long = value.is_empty() || bold(12.0).fits(&long, room - 26.0);
+            let is_long = value.is_empty() || bold(13.5).fits(&long, room - 26.0);
             right -= 2.0
                 + self.pen.tag(
                     icon,
                     if is_long { long.trim() } else { &value },
-                    // On a narrow card the name is right below it.
-                    (right, card.y - if head.w > 150.0 { 4.0 } else { 8.0 }),
+                    // The name is right below it.
+                    (right, card.y - 7.0),
                     room,
                 );
         }
@@ -235,13 +235,13 @@ impl Painter<'_> {
 
     /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
     fn past_tags(&mut self, mut right: f64) {
-        let Place { node, card, head, .. } = *self.place;
-        let y = card.y - if head.w > 150.0 { 2.0 } else { 6.0 };
+        let Place { node, card, .. } = *self.place;
+        let y = card.y - 6.0;
         let left =
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
         let tags = self.moment.past.tags(node, self.state.health);
         for (nth, (icon, text)) in tags.iter().enumerate() {
-            let (text, font) = (text.say(self.lang), bold(11.5));
+            let (text, font) = (text.say(self.lang), bold(12.5));
             let room =
                 (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
             let is_spelled = font.fits(text, room);
@@ -318,16 +318,16 @@ impl Painter<'_> {
             }
             _ => ("s-quiet", ""),
         };
-        let w = plain(10.0).width(remark) + 20.0;
+        let w = plain(11.0).width(remark) + 20.0;
         let (x, y) = (disk.x + disk.w - w - 8.0, disk.y + 1.0);
         self.pen.colour = FAULT;
         self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
         self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
-        self.pen.text(paint, plain(10.0), (x + 17.0, y), w, remark);
+        self.pen.text(paint, plain(11.0), (x + 17.0, y), w, remark);
         if pieces.is_empty() && self.state.health == Health::Down {
             self.pen.text(
                 "s-quiet",
-                plain(12.0),
+                plain(13.5),
                 (disk.x + 11.0, disk.y + 20.0),
                 disk.w,
                 words::EMPTY.say(self.lang),
@@ -365,7 +365,7 @@ pub fn deadlock(lang: Lang, layout: &Layout, moment: &Moment) -> Vec<Shape> {
     }
     if let Some(back) = arrows.iter().find(|it| it.ends[0] > it.ends[1]) {
         let ((x, y), text) = (back.at(back.ends[0], 0.5), words::DEADLOCK.say(lang));
-        pen.tag(Icon::WARNING, text, (x + bold(12.0).width(text) / 2.0 + 15.0, y), f64::MAX);
+        pen.tag(Icon::WARNING, text, (x + bold(13.5).width(text) / 2.0 + 15.0, y), f64::MAX);
     }
     pen.shapes
 }

@@ -81,7 +81,7 @@ fn forgotten(run: &Timeline) -> Vec<(NodeId, PaymentId)> {
 /// Draws a label at the foot of a card: below its content, which ends at `filled`, and above the stage's `floor`.
 pub(super) fn label(pen: &mut Pen, text: &str, card: Rect, filled: f64, floor: f64) {
     let is_wide = card.w > 140.0;
-    let (font, inset) = if is_wide { (bold(14.0), 8.0) } else { (bold(12.5), -2.0) };
+    let (font, inset) = if is_wide { (bold(15.0), 8.0) } else { (bold(14.0), -2.0) };
     let icon = if card.w > 100.0 { 18.0 } else { 0.0 };
     let room = card.w - 2.0 * inset - icon - 6.0;
     let lines = font.lines(text, room);

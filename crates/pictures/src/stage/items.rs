@@ -14,8 +14,8 @@ use crate::words::stage as words;
 
 /// The height of a line of text, and of a further line.
 pub(super) const LINE: f64 = 21.0;
-const NEXT_LINE: f64 = 14.0;
-pub(super) const GAP: f64 = 4.0;
+const NEXT_LINE: f64 = 15.0;
+pub(super) const GAP: f64 = 3.0;
 const MOST_TICKETS: usize = 8;
 /// Every run begins at noon.
 const START_S: i64 = 12 * 3600;
@@ -97,12 +97,12 @@ impl<'a> Column<'a> {
             Piece::Copy(amount, but) => self.copy(*amount, but.as_ref()),
             Piece::Vacant(text) => {
                 self.pen.rect("s-vacant", self.area(32.0), 16.0);
-                self.centred("s-quiet", plain(12.0), 9.0, text.say(self.survey.lang));
+                self.centred("s-quiet", plain(13.5), 9.0, text.say(self.survey.lang));
                 32.0
             }
             Piece::More(count) => self.centred(
                 "s-quiet",
-                plain(12.0),
+                plain(13.5),
                 0.0,
                 &self.said(&words::MORE_ITEMS.with([count.into()])),
             ),
@@ -188,10 +188,10 @@ impl<'a> Column<'a> {
         value: &str,
     ) -> f64 {
         let (left, right) = (self.x + margins.0, self.x + self.w - margins.1);
-        let (thin, strong) = (plain(12.0), bold(12.0).right());
+        let (thin, strong) = (plain(13.5), bold(13.5).right());
         let share = (right - left - 5.0) / (thin.width(label) + strong.width(value));
         let mut y = self.y + LINE / 2.0;
-        if share >= 0.85 {
+        if share >= 0.78 {
             self.pen.text(paint, thin, (left, y), share * thin.width(label), label);
             self.pen.text(paint, strong, (right, y), share * strong.width(value), value);
             return LINE;
@@ -216,7 +216,7 @@ impl<'a> Column<'a> {
         let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(node));
         let (ground, ink) = if is_filled { ("s-own", "s-on") } else { ("s-outlined", "s-own") };
         self.pen.disc(ground, centre, 8.0);
-        self.pen.text(ink, bold(11.0).centred(), centre, 14.0, &letter.to_ascii_uppercase());
+        self.pen.text(ink, bold(12.0).centred(), centre, 14.0, &letter.to_ascii_uppercase());
         self.pen.spoken.pop();
         self.pen.say(name);
         self.pen.colour = before;
@@ -242,7 +242,7 @@ impl<'a> Column<'a> {
 
     fn bubble(&mut self, icon: Option<Icon>, text: &Phrase, remark: Option<&Phrase>) -> f64 {
         let (first, text) = (self.pen.shapes.len(), self.said(text));
-        let (font, edge) = if self.w < 170.0 { (bold(12.5), 6.0) } else { (bold(14.0), 8.0) };
+        let (font, edge) = if self.w < 170.0 { (bold(14.0), 6.0) } else { (bold(15.0), 8.0) };
         let (middle, wide) = (self.x + self.w / 2.0, font.width(&text));
         let mut h = edge;
         h += match icon.filter(|_| wide + 32.0 <= self.w) {
@@ -279,8 +279,8 @@ impl<'a> Column<'a> {
     fn task(&mut self, text: &Phrase, but: Option<&Phrase>) -> f64 {
         let first = self.pen.shapes.len();
         self.pen.colour = but.map_or(INHERITED, |_| WRONG);
-        let mut h = 8.0 + self.centred("s-own", bold(14.0), 8.0, &self.said(text));
-        h += but.map_or(0.0, |but| self.centred("s-own", plain(11.0), h + 2.0, &self.said(but)))
+        let mut h = 8.0 + self.centred("s-own", bold(15.0), 8.0, &self.said(text));
+        h += but.map_or(0.0, |but| self.centred("s-own", plain(12.0), h + 2.0, &self.said(but)))
             + 8.0;
         self.pen.behind(first, "s-tinted", self.area(h), 5.0);
         self.pen.rect("s-own", Rect { w: 5.0, ..self.area(h) }, 2.5);
@@ -289,7 +289,7 @@ impl<'a> Column<'a> {
 
     fn token(&mut self, label: &Phrase, number: &Phrase) -> f64 {
         let (label, number) = (self.said(label), format!("#{}", self.said(number)));
-        let w = (bold(12.0).width(&number) + 18.0).min(self.w);
+        let w = (bold(13.5).width(&number) + 18.0).min(self.w);
         let (x, y, middle) = (self.x, self.y, self.y + LINE / 2.0);
         let (right, bottom) = (x + w, y + LINE);
         self.pen.polygon(
@@ -303,11 +303,11 @@ impl<'a> Column<'a> {
                 (x + 7.0, bottom),
             ],
         );
-        self.pen.text("s-on", bold(12.0).centred(), (x + w / 2.0, middle), w - 8.0, &number);
-        if !plain(12.5).fits(&label, self.w - w - 6.0) {
-            return LINE + self.centred("s-ink", plain(12.0), LINE + 1.0, &label);
+        self.pen.text("s-on", bold(13.5).centred(), (x + w / 2.0, middle), w - 8.0, &number);
+        if !plain(14.0).fits(&label, self.w - w - 6.0) {
+            return LINE + self.centred("s-ink", plain(13.5), LINE + 1.0, &label);
         }
-        self.pen.text("s-ink", plain(12.5), (right + 6.0, middle), self.w - w - 6.0, &label);
+        self.pen.text("s-ink", plain(14.0), (right + 6.0, middle), self.w - w - 6.0, &label);
         LINE
     }
 
@@ -338,19 +338,19 @@ impl<'a> Column<'a> {
 
     fn position(&mut self, text: &Phrase) -> f64 {
         let (text, x, y) = (self.said(text), self.x, self.y + 6.0);
-        let line = (self.w - bold(11.0).width(&text) - 5.0).max(8.0);
+        let line = (self.w - bold(12.0).width(&text) - 5.0).max(8.0);
         self.pen.colour = "of-1";
         self.pen.polygon("s-own", &[(x, y - 5.0), (x + 8.0, y), (x, y + 5.0)]);
         self.pen.rect("s-own", Rect { x, y: y - 1.0, w: line, h: 2.0 }, 1.0);
-        self.pen.text("s-own", bold(11.0).right(), (x + self.w, y), self.w - line, &text);
+        self.pen.text("s-own", bold(12.0).right(), (x + self.w, y), self.w - line, &text);
         12.0
     }
 
     /// Writes a label, and finds places for things of these widths after it, in as many lines as they need. Returns the
     /// places and the height.
     pub(super) fn flow(&mut self, label: &str, widths: &[f64]) -> (Vec<Rect>, f64) {
-        self.pen.text("s-quiet", plain(12.0), (self.x, self.y + LINE / 2.0), self.w, label);
-        let (mut x, mut y) = (plain(12.0).width(label) + 5.0, 0.0);
+        self.pen.text("s-quiet", plain(13.5), (self.x, self.y + LINE / 2.0), self.w, label);
+        let (mut x, mut y) = (plain(13.5).width(label) + 5.0, 0.0);
         let place = |w: &f64| {
             if x + w > self.w {
                 (x, y) = (0.0, y + LINE + 3.0);
@@ -374,7 +374,7 @@ impl<'a> Column<'a> {
         }
         let indent = |by: Option<NodeId>| by.map_or(0.0, |_| 17.0);
         let widths: Vec<f64> =
-            shown.iter().map(|(text, by)| bold(12.0).width(text) + 12.0 + indent(*by)).collect();
+            shown.iter().map(|(text, by)| bold(13.5).width(text) + 12.0 + indent(*by)).collect();
         let (places, h) = self.flow(&label, &widths);
         for ((text, by), place) in shown.into_iter().zip(places) {
             let (y, room) = (place.y + LINE / 2.0, place.w - indent(by));
@@ -382,7 +382,7 @@ impl<'a> Column<'a> {
             self.pen.rect("s-tinted", place, 5.0);
             self.pen.text(
                 "s-ink",
-                bold(12.0).centred(),
+                bold(13.5).centred(),
                 (place.x + place.w - room / 2.0, y),
                 room - 6.0,
                 &text,
@@ -396,7 +396,7 @@ impl<'a> Column<'a> {
         let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
         let (word, count) = (self.said(&tally.label), format!("{yes}/{}", tally.needed));
         let label = format!("{word} {count}");
-        if plain(12.0).width(&label) + 2.0 + 19.0 * tally.votes.len() as f64 > self.w {
+        if plain(13.5).width(&label) + 2.0 + 19.0 * tally.votes.len() as f64 > self.w {
             return self.pair("s-ink", (0.0, 0.0), &word, &count);
         }
         let (places, h) = self.flow(&label, &vec![16.0; tally.votes.len()]);

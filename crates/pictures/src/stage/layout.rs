@@ -1,5 +1,5 @@
 //! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
-//! of all these arrangements, the one wins that has to shrink least. Once chosen, tiers and their direction stay.
+//! of all these arrangements, the one wins that can be drawn largest. Once chosen, tiers and their direction stay.
 //!
 //! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`].
 
@@ -8,6 +8,7 @@ use super::pen::Point;
 use super::tiers::Tiers;
 use super::wire::Wire;
 use crate::kernel::NodeId;
+use crate::protocols::card::Machine;
 use crate::scene::labels::Rect;
 
 /// Places in [`WIDTHS`].
@@ -16,7 +17,11 @@ const MEDIUM: usize = 4;
 const WIDE: usize = 5;
 /// The head of a flat card, which has its disk, or else its memory, beside it.
 const SIDE: usize = 3;
-const MOST_ZOOM: f64 = 1.5;
+const MOST_ZOOM: f64 = 2.6;
+/// Up to this zoom, larger labels count for more than roomy cards.
+const AMPLE_ZOOM: f64 = 1.6;
+/// The height of a card's head.
+const HEAD: f64 = 42.0;
 /// Cards change their shapes only if that reads better by this factor.
 const WORTH_RESHAPING: f64 = 1.15;
 
@@ -66,17 +71,17 @@ impl Place {
         let area = |x, y, w, h| Rect { x, y, w, h };
         let (w, side, disk) = (WIDTHS[width], WIDTHS[SIDE], padded(disk, 14.0));
         let (head, memory, disk) = if !is_flat {
-            let (head, memory) = ((30.0 + w / 10.0).min(52.0), padded(memory, 5.0));
+            let (head, memory) = ((28.0 + w / 10.0).min(HEAD), padded(memory, 5.0));
             (area(0.0, 0.0, w, head), area(0.0, head, w, memory), area(0.0, head + memory, w, disk))
         } else if disk > 0.0 {
             let memory = padded(heights(cast, tier, node, SIDE)[0], 5.0);
             (
-                area(0.0, 0.0, side, 48.0),
-                area(0.0, 48.0, side, memory),
-                area(side, 0.0, w, disk.max(48.0 + memory)),
+                area(0.0, 0.0, side, HEAD),
+                area(0.0, HEAD, side, memory),
+                area(side, 0.0, w, disk.max(HEAD + memory)),
             )
         } else {
-            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 12.0).max(48.0));
+            let (w, h) = (if memory > 0.0 { w } else { 0.0 }, (memory + 10.0).max(HEAD));
             let top = (h - memory) / 2.0 + 2.0;
             (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
         };
@@ -102,11 +107,13 @@ fn heights(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize) -> [f64; 2]
     [0, 1].map(|part| most(kin.clone().map(|it| cast.needs[it.index()].heights[width][part])))
 }
 
-/// Returns the width that the cards of a tier would like: a log runs across its card.
+/// Returns the width that the cards of a tier would like: a log runs across its card, and customers are small.
 fn widest(cast: &Cast, tier: &[NodeId], usual: usize) -> usize {
+    let is_customer = |node: &NodeId| matches!(cast.kind(*node), Machine::Phone | Machine::Shop);
     match tier.iter().map(|it| cast.needs[it.index()].cells).max() {
         Some(1..=3) => WIDE + 1,
         Some(4..) => WIDE + 2,
+        _ if tier.iter().all(is_customer) => SIDE,
         _ => usual,
     }
 }
@@ -138,9 +145,9 @@ impl Arrangement {
     /// Lists the arrangements of tiers that may suit a window.
     fn all(cast: &Cast, tiers: &Tiers, room: Point) -> Vec<Arrangement> {
         let mut all = Vec::new();
-        for more in [1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
+        for more in [0.45, 0.6, 0.75, 0.9, 1.0, 1.1, 1.25, 1.5, 1.8, 2.4] {
             all.extend(
-                [WIDE, MEDIUM].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
+                [WIDE, MEDIUM, SIDE].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
             );
             all.extend([false, true].map(|flat| Self::rows(cast, tiers, room.0 * more, flat)));
         }
@@ -149,13 +156,17 @@ impl Arrangement {
 
     /// Arranges tiers as columns. Those that would be higher than `highest` get flat cards.
     fn columns(cast: &Cast, tiers: &Tiers, usual: usize, highest: f64) -> Arrangement {
-        let mut merit = if usual == WIDE { 1.0 } else { 0.93 };
+        let mut merit = match usual {
+            WIDE => 1.0,
+            MEDIUM => 0.96,
+            _ => 0.88,
+        };
         let tier = |nodes: &Vec<NodeId>| {
             let upright = Tier::of(cast, nodes, widest(cast, nodes, usual), false, false);
             if upright.cards.iter().map(|it| it.card.h + upright.between).sum::<f64>() <= highest {
                 return upright;
             }
-            merit *= 0.92;
+            merit *= 0.96;
             let height =
                 |width| nodes.iter().flat_map(|it| heights(cast, nodes, *it, width)).sum::<f64>();
             let wide = widest(cast, nodes, MEDIUM);
@@ -203,7 +214,7 @@ impl Arrangement {
         let wires = if nth + 1 == self.tiers.len() {
             0.0
         } else if self.in_rows {
-            46.0
+            38.0
         } else {
             124.0
         };
@@ -217,7 +228,7 @@ impl Arrangement {
     fn zoom(&self, room: Point) -> f64 {
         let breadth = most(self.tiers.iter().map(|tier| self.breadth(tier, tier.between)));
         let (w, h) = turned(self.in_rows, (self.length(), breadth));
-        (room.0 / (w + if self.in_rows { 12.0 } else { 40.0 })).min(room.1 / (h + 32.0))
+        (room.0 / (w + if self.in_rows { 12.0 } else { 32.0 })).min(room.1 / (h + 28.0))
     }
 
     /// Spreads the cards over a window of this size.
@@ -295,10 +306,11 @@ impl Layout {
     }
 
     fn best(cast: &Cast, all: &[Arrangement], room: Point) -> Layout {
-        let best = all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(1.0)) as i32);
+        let best =
+            all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(AMPLE_ZOOM)) as i32);
         let Some(best) = best else { return Layout::default() };
-        // Spare room goes to the wires first.
-        let zoom = best.zoom(room).min((0.88 * best.zoom(room)).clamp(1.0, MOST_ZOOM));
+        // Once labels are large, spare room goes to the wires first.
+        let zoom = best.zoom(room).min((0.88 * best.zoom(room)).clamp(AMPLE_ZOOM, MOST_ZOOM));
         let size = (room.0 / zoom, room.1 / zoom);
         let name = |place: &Place| cast.names[place.node.index()].clone();
         let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();

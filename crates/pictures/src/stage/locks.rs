@@ -42,7 +42,7 @@ impl Column<'_> {
         self.pen.colour = lock.holder.map_or(GREY, |holder| survey.colour(holder));
         self.dial(lock, (self.x + radius + 2.0, self.y + 23.0), radius);
         let name = self.said(&Phrase::Words(words::ROW, lock.name.iter().cloned().collect()));
-        self.pen.text("s-quiet", plain(12.0), (x, y), room, &name);
+        self.pen.text("s-quiet", plain(13.5), (x, y), room, &name);
         let (font, holder) = match lock.holder {
             Some(holder) => (bold(15.0), survey.name(holder)),
             None => (plain(15.0), words::FREE.say(survey.lang)),
@@ -51,7 +51,7 @@ impl Column<'_> {
         for (nth, waiter) in (2..).zip(&lock.waiting) {
             self.pen.colour = survey.colour(*waiter);
             let waits = self.said(&words::WAITER.with([survey.name(*waiter).into()]));
-            self.pen.text("s-own", bold(13.0), (x, y + 17.0 * f64::from(nth)), room, &waits);
+            self.pen.text("s-own", bold(14.0), (x, y + 17.0 * f64::from(nth)), room, &waits);
         }
         30.0 + 17.0 * lock.waiting.len().max(1) as f64
     }
@@ -83,7 +83,7 @@ impl Column<'_> {
         );
         for remark in remarks {
             y += 19.0;
-            self.pen.text("s-own", plain(13.5), (x, y), room, &remark);
+            self.pen.text("s-own", plain(14.5), (x, y), room, &remark);
         }
         65.0
     }
@@ -96,14 +96,14 @@ impl Column<'_> {
         let free = lock.holder.map_or(words::FREE.say(self.survey.lang), |_| "");
         let (text, mut h) = (self.left(lock).unwrap_or(free.to_owned()), 42.0);
         if is_beside {
-            self.pen.text("s-own", plain(13.0), (x + 28.0, y), self.w - 52.0, &text);
+            self.pen.text("s-own", plain(14.0), (x + 28.0, y), self.w - 52.0, &text);
         } else {
-            h += 3.0 + self.centred("s-own", plain(12.0), h + 3.0, &text);
+            h += 3.0 + self.centred("s-own", plain(13.5), h + 3.0, &text);
         }
         h + lock
             .note
             .as_ref()
-            .map_or(0.0, |note| self.centred("s-own", plain(12.0), h + 2.0, &self.said(note)))
+            .map_or(0.0, |note| self.centred("s-own", plain(13.5), h + 2.0, &self.said(note)))
     }
 
     fn left(&self, lock: &LockState) -> Option<String> {

@@ -32,7 +32,7 @@ impl Column<'_> {
         if shown.is_empty() {
             self.pen.text(
                 "s-quiet",
-                plain(12.0),
+                plain(13.5),
                 (self.x, self.y + LINE / 2.0),
                 self.w,
                 words::EMPTY_LOG.say(self.survey.lang),
@@ -59,7 +59,7 @@ impl Column<'_> {
             self.pen.disc("s-coin", (place.x + place.w - 3.0, place.y + 2.5), 4.5);
         }
         let (text, font) =
-            (self.said(&cell.text), if cell.is_payment { bold(12.0) } else { plain(12.0) });
+            (self.said(&cell.text), if cell.is_payment { bold(13.5) } else { plain(13.5) });
         let head = match cell.term {
             Some(_) if place.h <= LINE && place.w < 130.0 => term.to_string(),
             Some((word, _)) if is_numbered => {
@@ -70,11 +70,11 @@ impl Column<'_> {
         };
         let Rect { x, y, w, h } = place;
         if h > LINE {
-            self.pen.text(ink, plain(11.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
+            self.pen.text(ink, plain(12.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
             self.pen.text(ink, font.centred(), (x + w / 2.0, y + 26.5), w - 4.0, &text);
         } else {
-            let used = plain(11.5).width(&head) + 10.0;
-            self.pen.text(ink, plain(11.5), (x + 5.0, y + h / 2.0), used, &head);
+            let used = plain(12.5).width(&head) + 10.0;
+            self.pen.text(ink, plain(12.5), (x + 5.0, y + h / 2.0), used, &head);
             self.pen.text(ink, font, (x + used, y + h / 2.0), w - used - 3.0, &text);
         }
         if cell.is_committed {
@@ -98,10 +98,10 @@ impl Column<'_> {
         let was_committed = here.into_iter().any(|(.., it)| it.text == old.text && it.is_committed);
         self.pen.colour = if was_committed { WRONG } else { FAULT };
         let text = self.said(&old.text);
-        let w = bold(11.0).width(&text) + 10.0;
+        let w = bold(12.0).width(&text) + 10.0;
         let centre = (place.x + place.w - w / 2.0 + 5.0, place.y + place.h + 4.0);
         self.pen.rect("s-tinted s-askew", around(centre, w, 17.0), 4.0);
-        self.pen.text("s-own s-askew", bold(11.0).centred(), centre, w, &text);
+        self.pen.text("s-own s-askew", bold(12.0).centred(), centre, w, &text);
         self.pen.say(words::OVERWRITTEN.say(self.survey.lang));
     }
 }

@@ -15,6 +15,8 @@ use crate::words::text::fill;
 use crate::words::{Lang, stage as words};
 
 const HEIGHT: f64 = 25.0;
+/// The height of the remark below an envelope.
+const REMARK: f64 = 14.0;
 /// Further messages in one direction of a wire join the stack of the last.
 const MOST_APART: u16 = 3;
 /// With more messages under way, each direction has one stack.
@@ -153,7 +155,9 @@ impl Envelope {
                 Post::Read => (0.94, 0.55..0.95),
             };
             let area = |share, is_bare| {
-                around(wire.at(from, share), envelope.width(is_bare) + 4.0, HEIGHT + 3.0)
+                let body =
+                    around(wire.at(from, share), envelope.width(is_bare) + 4.0, HEIGHT + 3.0);
+                Rect { h: body.h + if envelope.is_slow() { REMARK } else { 0.0 }, ..body }
             };
             let free = |is_bare: bool| {
                 let shares =
@@ -193,13 +197,17 @@ impl Envelope {
         !matches!(self.post, Post::Read | Post::Lost(_))
     }
 
+    fn is_slow(&self) -> bool {
+        self.post == Post::Travelling && self.remaining >= SLOW
+    }
+
     fn width(&self, is_bare: bool) -> f64 {
-        if is_bare { HEIGHT } else { bold(12.5).width(&self.short).min(84.0) + 32.0 }
+        if is_bare { HEIGHT } else { bold(14.0).width(&self.short).min(84.0) + 32.0 }
     }
 
     /// Measures the envelope at a point, with its remark.
     pub fn area(&self, at: super::Point, lang: Lang) -> Rect {
-        let h = HEIGHT + self.remark(lang).map_or(0.0, |_| 14.0);
+        let h = HEIGHT + self.remark(lang).map_or(0.0, |_| REMARK);
         Rect { h, ..around(at, self.width(self.is_bare), HEIGHT) }
     }
 
@@ -207,7 +215,7 @@ impl Envelope {
     pub fn remark(&self, lang: Lang) -> Option<String> {
         match self.post {
             Post::Unread => Some(words::UNREAD.say(lang).to_owned()),
-            Post::Travelling if self.remaining >= SLOW => {
+            _ if self.is_slow() => {
                 Some(fill(words::DUE_IN.say(lang), &[countdown(self.remaining)]))
             }
             _ => None,
@@ -231,19 +239,19 @@ impl Envelope {
         pen.rect(ground, around((0.0, 0.0), w, HEIGHT), 7.0);
         pen.icon(ink, icon, ((HEIGHT - w) / 2.0, 0.0), 15.0);
         if !self.is_bare {
-            let font = if self.post == Post::Read { plain(12.5) } else { bold(12.5) };
+            let font = if self.post == Post::Read { plain(14.0) } else { bold(14.0) };
             pen.text(ink, font.centred(), (9.0, 0.0), w - 29.0, &self.short);
         }
         if self.count > 1 {
             // The text is only that of the first message.
             let (corner, count) = ((w / 2.0, -HEIGHT / 2.0), format!("+{}", self.count - 1));
-            pen.rect("s-outlined", around(corner, bold(10.0).width(&count) + 9.0, 16.0), 8.0);
-            pen.text("s-own", bold(10.0).centred(), corner, f64::MAX, &count);
+            pen.rect("s-outlined", around(corner, bold(11.0).width(&count) + 9.0, 16.0), 8.0);
+            pen.text("s-own", bold(11.0).centred(), corner, f64::MAX, &count);
         }
         pen.colour = FAULT;
         pen.text(
             "s-own s-halo",
-            plain(11.5).centred(),
+            plain(12.5).centred(),
             (0.0, 20.0),
             f64::MAX,
             remark.unwrap_or_default(),

@@ -62,6 +62,16 @@ impl Moment {
         self.marks.iter().filter(move |mark| mark.node == node)
     }
 
+    /// Tells whether nothing about a node draws the eye: it runs, breaks no law, and has no message coming or going.
+    pub fn is_uneventful(&self, node: NodeId) -> bool {
+        let NodeState { health, memory, .. } = &self.nodes[node.index()];
+        let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
+        *health == Health::Up
+            && self.marks(node).next().is_none()
+            && !memory.iter().any(is_wrong)
+            && self.mail.iter().all(|mail| ![mail.at.from, mail.at.to].contains(&node))
+    }
+
     /// Returns the colour of whatever is wrong: red only while a law is broken.
     pub(super) fn alarm(&self) -> &'static str {
         if self.marks.is_empty() { DANGER } else { WRONG }

@@ -16,7 +16,7 @@ impl Column<'_> {
         let first = self.pen.shapes.len();
         self.pen.colour = WRONG;
         let mut h = self.amount("s-own", &words::COPY.into(), amount);
-        h += self.centred("s-own", plain(12.0), h, &self.said(but)) + 2.0;
+        h += self.centred("s-own", plain(13.5), h, &self.said(but)) + 2.0;
         self.pen.behind(first, "s-soft", self.grown(h, 3.0), 8.0);
         h
     }
@@ -25,12 +25,12 @@ impl Column<'_> {
     pub(super) fn amount(&mut self, paint: &'static str, label: &Phrase, amount: Cents) -> f64 {
         let (name, value) = (self.said(label), amount.to_string());
         let font = bold(if self.w < 170.0 { 14.0 } else { 16.0 }).right();
-        let (named, y) = (plain(13.0).width(&name).max(32.0) + 6.0, self.y + LINE / 2.0);
+        let (named, y) = (plain(14.0).width(&name).max(32.0) + 6.0, self.y + LINE / 2.0);
         let room = self.w - named - font.width(&value) - 4.0;
         if room < 0.0 {
             return self.pair(paint, (0.0, 0.0), &name, &value);
         }
-        self.pen.text(paint, plain(13.0), (self.x, y), named, &name);
+        self.pen.text(paint, plain(14.0), (self.x, y), named, &name);
         self.pen.text(paint, font, (self.x + self.w, y), self.w, &value);
         let coins = |amount: Cents| (amount.0 / self.survey.coin.0).clamp(0, MOST_COINS);
         let places = coins(self.fullest(label, amount));
@@ -47,7 +47,7 @@ impl Column<'_> {
         let (value, y) = (amount.to_string(), self.y + 14.0);
         let font = bold((self.w / 8.0).min(22.0) + if amount.0 < 0 { 5.0 } else { 0.0 }).right();
         let room = self.w - font.width(&value) - 8.0;
-        self.pen.text("s-ink", plain(14.0), (self.x + 2.0, y), room, &self.said(label));
+        self.pen.text("s-ink", plain(15.0), (self.x + 2.0, y), room, &self.said(label));
         self.pen.text("s-ink", font, (self.x + self.w - 2.0, y), self.w, &value);
         let coins = |cents: i64| (cents / self.survey.coin.0).clamp(0, MOST_IN_WALLET);
         let (had, owed) = (coins(self.fullest(label, amount).0), coins(-amount.0));

@@ -18,7 +18,7 @@ pub(super) const DANGER: &str = "s-danger";
 pub(super) const FAULT: &str = "s-fault";
 
 /// A text shrinks to this share of its size before it is cut.
-const LEAST: f64 = 0.8;
+const LEAST: f64 = 0.72;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
@@ -96,7 +96,7 @@ impl Font {
             .char_indices()
             .filter(|(_, it)| *it == ' ' || it.is_alphabetic() && !it.is_ascii());
         let longer = |at: &usize| self.width(&text[..*at]).max(self.width(&text[*at..])) as u32;
-        if self.fits(text, room) {
+        if self.width(text) * 0.8 <= room {
             return vec![text];
         }
         let best = breaks.map(|(at, _)| at).min_by_key(longer);
@@ -238,10 +238,10 @@ impl Pen {
 
     /// Draws a filled pill with an icon and a text, which ends at `right`. Returns its width.
     pub(super) fn tag(&mut self, icon: Icon, text: &str, (right, y): Point, room: f64) -> f64 {
-        let w = (bold(12.0).width(text) + 30.0).min(room);
+        let w = (bold(13.5).width(text) + 30.0).min(room);
         self.rect("s-own", Rect { x: right - w, y: y - 10.5, w, h: 21.0 }, 10.5);
         self.icon("s-on", icon, (right - w + 12.0, y), 14.0);
-        self.text("s-on", bold(12.0).centred(), (right - w / 2.0 + 8.0, y), w - 26.0, text);
+        self.text("s-on", bold(13.5).centred(), (right - w / 2.0 + 8.0, y), w - 26.0, text);
         w
     }
 }

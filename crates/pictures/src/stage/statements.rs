@@ -71,19 +71,19 @@ impl Column<'_> {
 
     /// Draws how far a call has come. While the server can go on, its button covers this.
     pub(super) fn statement(&mut self, Code { progress }: &Code) -> f64 {
-        let (area, quiet) = (self.foot(), ("s-quiet", plain(13.0)));
+        let (area, quiet) = (self.foot(), ("s-quiet", plain(14.0)));
         let (icon, text, (paint, font)) = match progress {
             Progress::Before(next) => (Icon::RESUME, words::NEXT.with([next.into()]), quiet),
             Progress::Sent(sent) => (Icon::DOTS, words::SENT.with([sent.into()]), quiet),
             Progress::Idle(text) => (Icon::DOTS, text.clone(), quiet),
-            Progress::Committed => (Icon::TICK, words::COMMITTED.into(), ("s-ink", bold(14.0))),
-            Progress::RolledBack(why) => (Icon::CROSS, why.clone(), ("s-ink", bold(14.0))),
+            Progress::Committed => (Icon::TICK, words::COMMITTED.into(), ("s-ink", bold(15.0))),
+            Progress::RolledBack(why) => (Icon::CROSS, why.clone(), ("s-ink", bold(15.0))),
         };
         let text = self.said(&text);
         if font.fits(&text, area.w - 28.0) {
             self.pen.caption(paint, font, icon, area, &text);
         } else {
-            self.centred(paint, plain(12.0), area.y - self.y + 2.0, &text);
+            self.centred(paint, plain(13.5), area.y - self.y + 2.0, &text);
         }
         HEIGHT
     }
@@ -101,7 +101,7 @@ pub fn turns(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Vec<(Node
         let mut pen = Pen { colour: survey.colour(node), ..Pen::default() };
         let column = Column::new(&mut pen, survey, node, (memory.x, memory.y), memory.w);
         let area = Column { floor: memory.y + memory.h, ..column }.foot();
-        let (long, font) = (phrase(survey.lang, &words::RUN_NEXT.with([next.into()])), bold(14.0));
+        let (long, font) = (phrase(survey.lang, &words::RUN_NEXT.with([next.into()])), bold(15.0));
         let fitting = [long.as_str(), next].into_iter().find(|text| font.fits(text, area.w - 28.0));
         pen.rect("s-own", area, 8.0);
         pen.caption("s-on", font, Icon::RESUME, area, fitting.unwrap_or_default());

@@ -24,8 +24,8 @@ impl Column<'_> {
         let aside = if self.w < WIDE { 34.0 } else { 96.0 };
         let widest = |at: usize| {
             let cells =
-                shown.iter().filter_map(|row| row.cells.get(at)).map(|it| bold(12.0).width(it));
-            cells.fold(plain(10.5).width(&columns[at]), f64::max).min(110.0) + 10.0
+                shown.iter().filter_map(|row| row.cells.get(at)).map(|it| bold(13.5).width(it));
+            cells.fold(plain(11.5).width(&columns[at]), f64::max).min(110.0) + 10.0
         };
         let widths: Vec<f64> = (0..columns.len()).map(widest).collect();
         let share = ((self.w - aside) / widths.iter().sum::<f64>()).min(1.5);
@@ -39,12 +39,12 @@ impl Column<'_> {
         let (right, mut y) = (self.x + self.w, self.y + ROW / 2.0);
         self.pen.text(
             "s-ink",
-            bold(12.0).right(),
+            bold(13.5).right(),
             (right, y),
             aside.max(self.w - widths.iter().sum::<f64>() * share),
             name,
         );
-        cells(self, "s-quiet", plain(10.5), y, columns);
+        cells(self, "s-quiet", plain(11.5), y, columns);
         self.pen.rect("s-rim", Rect { y: self.y + ROW - 1.0, ..self.area(1.0) }, 0.0);
         for row in &shown {
             y += ROW;
@@ -60,12 +60,12 @@ impl Column<'_> {
                 x -= 14.0;
             }
             let Some((node, note)) = row.note else {
-                cells(self, "s-ink", bold(12.0), y, &row.cells);
+                cells(self, "s-ink", bold(13.5), y, &row.cells);
                 continue;
             };
             self.pen.colour = self.survey.colour(node);
             self.pen.rect("s-dashed", frame, 4.0);
-            cells(self, "s-own", bold(12.0), y, &row.cells);
+            cells(self, "s-own", bold(13.5), y, &row.cells);
             if row.holders.is_empty() {
                 self.initial(node, (x, y), false);
                 x -= 17.0;
@@ -74,7 +74,7 @@ impl Column<'_> {
                 note if self.w < WIDE => self.pen.say(note),
                 note => self.pen.text(
                     "s-own",
-                    plain(10.5).right(),
+                    plain(11.5).right(),
                     (x + 6.0, y),
                     x + 6.0 - (right - aside),
                     note,
@@ -87,7 +87,7 @@ impl Column<'_> {
             0 => return y + ROW / 2.0 - self.y,
             hidden => words::MORE_ITEMS.with([hidden.into()]),
         };
-        self.pen.text("s-quiet", plain(11.0), (self.x + 4.0, y + ROW), self.w, &self.said(&rest));
+        self.pen.text("s-quiet", plain(12.0), (self.x + 4.0, y + ROW), self.w, &self.said(&rest));
         y + 1.5 * ROW - self.y
     }
 }

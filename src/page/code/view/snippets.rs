@@ -15,9 +15,19 @@ use crate::words::Text;
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 
 /// The lines that are the same for every protocol.
-const TEXTS: [(&str, Text); 9] = [
+const TEXTS: [(&str, Text); 10] = [
     ("say What this moment means.", Text::new("a text for this moment", "这一刻的说明文字")),
-    ("slide The sentence that matters.", Text::new("for the projector", "投影上显示的一句话")),
+    (
+        "slide The sentence that matters.",
+        Text::new("the screen’s one sentence", "屏幕上显示的一句话"),
+    ),
+    (
+        "show timeline",
+        Text::new(
+            "what the part calls in: timeline, code or stage",
+            "这一部分要显示的内容：timeline、code 或 stage",
+        ),
+    ),
     (
         "try Make the fault yourself.",
         Text::new("right before a fault: the learner makes it", "写在故障之前：让学员亲手制造它"),
@@ -154,8 +164,8 @@ mod tests {
                 starts.iter().flat_map(of).map(|it| it.0.clone() + "\n").collect()
             };
             let body = all(&[
-                "set", "at", "when", "play", "say", "slide", "try", "ask", "given", "judged",
-                "because", "goal", "cure",
+                "set", "at", "when", "play", "say", "slide", "show", "try", "ask", "given",
+                "judged", "because", "goal", "cure",
             ]);
             let text = format!("run {}\n{body}", playground::id(entry));
             assert_eq!(protocol(&text).map(|it| it.id), Some(entry.id));

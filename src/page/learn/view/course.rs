@@ -8,6 +8,7 @@ use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::named::prose;
 use crate::words::Text;
 use crate::words::text::fill;
 
@@ -33,7 +34,7 @@ pub(super) fn course(state: &State) -> Html {
         sum = (sum.0 + right, sum.1 + all);
         let again = (right < all).then(|| button(AGAIN, Message::Act(Act::OpenLesson(lesson.id))));
         let learnt = state.has_finished(lesson.id).then(|| {
-            html! { <p><span>{ lesson.advice(lang) }</span><strong>{ said(right, all) }</strong>{ again }</p> }
+            html! { <p><span>{ prose(lesson.advice(lang)) }</span><strong>{ said(right, all) }</strong>{ again }</p> }
         });
         rows.push(row(state, lesson, learnt.unwrap_or_default()));
     }

@@ -16,6 +16,7 @@ use crate::page::playground::choice::Choice;
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::named::prose;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 
@@ -106,7 +107,7 @@ fn results(state: &State, found: &Found) -> Html {
     let lesson = |lesson: &&'static Arc<Lesson>| {
         let more = chapters::position(lesson.id).map(|chapters::Position { chapter, .. }| {
             let chapter = format!("{} · {}", chapter.number(), chapter.title.say(lang));
-            html! { <p>{ lesson.teaser(lang) }{ " " }<span class="map-tag">{ chapter }</span></p> }
+            html! { <p>{ prose(lesson.teaser(lang)) }{ " " }<span class="map-tag">{ chapter }</span></p> }
         });
         row(state, lesson, more.unwrap_or_default())
     };

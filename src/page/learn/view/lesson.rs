@@ -1,10 +1,8 @@
-//! The lesson: its text, its questions, and the cure under the same faults.
+//! A lesson's screen: its heading, its words, and the buttons that lead on.
 
 use yew::prelude::*;
 
-use super::question::{question, revealed};
-use super::terms::narrated;
-use super::your_turn::{own_try, your_turn};
+use super::words::{only_asks, open_task, words};
 use crate::lab::Command;
 use crate::lessons::{Lesson, LessonState, Outcome};
 #[expect(deprecated)]
@@ -14,9 +12,7 @@ use crate::page::learn::review::view as review;
 use crate::page::opening::FIRST_LESSON;
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Act, Dialog, DisplayMode, PlayAct, State};
-use crate::page::teach::class::Phase;
-use crate::page::teach::speaker::NOTES;
+use crate::page::state::{Act, Dialog, PlayAct, State};
 use crate::page::teach::view::class::class_here;
 use crate::page::view::board::told;
 use crate::page::view::context::Link;
@@ -26,22 +22,15 @@ use crate::page::view::laws::ask;
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::protocols::Arena;
-use crate::words::text::{fill, labelled};
+use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate};
 
 const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT: Text = Text::new("Next lesson", "下一课");
-const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
-const OVERVIEW: Text = Text::new("Overview", "课程总览");
 const RESULTS: Text = Text::new("Your results", "查看成绩");
 const TASK: Text = Text::new("Your task", "任务");
 const FOR_ME: Text = Text::new("Show me", "替我操作");
-const APART: Text =
-    Text::new("Present, with these notes in another window", "开始演示，备注放到另一个窗口");
-const RETIRED: Text = Text::new(
-    "A question that you answered here has been replaced or removed. Your answer and your score are kept.",
-    "你在本课答过的一道题已被替换或删除，原来的回答和成绩都还保留着。",
-);
+const ABOUT: Text = Text::new("How it works", "工作原理");
 const MESSAGES: Text = Text::new("messages", "消息");
 const SCENARIO: Text = Text::new("Scenario", "场景");
 const SCENARIOS: [(&str, Text); 2] = [
@@ -49,7 +38,7 @@ const SCENARIOS: [(&str, Text); 2] = [
     ("double-spend", Text::new("Double spend", "双花")),
 ];
 
-/// What the run's script says of it. Without a task, `otherwise`.
+/// Draws what the run's script says of it. Without a task, `otherwise` is one press away.
 pub(crate) fn task(state: &State, otherwise: &str) -> Html {
     let lang = state.lang;
     let run = state.run().look();
@@ -58,118 +47,121 @@ pub(crate) fn task(state: &State, otherwise: &str) -> Html {
     let title = script.as_ref().map(|it| it.title(lang)).filter(|title| !title.is_empty());
     let title = title.unwrap_or_else(|| narrate::protocol_title(lang, entry.arena, entry.id));
     let task = script.iter().flat_map(|it| &it.script.task.text).map(|line| line.say(lang));
-    let mut text: Vec<&str> = task.collect();
-    if text.is_empty() && !otherwise.is_empty() {
-        text.push(otherwise);
-    }
+    let text: Vec<&str> = task.collect();
     html! {
         <>
             <h2 id="lesson-title" class="lesson-title">{ title.to_owned() }</h2>
             { for text.iter().map(|line| html! { <p class="lesson-text">{ coloured(world, line) }</p> }) }
+            if text.is_empty() && !otherwise.is_empty() {
+                <details class="about"><summary>{ ABOUT.say(lang) }</summary><p class="lesson-text">{ coloured(world, otherwise) }</p></details>
+            }
         </>
     }
 }
 
 pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let lang = state.lang;
-    let ui = Ui::of(lang);
-    let lesson = lecture.lesson();
-    let is_prologue = lecture.number() == 0;
-    // Phones and slides name a lesson only on its first screen.
-    let opens = lecture.number() == 1 && lesson.is_introduction();
-    let is_trying = lecture.shows_own_try();
-    let left = !is_prologue && !is_trying && !state.is_under_way() && !lecture.arrived();
-    let world = lecture.timeline().world();
-    let phase = state.phase();
-    let is_taught = state.screen.place == Place::Teach;
-    let presents = state.guise == DisplayMode::Presented;
-    // One thing after the other: the answer when the run has given it, and then the next question.
-    let asks = state.shows_question();
-    let only_asks = asks && lecture.asks_apart();
-    let answers =
-        phase.map_or(!state.leads(), |it| it == Phase::Answered) && !only_asks && !is_trying;
-    let text = if only_asks { vec![lecture.key(lang, true)] } else { lecture.text(lang) };
-    let text = if is_trying { Vec::new() } else { text };
-    let task = lecture.your_turn(lang).filter(|_| lecture.arrived() && !only_asks && !is_trying);
-    let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
-    let asked = lecture.question(lang).filter(|_| asks);
-    let title = Some(lesson.title(lang)).filter(|title| !title.is_empty());
-    let ends = lecture.ends() && state.fix_slide(true).is_none();
-    let results = state.results_after_course().map(|route| (RESULTS.say(lang), route));
-    let closing =
-        state.table_after_review().map(|route| (ui.next, route)).or(results).filter(|_| ends);
-    let next = (ends && closing.is_none()).then(|| state.lesson_after(lesson)).flatten();
-    let onward = match &next {
-        Some(next) => (NEXT.say(lang), Act::OpenLesson(next.id)),
-        None if let Some((label, route)) = &closing => (*label, Act::Follow(route.to_string())),
-        None if task.is_some() => (FOR_ME.say(lang), Act::Lesson { onward: true }),
-        None => (review::next_label(lang, lecture), Act::Lesson { onward: true }),
-    };
-    let stops = [!only_asks && !lecture.is_at_fix(), ends && next.is_none() && closing.is_none()];
-    let navigation = navigation(ui, (lecture.number(), lecture.count()), stops, onward, act);
-    if let Some(fixes) = fix_it(state, act) {
+    let story = match fix_it(state, act) {
         // The key keeps the next text from opening as far down as the list was scrolled.
-        return html! { <><div class="story" key="fix">{ crumb(state) }{ review::steps(state, lecture) }{ fixes }{ class_here(state, act) }</div>{ navigation }</> };
-    }
+        Some(fixes) => {
+            html! { <div class="story" key="fix">{ review::steps(state, lecture) }{ fixes }{ class_here(state, act) }</div> }
+        }
+        // It may scroll, also where it has no button.
+        None => html! {
+            <div class="story" tabindex={(lecture.number() > 0).then_some("0")}>
+                { words(state, lecture, act) }
+                { ending(state, lecture, act) }
+            </div>
+        },
+    };
+    html! { <>{ heading(state, lecture, act) }{ story }{ buttons(state, lecture, act) }</> }
+}
+
+/// Draws the way back and the lesson's title. A cover has its title in its words.
+fn heading(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, lesson, is_cover) = (state.lang, lecture.lesson(), lecture.number() == 0);
+    let is_new = is_cover && state.screen.place != Place::Teach && state.done.is_empty();
     html! {
-        <>
-            // It may scroll, also where it has no button.
-            <div class="story" tabindex={(!is_prologue).then_some("0")}>
-            if is_prologue && !is_taught && state.done.is_empty() && SCENARIOS.iter().any(|(id, _)| *id == lesson.id) {
+        <div class="story-head">
+            if is_new && SCENARIOS.iter().any(|(id, _)| *id == lesson.id) {
                 { scenarios(lang, lesson, act) }
             } else {
                 { crumb(state) }
             }
-            <h2 id="lesson-title" class={classes!("lesson-title", opens.then_some("opening"))}>{ title.unwrap_or(TASK.say(lang)).to_owned() }</h2>
-            { review::steps(state, lecture) }
-            if let Some(number) = state.course().number(lesson) {
-                <p class="gloss">
-                    { fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }
-                    if let Some(to) = state.course_overview() { { " · " }<Link {to}>{ OVERVIEW.say(lang) }</Link> }
-                </p>
+            if !is_cover {
+                <h2 id={(!lecture.is_at_fix()).then_some("lesson-title")} class="lesson-title">{ title(lang, lesson) }</h2>
             }
-            if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
-            if presents && !is_trying { <p class="lesson-key">{ coloured(world, lecture.key(lang, asked.is_some())) }</p> }
-            <div aria-live="polite">
-                if let Some(verdict) = verdict.filter(|_| answers) { { revealed(lecture, lang, &verdict) } }
-                if let Some(change) = lecture.change(lang).filter(|_| !only_asks) { <p class="lesson-change">{ change }</p> }
-                { for text.iter().map(|text| html! { <p class="lesson-text">{ narrated(lecture, lang, text) }</p> }) }
-                if let Some(task) = task { { your_turn(state, lecture, task) } }
-                if is_trying { { own_try(state, lecture, act) } }
-            </div>
-            if left {
-                <div class="lesson-aside">
-                    <p>{ ui.lesson_left }</p>
-                    <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
-                </div>
-            }
-            { review::task(lang, lecture) }
-            if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
-            if is_taught { { notes(lang, lecture, act) } }
-            { class_here(state, act) }
-            if let Some(outcomes) = lecture.outcomes(lang) {
+        </div>
+    }
+}
+
+pub(super) fn title(lang: Lang, lesson: &Lesson) -> &str {
+    Some(lesson.title(lang)).filter(|title| !title.is_empty()).unwrap_or(TASK.say(lang))
+}
+
+/// Draws what the last screen adds: before and after, and where to go from here.
+fn ending(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
+    let (lang, ui, lesson) = (state.lang, Ui::of(state.lang), lecture.lesson());
+    let (next, outcomes) = (next_lesson(state, lecture), lecture.outcomes(lang));
+    let invites = is_last(state, lecture) && lesson.is_introduction();
+    (next.is_some() || outcomes.is_some() || invites).then(|| html! {
+        <div class="story-end">
+            if let Some(outcomes) = outcomes {
                 { comparison(lang, lecture.timeline().setup().entry.arena, &[&outcomes[..], &lecture.other_outcomes(lang)].concat(), state.run().untested(lang).is_empty()) }
                 <div class="buttons-row">
-                    <button type="button" onclick={on_click(act, ask(Command::Compare))}>{ ui.side_by_side }</button>
+                    <button type="button" class="link" onclick={on_click(act, ask(Command::Compare))}>{ ui.side_by_side }</button>
                     { challenge(lang, lesson, act) }
-                    <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ ui.more_lessons }</button>
+                    <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ ui.more_lessons }</button>
                 </div>
-            } else if ends && lesson.is_introduction() {
+            } else if invites {
                 <div class="buttons-row">
                     <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
                 </div>
             }
-            if let Some(next) = &next { <p class="gloss">{ labelled(lang, NEXT.say(lang), next.title(lang)) }</p> }
+            if let Some(next) = next { <p class="gloss">{ labelled(lang, NEXT.say(lang), next.title(lang)) }</p> }
+        </div>
+    })
+}
+
+fn is_last(state: &State, lecture: &LessonState) -> bool {
+    lecture.ends() && state.fix_slide(true).is_none()
+}
+
+/// Finds what follows the last screen in the place of a lesson: a chapter's table, or a course's results.
+fn closing(state: &State, lecture: &LessonState) -> Option<(&'static str, Route)> {
+    let results = state.results_after_course().map(|route| (RESULTS.say(state.lang), route));
+    let table = state.table_after_review().map(|route| (Ui::of(state.lang).next, route));
+    table.or(results).filter(|_| is_last(state, lecture))
+}
+
+fn next_lesson(state: &State, lecture: &LessonState) -> Option<&'static Lesson> {
+    let goes_on = is_last(state, lecture) && closing(state, lecture).is_none();
+    Some(goes_on.then(|| state.lesson_after(lecture.lesson()))??)
+}
+
+fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, ui, go_on) = (state.lang, Ui::of(state.lang), Act::Lesson { onward: true });
+    if lecture.number() == 0 {
+        return html! {
+            <div class="lesson-nav">
+                <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ ui.how }</button>
+                <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
             </div>
-            if is_prologue {
-                <div class="lesson-nav">
-                    <button type="button" class="primary" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>{ ui.how }</button>
-                    <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
-                </div>
-            } else if lecture.count() > 1 || !ends {
-                { navigation }
-            }
-        </>
+        };
+    }
+    let (next, closing) = (next_lesson(state, lecture), closing(state, lecture));
+    let ends = is_last(state, lecture);
+    let stops = [
+        !only_asks(state, lecture) && !lecture.is_at_fix(),
+        ends && next.is_none() && closing.is_none(),
+    ];
+    let onward = match (next, closing) {
+        (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
+        (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
+        _ if open_task(state, lecture).is_some() => (FOR_ME.say(lang), go_on),
+        _ => (review::next_label(lang, lecture), go_on),
+    };
+    html! {
+        if lecture.count() > 1 || !ends { { navigation(ui, (lecture.number(), lecture.count()), stops, onward, act) } }
     }
 }
 
@@ -183,21 +175,6 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
             }
             <Link to={Route::Home(Place::Learn)}>{ ALL_LESSONS.say(lang) }</Link>
         </div>
-    }
-}
-
-/// Draws the speaker's notes.
-fn notes(lang: Lang, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let notes = lecture.notes(lang);
-    if notes.is_empty() {
-        return Html::default();
-    }
-    html! {
-        <details class="lesson-notes" open=true>
-            <summary>{ NOTES.say(lang) }</summary>
-            { for notes.iter().map(|note| html! { <p>{ note.to_string() }</p> }) }
-            <button type="button" class="link" onclick={on_click(act, Act::Speak)}>{ APART.say(lang) }</button>
-        </details>
     }
 }
 

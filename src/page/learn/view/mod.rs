@@ -13,6 +13,7 @@ pub(crate) mod progress;
 pub(super) mod question;
 mod table;
 pub(crate) mod terms;
+mod words;
 mod your_turn;
 
 use yew::prelude::*;

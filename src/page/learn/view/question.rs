@@ -8,6 +8,7 @@ use crate::lessons::{Asked, LessonState, Revealed, Votes};
 use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::class::Phase;
 use crate::page::view::icons::{Icon, icon};
+use crate::page::view::named::prose;
 use crate::page::view::on_click;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui};
@@ -39,7 +40,7 @@ pub(crate) fn question(
     let choice = |(at, text): (usize, &String)| {
         let count = votes.get(at).copied().unwrap_or_default();
         html! {
-            <>
+            <div class="choice">
                 <button type="button" aria-pressed={(lecture.prediction() == Some(at)).to_string()}
                     aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
                     tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
@@ -48,7 +49,7 @@ pub(crate) fn question(
                 } else if is_over {
                     <b>{ count }</b>{ bar(count, voters) }
                 }
-            </>
+            </div>
         }
     };
     let labels: Vec<&str> = asked.choices.iter().map(String::as_str).collect();
@@ -130,8 +131,8 @@ pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) ->
         }
     };
     html! {
-        <div class={classes!("revealed", (is_right == Some(true)).then_some("right"))}>
-            <p class="said">{ question }</p>
+        <div class={classes!("revealed", (is_right == Some(true)).then_some("right"), is_right.is_none().then_some("unasked"))}>
+            <p class="said asked">{ prose(question) }</p>
             if !truth.is_empty() {
                 <p class="truth">
                     { icon(if is_right == Some(false) { Icon::Open } else { Icon::Good }) }<span><b>{ word }</b>{ space }{ truth }</span>

@@ -14,7 +14,7 @@ use crate::page::view::context::{use_act, use_lang};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
-use crate::words::stage::HOW_LONG;
+use crate::words::stage::{HINT, HOW_LONG};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui, narrate};
 
@@ -39,6 +39,9 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let all = interference::list(&run, run.len());
     let own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    if own.is_empty() && !state.run().can_undo() && run.branch().parent.is_none() {
+        return html! { <p class="gloss stage-hint">{ HINT.say(lang) }</p> };
+    }
     let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
     let has_requests = own.iter().any(|(_, made)| {
         matches!(made.action(), Some(Action::Command(_) | Action::Fire { .. }) | None)

@@ -8,7 +8,7 @@ use crate::lessons::Lesson;
 use crate::page::playground;
 use crate::page::state::{Act, Dialog, PlayAct, State};
 use crate::page::view::on_click;
-use crate::protocols::settings::{Switch, Value};
+use crate::protocols::settings::{Range, Switch, Value};
 use crate::words::text::fill;
 use crate::words::{Text, Ui, narrate};
 
@@ -17,6 +17,8 @@ const TITLE: Text =
 const CURES: Text = Text::new("Cures in use: {} of {}", "已启用的防护措施：{}/{}");
 const ALL: Text = Text::new("All settings", "全部设置");
 const MOST_SHOWN: usize = 2;
+/// The settings that count the members of a cluster.
+const MACHINES: [&str; 2] = ["replicas", "masters"];
 
 pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
@@ -49,6 +51,18 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
         });
         row(Ui::of(lang).protocol, protocols.collect())
     });
+    let counts = setup.entry.knobs.quantities.iter().filter_map(|quantity| {
+        let Range::Count { least, most, .. } = quantity.range else { return None };
+        let now = setup.settings.get(quantity.name).filter(|_| MACHINES.contains(&quantity.name))?;
+        let buttons = (least..=most).map(|count| {
+            let is_on = now.to_string() == count.to_string();
+            let set = Act::Set(quantity.name, count.to_string());
+            html! {
+                <button type="button" aria-pressed={is_on.to_string()} onclick={(!is_on).then(|| on_click(act, set))}>{ count }</button>
+            }
+        });
+        Some(row(quantity.title.say(lang), buttons.collect()))
+    });
     let curable = setup.entry.knobs.switches.iter().filter(|switch| has_mistake(switch));
     let chosen = |switch: &'static Switch| match setup.settings.get(switch.name)? {
         Value::Choice(value) => Some((switch, value)),
@@ -63,6 +77,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     html! {
         <section class="switches" aria-label={TITLE.say(lang)}>
             { rivals }
+            { for counts }
             { for shown.iter().map(switch) }
             if is_listed {
                 <details>

@@ -85,18 +85,26 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
             </li>
         }
     };
-    let list = |title: Text, places: Vec<usize>| {
-        html! {
-            if !places.is_empty() {
-                <section class="tries" aria-label={title.say(lang)}>
-                    <h3>{ title.say(lang) }</h3>
-                    <ul>{ for places.into_iter().map(line) }</ul>
+    // One suggestion at a time. The others are one press away.
+    let suggested = chosen.or((is_fresh && !tasks.is_empty()).then_some(0));
+    let others: Vec<_> = (0..tasks.len()).filter(|nth| Some(*nth) != suggested).collect();
+    html! {
+        <>
+            if let Some(nth) = suggested {
+                <section class="tries" aria-label={TITLE.say(lang)}>
+                    <h3>{ TITLE.say(lang) }</h3>
+                    <ul>{ line(nth) }</ul>
                 </section>
             }
-        }
-    };
-    let (first, others) = (0..tasks.len()).partition(|nth| is_fresh || chosen == Some(*nth));
-    html! { <>{ list(TITLE, first) }{ props.children.clone() }{ list(MORE, others) }</> }
+            { props.children.clone() }
+            if !others.is_empty() {
+                <details class="tries">
+                    <summary>{ MORE.say(lang) }</summary>
+                    <ul>{ for others.into_iter().map(line) }</ul>
+                </details>
+            }
+        </>
+    }
 }
 
 fn text(lang: Lang, task: &Task) -> String {

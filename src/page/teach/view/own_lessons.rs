@@ -15,6 +15,7 @@ use crate::page::view::busy;
 use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::jump::jump_to;
+use crate::page::view::named::prose;
 use crate::page::view::on_click;
 use crate::page::view::storage_warning::StorageWarning;
 use crate::words::Text;
@@ -57,7 +58,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
         Some(html! {
             <li class="hub-card">
                 <h3><Link to={rehearsal(id)}>{ lesson.title(lang) }</Link></h3>
-                <p>{ lesson.teaser(lang) }</p>
+                <p>{ prose(lesson.teaser(lang)) }</p>
                 <footer>
                     { button(EDIT, CourseAct::Edit(id)) }
                     { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }

@@ -20,6 +20,7 @@ mod phrase;
 mod print;
 mod program;
 mod sequel;
+mod show;
 mod spelling;
 mod task;
 mod view;
@@ -33,6 +34,8 @@ pub use fix_it::{Fix, FixIt, FixableScript};
 #[doc(hidden)]
 pub use names::PartNames;
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
+#[doc(hidden)]
+pub use show::Show;
 pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
 pub use view::View;

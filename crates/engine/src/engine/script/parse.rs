@@ -237,6 +237,10 @@ impl Reader {
                     let next = below.find(|it| !OF_A_QUESTION.contains(it)).unwrap_or_default();
                     names.take(words).and(tell(phrase, next, &mut script))
                 }
+                _ if words.peek_text() == "show" => {
+                    let has_text = script.task.parts.iter().any(|part| !part.text.is_empty());
+                    super::Show::read(words, has_text).map(drop)
+                }
                 _ if words.peek_text() == "cure" => {
                     let read = begin_cure(phrase, &mut script);
                     read.map(|setup| vocabulary = Vocabulary::of(&setup))

@@ -38,7 +38,13 @@ impl LessonState {
         self.first_uses[lang as usize].get_or_init(find).within(paragraphs)
     }
 
-    /// Returns the sentence for the projector, or the premise of the question if that is shown.
+    /// Tells whether the page has a sentence of its own, which can stand for its text.
+    #[doc(hidden)]
+    pub fn has_slide(&self) -> bool {
+        !self.prologue && self.part(self.at).is_some_and(|part| !part.slide.is_empty())
+    }
+
+    /// Returns the screen's sentence, or the premise of the question if that is shown.
     pub fn key(&self, lang: Lang, asks: bool) -> &str {
         let part = self.part(self.at).filter(|_| !self.prologue);
         let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);

@@ -15,11 +15,12 @@ impl FirstUses {
     pub(super) fn of(lesson: &Lesson, fix_it: Option<&FixIt>, lang: Lang) -> FirstUses {
         let vocabulary = Vocabulary::of(&lesson.source, lang);
         let (mut uses, mut known) = (Vec::new(), Vec::new());
-        // Learners may skip a fix, so its terms are marked again where the story comes to them.
+        // Learners may skip a fix or a paragraph, so its terms are marked again where the story comes to them.
         let mut read = |text: &str, is_optional: bool| {
             let before = known.len();
             for mention in vocabulary.mentions(text) {
-                if !known.contains(&mention.term.name.en) {
+                let is_code = text[..mention.bytes.start].matches('`').count() % 2 == 1;
+                if !is_code && !known.contains(&mention.term.name.en) {
                     known.push(mention.term.name.en);
                     uses.push((text.to_owned(), mention));
                 }
@@ -34,8 +35,9 @@ impl FirstUses {
             read(paragraph.say(lang), false);
         }
         for (nth, part) in task.parts.iter().enumerate() {
+            read(part.slide.say(lang), false);
             for paragraph in part.text.say(lang).lines() {
-                read(paragraph, false);
+                read(paragraph, !part.slide.is_empty());
             }
             read(part.exercise.say(lang), false);
             if let Some(fix_it) = fix_it

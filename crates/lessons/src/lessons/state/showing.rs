@@ -1,0 +1,98 @@
+//! What a part calls in: a few lines of code, or the timeline. Its script may say, and otherwise a rule does.
+
+use std::ops::RangeInclusive;
+
+use super::LessonState;
+use crate::engine::script::Show;
+use crate::lessons::ReviewTask;
+
+impl LessonState {
+    /// Returns what the screen needs beside its sentence.
+    #[doc(hidden)]
+    pub fn show(&self) -> Show {
+        if self.prologue || self.is_at_fix || self.own_try.is_some() {
+            return Show::Stage;
+        }
+        let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
+        let lines = Show::Code(String::new());
+        match written {
+            // A question and a task are about the stage.
+            Some(Show::Timeline) if self.is_at_question => Show::Stage,
+            Some(written) => written,
+            None if self.review_task() == Some(ReviewTask::Break) => lines,
+            None if self.is_at_question && self.asks_apart() => Show::Stage,
+            None if self.at > 0 && self.at + 1 == self.count() && !self.is_damage() => {
+                Show::Timeline
+            }
+            None if self.is_damage() || self.begins_cure() => lines,
+            // Where statements take turns, they are the story.
+            None if self.timeline().world().interleaves() => lines,
+            None => Show::Stage,
+        }
+    }
+
+    /// Tells whether this is the last part about the mistake, which names the line to blame.
+    fn is_damage(&self) -> bool {
+        self.at == self.climax() && !self.lesson.is_introduction()
+    }
+
+    fn begins_cure(&self) -> bool {
+        self.begins_a_run() && !self.lesson.is_introduction()
+    }
+
+    /// Returns the steps that the part tells of. `None` where the screen is about the whole system or the whole run.
+    #[doc(hidden)]
+    pub fn told_steps(&self) -> Option<RangeInclusive<usize>> {
+        let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
+        let is_told = self.shown_tryout().is_none() && self.review_task().is_none();
+        let is_own_run = self.shown_run() == self.told_run() && self.is_on_its_way();
+        (!is_whole && is_told && is_own_run)
+            .then(|| (self.target() + 1).saturating_sub(self.steps())..=self.target())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::{with_cures, with_recipes};
+    use crate::listings::Listings;
+
+    fn lecture_at(lecture: &mut LessonState, number: usize) -> &LessonState {
+        lecture.turn_to(number);
+        lecture.arrive();
+        lecture
+    }
+
+    #[test]
+    fn every_lesson_with_damage_shows_the_line_to_blame_and_the_whole_timeline() {
+        let mut lacking = Vec::new();
+        for lesson in with_cures() {
+            let mut lecture = LessonState::new(lesson.clone()).unwrap();
+            let has_culprit = Listings::of(&lesson.script.setup).to_blame(lesson.id).is_some();
+            let (mut blames, mut has_timeline) = (false, false);
+            for number in 1..=lecture.count() {
+                let part = lecture_at(&mut lecture, number);
+                blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
+                has_timeline |= part.show() == Show::Timeline;
+            }
+            if !(has_culprit && blames && has_timeline) {
+                lacking.push((lesson.id, has_culprit, blames, has_timeline));
+            }
+        }
+        assert!(lacking.is_empty(), "{lacking:?}");
+    }
+
+    #[test]
+    fn the_line_that_a_script_names_is_in_its_listing() {
+        for lesson in with_recipes().filter(|lesson| lesson.source.contains("\nshow code ")) {
+            let mut lecture = LessonState::new(lesson.clone()).unwrap();
+            for number in 1..=lecture.count() {
+                let part = lecture_at(&mut lecture, number);
+                if let Show::Code(text) = part.show() {
+                    let line = Listings::of(part.timeline().setup()).line_with(&text);
+                    assert!(line.is_some(), "{}: {text}", lesson.id);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! The words of a lesson's screen: one sentence, its paragraph behind "More", and the question or task.
+
+use yew::prelude::*;
+
+use super::lesson::title;
+use super::question::{question, revealed};
+use super::terms::narrated;
+use super::your_turn::{own_try, your_turn};
+use crate::lessons::{LessonState, ReviewTask};
+use crate::page::learn::review::view as review;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::state::{Act, DisplayMode, State};
+use crate::page::teach::class::Phase;
+use crate::page::teach::speaker::NOTES;
+use crate::page::teach::view::class::class_here;
+use crate::page::view::board::BoardProps;
+use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::named::prose;
+use crate::page::view::on_click;
+use crate::page::view::steps::step_told;
+use crate::words::text::fill;
+use crate::words::{Lang, Text, Ui};
+
+const MORE: Text = Text::new("More", "详细");
+const LESS: Text = Text::new("Less", "收起");
+const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
+const OVERVIEW: Text = Text::new("Overview", "课程总览");
+const APART: Text =
+    Text::new("Present, with these notes in another window", "开始演示，备注放到另一个窗口");
+const RETIRED: Text = Text::new(
+    "A question that you answered here has been replaced or removed. Your answer and your score are kept.",
+    "你在本课答过的一道题已被替换或删除，原来的回答和成绩都还保留着。",
+);
+
+/// Tells whether the screen has only the part's question, after its text.
+pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
+    state.shows_question() && lecture.asks_apart()
+}
+
+/// Returns the task that waits for the learner's hand.
+pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
+    let waits = lecture.arrived() && !only_asks(state, lecture) && !lecture.shows_own_try();
+    lecture.your_turn(state.lang).filter(|_| waits)
+}
+
+pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let (is_cover, is_trying) = (lecture.number() == 0, lecture.shows_own_try());
+    let presents = state.guise == DisplayMode::Presented;
+    let has_left = !state.is_under_way() && !lecture.arrived();
+    let breaks_it = lecture.review_task() == Some(ReviewTask::Break) && lecture.position() > 0;
+    // The lesson's sentence is about another moment, so the step's own takes its place.
+    let is_stepping = (has_left || breaks_it) && !state.playing;
+    // One thing after the other: the answer when the run has given it, and then the next question.
+    let only_asks = only_asks(state, lecture);
+    let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
+    let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
+    let tells = !is_trying && !is_stepping;
+    let verdict = verdict.filter(|_| is_answered && !only_asks && tells);
+    let asked = lecture.question(lang).filter(|_| state.shows_question());
+    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
+    html! {
+        <div class={classes!("words", (has_left && state.playing).then_some("outdated"))}>
+            if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lecture.lesson()) }</h2> }
+            { review::steps(state, lecture) }
+            if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
+            { step_told(&facts, is_stepping) }
+            <div aria-live="polite">
+                if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
+                if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks) { <p class="lesson-change">{ prose(&change) }</p> }
+                if tells { { sentence(state, lecture, asked.is_some()) } }
+                if let Some(task) = open_task(state, lecture) { { your_turn(state, lecture, task) } }
+                if is_trying { { own_try(state, lecture, act) } }
+            </div>
+            if has_left && !is_cover && !is_trying {
+                <div class="lesson-aside">
+                    if !lecture.is_on_its_way() { <p>{ ui.lesson_left }</p> }
+                    <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
+                </div>
+            }
+            { review::task(lang, lecture) }
+            if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
+            if !presents { { course(state, lecture) } }
+            if state.screen.place == Place::Teach && !presents { { notes(lang, lecture, act) } }
+            { class_here(state, act) }
+        </div>
+    }
+}
+
+/// Draws the screen's sentence, and its paragraphs if they are asked for. A part without a slide has only those.
+fn sentence(state: &State, lecture: &LessonState, asks: bool) -> Html {
+    let (lang, presents) = (state.lang, state.guise == DisplayMode::Presented);
+    let (key, text) = (lecture.key(lang, asks), lecture.text(lang));
+    let stands_alone =
+        presents || lecture.number() == 0 || only_asks(state, lecture) || text == [key];
+    let has_more = !stands_alone && lecture.has_slide();
+    html! {
+        <>
+            if stands_alone || has_more {
+                <p class="lesson-key">
+                    { narrated(lecture, lang, key) }
+                    if has_more { { " " }<More is_open={state.shows_more()} /> }
+                </p>
+            }
+            if !stands_alone && (!has_more || state.shows_more()) {
+                for paragraph in text { <p class="lesson-text">{ narrated(lecture, lang, paragraph) }</p> }
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct MoreProps {
+    is_open: bool,
+}
+
+#[component]
+fn More(MoreProps { is_open }: &MoreProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    html! {
+        <button type="button" class="link" name="more" aria-expanded={is_open.to_string()}
+            onclick={send.reform(|_| Message::ToggleMore)}>{ if *is_open { LESS } else { MORE }.say(lang) }</button>
+    }
+}
+
+/// Says where the lesson stands in a trainer's course.
+fn course(state: &State, lecture: &LessonState) -> Option<Html> {
+    let (lang, number) = (state.lang, state.course().number(lecture.lesson())?);
+    Some(html! {
+        <p class="gloss">
+            { fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }
+            if let Some(to) = state.course_overview() { { " · " }<Link {to}>{ OVERVIEW.say(lang) }</Link> }
+        </p>
+    })
+}
+
+/// Draws the speaker's notes.
+fn notes(lang: Lang, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
+    let notes = lecture.notes(lang);
+    (!notes.is_empty()).then(|| html! {
+        <details class="lesson-notes" open=true>
+            <summary>{ NOTES.say(lang) }</summary>
+            for note in notes { <p>{ prose(note) }</p> }
+            <button type="button" class="link" onclick={on_click(act, Act::Speak)}>{ APART.say(lang) }</button>
+        </details>
+    })
+}

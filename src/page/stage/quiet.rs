@@ -1,0 +1,53 @@
+//! The machines that do not matter to a lesson's part.
+
+use crate::kernel::NodeId;
+use crate::page::names::{Part, parts};
+use crate::page::run::Run;
+use crate::stage::{Moment, StageNeeds};
+
+/// Lists the machines that the part does not name, and that do nothing in it.
+pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &Moment) -> Vec<NodeId> {
+    let Some(lecture) = run.lecture() else { return Vec::new() };
+    let steps = lecture
+        .told_steps()
+        .filter(|steps| (steps.start().saturating_sub(1)..=*steps.end()).contains(&moment.step));
+    let Some(steps) = steps else { return Vec::new() };
+    let lang = needs.lang;
+    let question = lecture.question(lang).map(|asked| asked.text + &asked.choices.join(" "));
+    let said = [
+        lecture.key(lang, false),
+        lecture.key(lang, true),
+        lecture.your_turn(lang).unwrap_or_default(),
+    ];
+    let said = said.join(" ") + " " + &question.unwrap_or_default();
+    let named = parts(&needs.names, &said);
+    let matters = |node: NodeId| {
+        named.iter().any(|part| matches!(part, Part::Name(nth, _) if *nth == node.index()))
+            || steps.clone().any(|step| lecture.timeline().index().node(step) == Some(node))
+            || !moment.is_uneventful(node)
+    };
+    (0..needs.names.len() as u8).map(NodeId).filter(|node| !matters(*node)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::page::state::State;
+    use crate::words::Lang;
+
+    #[test]
+    fn the_bank_is_quiet_while_the_lock_is_taken_and_nobody_is_on_the_cover() {
+        let quiet_at = |number| {
+            let mut state = State::new(Lang::En, true);
+            state.open_part("the-lock-that-expired", number);
+            state.come_back();
+            let mut needs = StageNeeds::of(&state.run().look(), Lang::En);
+            let moment = Moment::of(&state.run().look(), &mut needs);
+            let quiet = machines(state.run(), &needs, &moment).into_iter();
+            quiet.map(|node| needs.name(node).to_owned()).collect::<Vec<_>>()
+        };
+        assert!(quiet_at(0).is_empty());
+        assert!(quiet_at(2).contains(&"bank".into()), "{:?}", quiet_at(2));
+        assert!(!quiet_at(4).contains(&"worker-a".into()), "it is paused");
+    }
+}

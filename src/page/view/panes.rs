@@ -1,0 +1,131 @@
+//! Which of code and timeline are on the screen, and the buttons that choose.
+//!
+//! The user's choice comes first and is remembered. Without one, a lesson's part calls in what it needs.
+
+use yew::prelude::*;
+
+use super::context::{use_lang, use_send};
+use super::icons::{self, Icon, icon};
+use crate::engine::script::{Show, View};
+use crate::lessons::ReviewTask;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::state::{Act, DisplayMode, State};
+use crate::words::{Text, Ui, stage as words};
+
+const CODE: Text = Text::new("Code", "代码");
+
+/// A lower timeline is a strip.
+const STRIP: i32 = 130;
+
+/// How much of the code is shown.
+#[derive(Clone, PartialEq)]
+pub(super) enum Code {
+    Hidden,
+    /// A few lines: see [`Show::Code`].
+    Excerpt(String),
+    Whole,
+}
+
+pub(super) struct Panes {
+    /// `None` leaves the timeline's height to the style sheet.
+    pub(super) view: Option<View>,
+    /// Whether the lesson has put the timeline there.
+    pub(super) is_called: bool,
+    pub(super) code: Code,
+    /// Whether the story is a band below the picture, and not a column beside it.
+    pub(super) has_band: bool,
+    hide_timeline: Callback<MouseEvent>,
+}
+
+#[hook]
+pub(super) fn use_panes(state: &State) -> Panes {
+    let (run, send) = (state.run(), use_send());
+    let lecture = run.lecture();
+    let lesson = lecture.as_ref().map(|lecture| lecture.lesson().clone()).or_else(|| run.script());
+    let source = lesson.map(|lesson| lesson.source.clone());
+    let of_script = *use_memo(source, |source| View::of_script(source.as_ref()?));
+    // The part whose timeline the learner has put away.
+    let dismissed = use_state_eq(|| None);
+    let part = lecture.as_ref().map(|lecture| (lecture.lesson().id, lecture.number()));
+    let is_told = lecture.is_some() && !state.lab.is_open();
+    let show = lecture.as_ref().filter(|_| is_told).map_or(Show::Stage, |lecture| lecture.show());
+
+    let chosen = state.view.or(of_script);
+    let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);
+    let is_called = lacks_timeline && show == Show::Timeline && *dismissed != part;
+    let view = match lacks_timeline {
+        true if is_called => Some(View::Timeline),
+        // "Why?" and its like point at the timeline.
+        true if !is_told => chosen,
+        true => Some(View::Stage),
+        false => chosen,
+    };
+    let code = match show {
+        _ if state.shows_whole_code() => Code::Whole,
+        _ if is_told && run.review_task() == Some(ReviewTask::Mark) => Code::Whole,
+        Show::Code(text) => Code::Excerpt(text),
+        _ => Code::Hidden,
+    };
+    // Putting it away in a lesson must not take it from the Playground.
+    let without = (!is_told || of_script.is_some()).then_some(View::Stage);
+    let hide_timeline = send.reform(move |_| {
+        dismissed.set(part);
+        Message::View(without)
+    });
+    let has_band = is_told && code != Code::Whole && !state.is_at_fix();
+    Panes { view, is_called, code, has_band, hide_timeline }
+}
+
+impl State {
+    /// Tells whether the whole code is asked for. Somebody's own program is, until they put it away.
+    pub(crate) fn shows_whole_code(&self) -> bool {
+        self.shows_code.unwrap_or(matches!(self.screen.place, Place::Code(_)))
+    }
+}
+
+impl Panes {
+    pub(super) fn buttons(&self, state: &State, timeline_height: i32) -> Html {
+        let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
+        html! {
+            <Buttons has_code={state.shows_whole_code()} view={self.view} has_timeline={timeline_height >= STRIP}
+                shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ButtonsProps {
+    has_code: bool,
+    view: Option<View>,
+    has_timeline: bool,
+    /// `None` where there are none.
+    shows_tools: Option<bool>,
+    hide_timeline: Callback<MouseEvent>,
+}
+
+#[component]
+fn Buttons(props: &ButtonsProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
+    let choose = |view| sends(Message::Act(Act::View(view)));
+    let toggle = |name: &'static str, sign: Html, label: Text, is_on: bool, onclick| {
+        html! {
+            <button type="button" {name} aria-pressed={is_on.to_string()} {onclick}>{ sign }<span>{ label.say(lang) }</span></button>
+        }
+    };
+    let (tools, has_stage) = (Ui::of(lang).tools, props.view != Some(View::Timeline));
+    let timeline =
+        if props.has_timeline { props.hide_timeline.clone() } else { choose(View::Both) };
+    html! {
+        <div class="views" role="group" aria-label={words::VIEW.say(lang)}>
+            { toggle("stage", Html::default(), words::STAGE, has_stage, choose(if has_stage { View::Timeline } else { View::Both })) }
+            { toggle("code", icons::code(), CODE, props.has_code, sends(Message::ToggleCode)) }
+            { toggle("timeline", icons::timeline(), words::TIMELINE, props.has_timeline, timeline) }
+            if let Some(is_shown) = props.shows_tools {
+                <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
+                    onclick={sends(Message::ToggleTools)}>{ icon(Icon::Settings) }<span>{ tools }</span></button>
+            }
+        </div>
+    }
+}
