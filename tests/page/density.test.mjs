@@ -1,0 +1,119 @@
+// One idea a screen: goes through every screen of every lesson, and measures how full it is.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { density } from "./density.mjs";
+import { root, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const SCRIPTS = join(root, "crates/lessons/src/scripts");
+/** The lessons, each with its number of parts. */
+const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
+  const id = /^\d+-(.+)\.script$/.exec(file)?.[1];
+  return id ? [[id, readFileSync(join(SCRIPTS, file), "utf8").match(/^say\b/gm).length]] : [];
+});
+
+/** Runs in the page. Lists the lines of text that a pane cuts through, and what must be in sight but is not. */
+function flaws() {
+  const found = [];
+  const walker = document.createTreeWalker(document.querySelector(".screen"), NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const [text, range] = [walker.currentNode, document.createRange()];
+    if (text.parentElement.closest("svg") || !text.parentElement.checkVisibility({ visibilityProperty: true })) continue;
+    range.selectNode(text);
+    const panes = [];
+    for (let above = text.parentElement; above !== document.body; above = above.parentElement) {
+      if (getComputedStyle(above).overflow !== "visible") panes.push(above.getBoundingClientRect());
+    }
+    if (panes.some((pane) => pane.width < 3)) continue; // only for screen readers
+    const isSliced = (line) => panes.some((pane) => [pane.top, pane.bottom].some((edge) => line.top + 3 < edge && edge < line.bottom - 3));
+    if ([...range.getClientRects()].some(isSliced)) found.push(`sliced: ${text.data}`);
+  }
+  for (const part of document.querySelectorAll(".lesson-key, #asked, .choices button, .lesson-try, .blamed .code-text > code")) {
+    const { left, right, top, bottom } = part.getBoundingClientRect();
+    const isInSight = [top + 4, bottom - 4].every((y) => part.contains(document.elementFromPoint((left + right) / 2, y)));
+    if (!isInSight) found.push(`out of sight: ${part.textContent}`);
+  }
+  return found;
+}
+
+/** Runs in the page. Measures each screen of a lesson, or on a projector each part. */
+async function measureLesson([id, parts]) {
+  const find = (selector) => document.querySelector(selector);
+  const pause = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  const change = async (act) => {
+    const [old, deadline] = [find(".lesson").innerHTML, Date.now() + 60_000];
+    act();
+    do {
+      if (Date.now() > deadline) throw new Error(`${id} does not go on`);
+      await pause();
+    } while (find(".lesson").innerHTML === old || document.documentElement.dataset.busy?.includes("drawing"));
+  };
+  const press = (key) => change(() => document.dispatchEvent(new KeyboardEvent("keydown", { key })));
+  const screens = [];
+  const measure = () => {
+    const { width, height } = find(".stage").getBoundingClientRect();
+    const isFixIt = Boolean(find(".fix-it"));
+    screens.push({ at: location.hash, isFixIt, picture: `${width}×${height}`, flaws: window.flaws(), ...window.density() });
+  };
+  if (find(".present")) {
+    for (let part = 1; part <= parts; part++) await change(() => (location.hash = `teach/${id}/${part}`)).then(measure);
+    return screens;
+  }
+  await change(() => (location.hash = `lesson-${id}-1`)).then(measure);
+  // An answer takes more room than a question that was skipped.
+  while (!find(".dots :last-child.now") || find(".question")) await press(find(".question") ? "1" : "n").then(measure);
+  return screens;
+}
+
+/** Measures all lessons. Returns their screens, once none has a flaw. */
+async function measureAll(t, how) {
+  const prepare = (context) => context.addInitScript(`window.flaws = ${flaws}; window.density = ${density};`);
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground/lock/redis", prepare, ...how });
+  const screens = [];
+  for (const lesson of LESSONS) screens.push(...(await page.evaluate(measureLesson, lesson)));
+  await close();
+  const parts = screens.filter((screen) => !screen.isFixIt);
+  const median = (name) => parts.map((screen) => screen[name]).sort((a, b) => a - b)[parts.length >> 1];
+  const [words, controls, label] = ["words", "controls", "label"].map(median);
+  t.diagnostic(`${parts.length} screens: ${words} words, ${controls} controls, labels of ${label} px`);
+  if (process.env.DUMP) (await import("node:fs")).writeFileSync(`/tmp/d${how.width}.json`, JSON.stringify(screens));
+  assert(parts.length > 400);
+  assert.deepEqual(screens.flatMap(({ at, flaws }) => flaws.map((flaw) => `${at} ${flaw}`)), []);
+  return { screens, words, controls, label };
+}
+
+test("at 1440×900, a screen has at most 100 words and 22 controls, and labels of 16 px", async (t) => {
+  const { words, controls, label } = await measureAll(t, { width: 1440, height: 900 });
+  assert(words <= 100 && controls <= 22 && label >= 16);
+});
+
+test("presented at 1280×720, labels have 18 px", async (t) => {
+  const { label } = await measureAll(t, { width: 1280, height: 720, path: "?present#playground/lock/redis" });
+  assert(label >= 18);
+});
+
+test("at 390×664, labels have 12 px, and the picture has one size", async (t) => {
+  const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true });
+  assert(label >= 12);
+  assert.equal(new Set(screens.map((screen) => screen.picture)).size, 1);
+});
+
+test("on a small laptop and in Chinese, nothing is sliced or out of sight", (t) => measureAll(t, { width: 1366, height: 650, language: "zh" }));
+
+test("the Playground opens with at most 150 words", async (t) => {
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground" });
+  for (const protocol of ["lock/redis", "commit/two-phase", "agree/raft", "wallet/two-refunds", "checkout/webhooks"]) {
+    await page.evaluate((protocol) => (location.hash = `playground/${protocol}`), protocol);
+    await page.locator(".playground").waitFor();
+    const { words } = await page.evaluate(density);
+    t.diagnostic(`${protocol}: ${words} words`);
+    assert(words <= 150, protocol);
+    assert.deepEqual(await page.evaluate(flaws), []);
+  }
+  await close();
+});
