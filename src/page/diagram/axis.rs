@@ -86,13 +86,13 @@ pub(super) fn knob(scene: &Scene, act: &Callback<Act>) -> Html {
         let transform = shift(scene.frame.playhead, scene.frame.rail());
         return html! { <circle class="diagram-thumb" {transform} r="7.5" /> };
     }
-    let step = scene.position;
+    let (step, w) = (scene.position, scene.frame.knob(&scene.now).w);
     let onkeydown = listener(act, move |event| activates(&event).then_some(Act::Seek(step)));
     html! {
         <g class="diagram-tick diagram-now" role="button" tabindex="0" aria-current="step" {transform} {onkeydown}>
             <title>{ scene.ticks.last().map(|tick| tick.name.clone()).unwrap_or_default() }</title>
-            <rect class="diagram-hit" x="-39" y="-3" width="78" height="24" rx="8" />
-            <rect x="-36" y="3" width="72" height="17" rx="6" />
+            <rect class="diagram-hit" x={px(-w / 2.0 - 3.0)} y="-3" width={px(w + 6.0)} height="24" rx="8" />
+            <rect x={px(-w / 2.0)} y="3" width={px(w)} height="17" rx="6" />
             <text y="16" text-anchor="middle">{ scene.now.clone() }</text>
         </g>
     }

@@ -2,7 +2,7 @@
 
 use super::Plan;
 use super::labels::{Face, LINE, Label, Placer, Rect, shorten, width};
-use super::track::{LONG, duration, is_busy, moment};
+use super::track::{LONG, clock, duration, is_busy};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::words::diagram::fill;
@@ -57,7 +57,8 @@ const BELOW: f64 = 12.0;
 
 /// The area of the playhead's own label.
 fn pill(plan: &Plan<'_>) -> Rect {
-    Rect { x: plan.track.end() - 38.0, y: plan.frame.axis, w: 76.0, h: 24.0 }
+    let knob = plan.frame.knob(&plan.now());
+    Rect { x: plan.track.end() - knob.w / 2.0, ..knob }.grown(2.0)
 }
 
 /// Lays out the visible steps, and the long waits and folds between them.
@@ -66,13 +67,16 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     let mut placer = Placer::default();
     placer.take(pill(plan));
     let mut write = |text: &str, x: f64, margin: f64| {
-        let (at, w) = ((x, plan.frame.axis + BELOW), width(text, Face::Sans) + 4.0);
+        let w = width(text, Face::Sans) + 4.0;
+        // The first time is wider than the margin before it.
+        let at = (
+            if x == 0.0 { x.max(plan.left() + w / 2.0 + 1.0) } else { x },
+            plan.frame.axis + BELOW,
+        );
         let room = Rect::around(at, w, LINE);
-        let fits = room.x >= plan.left() && placer.is_free(&Rect::around(at, w + margin, LINE));
-        fits.then(|| {
-            placer.take(room);
-            Label::within(text, room)
-        })
+        let fits = (room.x >= plan.left() && room.x + w <= plan.track.end())
+            && placer.is_free(&Rect::around(at, w + margin, LINE));
+        fits.then(|| placer.write(text, room))
     };
     let (mut ticks, mut breaks, mut waits) = (Vec::new(), Vec::new(), Vec::new());
     for (before, step) in track.steps().filter(|(_, step)| track.x(*step) > plan.left() - 24.0) {
@@ -91,17 +95,17 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
             breaks.push(Break { step, hidden, x, w, is_opaque, label });
         }
         let name = match step {
-            0 => fill(words.start, &[&moment(time)]),
-            _ => fill(words.step, &[&step.to_string(), &moment(time)]),
+            0 => fill(words.start, &[&clock(words.lang, time)]),
+            _ => fill(words.step, &[&step.to_string(), &clock(words.lang, time)]),
         };
         ticks.push(Tick { step, x, from, label: None, name });
         waits.push(if step == 0 { LONG } else { waited });
     }
     // The times after long waits say the most.
-    let mut written = Vec::new();
+    let mut written = vec![plan.now()];
     for (least, margin) in [(LONG, 24.0), (Span::ms(50), 48.0), (Span::us(1), 160.0)] {
         for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
-            let text = duration(plan.index.time(tick.step));
+            let text = clock(words.lang, plan.index.time(tick.step));
             if !written.contains(&text) {
                 tick.label = write(&text, tick.x, margin);
                 written.extend(tick.label.is_some().then_some(text));
@@ -124,9 +128,9 @@ pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
         let text = format!("+{}", duration(span));
         let x = plan.ahead.x(span);
         let w = width(&text, Face::Sans) + 4.0;
-        let label = Label::at(text, Face::Sans, x - w / 2.0, plan.frame.axis + BELOW);
-        let is_inside = label.room.x + label.room.w <= plan.right() + 4.0;
-        Moment { span, x, label: placer.first_free(is_inside.then_some(label)) }
+        let room = Rect::around((x, plan.frame.axis + BELOW), w, LINE);
+        let fits = room.x + w <= plan.right() + 4.0 && placer.is_free(&room);
+        Moment { span, x, label: fits.then(|| placer.write(&text, room)) }
     };
     // If there is little room, the later ones matter more.
     MARKED.into_iter().rev().map(moment).collect()
@@ -163,6 +167,7 @@ fn flag_label(plan: &Plan<'_>, x: f64, text: &str, placer: &mut Placer) -> Optio
         let text = shorten(text, Face::Strong, widest)?;
         let w = width(&text, Face::Strong) + 12.0;
         let inside = [x - w, x].into_iter().filter(|x| *x >= plan.left() && x + w <= plan.right());
-        placer.first_free(inside.map(|x| Label::within(&text, Rect { x, y: 1.0, w, h: LINE })))
+        let mut rooms = inside.map(|x| Rect { x, y: 1.0, w, h: LINE });
+        rooms.find(|room| placer.is_free(room)).map(|room| placer.write(&text, room))
     })
 }

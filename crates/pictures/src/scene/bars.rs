@@ -8,6 +8,7 @@ use crate::engine::News;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, PaymentId};
 use crate::protocols::dialect::Dialect;
+use crate::words::Text;
 use crate::words::diagram::fill;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,7 +119,7 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
     let last = bars.iter_mut().rev().find(|last| last.lane == bar.lane).filter(|last| {
         [last.kind, bar.kind] == [BarKind::Doubt; 2]
             && (last.x + last.w - bar.x).abs() < 0.01
-            && last.texts.iter().filter(|text| bar.texts.contains(text)).count() > 1
+            && last.texts.iter().filter(|text| bar.texts.contains(text)).count() > 2
     });
     let Some(last) = last else { return bars.push(bar) };
     last.w += bar.w;
@@ -127,6 +128,10 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
         last.name = format!("{} · {}", last.name, bar.name);
     }
 }
+
+/// The short texts of a wrong claim, longest first.
+const WRONG: [Text; 3] =
+    [Text::new("{} (wrong)", "{}（有误）"), Text::new("wrong", "有误"), Text::new("!", "!")];
 
 /// Lays out a claim. `trouble` is the step of the first fault or broken law.
 fn bar(
@@ -141,7 +146,11 @@ fn bar(
     let kind = says.kind(lane, holder, trouble <= last);
     let x = plan.track.x(since);
     let mut texts = said(plan, holder, says);
-    texts.extend((kind == BarKind::Doubt).then(|| "!".to_owned()));
+    // A claim's shortest text is the same whether it is right or wrong.
+    if kind == BarKind::Doubt {
+        let short = texts.pop().unwrap_or_default();
+        texts.extend(WRONG.map(|text| fill(text.say(plan.words.lang), &[&short])));
+    }
     Bar {
         kind,
         lane,

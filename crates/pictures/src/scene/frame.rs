@@ -1,6 +1,6 @@
 //! Measures of the drawing, in pixels.
 
-use super::labels::{self, Face};
+use super::labels::{self, Face, Rect};
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
 use crate::protocols::Role;
@@ -22,9 +22,8 @@ const BAR: f64 = 16.0;
 /// The distance between the names and the first step.
 pub(super) const MARGIN: f64 = 12.0;
 
-/// Heights of a lane: the least for its name, the least for labels in comfort, and without a given height.
+/// Heights of a lane: the least for its name, and without a given height.
 const LEAST: f64 = 13.0;
-const TIGHT: f64 = 48.0;
 const NATURAL: f64 = 80.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -59,7 +58,7 @@ impl Frame {
     #[doc(hidden)]
     pub const NARROW: f64 = 600.0;
 
-    /// Measures a drawing. If the run `is_known` to its end, tight lanes leave out nodes that never take part.
+    /// Measures a drawing. If the run `is_known` to its end, nodes that never take part get no lane.
     pub(super) fn of(viewport: &Viewport, timeline: &Timeline, is_known: bool) -> Frame {
         let names = timeline.world().names();
         let width = viewport.width.max(280.0).round();
@@ -67,11 +66,7 @@ impl Frame {
         let is_strip = is_given && viewport.height < Frame::STRIP;
         let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (10.0, 22.0, LEAST) };
         let room = viewport.height - top - below;
-        let leaves_out = is_known
-            && is_given
-            && !is_strip
-            && !timeline.is_empty()
-            && room < TIGHT * names.len() as f64;
+        let leaves_out = is_known && is_given && !is_strip && !timeline.is_empty();
         let idle = (0..names.len().min(63) as u8)
             .filter(|node| leaves_out && !timeline.index().takes_part(NodeId(*node)));
         let absent = idle.fold(0u64, |bits, node| bits | 1 << node);
@@ -158,6 +153,19 @@ impl Frame {
         if self.width < Frame::NARROW { 6.0 } else { 16.0 }
     }
 
+    /// Returns how far a lane's note stands below its name, if there is room for one.
+    #[doc(hidden)]
+    pub fn note(&self) -> Option<f64> {
+        (self.lane >= 28.0).then_some(14.0)
+    }
+
+    /// Measures the playhead's handle, which shows the time `now`.
+    #[doc(hidden)]
+    pub fn knob(&self, now: &str) -> Rect {
+        let w = labels::width(now, Face::Strong) + 8.0;
+        Rect { x: self.playhead - w / 2.0, y: self.axis + 3.0, w, h: 17.0 }
+    }
+
     pub fn lane_top(&self, node: NodeId) -> f64 {
         let absent_above = (self.absent & ((1 << node.0.min(63)) - 1)).count_ones();
         self.top + self.lane * f64::from(u32::from(node.0) - absent_above)
@@ -187,7 +195,7 @@ impl Frame {
             return 6.0;
         }
         // Thinner bars let a label pass between them.
-        let most = if self.lane < BAR + labels::LINE + 1.0 { BAR - 2.0 } else { BAR };
+        let most = if self.lane < BAR + labels::LINE + 3.0 { BAR - 2.0 } else { BAR };
         ((self.lane * 0.41).floor() * 2.0).clamp(2.0, most)
     }
 

@@ -8,6 +8,9 @@ pub const TEXT: f64 = 12.0;
 /// Line height.
 pub const LINE: f64 = 16.0;
 
+/// The least distance between two labels.
+pub(super) const APART: f64 = 1.0;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Face {
     /// Messages, rules and timers.
@@ -34,6 +37,11 @@ impl Rect {
     #[doc(hidden)]
     pub fn centre(&self) -> (f64, f64) {
         (self.x + self.w / 2.0, self.y + self.h / 2.0)
+    }
+
+    /// Adds a margin on every side.
+    pub(super) fn grown(&self, by: f64) -> Rect {
+        Rect::around(self.centre(), self.w + 2.0 * by, self.h + 2.0 * by)
     }
 
     pub fn overlaps(&self, other: &Rect) -> bool {
@@ -152,6 +160,12 @@ impl Placer {
         for column in self.columns.get_mut(columns).into_iter().flatten() {
             column.push(room);
         }
+    }
+
+    /// Takes a label's room, and keeps others from touching it.
+    pub(super) fn write(&mut self, text: &str, room: Rect) -> Label {
+        self.take(Rect::around(room.centre(), room.w + 4.0 * APART, room.h + 2.0 * APART));
+        Label::within(text, room)
     }
 
     /// Takes the first label that fits.

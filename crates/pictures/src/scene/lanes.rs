@@ -2,9 +2,10 @@
 
 use super::Plan;
 use super::digits::decimal;
-use super::labels::{Face, Label, Rect, shorten};
+use super::labels::{Face, Label, Rect, shorten, width};
 use crate::kernel::{NodeId, Rate};
 use crate::protocols::simulation::Health;
+use crate::words::Text;
 use crate::words::diagram::fill;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -80,19 +81,27 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
         state,
         colour: plan.colour(node),
         badge: badge.to_owned(),
-        notes: shorten(&notes(plan, node, view.rate), Face::Sans, room).unwrap_or_default(),
+        notes: notes(plan, node, view.rate, room),
         top: frame.lane_top(node),
         line: frame.line(node),
         start: if plan.track.is_whole { 0.0 } else { plan.left() },
     })
 }
 
-fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate) -> String {
+const ONE_CUT: Text = Text::new("1 cut", "1 处断开");
+const CUTS: Text = Text::new("{} cuts", "{} 处断开");
+
+/// Names a node's clock rate and cuts. Cuts whose names do not fit into `room` are counted.
+fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate, room: f64) -> String {
     let skewed = (rate != Rate::TRUE).then(|| fill(plan.words.clock_rate, &[&factor(rate)]));
-    let cuts = plan.timeline.world().cuts().into_iter();
-    let cuts = cuts.filter(|(from, _)| *from == node);
-    let cuts = cuts.map(|(_, to)| fill(plan.words.cut_to, &[plan.name(to)]));
-    skewed.into_iter().chain(cuts).collect::<Vec<_>>().join(" · ")
+    let cuts = plan.timeline.world().cuts().into_iter().filter(|(from, _)| *from == node);
+    let mut cuts: Vec<_> = cuts.map(|(_, to)| fill(plan.words.cut_to, &[plan.name(to)])).collect();
+    let all = |cuts: &[String]| [cuts, skewed.as_slice()].concat().join(" · ");
+    if !cuts.is_empty() && width(&all(&cuts), Face::Sans) > room {
+        let counted = if cuts.len() == 1 { ONE_CUT } else { CUTS };
+        cuts = vec![fill(counted.say(plan.words.lang), &[cuts.len().to_string()])];
+    }
+    shorten(&all(&cuts), Face::Sans, room).unwrap_or_default()
 }
 
 /// `2` or `0.5`.

@@ -1,12 +1,12 @@
 //! Places the texts among the lanes, the most important first. A text without a free place is left out.
 
-use super::labels::{Face, LINE, Label, Placer, Rect, width};
+use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
 use super::route::Route;
-use super::{Arrow, Band, Bar, BarKind, Flight, Mark, MarkKind, Plan, TimerTick};
+use super::{Arrow, Band, Bar, BarKind, Flag, Flight, Mark, MarkKind, Plan, TimerTick};
 use crate::protocols::simulation::Health;
 
 /// Lanes are close if they have less height than this.
-const CLOSE: f64 = 56.0;
+const CLOSE: f64 = 42.0;
 /// A run with fewer steps has room to name every forced write.
 const SHORT: usize = 20;
 
@@ -21,18 +21,23 @@ pub(super) struct Items {
 }
 
 /// Writes on bars and bands, where no later bar and no sign covers them.
-pub(super) fn label_bars(plan: &Plan<'_>, items: &mut Items) {
+pub(super) fn label_bars(plan: &Plan<'_>, items: &mut Items, flags: &[Flag], placer: &mut Placer) {
     let signs = items.marks.iter().filter(|mark| mark.is_sign());
     let mut covers: Vec<Rect> = signs.map(|mark| Rect::around(mark.at, 14.0, 2.0)).collect();
+    let arrows = items.arrows.iter().map(|arrow| arrow.route);
+    let poles = flags.iter().map(|flag| Route::straight((flag.x, 0.0), (flag.x, plan.frame.axis)));
+    let routes: Vec<_> =
+        arrows.chain(items.flights.iter().map(|flight| flight.route)).chain(poles).collect();
     let mut write = |area: Rect, texts: &[String]| {
-        let label = inside(plan, area, texts, &covers).map(|label| {
-            // The same text reads better where no arrow crosses it.
-            let crossings = items.arrows.iter().filter_map(|arrow| arrow.route.crossing(&area));
-            let all: Vec<_> = crossings.chain(covers.iter().copied()).collect();
-            inside(plan, area, std::slice::from_ref(&label.text), &all).unwrap_or(label)
-        });
+        let covered: Vec<_> = covers.iter().copied().filter(|it| it.overlaps(&area)).collect();
         covers.push(area);
-        label
+        let crossings = routes.iter().filter_map(|route| route.crossing(&area));
+        let crossed: Vec<_> = crossings.chain(covered.iter().copied()).collect();
+        // The longest text that no line crosses, or else the shortest.
+        let clear = texts.iter().map(|text| (text, &crossed));
+        let (text, room) = (clear.chain(texts.last().map(|text| (text, &covered))))
+            .find_map(|(text, covers)| Some((text, inside(plan, area, text, covers, placer)?)))?;
+        Some(placer.write(text, room))
     };
     let (down, paused): (Vec<_>, Vec<_>) =
         items.bands.iter_mut().partition(|band| band.health == Health::Down);
@@ -47,21 +52,24 @@ pub(super) fn label_bars(plan: &Plan<'_>, items: &mut Items) {
     }
 }
 
-/// Finds the longest text that fits into an uncovered stretch of `area`.
-fn inside(plan: &Plan<'_>, area: Rect, texts: &[String], covers: &[Rect]) -> Option<Label> {
-    if plan.frame.bar_height() < 13.0 || area.h < 13.0 || area.w < 12.0 {
+/// Finds room for a text in the first uncovered stretch of `area` that is long enough.
+fn inside(
+    plan: &Plan<'_>,
+    area: Rect,
+    text: &str,
+    covers: &[Rect],
+    placer: &Placer,
+) -> Option<Rect> {
+    if plan.frame.bar_height() < 13.0 {
         return None;
     }
-    let covers: Vec<_> = covers.iter().filter(|cover| cover.overlaps(&area)).collect();
-    let y = area.y + area.h / 2.0;
-    texts.iter().find_map(|text| {
-        let w = width(text, Face::Sans) + 4.0;
-        let starts = [area.x].into_iter().chain(covers.iter().map(|cover| cover.x + cover.w));
-        let x = starts.map(|x| x.max(plan.left()) + 3.0).find(|x| {
-            let room = Rect { x: *x, w, ..area };
-            x + w <= area.x + area.w && !covers.iter().any(|cover| cover.overlaps(&room))
-        })?;
-        Some(Label::at(text.clone(), Face::Sans, x, y))
+    let (w, h) = (width(text, Face::Sans) + 4.0, LINE - 2.0 * APART);
+    let y = area.centre().1 - h / 2.0;
+    let starts = [area.x].into_iter().chain(covers.iter().map(|cover| cover.x + cover.w));
+    starts.map(|x| Rect { x: x.max(plan.left()) + 3.0, y, w, h }).find(|room| {
+        room.x + w <= area.x + area.w
+            && !covers.iter().any(|cover| cover.overlaps(room))
+            && placer.is_free(room)
     })
 }
 
@@ -69,8 +77,6 @@ fn inside(plan: &Plan<'_>, area: Rect, texts: &[String], covers: &[Rect]) -> Opt
 pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Placer) {
     let Items { bands, bars, arrows, flights, timers, marks } = items;
     bars.iter().for_each(|bar| placer.take(bar.area()));
-    let written = bars.iter().map(|bar| &bar.label).chain(bands.iter().map(|band| &band.label));
-    written.flatten().for_each(|label| placer.take(label.room));
     bands.iter().filter(|it| it.health == Health::Down).for_each(|it| placer.take(it.area()));
     for mark in marks.iter() {
         let size = if mark.is_sign() { 16.0 } else { 7.0 };
@@ -90,7 +96,15 @@ pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Pla
     for mark in marks.iter_mut().rev().filter(|mark| mark.is_telling) {
         mark.label = space.beside(mark.at, &mark.texts, Face::Strong, true);
     }
+    // The band that a crash or a pause begins may say it already.
+    let is_told = |mark: &Mark| {
+        mark.is_telling || bands.iter().any(|band| band.since == mark.step && band.label.is_some())
+    };
     for rank in [Rank::InFocus, Rank::News, Rank::Other] {
+        let faults = marks.iter_mut().filter(|mark| mark.is_sign() && mark.rank == rank);
+        for mark in faults.filter(|mark| !is_told(mark)) {
+            mark.label = space.beside(mark.at, &mark.texts, Face::Sans, false);
+        }
         for arrow in arrows.iter_mut().filter(|arrow| arrow.rank == rank) {
             arrow.label = space.pill(&arrow.route, &arrow.short);
         }
@@ -107,15 +121,11 @@ pub(super) fn label_the_rest(plan: &Plan<'_>, items: &mut Items, mut placer: Pla
             bar.label = space.beside(end, &bar.texts, Face::Sans, false);
         }
     }
-    // Close lanes are those under the stage, which tells the routine.
+    // Close lanes have no room for the routine.
     let is_close = plan.frame.lane < CLOSE;
     let mut said = Vec::new();
     for rank in [Rank::InFocus, Rank::News, Rank::Other] {
-        for mark in marks.iter_mut().filter(|it| !it.is_telling && it.rank == rank) {
-            // The band that a crash or a pause begins may say it already.
-            if bands.iter().any(|band| band.since == mark.step && band.label.is_some()) {
-                continue;
-            }
+        for mark in marks.iter_mut().filter(|it| !it.is_sign() && !is_told(it) && it.rank == rank) {
             let is_expiry = mark.kind == MarkKind::Fired && plan.index.is_news(mark.step);
             let is_forced = mark.is_durable && plan.position < SHORT;
             if is_close && !is_expiry && !is_forced && mark.step != plan.position {
@@ -185,8 +195,7 @@ impl Space<'_> {
                 && !ends.iter().any(|end| end.overlaps(room))
                 && self.is_free(room)
         })?;
-        self.placer.take(Rect { x: room.x - 2.0, w: w + 4.0, ..room });
-        Some(Label::within(text, room))
+        Some(self.placer.write(text, room))
     }
 
     /// Puts the longest text that fits next to a point of a lane. Only one that `insists` may lie on a line.
@@ -203,7 +212,7 @@ impl Space<'_> {
             !(room.x..room.x + room.w).contains(&now) && !near.iter().any(|it| it.touches(room))
         };
         // Between close lanes, nobody could tell whose word it is.
-        let rows: &[f64] = if frame.lane >= 30.0 || insists { &[-16.1, 16.1] } else { &[] };
+        let rows: &[f64] = if frame.lane >= 30.0 || insists { &[-17.1, 17.1] } else { &[] };
         let find = |may_cross: bool| {
             texts.iter().find_map(|text| {
                 let w = width(text, face) + 4.0;
@@ -214,11 +223,10 @@ impl Space<'_> {
                 let places = level.into_iter().filter(|_| is_tight).chain(off(0.0)).chain(level);
                 let mut rooms = places.chain(aside).map(|at| Rect::around(at, w, LINE));
                 let room = rooms.find(|room| self.is_free(room) && (may_cross || is_clear(room)));
-                room.map(|room| Label::within(text, room))
+                room.map(|room| (text, room))
             })
         };
-        let label = find(false).or_else(|| insists.then(|| find(true))?)?;
-        self.placer.take(Rect { x: label.room.x - 3.0, w: label.room.w + 6.0, ..label.room });
-        Some(label)
+        let (text, room) = find(false).or_else(|| insists.then(|| find(true))?)?;
+        Some(self.placer.write(text, room))
     }
 }

@@ -138,8 +138,8 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     let last = record.events.iter().skip(1).last().map(|it| it.verb.label.say(plan.words.lang));
     let texts = [on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
-    let mut name =
-        fill(plan.words.step, &[&step.to_string(), &super::moment(plan.index.time(step))]);
+    let time = super::clock(plan.words.lang, plan.index.time(step));
+    let mut name = fill(plan.words.step, &[&step.to_string(), &time]);
     for part in [Some(what(plan, &record)), said].into_iter().flatten().filter(|s| !s.is_empty()) {
         name.push_str(" · ");
         name.push_str(&part);

@@ -24,6 +24,8 @@ mod strip;
 mod track;
 
 #[cfg(test)]
+mod legibility;
+#[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod truths;
@@ -46,6 +48,8 @@ pub use route::Route;
 pub use scale::Scale;
 #[doc(hidden)]
 pub use story::Focus;
+#[doc(hidden)]
+pub use track::clock;
 pub use track::{Ahead, Track, duration, moment};
 
 use crate::engine::{Index, MessageLine, Timeline, UnderWay};
@@ -181,6 +185,10 @@ impl<'a> Plan<'a> {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
 
+    fn now(&self) -> String {
+        clock(self.words.lang, self.timeline.now())
+    }
+
     /// The left edge of the visible part.
     fn left(&self) -> f64 {
         self.track.end() - self.frame.past()
@@ -236,7 +244,8 @@ impl Scene {
     fn planned(mut plan: Plan<'_>) -> Scene {
         let mut placer = Placer::default();
         let mut flags = axis::flags(&plan, &mut placer);
-        let Items { bands, bars, arrows, flights, timers, mut marks } = items(&mut plan, placer);
+        let Items { bands, bars, arrows, flights, timers, mut marks } =
+            items(&mut plan, &flags, placer);
         if plan.frame.is_strip {
             strip::label(&plan, &mut flags, &mut marks);
         }
@@ -246,7 +255,7 @@ impl Scene {
             shift: plan.frame.playhead - plan.track.end(),
             ahead: plan.ahead,
             position: plan.position,
-            now: moment(plan.timeline.now()),
+            now: plan.now(),
             summary: summary(&plan, &lanes, flights.len(), timers.len()),
             bands: shared(bands),
             flags: shared(flags),
@@ -269,7 +278,7 @@ impl Scene {
 const MOST_LABELLED: usize = 300;
 
 /// Lays out what lies among the lanes: bars, then the lines that end at them, then texts in the room that is left.
-fn items(plan: &mut Plan<'_>, placer: Placer) -> Items {
+fn items(plan: &mut Plan<'_>, flags: &[Flag], mut placer: Placer) -> Items {
     let mut bands = lanes::bands(plan);
     let mut bars = Vec::new();
     if !plan.frame.is_strip {
@@ -295,7 +304,7 @@ fn items(plan: &mut Plan<'_>, placer: Placer) -> Items {
     arrows.retain(|arrow| arrow.end.0 > left);
     marks.retain(|mark| mark.at.0 > left);
     let mut items = Items { bands, bars, arrows, flights, timers, marks };
-    lettering::label_bars(plan, &mut items);
+    lettering::label_bars(plan, &mut items, flags, &mut placer);
     if is_detailed {
         lettering::label_the_rest(plan, &mut items, placer);
     }
@@ -308,7 +317,7 @@ fn shared<T>(items: Vec<T>) -> Vec<Rc<T>> {
 
 fn summary(plan: &Plan<'_>, lanes: &[Lane], flights: usize, timers: usize) -> String {
     let words = plan.words;
-    let now = moment(plan.timeline.now());
+    let now = plan.now();
     let counts = [&plan.position.to_string(), &now, &flights.to_string(), &timers.to_string()];
     let mut text = fill(words.summary, &counts.map(String::as_str));
     for lane in lanes {

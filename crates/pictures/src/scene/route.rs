@@ -95,7 +95,7 @@ impl Route {
     pub(super) fn crossing(&self, bar: &Rect) -> Option<Rect> {
         let (top, bottom) = self.within((bar.y, bar.y + bar.h));
         let (a, b) = (bottom - top > 4.0).then(|| (self.x_at(top), self.x_at(bottom)))?;
-        Some(Rect { x: a.min(b), w: (a - b).abs(), ..*bar })
+        Some(Rect { x: a.min(b), w: (a - b).abs(), ..*bar }).filter(|stretch| stretch.overlaps(bar))
     }
 
     pub(super) fn touches(&self, room: &Rect) -> bool {

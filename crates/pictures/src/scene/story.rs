@@ -199,7 +199,11 @@ fn magnify(index: &Index, widths: &mut [(usize, f64)], focus: &Focus, length: f6
     if last == 0 || inside > 0.0 && length / (inside + outside) >= CROWDED {
         return;
     }
-    widths.iter_mut().filter(|(step, _)| *step > last).for_each(|(_, width)| *width *= 0.35);
+    // What is not told yet gets at most a tenth of the axis.
+    let (told, later) = widths.split_at_mut(widths.partition_point(|(step, _)| *step <= last));
+    let sum = |widths: &[(usize, f64)]| widths.iter().map(|(_, width)| width).sum::<f64>();
+    let factor = (sum(told) / sum(later) / 9.0).min(0.35);
+    later.iter_mut().for_each(|(_, width)| *width *= factor);
     let [inside, outside] = sums(widths);
     // The other arrows need some pixels each to stay apart.
     let spare = (1.0 - outside * 10.0 / length).clamp(0.3, 0.6);

@@ -157,24 +157,8 @@ fn a_lock_among_workers_is_drawn_among_their_lanes() {
 }
 
 #[test]
-fn no_two_labels_overlap() {
-    every_scene(|_, scene| {
-        let arrows = scene.arrows.iter().filter_map(|arrow| arrow.label.as_ref());
-        let flights = scene.flights.iter().filter_map(|flight| flight.label.as_ref());
-        let timers = scene.timers.iter().filter_map(|tick| tick.label.as_ref());
-        let marks = scene.marks.iter().filter_map(|mark| mark.label.as_ref());
-        let bars = scene.bars.iter().filter_map(|bar| bar.label.as_ref());
-        let ticks = scene.ticks.iter().filter_map(|tick| tick.label.as_ref());
-        let moments = scene.moments.iter().filter_map(|moment| moment.label.as_ref());
-        let flags = scene.flags.iter().filter_map(|flag| flag.label.as_ref());
-        let all = arrows.chain(flights).chain(timers).chain(marks).chain(bars);
-        let labels: Vec<_> = all.chain(ticks).chain(moments).chain(flags).collect();
-        for (nth, label) in labels.iter().enumerate() {
-            for other in &labels[nth + 1..] {
-                assert!(!label.room.overlaps(&other.room), "{label:?} {other:?}");
-            }
-        }
-    });
+fn no_two_labels_touch() {
+    every_scene(|_, scene| assert_eq!(legibility::clash(scene), None));
 }
 
 #[test]

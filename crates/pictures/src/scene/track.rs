@@ -8,6 +8,7 @@ use super::digits::decimal;
 use super::story::{Focus, Story};
 use crate::engine::Index;
 use crate::kernel::Span;
+use crate::words::{Lang, Ui, narrate};
 
 /// The layout begins at a multiple of this, so that steps keep their coordinates while the playhead
 /// moves on.
@@ -216,7 +217,16 @@ pub fn duration(span: Span) -> String {
     format!("{} {name}", decimal((us.saturating_add(part / 2) / part) as i64, places))
 }
 
-/// `125.678 s` as on the player's clock; from ten minutes on, `12:05.678` or `24:04:08`.
+/// Tells the time since a run's start: to the millisecond at first, in larger units from ten minutes on.
+pub fn clock(lang: Lang, time: Span) -> String {
+    if time >= Span::s(600) {
+        return narrate::span(lang, time);
+    }
+    let ms = time.as_us() / 1_000;
+    (Ui::of(lang).clock)(&format!("{}.{:03}", ms / 1_000, ms % 1_000))
+}
+
+/// `125.678 s`; from ten minutes on, `12:05.678` or `24:04:08`.
 pub fn moment(time: Span) -> String {
     let ms = time.as_us() / 1_000;
     let (minutes, s, ms) = (ms / 60_000, ms / 1_000 % 60, ms % 1_000);
