@@ -3,7 +3,13 @@ import { clickerKey, isTaken } from "./slide-keys.js";
 
 const channel = new BroadcastChannel("faultline-notes");
 const [main, nav, time] = [document.querySelector("main"), document.querySelector("nav"), document.getElementById("time")];
-const element = (name, textContent) => Object.assign(document.createElement(name), { textContent });
+
+/** Makes an element of a lesson's text, which has backticks around code. */
+function element(name, text) {
+  const made = document.createElement(name);
+  made.append(...text.split("`").map((piece, nth) => (nth % 2 ? element("code", piece) : piece)));
+  return made;
+}
 
 channel.onmessage = ({ data: [lang, back, on, title, ...told] }) => {
   document.documentElement.lang = lang;

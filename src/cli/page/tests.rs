@@ -259,7 +259,7 @@ fn a_connection_carries_several_requests() {
     assert!(answers.ends_with("<h1>Faultline</h1>"));
 }
 
-/// What static/class.js sends for a question with two choices.
+/// What the trainer's page sends for a question with two choices.
 fn shown(phase: &str) -> serde_json::Value {
     let text = serde_json::json!({ "en": "Twice?", "zh": "两次？" });
     serde_json::json!({

@@ -1,7 +1,6 @@
 //! A class that votes by phone, and the messages between its trainer's page and its server.
 //!
-//! Page and server share these types. `static/class.js`, which only a trainer loads, carries them as JSON. It asks the
-//! server every 400 ms, since some networks stop everything but short requests.
+//! Page and server share these types. `view::connection` carries them as JSON.
 
 use serde::{Deserialize, Serialize};
 
@@ -111,8 +110,19 @@ pub struct Shown {
     pub(crate) closed: bool,
 }
 
+impl Shown {
+    /// Removes the marks around code, as phones show plain text.
+    pub(crate) fn without_backticks(mut self) -> Shown {
+        let texts = [&mut self.title, &mut self.text, &mut self.asks, &mut self.why];
+        for text in texts.into_iter().chain(&mut self.choices) {
+            *text = Both::of(|lang| text.say(lang).replace('`', ""));
+        }
+        self
+    }
+}
+
 /// The server's answer to the trainer's page.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Report {
     /// The id that tells the server's class from the one before.
     #[serde(default)]
@@ -126,7 +136,7 @@ pub(crate) struct Report {
 }
 
 /// The phones that are here, and their votes on the current question.
-#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Counted {
     pub(crate) phones: u32,
     pub(crate) question: String,

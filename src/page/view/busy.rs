@@ -92,22 +92,30 @@ pub(super) fn watch_input() {
 pub(crate) fn until_drawn() {
     let busy = Busy::with(Activity::Drawing);
     spawn_local(async move {
-        yew_is_idle().await;
-        // A hidden page has no frames.
-        if !document().hidden() {
-            let frame = Promise::new(&mut |done, _| drop(window().request_animation_frame(&done)));
-            let _ = frame.await;
-            yew_is_idle().await;
-        }
+        laid_out().await;
         drop(busy);
     });
+}
+
+/// Waits until Yew has drawn the last change, and the browser has laid it out.
+pub(super) async fn laid_out() {
+    yew_is_idle().await;
+    // A hidden page has no frames.
+    if !document().hidden() {
+        next_frame().await;
+        yew_is_idle().await;
+    }
+}
+
+pub(crate) async fn next_frame() {
+    let _ = Promise::new(&mut |done, _| drop(window().request_animation_frame(&done))).await;
 }
 
 /// Waits for a task in which Yew has nothing to do.
 ///
 /// An idle scheduler runs a job in the next microtask. One that has yielded in the middle of its work goes on only in
 /// a later task.
-async fn yew_is_idle() {
+pub(crate) async fn yew_is_idle() {
     struct Probe(Rc<Cell<bool>>);
     impl Runnable for Probe {
         fn run(self: Box<Self>) {

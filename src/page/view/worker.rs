@@ -13,7 +13,7 @@ use super::busy::{Activity, Busy};
 use crate::page::state::{Act, Lab, LabAct};
 
 /// Starts the laboratory.
-const STARTER: &str = "static/lab.js";
+pub(super) const STARTER: &str = "static/lab.js";
 
 struct Connection {
     worker: Worker,

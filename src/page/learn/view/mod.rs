@@ -12,6 +12,7 @@ pub(crate) mod map;
 pub(crate) mod progress;
 pub(super) mod question;
 mod table;
+mod term_card;
 pub(crate) mod terms;
 mod your_turn;
 

@@ -1,13 +1,11 @@
-//! A class that votes by phone: how phones get there, and the messages between static/class.js and the page.
+//! A class that votes by phone: how phones get there.
 
 use std::cell::RefCell;
 
-use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit};
 use yew::prelude::*;
 
-use crate::json;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::teach::class::{Class, Phase, site_at};
 use crate::page::view::context::{use_act, use_lang};
@@ -107,22 +105,11 @@ pub(crate) fn Invitation(props: &InvitationProps) -> Html {
     }
 }
 
-/// Passes on what the class has chosen, and what it is to see.
+/// Keeps the links for others, the focus on the count of hands, and a student's strip up to date.
 #[hook]
-pub(crate) fn use_class(state: &State, act: &Callback<Act>) {
+pub(crate) fn use_class(state: &State) {
     let server = state.class.as_ref().and_then(|class| class.students.first());
     STUDENTS.set(state.teach.take_home.as_ref().or(server).map(|address| site_at(address)));
-    use_effect_with(act.clone(), |act| {
-        let act = act.clone();
-        let options = gloo::events::EventListenerOptions::enable_prevent_default();
-        let window = gloo::utils::window();
-        let heard = EventListener::new_with_options(&window, "class", options, move |event| {
-            let told = event.dyn_ref::<CustomEvent>().and_then(|event| event.detail().as_string());
-            event.prevent_default(); // it was heard
-            act.emit(Act::Class(told.unwrap_or_default()));
-        });
-        move || drop(heard)
-    });
     let types = state.counts && state.phase() == Some(Phase::Open);
     use_effect_with(types, |types| {
         let field =
@@ -132,19 +119,14 @@ pub(crate) fn use_class(state: &State, act: &Callback<Act>) {
         // Fails only if it has left the page.
         let _ = field.map(|field| field.focus());
     });
-    use_effect_with(state.class.as_ref().and_then(|_| state.shown()), |shown| {
-        if let Some(shown) = shown {
-            announce("shown", &json::write(shown));
-        }
-    });
-    use_effect_with(state.exercise_work().unwrap_or_default(), |work| announce("worked", work));
+    use_effect_with(state.exercise_work().unwrap_or_default(), |work| announce_work(work));
 }
 
-/// Sends an event to the scripts of a class.
-fn announce(name: &str, detail: &str) {
+/// Tells `static/strip.js` how far the student is with an exercise.
+fn announce_work(work: &str) {
     let about = CustomEventInit::new();
-    about.set_detail(&JsValue::from_str(detail));
+    about.set_detail(&JsValue::from_str(work));
     // Fails only for an invalid name.
-    let event = CustomEvent::new_with_event_init_dict(name, &about);
+    let event = CustomEvent::new_with_event_init_dict("worked", &about);
     let _ = event.map(|event| gloo::utils::window().dispatch_event(&event));
 }

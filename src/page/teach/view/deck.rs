@@ -1,9 +1,12 @@
-//! A course as slides for paper. It shows one at a time: static/deck.js copies each, and clicks for the next.
+//! A course as slides for paper. They are drawn one at a time, and each is copied.
 
 use std::sync::Arc;
 
+use wasm_bindgen::JsValue;
+use web_sys::Element;
 use yew::prelude::*;
 
+use super::fitting::fit;
 use super::printed_code::{printed_fixes, row};
 use super::slide::course_content;
 use crate::lessons::plan::{Plan, Slide};
@@ -11,7 +14,8 @@ use crate::lessons::{LessonState, find};
 use crate::page::listing::CodePanel;
 use crate::page::run::Run;
 use crate::page::stage::Stage;
-use crate::page::view::context::use_lang;
+use crate::page::view::context::Shell;
+use crate::page::view::{busy, dom};
 use crate::words::Lang;
 
 /// The stage's usual place on a slide, in pixels.
@@ -31,7 +35,6 @@ struct Cursor {
     lessons_begun: usize,
     run: Option<Run>,
     ahead: Vec<Screen>,
-    shown: Option<Html>,
 }
 
 impl Cursor {
@@ -114,24 +117,67 @@ fn part(lang: Lang, run: &Run, asks: bool) -> Option<Html> {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct DeckProps {
-    pub(super) plan: Plan,
+struct EaselProps {
+    lang: Lang,
+    slide: Html,
 }
 
-/// The slide to copy. It is empty before the first click, and after the last slide.
+/// The root of the slide that is drawn next.
 #[component]
-pub(super) fn Deck(DeckProps { plan }: &DeckProps) -> Html {
-    let (lang, redraw, cursor) = (use_lang(), use_force_update(), use_mut_ref(Cursor::default));
-    let (shown, plan) = (cursor.borrow().shown.clone(), plan.clone());
-    // Not before the slide's own components are drawn, which may take several tasks.
-    use_effect(|| {
-        let _ = Event::new("slide-drawn").map(|event| gloo::utils::window().dispatch_event(&event));
-    });
-    let onclick = move |_| {
-        let mut cursor = cursor.borrow_mut();
-        cursor.shown = cursor.next(lang, &plan);
-        drop(cursor);
-        redraw.force_update();
+fn Easel(EaselProps { lang, slide }: &EaselProps) -> Html {
+    let shell = use_memo(*lang, |&lang| Shell { lang, ..Shell::default() });
+    Shell::clone(&shell).around(slide.clone())
+}
+
+/// Makes a course's slides in `place`, and stops when that leaves the page. `count` is told how many there are so far.
+pub(crate) async fn slides(
+    lang: Lang,
+    agenda: Html,
+    plan: &Plan,
+    place: &Element,
+    count: &dyn Fn(usize),
+) -> Result<Element, JsValue> {
+    let new_deck = || dom::element("div", &[("class", "deck")]);
+    // Only one copy is in the page at a time, so that measuring it stays quick.
+    let (easel, bench, done) = (new_deck()?, new_deck()?, new_deck()?);
+    place.append_with_node_2(&easel, &bench)?;
+    let add = |copy: Element| {
+        let number = done.child_element_count() as usize + 1;
+        bench.append_child(&copy)?;
+        fit(&copy)?;
+        copy.set_attribute("data-number", &number.to_string())?;
+        count(number);
+        done.append_child(&copy)
     };
-    html! { <div class="deck" {onclick}>{ shown }</div> }
+    let slide = html! { <section class="deck-agenda">{ agenda }</section> };
+    let props = EaselProps { lang, slide };
+    let mut app = yew::Renderer::<Easel>::with_root_and_props(easel.clone(), props).render();
+    let mut cursor = Cursor::default();
+    let copied: Result<(), JsValue> = async {
+        while let Some(drawn) = drawn_on(&easel).await {
+            if drawn.matches(".deck-fixes")? {
+                let unanswered = dom::copy(&drawn)?;
+                unanswered.class_list().add_1("deck-unanswered")?;
+                add(unanswered)?;
+            }
+            add(dom::copy(&drawn)?)?;
+            let Some(slide) = cursor.next(lang, plan) else { break };
+            app.update(EaselProps { lang, slide });
+        }
+        Ok(())
+    }
+    .await;
+    app.destroy();
+    copied.map(|()| done)
+}
+
+/// Waits for the slide and its components, which may take several tasks. `None`: the easel has left the page.
+async fn drawn_on(easel: &Element) -> Option<Element> {
+    while easel.is_connected() {
+        busy::yew_is_idle().await;
+        if dom::all(easel, "[aria-busy]").is_empty() {
+            return easel.first_element_child();
+        }
+    }
+    None
 }

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
 use super::courses::clock;
-use super::deck::Deck;
 use super::printed_code::{printed_code, printed_cure, printed_fixes};
 use crate::engine::link;
 use crate::lessons::plan::Plan;
@@ -18,8 +17,9 @@ use crate::page::teach::course::course_link;
 use crate::page::view::browser;
 use crate::page::view::busy;
 use crate::page::view::context::use_lang;
-use crate::page::view::export::use_exports;
+use crate::page::view::export::{Export, use_exports};
 use crate::page::view::modal::Modal;
+use crate::page::view::prose::prose;
 use crate::page::view::share::{COPY_OF, Copied, LOCAL, qr};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
@@ -30,15 +30,22 @@ const GLOSS: Text = Text::new(
     "打开链接的人会按这套课程的顺序学习。",
 );
 const LINK: Text = Text::new("Link to the course", "课程链接");
-const EXPORTS: [(&str, Text); 3] = [
-    ("print-plan", Text::new("Print the plan", "打印安排")),
-    ("print-lessons", Text::new("Print the hand-out", "打印课程讲义")),
-    ("slides", Text::new("Print the slides", "打印幻灯片")),
+const EXPORTS: [(Choice, Text); 3] = [
+    (Choice::Plan, Text::new("Print the plan", "打印安排")),
+    (Choice::Lessons, Text::new("Print the hand-out", "打印课程讲义")),
+    (Choice::Slides, Text::new("Print the slides", "打印幻灯片")),
 ];
 const CAUSE: Text = Text::new("What happened", "经过与原因");
 const CURE: Text = Text::new("The same run, cured", "修复之后");
 const PROBLEM: Text = Text::new("The problem", "要解决的问题");
 const SOLUTION: Text = Text::new("How it works", "工作原理");
+
+#[derive(Clone, Copy)]
+enum Choice {
+    Plan,
+    Lessons,
+    Slides,
+}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct MaterialsProps {
@@ -68,22 +75,24 @@ fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     let link = use_link(plan);
     let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
     let title = Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang);
-    let content = |export: &str| match export {
-        "print-lessons" => plan.lessons.iter().filter_map(|id| page(lang, find(id)?)).collect(),
-        _ => html! {
+    let agenda = |has_link: bool| {
+        html! {
             <>
                 <figure>{ qr(lang, &link) }{ local.clone() }</figure>
                 <h1>{ fill(title, &[plan.lessons.len().to_string()]) }</h1>
                 { schedule(lang, plan) }
-                if export == "slides" {
-                    <Deck plan={plan.clone()} />
-                } else if plan.own_lessons().next().is_none() {
-                    <p>{ link.clone() }</p>
-                }
+                if has_link { <p>{ link.clone() }</p> }
             </>
-        },
+        }
     };
-    let exports = use_exports(lang, &EXPORTS, &content);
+    let export = |choice| match choice {
+        Choice::Plan => Export::Handout(agenda(plan.own_lessons().next().is_none())),
+        Choice::Lessons => {
+            Export::Handout(plan.lessons.iter().filter_map(|id| page(lang, find(id)?)).collect())
+        }
+        Choice::Slides => Export::Slides(agenda(false), plan.clone()),
+    };
+    let exports = use_exports(lang, &EXPORTS, &export);
     html! {
         <div class="share materials">
             <p class="gloss">{ GLOSS.say(lang) }</p>
@@ -139,7 +148,7 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     lecture.arrive();
     let summary = lesson.summary(lang);
     let part = |title: Text, text: &str| {
-        html! { if !text.is_empty() { <h2>{ title.say(lang) }</h2>{ for text.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) } } }
+        html! { if !text.is_empty() { <h2>{ title.say(lang) }</h2>{ for text.lines().map(|line| html! { <p>{ prose(line) }</p> }) } } }
     };
     let (fixes, cure) = (printed_fixes(lang, &lecture), printed_cure(lang, &lecture));
     let listings = printed_code(lang, lecture.timeline(), Some(lesson.id));
@@ -147,14 +156,14 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
         <article>
             if let Some(code) = code { <figure>{ code }</figure> }
             <h1>{ lesson.title(lang).to_owned() }</h1>
-            <p>{ lesson.teaser(lang).to_owned() }</p>
+            <p>{ prose(lesson.teaser(lang)) }</p>
             <Diagram timeline={Run::of_lesson(lecture)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
             { listings }
             { part(before, &summary.cause) }
             { fixes }
             { part(after, &summary.cure) }
             { cure }
-            <p class="advice">{ summary.advice }</p>
+            <p class="advice">{ prose(&summary.advice) }</p>
         </article>
     })
 }

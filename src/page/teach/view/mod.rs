@@ -2,9 +2,11 @@
 
 pub(crate) mod agenda;
 pub(crate) mod class;
+pub(crate) mod connection;
 mod courses;
-mod deck;
+pub(crate) mod deck;
 pub(crate) mod exercise;
+mod fitting;
 mod materials;
 pub(crate) mod own_lessons;
 mod planner;

@@ -7,6 +7,7 @@ use crate::engine::Timeline;
 use crate::engine::script::fix_it::Expected;
 use crate::lessons::{LessonState, Side};
 use crate::listings::{LineId, Listings, diff};
+use crate::page::view::prose::prose;
 use crate::words::{Lang, Text, fix as words, narrate};
 
 const FIXES: Text = Text::new("The fixes, attacked", "修复方案与攻击结果");
@@ -25,7 +26,7 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
         rows.push(row("printed-role", listing.heading(lang, &names)));
         for (line, code) in listing.lines.iter().enumerate() {
             let is_blamed = blamed == Some(LineId { role, line });
-            rows.push(row(
+            rows.push(code_row(
                 if is_blamed { "printed-line to-blame" } else { "printed-line" },
                 code.text(lang),
             ));
@@ -44,7 +45,7 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
         for line in diff(setup, &fix.setup(setup)).lines(lang) {
-            rows.push(row("printed-line", line));
+            rows.push(code_row("printed-line", line));
         }
         rows.push(row("printed-note", words::foretold(lang, fix_it, fix)));
         if matches!(fix.expected, Some(Expected::Holds | Expected::Remains)) {
@@ -55,7 +56,7 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     Some(html! {
         <section class="printed-fixes">
             <h2>{ FIXES.say(lang) }</h2>
-            <p>{ words::attack(lang, fix_it, false) }</p>
+            <p>{ prose(&words::attack(lang, fix_it, false)) }</p>
             <div class="printed-code">{ for fixes }</div>
         </section>
     })
@@ -66,7 +67,7 @@ pub(super) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
     lecture.lesson().script.task.cure.as_ref()?;
     let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
     let lines = diff(broken, cured).lines(lang).into_iter();
-    let rows = lines.map(|line| row("printed-line", line)).chain(assumptions(lang, cured));
+    let rows = lines.map(|line| code_row("printed-line", line)).chain(assumptions(lang, cured));
     Some(html! { <div class="printed-cure">{ for rows }</div> })
 }
 
@@ -75,6 +76,12 @@ fn assumptions(lang: Lang, setup: &Setup) -> Vec<Html> {
     all.map(|assumption| row("printed-note", assumption.say(lang).into())).collect()
 }
 
+/// Draws a line of text.
 pub(super) fn row(class: &'static str, text: String) -> Html {
-    html! { <div {class}>{ text }</div> }
+    html! { <div {class}>{ prose(&text) }</div> }
+}
+
+/// Draws a line of a listing, whose backticks belong to the code.
+fn code_row(class: &'static str, code: String) -> Html {
+    html! { <div {class}>{ code }</div> }
 }

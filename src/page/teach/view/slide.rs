@@ -8,6 +8,7 @@ use super::results;
 use crate::lessons::Lesson;
 use crate::lessons::plan::{Plan, Slide};
 use crate::page::state::{Act, State};
+use crate::page::view::prose::prose;
 use crate::page::view::share::qr;
 use crate::words::Lang;
 
@@ -24,7 +25,7 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     html! {
         <section class={classes!("slide", state.exercise().map(|_| "exercising"))} aria-labelledby="slide-title">
             <h2 id="slide-title">{ slide.title().say(lang) }</h2>
-            for line in state.course().slide_text(slide, lang).lines() { <p>{ line }</p> }
+            for line in state.course().slide_text(slide, lang).lines() { <p>{ prose(line) }</p> }
             { content }
             { remote(state, act) }
         </section>
@@ -43,7 +44,7 @@ pub(super) fn course_content(
         Slide::Exercise(exercise) => qr(lang, &link_for_others(&exercise.link())),
         Slide::Break | Slide::Lunch => html! { <p><b>{ next.map(|it| it.title(lang)) }</b></p> },
         Slide::OwnSystem => html! {
-            <ul>{ for plan.advising().map(|it| html! { <li><b>{ it.title(lang) }</b>{ it.advice(lang) }</li> }) }</ul>
+            <ul>{ for plan.advising().map(|it| html! { <li><b>{ it.title(lang) }</b>{ prose(it.advice(lang)) }</li> }) }</ul>
         },
         // The texts of own lessons would not fit into the code. Nobody would type the course's link, so the
         // address leads to the list of lessons.

@@ -1,0 +1,153 @@
+//! The trainer's connection to the server of a class: it says what the phones are to show, and hears what they chose.
+//!
+//! It asks again and again, since some networks stop everything but short requests.
+
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use std::time::Duration;
+
+use gloo::timers::callback::Timeout;
+use gloo::utils::window;
+use js_sys::Reflect;
+use wasm_bindgen::JsCast;
+use web_sys::{AbortSignal, Headers, HtmlElement, RequestInit, Response};
+use yew::platform::spawn_local;
+use yew::platform::time::sleep;
+use yew::prelude::*;
+
+use crate::json;
+use crate::page::state::Act;
+use crate::page::teach::class::{Report, Shown};
+use crate::page::view::context::{use_act, use_lang};
+use crate::words::{Text, Ui};
+
+/// The global in which `static/start.js` leaves the secret that it has taken out of the address.
+const SECRET: &str = "faultlineClassSecret";
+const PAUSE: Duration = Duration::from_millis(400);
+const WARN_AFTER_MS: u32 = 4000;
+const GIVE_UP_MS: u32 = 15_000;
+const AWAY: Text = Text::new(
+    "⚠ No connection to the class's server, so no votes arrive. If it has stopped, start it again: the class will go on.",
+    "⚠ 连不上课堂服务器，暂时收不到投票。如果它已停止，重新启动即可继续上课。",
+);
+
+/// Tells whether this page was opened with a trainer's link.
+pub(crate) fn is_trainer() -> bool {
+    cfg!(target_arch = "wasm32") && Reflect::has(&window(), &SECRET.into()).unwrap_or(false)
+}
+
+/// The screens that the server does not know yet, oldest first.
+type Untold = RefCell<Vec<Rc<Shown>>>;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ConnectionProps {
+    pub(crate) shown: Option<Shown>,
+}
+
+/// Talks to the server while it is in the page, and warns when that does not answer.
+#[component]
+pub(crate) fn Connection(ConnectionProps { shown }: &ConnectionProps) -> Html {
+    let (act, untold, is_away) = (use_act(), use_mut_ref(Vec::new), use_state_eq(|| false));
+    let (queue, set_away) = (Rc::downgrade(&untold), is_away.setter());
+    use_effect_with((), move |()| spawn_local(keep_in_touch(queue, act, set_away)));
+    use_effect_with(shown.clone(), move |shown| {
+        if let Some(shown) = shown {
+            // The latest replaces the others, except for answers: the phones' scores are made of those.
+            let mut untold = untold.borrow_mut();
+            untold.retain(|earlier| !earlier.truth.is_empty());
+            untold.push(Rc::new(shown.clone().without_backticks()));
+        }
+    });
+    html! { if *is_away { <Warning /> } }
+}
+
+async fn keep_in_touch(untold: Weak<Untold>, act: Callback<Act>, set_away: UseStateSetter<bool>) {
+    let heard = Rc::new(RefCell::new(None));
+    let pass_on = Callback::from({
+        let heard = Rc::clone(&heard);
+        move |report: Report| {
+            if heard.replace(Some(report.clone())).as_ref() != Some(&report) {
+                act.emit(Act::Class(json::write(&report)));
+            }
+        }
+    });
+    let warn = {
+        let (pass_on, set_away) = (pass_on.clone(), set_away.clone());
+        move || {
+            set_away.set(true);
+            let last = heard.borrow().clone();
+            if let Some(mut report) = last {
+                report.counted.phones = 0;
+                pass_on.emit(report);
+            }
+        }
+    };
+    // Runs from the first request that has no answer.
+    let mut alarm = None;
+    while let Some(untold) = untold.upgrade() {
+        alarm.get_or_insert_with(|| Timeout::new(WARN_AFTER_MS, warn.clone()));
+        if let Some(report) = exchange(&untold).await {
+            alarm = None;
+            set_away.set(false);
+            pass_on.emit(report);
+        }
+        sleep(PAUSE).await;
+    }
+}
+
+/// Sends the untold screens, and asks for the votes. `None`: the server is away, even if a proxy answers in its place.
+async fn exchange(untold: &Untold) -> Option<Report> {
+    let screens = untold.borrow().clone();
+    for shown in screens {
+        match request(Some(&shown)).await?.status() {
+            // A later slide must not overtake an answer.
+            404 | 500.. => return None,
+            200..300 => {
+                let mut untold = untold.borrow_mut();
+                if let Some(told) = untold.iter().position(|other| Rc::ptr_eq(other, &shown)) {
+                    untold.drain(..=told);
+                }
+            }
+            _ => {}
+        }
+    }
+    let response = request(None).await?;
+    if response.status() == 403 {
+        return Some(Report::default()); // another class has begun
+    }
+    json::read(&response.text().ok()?.await.ok()?.as_string()?)
+}
+
+/// Puts a screen, or else gets the report.
+async fn request(shown: Option<&Shown>) -> Option<Response> {
+    let global = |name: &str| Reflect::get(&window(), &name.into()).ok();
+    let (options, headers) = (RequestInit::new(), Headers::new().ok()?);
+    headers.set("Authorization", &format!("Bearer {}", global(SECRET)?.as_string()?)).ok()?;
+    headers.set("Content-Type", "application/json").ok()?;
+    options.set_headers(&headers);
+    if let Some(shown) = shown {
+        options.set_method("PUT");
+        options.set_body(&json::write(shown).into());
+    }
+    // Safari has it since version 16.
+    if Reflect::has(&global("AbortSignal")?, &"timeout".into()).ok()? {
+        options.set_signal(Some(&AbortSignal::timeout_with_u32(GIVE_UP_MS)));
+    }
+    window().fetch_with_str_and_init("class/now", &options).await.ok()?.dyn_into().ok()
+}
+
+/// It covers the slide's first line, so whoever goes on without the server can close it.
+#[component]
+fn Warning() -> Html {
+    let (lang, warning, is_closed) = (use_lang(), use_node_ref(), use_state(|| false));
+    use_effect_with(warning.clone(), |warning| {
+        // A popover lies above the invitation, too. Older browsers show it below.
+        let _ = warning.cast::<HtmlElement>().map(|warning| warning.show_popover());
+    });
+    let close = is_closed.setter();
+    html! {
+        <p class="class-away" role="alert" popover="manual" ref={warning} hidden={*is_closed} onclick={move |_| close.set(true)}>
+            { AWAY.say(lang) }{ " " }<button type="button" class="link">{ Ui::of(lang).close }</button>
+        </p>
+    }
+}

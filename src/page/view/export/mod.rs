@@ -1,0 +1,133 @@
+//! Exports: a picture as a file, a text to paste, or paper. What needs a layout is first drawn out of sight.
+
+mod paper;
+mod picture;
+mod text;
+
+use wasm_bindgen::JsValue;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::busy;
+use crate::lab::Ask;
+use crate::lessons::plan::Plan;
+use crate::page::teach::view::deck::slides;
+use crate::words::text::fill;
+use crate::words::{Lang, Text};
+pub(crate) use picture::Format;
+use text::Pasteable;
+
+const WRITING: Text = Text::new("Writing the diagram…", "正在生成时序图……");
+const PREPARING: Text = Text::new("Preparing slide {}…", "正在生成第 {} 页……");
+const NO_LINK: Text = Text::new("This run has no link to embed.", "这次运行没有可供嵌入的链接。");
+const FAILED: Text =
+    Text::new("The export failed. Reload the page and try again.", "导出失败。请刷新页面后重试。");
+
+pub(crate) enum Export {
+    /// A drawing, and the word for it in the file's name.
+    Picture(Format, &'static str, Html),
+    Mermaid(Ask),
+    /// The code that embeds this link.
+    Embed(String),
+    Handout(Html),
+    /// A course, after a slide with this agenda.
+    Slides(Html, Plan),
+}
+
+/// Draws a button for each choice. `export` says what the chosen one exports.
+#[hook]
+pub(crate) fn use_exports<Choice: Copy + 'static>(
+    lang: Lang,
+    choices: &'static [(Choice, Text)],
+    export: &dyn Fn(Choice) -> Export,
+) -> Html {
+    let (pressed, status) = (use_state(|| (0_usize, None)), use_state(Html::default));
+    let (presses, chosen) = *pressed;
+    let (source, status_line, export) = (use_node_ref(), use_node_ref(), chosen.map(export));
+    let unseen = match &export {
+        Some(Export::Picture(.., content) | Export::Handout(content)) => content.clone(),
+        _ => Html::default(),
+    };
+    use_effect_with(presses, {
+        let (source, status) = (source.clone(), status.setter());
+        move |_| {
+            if let Some((export, source)) = export.zip(source.cast()) {
+                busy::spawn(Job { lang, source, status }.finish(export));
+            }
+        }
+    });
+    use_effect_with(((*status).clone(), status_line.clone()), |(status, line)| {
+        if *status != Html::default()
+            && let Some(line) = line.cast::<Element>()
+        {
+            line.scroll_into_view_with_bool(false);
+        }
+    });
+    let button = |&(choice, label): &(Choice, Text)| {
+        let set = pressed.setter();
+        html! { <button type="button" onclick={move |_| set.set((presses + 1, Some(choice)))}>{ label.say(lang) }</button> }
+    };
+    html! {
+        <>
+            <div class="buttons-row">{ for choices.iter().map(button) }</div>
+            <div class="export-status field" aria-live="polite" ref={status_line}>{ (*status).clone() }</div>
+            if presses > 0 { <div key={presses} class="handout" aria-hidden="true" ref={source}>{ unseen }</div> }
+        </>
+    }
+}
+
+/// An export that is under way.
+struct Job {
+    lang: Lang,
+    /// Its place out of sight. That leaves the page when the dialog closes, or another export begins.
+    source: Element,
+    status: UseStateSetter<Html>,
+}
+
+impl Job {
+    async fn finish(self, export: Export) {
+        self.tell(Html::default());
+        // A text is copied as it appears, so the same text has to leave first.
+        busy::yew_is_idle().await;
+        match self.run(export).await {
+            Ok(outcome) => self.tell(outcome),
+            Err(trouble) if self.source.is_connected() => {
+                self.tell(html! { <small class="wrong">{ FAILED.say(self.lang) }</small> });
+                web_sys::console::error_1(&trouble);
+            }
+            Err(_) => {}
+        }
+    }
+
+    /// Returns what the dialog shows afterwards.
+    async fn run(&self, export: Export) -> Result<Html, JsValue> {
+        let Job { lang, source, .. } = self;
+        let pasteable = |text: String, advice| html! { <Pasteable lang={*lang} {text} {advice} /> };
+        match export {
+            Export::Mermaid(ask) => {
+                self.tell(WRITING.say(*lang).into());
+                return Ok(pasteable(text::mermaid(&ask).await?, text::ON_MERMAID));
+            }
+            Export::Embed(link) if link.is_empty() => return Ok(NO_LINK.say(*lang).into()),
+            Export::Embed(link) => return Ok(pasteable(text::iframe(&link), text::ON_EMBEDDING)),
+            Export::Picture(format, subject, _) => picture::save(source, format, subject).await?,
+            Export::Handout(_) => {
+                paper::print(source, "static/handout.css", paper::handout(source)).await?;
+            }
+            Export::Slides(agenda, plan) => {
+                let count = |number: usize| {
+                    self.tell(fill(PREPARING.say(*lang), &[number.to_string()]).into());
+                };
+                let pages = slides(*lang, agenda, &plan, source, &count);
+                paper::print(source, "static/deck.css", pages).await?;
+            }
+        }
+        Ok(Html::default())
+    }
+
+    fn tell(&self, status: Html) {
+        if self.source.is_connected() {
+            self.status.set(status);
+        }
+    }
+}

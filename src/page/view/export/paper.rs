@@ -1,0 +1,56 @@
+//! Prints pages in the place of the page.
+
+use gloo::events::EventListener;
+use gloo::utils::{body, document_element, head, window};
+use js_sys::Promise;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, HtmlElement};
+
+use super::picture::image;
+use crate::page::view::{busy, dom};
+
+/// Loads a style sheet, makes the pages, and prints them, unless `source` has left the page by then.
+pub(super) async fn print(
+    source: &Element,
+    css: &str,
+    pages: impl Future<Output = Result<Element, JsValue>>,
+) -> Result<(), JsValue> {
+    // Not every browser tells when it has printed.
+    dom::all(&document_element(), "#handout, #handout-style").iter().for_each(Element::remove);
+    let attributes = [("id", "handout-style"), ("rel", "stylesheet"), ("href", css)];
+    let style: HtmlElement = dom::element("link", &attributes)?.unchecked_into();
+    head().append_child(&style)?;
+    Promise::new(&mut |done, fail| {
+        style.set_onload(Some(&done));
+        style.set_onerror(Some(&fail));
+    })
+    .await?;
+    let pages = pages.await;
+    if pages.is_err() || !source.is_connected() {
+        style.remove();
+        return pages.map(drop);
+    }
+    let sheet = dom::element("div", &[("id", "handout")])?;
+    sheet.append_child(&*pages?)?;
+    body().append_child(&sheet)?;
+    let clear = move |_: &_| {
+        sheet.remove();
+        style.remove();
+    };
+    EventListener::once(&window(), "afterprint", clear).forget();
+    window().print()
+}
+
+/// Copies the hand-out in `source`, with pictures in the place of its timelines.
+pub(super) async fn handout(source: &Element) -> Result<Element, JsValue> {
+    busy::laid_out().await;
+    let pages = dom::copy(source)?;
+    pages.remove_attribute("class")?;
+    pages.remove_attribute("aria-hidden")?;
+    let drawings = dom::all(source, ".diagram-drawing");
+    for (diagram, drawing) in dom::all(&pages, ".diagram").iter().zip(drawings) {
+        diagram.replace_with_with_node_1(&*image(&drawing).await?)?;
+    }
+    dom::all(&pages, ".diagram-dock").iter().for_each(Element::remove);
+    Ok(pages)
+}

@@ -1,0 +1,54 @@
+//! Exports a drawing as a picture. `static/drawing.js` writes its computed styles into it.
+
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, HtmlElement};
+
+use crate::page::view::{busy, dom};
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = import)]
+    fn import_module(address: &str) -> Promise;
+
+    /// The module `static/drawing.js`.
+    type Painter;
+    #[wasm_bindgen(method, catch)]
+    fn svg(this: &Painter, drawing: &Element) -> Result<JsValue, JsValue>;
+    #[wasm_bindgen(method)]
+    fn png(this: &Painter, drawing: &Element) -> Promise;
+    #[wasm_bindgen(method)]
+    fn image(this: &Painter, drawing: &Element) -> Promise;
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Format {
+    Svg,
+    Png,
+}
+
+async fn painter() -> Result<Painter, JsValue> {
+    Ok(import_module("./static/drawing.js").await?.unchecked_into())
+}
+
+/// Saves the drawing in `source` as a file.
+pub(super) async fn save(source: &Element, format: Format, subject: &str) -> Result<(), JsValue> {
+    let painter = painter().await?;
+    busy::laid_out().await;
+    let drawing = source.query_selector("svg")?.filter(|drawing| drawing.is_connected());
+    let drawing = drawing.ok_or("no drawing")?;
+    let (address, extension) = match format {
+        Format::Svg => (painter.svg(&drawing)?, "svg"),
+        Format::Png => (painter.png(&drawing).await?, "png"),
+    };
+    let (address, name) =
+        (address.as_string().unwrap_or_default(), format!("faultline-{subject}.{extension}"));
+    let link = dom::element("a", &[("href", &address), ("download", &name)])?;
+    link.unchecked_into::<HtmlElement>().click();
+    Ok(())
+}
+
+/// Makes an `<img>` of a drawing.
+pub(super) async fn image(drawing: &Element) -> Result<Element, JsValue> {
+    Ok(painter().await?.image(drawing).await?.unchecked_into())
+}

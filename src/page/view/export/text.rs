@@ -1,0 +1,73 @@
+//! Exports to paste elsewhere: Mermaid, and the code that embeds a run.
+
+use js_sys::Promise;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{HtmlTextAreaElement, MessageEvent, Worker};
+use yew::prelude::*;
+
+use crate::lab::Ask;
+use crate::page::view::browser;
+use crate::page::view::worker::STARTER;
+use crate::words::{Lang, Text};
+
+pub(super) const ON_MERMAID: Text = Text::new(
+    "Paste it into a mermaid code block. It has at most 200 steps.",
+    "粘贴到 mermaid 代码块中即可，最多包含 200 步。",
+);
+pub(super) const ON_EMBEDDING: Text = Text::new(
+    "To embed it in another site, host Faultline on a web server: “faultline serve page” does not allow that.",
+    "要嵌入其他网站，请把 Faultline 部署到 Web 服务器上：“faultline serve page”不允许跨站嵌入。",
+);
+const COPIED: Text = Text::new("Copied. ", "已复制。");
+const COPY_IT: Text = Text::new("Copy this text. ", "请复制下面的文本。");
+
+/// Asks a new worker for the diagram, so that a search in the page's worker goes on.
+pub(super) async fn mermaid(ask: &Ask) -> Result<String, JsValue> {
+    let worker = Worker::new(STARTER)?;
+    worker.post_message(&ask.write().into())?;
+    let answer = Promise::new(&mut |done, fail| {
+        worker.set_onmessage(Some(&done));
+        worker.set_onerror(Some(&fail));
+    })
+    .await;
+    worker.terminate();
+    let text = answer?.unchecked_into::<MessageEvent>().data().as_string();
+    text.filter(|text| text.starts_with("sequenceDiagram")).ok_or_else(|| "no diagram".into())
+}
+
+/// Writes the HTML that embeds a link. A link for others has no query.
+pub(super) fn iframe(link: &str) -> String {
+    let src = link.replacen('#', "?embed#", 1).replace('&', "&amp;").replace('"', "&quot;");
+    format!(r#"<iframe src="{src}" title="Faultline" width="960" height="540"></iframe>"#)
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct PasteableProps {
+    pub(super) lang: Lang,
+    pub(super) text: String,
+    pub(super) advice: Text,
+}
+
+/// A text that is copied as it appears. It is also shown, as a browser may refuse the clipboard.
+#[component]
+pub(super) fn Pasteable(PasteableProps { lang, text, advice }: &PasteableProps) -> Html {
+    let (area, outcome) = (use_node_ref(), use_state(|| None));
+    use_effect_with(text.clone(), {
+        let (area, set_outcome) = (area.clone(), outcome.setter());
+        move |text| {
+            let done = move |is_copied: bool| {
+                set_outcome.set(Some(if is_copied { COPIED } else { COPY_IT }));
+                if !is_copied && let Some(area) = area.cast::<HtmlTextAreaElement>() {
+                    area.select();
+                }
+            };
+            browser::copy(text, done.into());
+        }
+    });
+    html! {
+        <>
+            if let Some(outcome) = *outcome { <label for="exported">{ outcome.say(*lang) }{ advice.say(*lang) }</label> }
+            <textarea id="exported" ref={area} rows="5" readonly=true value={text.clone()} />
+        </>
+    }
+}
