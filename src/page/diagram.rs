@@ -146,8 +146,8 @@ impl Elements {
 fn focus(run: &Run, causes: Option<&Vec<usize>>) -> Focus {
     let part = run.lecture().filter(|lecture| lecture.is_on_its_way()).map(|lecture| {
         let end = lecture.target() + 1;
-        // The prologue and Fix it show a whole run, and tell no steps.
-        if lecture.number() == 0 || lecture.is_at_fix() {
+        // The prologue, Fix it and the last part show a whole run, and tell no steps.
+        if lecture.number() == 0 || lecture.is_at_fix() || lecture.ends() {
             end..end
         } else {
             end - lecture.steps()..end

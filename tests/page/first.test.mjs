@@ -78,7 +78,6 @@ test("before the program is there, the damage is", async () => {
     const shown = await page.locator("body").innerText();
     assert(shown.includes(title) && shown.includes(headline), shown);
     await expect(page.locator(".stage-drawing:visible")).toHaveCount(1);
-    await expect(page.locator(".diagram-drawing:visible")).toHaveCount(1);
     await close();
   }
 });
@@ -104,7 +103,7 @@ for (const { touch, ...viewport } of [...sizes, { width: 1920, height: 1080 }, {
     const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch });
     const places = () =>
       page.evaluate(() =>
-        [...document.querySelectorAll(".lesson-title, .lesson-text, .lesson-nav button, .headline, .diagram-name, .diagram-flag-text, .diagram-sign, .diagram-bar-ground")]
+        [...document.querySelectorAll(".lesson-title, .lesson-key, .lesson-nav button, .headline, .controls button")]
           .map((it) => [it.textContent, it.getBoundingClientRect()])
           .filter(([, { width }]) => width > 0)
           .map(([text, { x, y }]) => [text, x, y]),

@@ -36,13 +36,13 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     await press(button(page, "Next"));
     await comesIntoSight(page.locator("#fix-goal"));
     assert(page.url().endsWith(`${LESSON}/fix`));
-    await expect(card(page, LEASE).locator(".diff")).toHaveText(/30[^]*60/, { useInnerText: true });
     await expect(page.locator(".fix-answer")).toHaveCount(0);
     await assertAccessible(page, "the fixes");
 
     await press(title(page, LEASE));
     await headlineIs(page, ONCE);
     await answerIs(page, LEASE, "broken");
+    await expect(card(page, LEASE).locator(".diff")).toHaveText(/30[^]*60/, { useInnerText: true });
     for (const part of [page.locator(".fix-verdict"), button(page, "Watch that run")]) await comesIntoSight(part);
     await press(button(page, "Watch that run"));
     await headlineIs(page, TWICE);

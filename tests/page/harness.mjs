@@ -102,7 +102,7 @@ export async function start() {
 
   /**
    * Opens the page in a context of its own (empty storage, empty cache), and begins the lesson where motion is
-   * unwanted. All panels are open; `first` leaves the page as a first visit finds it.
+   * unwanted. All panels are open, and on a laptop code and timeline too; `first` leaves the page as a first visit finds it.
    * `path` is appended to the page's address, for a link's fragment; `touch` makes it a phone;
    * `prepare` may change the browser before the page's first script runs; `ignores` lists activities that are not awaited.
    */
@@ -174,10 +174,17 @@ export async function settle(page) {
     }
   }
   await openPanels(page);
+  if (page.viewportSize().width >= 700) for (const pane of ["code", "timeline"]) await showPane(page, pane);
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
 }
 
-/** Shows the tools, which a lesson has behind a button. */
+/** Asks for the whole `code`, or for the `timeline`. */
+export async function showPane(page, name) {
+  const button = page.locator(`.views [name=${name}][aria-pressed=false]`);
+  if (await button.isVisible()) await button.click();
+}
+
+/** Shows the tools, which are behind a button. */
 export async function showTools(page) {
   const toolbox = page.locator(".toolbox[aria-expanded=false]");
   if (await toolbox.isVisible()) await toolbox.click();

@@ -192,7 +192,7 @@ async function takeLesson(page, hands, story) {
       await beatIs(page, number);
       await standsStill(page);
       const revealed = await page.locator(".revealed").innerText();
-      assert.match(revealed, /^.+\n+(Right:|Not quite. The answer:) /, "the truth is told");
+      assert.match(revealed, /^.+\s*(Right:|Not quite. The answer:) /, "the truth is told");
       if (revealed.includes("Not quite")) assert(revealed.includes(`You said: ${choice}.`), revealed);
     } else {
       await standsStill(page);
@@ -273,7 +273,8 @@ test("a lesson waits while its reader goes elsewhere", async () => {
   await onward(page, keyboard(page), 2);
   const there = await page.locator(".clock").innerText();
   await page.keyboard.press("End");
-  await page.getByText(/You have left the lesson/).waitFor();
+  await page.locator(".words .caption").waitFor();
+  await expect(page.locator(".lesson-key"), "the step’s sentence is never beside the lesson’s").toHaveCount(0);
   await page.locator(".lesson-aside button").click();
   await page.getByText(there.split("\n")[0]).first().waitFor();
   await beatIs(page, 2);

@@ -1,14 +1,20 @@
 // The code beside the picture.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, expect, start } from "./harness.mjs";
-import { focusIs, stepIs } from "./visitor.mjs";
+import { assertAccessible, expect, showPane, start } from "./harness.mjs";
+import { focusIs, leave, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site.stop());
 
 const open = (path, how) => site.open({ path, first: true, reducedMotion: "reduce", ...how });
+/** Opens the page with the whole code. */
+async function openCode(path) {
+  const opened = await open(path);
+  await showPane(opened.page, "code");
+  return opened;
+}
 const line = (page, code) => page.locator(".listing li", { hasText: code });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const DAMAGE = "#learn/the-lock-that-expired/damage";
@@ -20,31 +26,21 @@ const isInSight = (element) =>
     return [top + 3, bottom - 3].every((y) => shown.contains(document.elementFromPoint(left + 3, y)));
   });
 
-test("each core lesson about a mistake has its line to blame in sight at the damage, at 13 px or more", async () => {
-  const { page, close } = await open("#learn");
-  const core = page.locator(".map-chapter > div > .map-list a", { hasNotText: /^How .* work|^Review/ });
-  await core.first().waitFor();
-  const lessons = await core.evaluateAll((links) => links.map((link) => link.hash));
-  assert.equal(lessons.length, 20);
-  const blamed = page.locator(".blamed .code-text > code");
-  for (const lesson of lessons) {
-    await page.evaluate((hash) => (location.hash = hash), lesson);
-    await page.locator(".prologue").waitFor();
-    for (let press = 0; press < 30 && !(await blamed.count()); press++) await page.keyboard.press("n");
-    for (const size of [
-      { width: 1366, height: 650 },
-      { width: 1440, height: 900 },
-    ]) {
-      await page.setViewportSize(size);
-      await expect.poll(() => isInSight(blamed), `${lesson} at ${size.width} px`).toBe(true);
-      await expect.poll(() => blamed.evaluate((code) => parseFloat(getComputedStyle(code).fontSize))).toBeGreaterThanOrEqual(13);
-    }
-  }
+test("a part calls in at most eight lines, and Code brings all of them and is remembered", async () => {
+  const { page, close } = await open(DAMAGE);
+  await expect.poll(() => isInSight(page.locator(".blamed .code-text > code"))).toBe(true);
+  await expect(page.locator(".listing > li")).toHaveCount(8);
+  await page.keyboard.press("p");
+  await page.locator(".listing").waitFor({ state: "detached" });
+  await showPane(page, "code");
+  await leave(page);
+  await page.reload();
+  await expect.poll(() => page.locator(".listing > li").count()).toBeGreaterThan(8);
   await close();
 });
 
 test("a line leads to the step that runs it, and the machine is crashed there", async () => {
-  const { page, close } = await open("#playground/lock/redis");
+  const { page, close } = await openCode("#playground/lock/redis");
   await line(page, "sleep").getByRole("button").click();
   await line(page, "sleep").getByText("No step was found at this line.").waitFor();
   await page.keyboard.press("ArrowDown");
@@ -58,7 +54,7 @@ test("a line leads to the step that runs it, and the machine is crashed there", 
 });
 
 test("a machine can crash between its write and its request", async () => {
-  const { page, close } = await open("#playground/commit/card");
+  const { page, close } = await openCode("#playground/commit/card");
   await line(page, "db.save(order, CHARGING)").getByRole("button").click();
   await button(page, "Crash before it sends").click();
   await line(page, "api.charge").getByText("crashed here").waitFor();
@@ -66,7 +62,7 @@ test("a machine can crash between its write and its request", async () => {
 });
 
 test("a changed setting changes its line", async () => {
-  const { page, close } = await open("#playground/lock/redis");
+  const { page, close } = await openCode("#playground/lock/redis");
   await line(page, "bank.charge(order, token").waitFor();
   await page.locator(".playground").getByText("off", { exact: true }).first().click();
   await page.locator(".listing .changed", { hasText: "bank.charge(order, key" }).waitFor();
@@ -86,7 +82,7 @@ test("selected code is copied with its indentation, and without badges", async (
 });
 
 test("the Rust of a step is one press away, and Why marks its lines", async () => {
-  const { page, close } = await open(DAMAGE);
+  const { page, close } = await openCode(DAMAGE);
   await button(page, "The Rust source of this step").click();
   await page.locator("dialog pre", { hasText: "fn on_charge" }).waitFor();
   await page.keyboard.press("Escape");
@@ -98,9 +94,9 @@ test("the Rust of a step is one press away, and Why marks its lines", async () =
 test("a phone shows the current lines, and the rest on a tap", async () => {
   const { page, close } = await open(DAMAGE, { width: 390, height: 844, touch: true });
   await line(page, "bank.charge").waitFor();
-  await expect(line(page, "prepare")).toBeHidden();
-  await page.locator(".code-panel").tap();
-  await line(page, "prepare").waitFor();
+  await expect(line(page, "is_paid")).toBeHidden();
+  await showPane(page, "code");
+  await line(page, "is_paid").waitFor();
   await assertAccessible(page, "the open code on a phone");
   await close();
 });

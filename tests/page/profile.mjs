@@ -56,7 +56,7 @@ async function tryEverything() {
     control.focus();
     await press(control, "Shift");
     for (const type of ["mouseover", "pointermove", "pointerdown", "pointerup", "click", "mouseout"]) await point(type);
-    for (const [end, by] of control.matches(".stage-drawing, svg [tabindex], .diagram-slider") ? DRAGS : []) {
+    for (const [end, by] of control.matches(".stage-drawing, svg [tabindex]") ? DRAGS : []) {
       await point("pointerdown", control.matches("svg") ? -by : 0); // a stroke goes across the stage
       await point("pointermove", by);
       await point(end, by);

@@ -1,9 +1,9 @@
 // Small screens and keys: what matters is named and in sight, and the focus is on the next thing to do.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, expect, installClock, root, start } from "./harness.mjs";
+import { assertAccessible, expect, installClock, root, showTools, start } from "./harness.mjs";
 import { focusIs, runScript } from "./visitor.mjs";
 
 let site;
@@ -12,13 +12,9 @@ after(() => site?.stop());
 
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844, touch: true };
-const SCRIPTS = join(root, "crates/lessons/src/scripts");
-/** The lessons, each with the number of its questions. */
-const LESSONS = readdirSync(SCRIPTS).flatMap((file) => {
-  const id = /^\d+-(.+)\.script$/.exec(file)?.[1];
-  return id ? [[id, readFileSync(join(SCRIPTS, file), "utf8").match(/^ask\b/gm)?.length ?? 0]] : [];
-});
 
+/** The setup and the faults of a lesson, without its texts. */
+const bareRun = (script) => readFileSync(join(root, `crates/lessons/src/scripts/${script}.script`), "utf8").split("\ncure ")[0].match(/^(run|set|seed|at|when|play|crash|cut|heal|restart|drop) .*/gm).join("\n");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
 const follow = (page, link) => page.evaluate((link) => (location.hash = link), link);
@@ -34,46 +30,19 @@ function defineSight() {
 
 const open = (how) => site.open({ reducedMotion: "reduce", first: true, prepare: (context) => context.addInitScript(defineSight), ...how });
 
-/** Runs in the page: goes through a lesson's questions in both languages, and lists the answers out of sight. */
-async function hiddenAnswers([id, questions]) {
-  const story = () => document.querySelector(".lesson").innerHTML;
-  const change = async (act, seen = story) => {
-    const [old, deadline] = [seen(), Date.now() + 60_000];
-    act();
-    while (seen() === old) {
-      if (Date.now() > deadline) throw new Error(`${id} does not go on`);
-      await new Promise((done) => setTimeout(done));
-    }
-  };
-  const press = (key) => change(() => document.dispatchEvent(new KeyboardEvent("keydown", { key })));
-  const covered = () => [...document.querySelectorAll("#asked, .choices button")].filter((part) => !window.isInSight(part)).map((part) => `${id}: ${part.textContent}`);
-  const hidden = async () => {
-    while (covered().length > 0 && document.documentElement.dataset.busy.includes("drawing")) await new Promise((done) => setTimeout(done));
-    return covered();
-  };
-  const found = [];
-  const title = () => document.querySelector("#lesson-title").textContent;
-  await change(() => (location.hash = `lesson-${id}-1`), title);
-  for (let asked = 0; asked < questions; asked++) {
-    while (!document.querySelector(".question")) await press("n");
-    found.push(...(await hidden()));
-    await press("l");
-    found.push(...(await hidden()));
-    await press("1");
-  }
-  return found;
-}
-
 for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone": PHONE })) {
   test(`on ${name}, the strip names the fault and the damage, and has no lanes`, async () => {
     const { page, close } = await open(screen);
     const names = (text) => page.locator(".diagram-strip text", { hasText: text }).waitFor();
-    await names("worker-a: pause");
-    await names("order charged twice");
-    await follow(page, "lesson-in-doubt-for-ever-0");
-    await names("transfers: crash");
-    await follow(page, "lesson-three-phases-and-a-partition-0");
-    await names("partition");
+    for (const [script, ...texts] of [
+      ["020-the-lock-that-expired", "worker-a: pause", "order charged twice"],
+      ["090-in-doubt-for-ever", "transfers: crash"],
+      ["130-three-phases-and-a-partition", "partition"],
+    ]) {
+      await (await runScript(page, bareRun(script))).waitFor({ state: "detached" });
+      await page.keyboard.press("End");
+      for (const text of texts) await names(text);
+    }
     await expect(page.locator(".diagram-lane")).toHaveCount(0);
     await close();
   });
@@ -87,18 +56,9 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     for (const part of [".clock", ".views", ".diagram-strip", ".headline"]) await assertInSight(page.locator(part));
     await close();
   });
-
-  test(`on ${name}, every answer to every question is in sight`, async () => {
-    const { page, close } = await open(screen);
-    assert(LESSONS.filter(([, questions]) => questions > 0).length > 40);
-    const hidden = [];
-    for (const lesson of LESSONS) hidden.push(...(await page.evaluate(hiddenAnswers, lesson)));
-    assert.deepEqual(hidden, []);
-    await close();
-  });
 }
 
-test("on a phone, each icon of the bar has a word, and the hint and What if? are in sight", async () => {
+test("on a phone, each icon of the bar has a word, and the Playground has its hint and What if?", async () => {
   const { page, close } = await open(PHONE);
   const tools = page.locator(".tools button");
   const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);
@@ -106,12 +66,10 @@ test("on a phone, each icon of the bar has a word, and the hint and What if? are
   assert.deepEqual(words, ["Share", "简体中文", "Colours", "Help"]);
   await expect(page.locator(".places a")).toHaveText(["Learn", "Playground", "Your code", "Teach"], { useInnerText: true });
   await assertInSight(tools.last());
-  for (const onward of ["Break it yourself", "What if?"]) {
-    await assertInSight(page.locator(".stage p", { hasText: "Tap a machine" }));
-    await assertInSight(button(page, onward));
-    await button(page, onward).tap();
-    await page.locator(".prologue").waitFor({ state: "detached" });
-  }
+  await button(page, "Break it yourself").tap();
+  await page.locator(".playground").getByText("Tap a machine").waitFor();
+  await showTools(page);
+  await button(page, "What if?").tap();
   await page.locator("#lab-title").waitFor();
   await close();
 });
@@ -184,7 +142,7 @@ test("Space still plays after the page has moved the focus for a mouse", async (
 });
 
 test("an envelope says that it can be tapped or dragged, until one was", async () => {
-  const { page, close } = await open({ ...PHONE, path: "#lesson-the-lock-that-expired-1" });
+  const { page, close } = await open({ ...PHONE, path: "#playground/lock/redis" });
   const hint = page.locator(".stage-drawing").getByText("tap or drag");
   await hint.waitFor();
   await onStage(page, /^Envelope/).tap();

@@ -143,7 +143,7 @@ test("a script chooses the view until the viewer does, and that outlives a reloa
   const { page, close } = await open({}, PREPARING.replace("\n", "\nview timeline\n"));
   const isChosen = (name) => view(page, name).and(page.locator("[aria-pressed=true]")).waitFor();
   await isChosen("Timeline");
-  await expect(page.locator(".stage-drawing")).toHaveCount(0);
+  await expect(page.locator(".stage-drawing")).toBeHidden();
   await view(page, "Stage").click();
   await isChosen("Stage");
   await leave(page);

@@ -1,6 +1,6 @@
 // What a visitor sees of the page and does to it, in the words of the page.
 import assert from "node:assert/strict";
-import { ACTIVITIES, atRest, editorIn, expect, ignore, showTools } from "./harness.mjs";
+import { ACTIVITIES, atRest, editorIn, expect, ignore, showPane, showTools } from "./harness.mjs";
 
 /** What the scoreboard says of the money. */
 export const headline = (page) => page.locator(".board .headline span");
@@ -49,10 +49,9 @@ export async function leave(page) {
   await page.evaluate(() => dispatchEvent(new Event("pagehide")));
 }
 
-/** Chooses the timeline where it is only a strip. */
+/** Asks for the timeline where it is hidden, or only a strip. */
 export async function showLanes(page) {
-  await page.locator(".diagram-drawing").waitFor();
-  if (await page.locator(".diagram-strip").count()) await page.locator(".views [name=timeline]").click();
+  await showPane(page, "timeline");
   await page.locator(".diagram-head").first().waitFor();
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { expect, installClock, start } from "./harness.mjs";
-import { headlineIs, place, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { headlineIs, place, sheet, showLanes, stepIs, tool, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -79,9 +79,10 @@ test("on a phone, a message is dragged as far as the finger goes", async () => {
   await close();
 });
 
-for (const [what, screen] of [["the axis", still], ["the strip", phone]]) {
+for (const [what, screen] of [["the axis", still], ["a phone’s axis", phone]]) {
   test(`dragging along ${what} seeks`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
+    await showLanes(page);
     const { of } = await place(page);
     const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
@@ -138,7 +139,7 @@ test("a link opens, and once, whenever the page is reloaded; and so does the nex
   await page.waitForFunction(() => sessionStorage.reloaded);
   await stepIs(page, 5);
   const runs = page.locator(".run-list > li");
-  await page.getByRole("button", { name: "Runs and branches" }).click();
+  await tool(page, "Runs and branches");
   await expect(runs).toHaveCount(2);
   assert.equal(new URL(page.url()).hash, "#playground/lock/redis");
   await page.evaluate((link) => (location.hash = link), second);

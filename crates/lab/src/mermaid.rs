@@ -1,4 +1,4 @@
-//! Writes a run as Mermaid for static/handout.js, so that the page need not carry the code.
+//! Writes a run as Mermaid for the page's export, so that the page need not carry the code.
 
 use super::ask::{Ask, Command};
 use super::runner::replay;

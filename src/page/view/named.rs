@@ -3,6 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::prose::with_code;
 use crate::page::names::{Part, parts};
 use crate::protocols::simulation::Simulation;
 use crate::scene::{GREY, palette};
@@ -36,19 +37,4 @@ fn marked(names: &[String], colours: &[&'static str], text: &str) -> Html {
         }
     };
     with_code(text, |words| parts(names, words).into_iter().map(part).collect())
-}
-
-/// Draws a text that names no machines.
-pub(crate) fn prose(text: &str) -> Html {
-    with_code(text, Html::from)
-}
-
-/// Sets what stands between backticks as code, and has `draw` draw the rest. A lone backtick stays text.
-fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
-    let mut pieces = Vec::new();
-    while let [words, code, rest] = text.splitn(3, '`').collect::<Vec<_>>()[..] {
-        pieces.extend([draw(words), html! { <code>{ code }</code> }]);
-        text = rest;
-    }
-    pieces.into_iter().chain([draw(text)]).collect()
 }

@@ -7,8 +7,8 @@ use super::icons::{Icon, icon};
 use super::on_click;
 use crate::engine::{News, Timeline};
 use crate::page::pace::Speed;
-use crate::page::say;
 use crate::page::state::{Act, State};
+use crate::scene;
 use crate::scene::digits::decimal;
 use crate::words::{Lang, Ui};
 
@@ -41,7 +41,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                 </div>
                 { scrubber(&run, state.run().seen(), lang, act) }
                 <p class="clock">
-                    <span class="time">{ say::clock(lang, run.now()) }</span>
+                    <span class="time">{ scene::clock(lang, run.now()) }</span>
                     <span class="count">{ (ui.step_of)(here, last) }</span>
                 </p>
                 <div class="group minor">
@@ -62,7 +62,8 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
         Act::Drag(input.value().parse().unwrap_or(0))
     });
     let at = |step: usize| format!("{}%", decimal((step * 100_000 / last.max(1)) as i64, 3));
-    let words = format!("{}, {}", (ui.step_of)(run.position(), last), say::clock(lang, run.now()));
+    let words =
+        format!("{}, {}", (ui.step_of)(run.position(), last), scene::clock(lang, run.now()));
     let breaks = run.index().standing_breaks(seen).map(|(_, step)| at(*step as usize));
     let news = run.index().news().iter().take_while(|(step, _)| *step as usize <= seen);
     let faults = news.filter(|(_, news)| *news == News::Fault).take(MOST_MARKS);

@@ -8,7 +8,7 @@ use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::view::context::{use_lang, use_send};
-use crate::page::view::named::prose;
+use crate::page::view::prose::prose;
 use crate::words::Text;
 use crate::words::text::fill;
 

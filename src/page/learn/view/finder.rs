@@ -16,7 +16,7 @@ use crate::page::playground::choice::Choice;
 use crate::page::route::Route;
 use crate::page::state::State;
 use crate::page::view::context::{Link, use_lang, use_send};
-use crate::page::view::named::prose;
+use crate::page::view::prose::prose;
 use crate::words::text::fill;
 use crate::words::{Text, Ui};
 

@@ -8,8 +8,8 @@ use crate::lessons::{Asked, LessonState, Revealed, Votes};
 use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::class::Phase;
 use crate::page::view::icons::{Icon, icon};
-use crate::page::view::named::prose;
 use crate::page::view::on_click;
+use crate::page::view::prose::prose;
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui};
 

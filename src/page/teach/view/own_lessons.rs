@@ -15,8 +15,8 @@ use crate::page::view::busy;
 use crate::page::view::context::{Link, use_act, use_lang, use_send};
 use crate::page::view::download::download;
 use crate::page::view::jump::jump_to;
-use crate::page::view::named::prose;
 use crate::page::view::on_click;
+use crate::page::view::prose::prose;
 use crate::page::view::storage_warning::StorageWarning;
 use crate::words::Text;
 

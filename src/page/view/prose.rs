@@ -1,0 +1,18 @@
+//! Lesson texts, which have `backticks` around code.
+
+use yew::prelude::*;
+
+/// Draws a text with its code set as code.
+pub(crate) fn prose(text: &str) -> Html {
+    with_code(text, Html::from)
+}
+
+/// Sets what stands between backticks as code, and has `draw` draw the rest. A lone backtick stays text.
+pub(super) fn with_code<'t>(mut text: &'t str, draw: impl Fn(&'t str) -> Html) -> Html {
+    let mut pieces = Vec::new();
+    while let [words, code, rest] = text.splitn(3, '`').collect::<Vec<_>>()[..] {
+        pieces.extend([draw(words), html! { <code>{ code }</code> }]);
+        text = rest;
+    }
+    pieces.into_iter().chain([draw(text)]).collect()
+}
