@@ -33,14 +33,14 @@ const smallestText = (page) =>
     return Math.min(...sizes);
   });
 
-test("one key leaves pictures, sentence and ledger, with no text around them below 24 pixels at 1920 × 1080", async () => {
+test("one key leaves picture and sentence, with no text around them below 24 pixels at 1920 × 1080", async () => {
   const { page, close } = await site.open({ ...still, width: 1920, height: 1080, first: true });
   await page.keyboard.press("f");
   await page.locator(".tools").waitFor({ state: "hidden" });
   await page.keyboard.press("PageDown");
   await beatIs(page, 1);
-  for (const part of [".headline", ".stage-drawing", ".diagram-drawing", ".lesson-key"]) await expect(page.locator(part), part).toBeVisible();
-  for (const part of [".lesson-text", ".lesson-nav", ".tabs"]) await expect(page.locator(part), part).toBeHidden();
+  for (const part of [".stage-drawing", ".lesson-key"]) await expect(page.locator(part), part).toBeVisible();
+  for (const part of [".lesson-text", ".lesson-nav .primary", ".tabs"]) await expect(page.locator(part), part).toBeHidden();
   const smallest = await smallestText(page);
   assert(smallest >= 23.9, `${smallest} pixels`);
   const name = await page.locator(".s-name").first().evaluate((it) => it.getAttribute("font-size") * it.getScreenCTM().a);
@@ -66,7 +66,6 @@ test("machines stay where they are when a slide asks its question", async () => 
 test("presenting is in the link, and at 1280 × 720 all lanes are in sight", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#learn/the-lock-that-expired/damage", first: true });
   await headlineIs(page, "Order 42 charged twice");
-  await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
   await assertAccessible(page, "presenting");
   await showLanes(page);
   await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
@@ -192,7 +191,7 @@ test("a link to a part of a lesson opens it there, with its title and text", asy
   const { page, close } = await site.open({ ...still, path: `#${link.split("#")[1]}`, first: true });
   await beatIs(page, 4);
   await page.getByRole("heading", { name: "The lock that expired" }).waitFor();
-  await page.locator(".lesson-text").getByText(/^The 30 s are over/).waitFor();
+  await page.locator(".lesson-key").getByText(/^The lease has run out/).waitFor();
   assert.equal(new URL(page.url()).hash, "#learn/the-lock-that-expired/expiry");
   await close();
 });
@@ -327,7 +326,6 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   for (const menu of [".tools", ".tabs"]) await expect(page.locator(menu)).toBeHidden();
   const [wide, high] = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   assert(wide <= 960 && high <= 540, `${wide} × ${high}`);
-  await page.locator(".diagram-strip text", { hasText: "worker-a: pause" }).waitFor();
   await showLanes(page);
   await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
   await page.getByRole("button", { name: "How could that happen?" }).click();

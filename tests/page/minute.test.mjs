@@ -67,18 +67,18 @@ for (const { width, height, touch } of screens) {
     test(`at ${width} × ${height}, ${language}, Next and Previous never move, and story and stage stay in sight`, async () => {
       const { page, close } = await site.open({ ...still, width, height, touch, language, first: true });
       await next(page).click();
-      const buttons = [next(page), page.locator(".lesson-nav button").first()];
+      const buttons = [next(page), page.locator(".lesson-nav > button").first()];
       const places = async () => Promise.all(buttons.map(async (it) => (await seen(it)).at));
       const first = await places();
       for (let beat = 1; beat < 10; beat++) {
         await expect.poll(places, `beat ${beat}`).toStrictEqual(first);
         await expect.poll(async () => (await seen(next(page))).inside, `Next is in sight at beat ${beat}`).toBe(true);
-        for (const part of [".lesson-text", ".stage-place"]) {
+        for (const part of [".lesson-key", ".stage-place"]) {
           const [visible, whole] = await page.locator(part).first().evaluate((it) => {
             const { top, bottom } = it.getBoundingClientRect();
             return [Math.min(bottom, innerHeight) - Math.max(top, 0), bottom - top];
           });
-          const isShortText = part === ".lesson-text" && visible > 0 && visible === whole;
+          const isShortText = part === ".lesson-key" && visible > 0 && visible === whole;
           assert(visible > 60 || isShortText, `${part} at beat ${beat}: ${visible} pixels`);
         }
         await turnTo(page, beat + 1);
@@ -98,7 +98,7 @@ test("a double click on a button of the lesson counts once", async () => {
   await close();
 });
 
-test("the first screen has the story, the diagram and the money; panels open when asked for, and are remembered", async () => {
+test("the first screen has the story, the stage and the verdict; panels open when asked for, and are remembered", async () => {
   const { page, close } = await site.open({ ...still, first: true });
   await expect(page.locator(".panel"), "the lesson and the ledger").toHaveCount(2);
   await tool(page, "Laws");
@@ -141,12 +141,12 @@ test("playing goes on from what was done in a lesson", async () => {
 test("a name in a text has the colour of its lane, and points it out", async () => {
   const { page, close } = await site.open(still);
   await next(page).click();
-  const name = page.locator(".lesson-text .who", { hasText: "worker-a" }).first();
+  const name = page.locator(".lesson-key .who", { hasText: "worker-a" }).first();
   const lane = page.locator(".diagram-head", { hasText: "worker-a" });
   const colour = (it, property) => it.evaluate((it, property) => getComputedStyle(it)[property], property);
   const own = (it) => it.evaluate((it) => getComputedStyle(it).getPropertyValue("--own"));
   assert.deepEqual([await own(lane), await own(page.locator(".s-card", { hasText: /^worker-a/ }))], Array(2).fill(await own(name)));
-  assert.notEqual(await colour(name, "color"), await colour(page.locator(".lesson-text").first(), "color"));
+  assert.notEqual(await colour(name, "color"), await colour(page.locator(".lesson-key").first(), "color"));
   const ground = lane.locator(".diagram-head-ground");
   const before = await colour(ground, "stroke");
   await name.hover();

@@ -75,7 +75,7 @@ for (const size of [
     const { page, close } = await open();
     await control(page, "How could that happen?").click();
     await page.locator(".dots").waitFor();
-    await expect(page.locator(".tabs button, .lesson-notes")).toHaveText(["Tools"], { useInnerText: true });
+    await expect(page.locator(".toolbox, .tabs button, .lesson-notes")).toHaveText(["Tools"], { useInnerText: true });
     await tool(page, "Laws");
     await page.locator(".drawer").waitFor();
     await control(page, /^Tools$/).click();

@@ -26,7 +26,7 @@ async function open(page, recipe) {
 async function go(page, key, number) {
   await page.keyboard.press(key);
   await partIs(page, number);
-  return page.locator(".lesson-text").innerText();
+  return page.locator(".lesson-key").innerText();
 }
 
 for (const [recipe, books, again, forth, back] of [
@@ -53,7 +53,7 @@ for (const [recipe, books, again, forth, back] of [
     await assertAccessible(page, "the broken law of a recipe");
 
     await go(page, forth, 4);
-    await page.getByText(new RegExp(`^${again}, with one change`)).waitFor();
+    await page.getByText(new RegExp(`^${again}, now with the cure`)).waitFor();
     await go(page, forth, 5);
     await headlineIs(page, "Order 42 charged once");
     await expect(page.locator(".laws li.broken")).toHaveCount(0);

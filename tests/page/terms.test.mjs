@@ -17,7 +17,7 @@ async function open(how, word) {
 }
 
 test("a term opens by mouse and keyboard, and closes when the lesson goes on", async () => {
-  const { page, card, term, close } = await open({}, "law");
+  const { page, card, term, close } = await open({ path: "#learn/did-the-charge-go-through/retry" }, /^law$/);
   await term.click();
   await expect(card).toHaveText(/must always be true.*Also called: invariant/s, { useInnerText: true });
   await assertAccessible(page, "an open term");
@@ -45,7 +45,7 @@ test("on a phone a tap opens the whole explanation, and marks take no room", asy
   await term.tap();
   await expect(card).toBeHidden();
 
-  const [marked, plain] = await page.locator(".lesson-text").evaluate((text) => {
+  const [marked, plain] = await page.locator(".lesson-key").evaluate((text) => {
     const end = text.appendChild(document.createElement("span"));
     const before = [end.offsetLeft, end.offsetTop];
     for (const mark of text.querySelectorAll(".term")) mark.replaceWith(...mark.childNodes);

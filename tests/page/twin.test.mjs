@@ -1,7 +1,7 @@
 // "Edit and test it": from the code beside a lesson to a program that runs, and back.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, showPane, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,7 +14,8 @@ const press = (page, name) => page.getByRole("button", { name, exact: true }).cl
 async function begin(page, lesson) {
   await page.evaluate((lesson) => (location.hash = `learn/${lesson}`), lesson);
   await page.locator(".prologue .lesson-nav .primary").click();
-  await page.locator(".code-panel").waitFor();
+  await showPane(page, "code");
+  await page.locator(".code-frame").waitFor();
 }
 
 test("the lock's twin charges twice too; Back returns to the lesson, and the typed program is kept", async () => {

@@ -36,7 +36,7 @@ mod tests {
     use crate::words::Lang;
 
     #[test]
-    fn the_bank_is_quiet_while_the_lock_is_taken_and_nobody_is_on_the_cover() {
+    fn the_other_worker_is_quiet_while_the_lock_is_taken_and_nobody_is_on_the_cover() {
         let quiet_at = |number| {
             let mut state = State::new(Lang::En, true);
             state.open_part("the-lock-that-expired", number);
@@ -47,7 +47,7 @@ mod tests {
             quiet.map(|node| needs.name(node).to_owned()).collect::<Vec<_>>()
         };
         assert!(quiet_at(0).is_empty());
-        assert!(quiet_at(2).contains(&"bank".into()), "{:?}", quiet_at(2));
+        assert_eq!(quiet_at(2), ["gateway", "worker-b"]);
         assert!(!quiet_at(4).contains(&"worker-a".into()), "it is paused");
     }
 }

@@ -20,6 +20,8 @@ const SIDE: usize = 3;
 const MOST_ZOOM: f64 = 2.6;
 /// Up to this zoom, larger labels count for more than roomy cards.
 const AMPLE_ZOOM: f64 = 1.6;
+/// In a narrower row, texts would shrink by more than the zoom gains.
+const NARROWEST_ROW: f64 = 390.0;
 /// The height of a card's head.
 const HEAD: f64 = 42.0;
 /// Cards change their shapes only if that reads better by this factor.
@@ -149,7 +151,8 @@ impl Arrangement {
             all.extend(
                 [WIDE, MEDIUM, SIDE].map(|usual| Self::columns(cast, tiers, usual, room.1 * more)),
             );
-            all.extend([false, true].map(|flat| Self::rows(cast, tiers, room.0 * more, flat)));
+            let width = (room.0 * more).max(room.0.min(NARROWEST_ROW));
+            all.extend([false, true].map(|flat| Self::rows(cast, tiers, width, flat)));
         }
         all
     }

@@ -18,7 +18,7 @@ pub(super) const DANGER: &str = "s-danger";
 pub(super) const FAULT: &str = "s-fault";
 
 /// A text shrinks to this share of its size before it is cut.
-const LEAST: f64 = 0.72;
+const LEAST: f64 = 0.7;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {

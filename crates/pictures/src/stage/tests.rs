@@ -16,8 +16,8 @@ use crate::scripts::{self, BUILT_IN};
 use crate::words::Lang;
 
 /// The stage's place on a desktop and on a phone.
-const DESKTOP: Point = (1069.0, 489.0);
-const PHONE: Point = (390.0, 470.0);
+const DESKTOP: Point = (1440.0, 520.0);
+const PHONE: Point = (390.0, 378.0);
 
 /// A run on its stage.
 struct Show {
