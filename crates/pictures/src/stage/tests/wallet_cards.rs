@@ -75,9 +75,11 @@ fn own_sql_has_beliefs_and_tables_but_no_wallet() {
 
 #[test]
 fn every_recipe_is_whole_and_nearly_at_full_size_on_a_phone() {
+    // The Playground's stage, on a phone without the browser's bars.
+    let room = (PHONE.0, 470.0);
     for entry in crate::protocols::wallet::ARENA.protocols.iter().copied().flatten() {
         for lang in Lang::ALL {
-            let mut show = race(entry.id, lang, PHONE);
+            let mut show = race(entry.id, lang, room);
             assert!(PHONE.0 / show.layout.size.0 > 0.85, "{}: {:?}", entry.id, show.layout.size);
             for card in show.moments().iter().flat_map(|moment| show.cards(moment)) {
                 let is_cut = |shape: &Shape| matches!(&shape.figure, Figure::Text { text, .. } if text.contains('…'));
