@@ -28,9 +28,10 @@ function isInSight(element) {
   return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
 }
 
+const MORE = "More to try";
 const DAMAGE = [
   ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/, "Now: pause worker-a for 40 s"], /charged twice/],
-  ["a delay charges twice", "the-lock-that-expired", [/by a delay alone.*Bank time-out/, /^Now: delay every message/], /charged twice/],
+  ["a delay charges twice", "the-lock-that-expired", [MORE, /by a delay alone.*Bank time-out/, /^Now: delay every message/], /charged twice/],
   ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/, "Now: crash transfers"], /blocked: banks in doubt/],
   ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /wallet overdrawn/],
 ];
@@ -41,7 +42,9 @@ for (const [device, how] of Object.entries(DEVICES)) {
     test(`on ${device}, ${what} after ${presses.length} presses and about 15 s`, async (t) => {
       const { page, close } = await site.open({ ...how, first: true, path: `#lesson-${lesson}-0` });
       for (const name of presses) {
-        const target = button(page, name);
+        const target = name === MORE ? page.getByText(MORE) : button(page, name);
+        // A phone has only the one suggestion in sight.
+        if (how.touch && task.includes(MORE)) await target.evaluate((element) => element.scrollIntoView({ block: "center" }));
         await page.waitForFunction(isInSight, await target.elementHandle());
         if (name === presses.at(-1)) await page.evaluate(noteWaits);
         await (how.touch ? target.tap() : target.click());
@@ -59,6 +62,7 @@ for (const [device, how] of Object.entries(DEVICES)) {
 test("a wire is slowed on the stage, by a length that names what it outlasts", async () => {
   const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
   await button(page, "Break it yourself").click();
+  await page.getByText(MORE).click();
   await button(page, /by a delay alone/).click();
   await onStage(page, /worker-a and bank/).press("Enter");
   const menu = page.locator(".stage-menu");
@@ -76,6 +80,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await page.reload();
   await headlineIs(page, "Order 42 charged twice");
   await page.locator(".tries .done").getByText("by a delay alone").waitFor();
+  await page.locator(".tries summary").evaluate((summary) => (summary.parentElement.open = true));
   await button(page, /^As in the lesson.*This task sets: Bank time-out: 10 s/).waitFor();
   await close();
 });

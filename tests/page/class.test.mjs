@@ -106,10 +106,10 @@ test("the usual keys, a click and a swipe turn the slides, while machines stay c
   const screen = await page.context().newCDPSession(page);
   const swipe = (from, to) => async () => {
     for (const [type, ...places] of [["touchStart", from], ["touchMove", to], ["touchEnd"]]) {
-      await screen.send("Input.dispatchTouchEvent", { type, touchPoints: places.map((x) => ({ x, y: 120 })) });
+      await screen.send("Input.dispatchTouchEvent", { type, touchPoints: places.map((x) => ({ x, y: 20 })) });
     }
   };
-  const click = () => page.mouse.click(1260, 120);
+  const click = () => page.mouse.click(1260, 20);
   for (const [on, back] of [[key("Space"), key("ArrowLeft")], [key("ArrowDown"), key("ArrowUp")], [click, key("Backspace")], [swipe(1250, 540), swipe(540, 1250)]]) {
     await on();
     await page.locator(".question").waitFor();

@@ -79,11 +79,11 @@ async function measureAll(t, how) {
   const screens = [];
   for (const lesson of LESSONS) screens.push(...(await page.evaluate(measureLesson, lesson)));
   await close();
-  const parts = screens.filter((screen) => !screen.isFixIt);
+  // A part's first screen stands for it.
+  const parts = screens.filter((screen, nth) => !screen.isFixIt && screens.findIndex(({ at }) => at === screen.at) === nth);
   const median = (name) => parts.map((screen) => screen[name]).sort((a, b) => a - b)[parts.length >> 1];
   const [words, controls, label] = ["words", "controls", "label"].map(median);
-  t.diagnostic(`${parts.length} screens: ${words} words, ${controls} controls, labels of ${label} px`);
-  if (process.env.DUMP) (await import("node:fs")).writeFileSync(`/tmp/d${how.width}.json`, JSON.stringify(screens));
+  t.diagnostic(`${parts.length} parts: ${words} words, ${controls} controls, labels of ${label} px`);
   assert(parts.length > 400);
   assert.deepEqual(screens.flatMap(({ at, flaws }) => flaws.map((flaw) => `${at} ${flaw}`)), []);
   return { screens, words, controls, label };

@@ -1,7 +1,7 @@
 // What the page says about a run is what it shows. tests/app/ checks the same over many runs, without a browser.
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headline, headlineIs, leave, runScript } from "./visitor.mjs";
+import { headline, headlineIs, leave, runScript, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -28,7 +28,7 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   const { page, close } = await visit();
   await runScript(page, LATE_CHARGE);
   await page.locator(".saviour").getByText(/^No harm done.*the same idempotency key/).waitFor();
-  await button(page, "What if?").click();
+  await tool(page, "What if?");
   await page.getByRole("heading", { name: "These make no difference here" }).waitFor();
   await page.getByText("Tried 2, 3, 4, 5, 6").waitFor();
   await page.locator(".lab-list button", { hasText: "up to 10 s" }).click();

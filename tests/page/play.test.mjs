@@ -142,7 +142,7 @@ test("a fault is changed, removed and brought back, and other protocols are put 
   await button(page, "Undo").click();
   await headlineIs(page, "Order 42 charged twice");
   await expect(page.getByLabel("How long: pause worker-a")).toHaveValue("40s");
-  await button(page, "Compare all protocols").click();
+  await tool(page, "Compare all protocols");
   const row = (name) => page.locator(".lab-table").first().getByRole("row", { name });
   await row(/^etcd lease Order 42 charged twice/).waitFor();
   await expect(row(/^Redlock/)).toHaveCount(1);

@@ -30,7 +30,7 @@ async function go(page, key, number) {
 }
 
 for (const [recipe, books, again, forth, back] of [
-  ["The reply nobody read", "Order 42 charged twice", "Again", "n", "p"],
+  ["The reply nobody read", "Order 42 charged twice", "Once more", "n", "p"],
   ["The timestamp that never matches", "Order 42 given up, not charged", "The same faults again", "PageDown", "PageUp"],
 ]) {
   test(`${recipe} breaks in three presses of ${forth}, and its cure does not`, async () => {

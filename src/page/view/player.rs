@@ -107,6 +107,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         if panes.has_band { "banded" } else { "sided" },
         run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
         panes.is_called.then_some("called"),
+        (state.shows_code == Some(true)).then_some("wants-code"),
         state.shows_more().then_some("more"),
         state.lab.is_wide().then_some("wide"),
         state.lab.is_open().then_some("asks"),

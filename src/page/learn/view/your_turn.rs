@@ -23,7 +23,7 @@ pub(super) fn your_turn(state: &State, lecture: &LessonState, task: &str) -> Htm
         <div class="lesson-try">
             <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lecture, lang, task) }{ " " }
             if let Some(how) = how(state, lecture) {
-                <details><summary>{ HOW.say(lang) }</summary>{ how }</details>
+                <details><summary>{ HOW.say(lang) }</summary><p>{ how }</p></details>
             }
         </div>
     }
