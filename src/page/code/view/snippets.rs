@@ -164,8 +164,20 @@ mod tests {
                 starts.iter().flat_map(of).map(|it| it.0.clone() + "\n").collect()
             };
             let body = all(&[
-                "set", "at", "when", "play", "say", "slide", "show", "try", "ask", "given",
-                "judged", "because", "goal", "cure",
+                "set",
+                "at",
+                "when",
+                "play",
+                "say",
+                "slide",
+                "show timeline",
+                "try",
+                "ask",
+                "given",
+                "judged",
+                "because",
+                "goal",
+                "cure",
             ]);
             let text = format!("run {}\n{body}", playground::id(entry));
             assert_eq!(protocol(&text).map(|it| it.id), Some(entry.id));

@@ -237,9 +237,13 @@ impl Reader {
                     let next = below.find(|it| !OF_A_QUESTION.contains(it)).unwrap_or_default();
                     names.take(words).and(tell(phrase, next, &mut script))
                 }
-                _ if words.peek_text() == "show" => {
+                _ if super::Show::read(words).is_some() => {
                     let has_text = script.task.parts.iter().any(|part| !part.text.is_empty());
-                    super::Show::read(words, has_text).map(drop)
+                    if has_text {
+                        Ok(())
+                    } else {
+                        Err(words.fail(ErrorKind::Follows { line: "say" }))
+                    }
                 }
                 _ if words.peek_text() == "cure" => {
                     let read = begin_cure(phrase, &mut script);

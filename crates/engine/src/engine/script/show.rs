@@ -1,7 +1,5 @@
 //! The line `show timeline`: what the part above it calls in, in place of the rule's choice.
 
-use super::error::{ErrorKind, Name, ScriptError};
-use super::vocabulary::unknown;
 use super::words::{Line, Words};
 use super::{Part, sequel};
 
@@ -21,34 +19,28 @@ impl Show {
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<Option<Show>> {
         let mut of_says = Vec::new();
         for line in sequel::split(text).iter().flat_map(|run| &run.lines).map(Line::words) {
-            match (line.peek_text(), of_says.last_mut()) {
-                ("say", _) => of_says.push(None),
-                ("show", Some(last)) => *last = Show::read(&line, true).ok(),
-                _ => {}
+            if line.peek_text() == "say" {
+                of_says.push(None);
+            } else if let (Some(show), Some(last)) = (Show::read(&line), of_says.last_mut()) {
+                *last = Some(show);
             }
         }
         let mut of_says = of_says.into_iter();
         parts.iter().map(|part| if part.text.is_empty() { None } else { of_says.next()? }).collect()
     }
 
-    pub(super) fn read(line: &Words<'_>, follows_say: bool) -> Result<Show, ScriptError> {
-        if !follows_say {
-            return Err(line.fail(ErrorKind::Follows { line: "say" }));
+    /// Reads a line, if it is such a choice. Customers have commands that begin alike, such as `show balance 1`.
+    pub(super) fn read(line: &Words<'_>) -> Option<Show> {
+        if line.peek_text() != "show" {
+            return None;
         }
-        let said = line.tail().split(" #").next().unwrap_or_default().trim();
+        let said = line.tail().split(" #").next()?.trim();
         let (what, text) = said.split_once(char::is_whitespace).unwrap_or((said, ""));
         match (what.to_lowercase().as_str(), text.trim().trim_matches('`')) {
-            ("stage", "") => Ok(Show::Stage),
-            ("timeline", "") => Ok(Show::Timeline),
-            ("code", text) => Ok(Show::Code(text.to_owned())),
-            _ => {
-                let known = ["stage", "code", "timeline"].map(|what| format!("show {what}"));
-                Err(line.fail(unknown(
-                    Name::Instruction,
-                    &format!("show {said}"),
-                    known.into_iter(),
-                )))
-            }
+            ("stage", "") => Some(Show::Stage),
+            ("timeline", "") => Some(Show::Timeline),
+            ("code", text) => Some(Show::Code(text.to_owned())),
+            _ => None,
         }
     }
 }
@@ -75,6 +67,12 @@ mod tests {
     #[test]
     fn a_choice_needs_a_part_and_a_known_word() {
         assert!(shows("show code").unwrap_err().contains("say"));
-        assert!(shows("say One.\nshow timelin").unwrap_err().contains("show timeline"));
+        assert!(shows("say One.\nshow timelin").is_err());
+    }
+
+    #[test]
+    fn a_customers_command_is_no_choice() {
+        let script = Script::parse("run cache/leases\nsay One.\nshow balance 1").unwrap();
+        assert_eq!(script.moves.len(), 1);
     }
 }
