@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, root, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, root, showPane, start } from "./harness.mjs";
 import { goTo } from "./visitor.mjs";
 
 let site;
@@ -51,6 +51,7 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await drawn(page, "app-b waits").waitFor();
   await drawn(page, "Run INSERT").waitFor();
   await assertAccessible(page, "two transactions on the stage");
+  await showPane(page, "code");
   const untrue = page.locator(".code-panel").getByText("no longer true");
   await expect(untrue).toHaveCount(0);
   await schedule(page, "aa");
