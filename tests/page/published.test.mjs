@@ -74,7 +74,7 @@ test("single steps stay possible, and what is done on the way leads aside", asyn
   await button(page, "Next").click();
   await partIs(page, 2);
   await cause(page, "worker-a", "Crash");
-  await page.locator(".lesson-aside").waitFor();
+  await page.getByText(/You have left the lesson/).waitFor();
   await go(page, "n", 3);
   await headlineIs(page, "Order 42 charged twice");
   await close();

@@ -2,7 +2,7 @@
 // its program has started and `data-busy` of <html> is empty; see src/page/view/busy.rs.
 
 /** Milliseconds until anything that is awaited counts as a failure. */
-export const TIMEOUT = Number(process.env.PAGE_TIMEOUT ?? 60_000);
+export const TIMEOUT = 60_000;
 
 /** What a page can be busy with. */
 export const ACTIVITIES = ["starting", "drawing", "loading", "computing", "saving"];

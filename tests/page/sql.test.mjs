@@ -154,6 +154,7 @@ test("SQL that is not simulated is refused at its line, and survives a reload", 
 test("the lesson ends with its three cures beside the mistake", async () => {
   const { page, close } = await site.open({ ...FIRST, path: "#lesson-double-spend-7" });
   const lesson = page.locator(".lesson");
+  await page.getByRole("button", { name: "More", exact: true }).click();
   await lesson.getByText("In your system").waitFor();
   for (const way of ["Check, then debit", "The check in the UPDATE", "SELECT … FOR UPDATE", "Isolation level: serializable"]) {
     await lesson.getByText(way, { exact: true }).waitFor();

@@ -42,7 +42,7 @@ pub struct LessonState {
     pub(super) rehearsals: Vec<Rehearsal>,
     pub(super) pages: Vec<Page>,
     pub(super) names: Vec<PartNames>,
-    /// What the script asks each part to call in.
+    /// The script's `show` line of each part.
     shows: Vec<Option<Show>>,
     pub(super) changes: Changes,
     pub(super) at: usize,

@@ -136,7 +136,7 @@ async fn request(shown: Option<&Shown>) -> Option<Response> {
     window().fetch_with_str_and_init("class/now", &options).await.ok()?.dyn_into().ok()
 }
 
-/// It covers the slide's first line, so whoever goes on without the server can close it.
+/// Warns that the server is away. The warning covers the slide's first line, so it can be closed.
 #[component]
 fn Warning() -> Html {
     let (lang, warning, is_closed) = (use_lang(), use_node_ref(), use_state(|| false));

@@ -79,7 +79,7 @@ pub(crate) fn use_exports<Choice: Copy + 'static>(
 /// An export that is under way.
 struct Job {
     lang: Lang,
-    /// Its place out of sight. That leaves the page when the dialog closes, or another export begins.
+    /// The hidden element that it is drawn in, which leaves the page when the dialog closes or another export begins.
     source: Element,
     status: UseStateSetter<Html>,
 }

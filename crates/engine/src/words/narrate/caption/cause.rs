@@ -13,13 +13,13 @@ use crate::words::text::labelled;
 
 /// A cause as a clause, by how the node's deeds follow it.
 pub(super) enum Cause {
-    /// Its subject is the node that acts.
+    /// A clause whose subject is the node that acts.
     Own(String),
-    /// It has another subject.
+    /// A clause with another subject.
     Other(String),
     /// The node's time has come, and the deeds follow with “it”.
     Moment(String),
-    /// It tells the deeds, too.
+    /// A clause that tells the deeds, too.
     Whole(String),
     /// The deeds say it.
     Implied,
