@@ -23,7 +23,6 @@ use super::run::Run;
 use super::selection::Selection;
 use super::state::Act;
 use crate::protocols::simulation::Health;
-use crate::scene::digits::tenths;
 use crate::scene::slots::Slots;
 use crate::scene::{Bar, Focus, Scene, Viewport};
 use crate::words::Lang;
@@ -203,7 +202,6 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 <p id={summary.clone()} class="diagram-summary">{ scene.summary.clone() }</p>
                 <svg
                     class={classes!("diagram-drawing", frame.is_strip.then_some("diagram-strip"))}
-                    data-plot={[frame.start(), frame.width - frame.reserve, frame.top, frame.axis].map(tenths).join(" ")}
                     width={px(frame.width)}
                     height={px(frame.height)}
                     viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))}

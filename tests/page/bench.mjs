@@ -4,7 +4,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { begin, breakTheLock, setLockExercise } from "./classroom.mjs";
-import { ACTIVITIES, ignore, root, start, started } from "./harness.mjs";
+import { ACTIVITIES, ignore, root, showPane, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
 
@@ -156,6 +156,7 @@ const rest = (page, moves) =>
 async function longRun(site) {
   const { page, close } = await site.open({ first: true });
   const events = await openBusyRun(page);
+  await showPane(page, "code");
   // The listing has badges once it has read the whole run.
   await page.locator(".code-panel .line-badge").first().waitFor();
   const [cards, lines] = [await page.locator(".s-card").count(), await page.locator(".code-line").count()];

@@ -33,9 +33,10 @@ function flaws() {
     const isSliced = (line) => panes.some((pane) => [pane.top, pane.bottom].some((edge) => line.top + 3 < edge && edge < line.bottom - 3));
     if ([...range.getClientRects()].some(isSliced)) found.push(`sliced: ${text.data}`);
   }
-  // On a phone, a long answer may push the code below the window's edge.
-  const blamed = innerWidth < 700 && document.querySelector(".revealed") ? "" : ", .blamed .code-text > code";
-  for (const part of document.querySelectorAll(`.lesson-key, #asked, .choices button, .lesson-try${blamed}`)) {
+  const blamed = document.querySelector(".blamed .code-text > code");
+  const least = innerWidth < 700 || document.querySelector(".present") ? 12 : 13;
+  if (blamed && parseFloat(getComputedStyle(blamed).fontSize) < least) found.push(`small: ${blamed.textContent}`);
+  for (const part of document.querySelectorAll(".lesson-key, #asked, .choices button, .lesson-try, .blamed .code-text > code")) {
     const { left, right, top, bottom } = part.getBoundingClientRect();
     const isInSight = [top + 4, bottom - 4].every((y) => part.contains(document.elementFromPoint((left + right) / 2, y)));
     if (!isInSight) found.push(`out of sight: ${part.textContent}`);
@@ -43,8 +44,8 @@ function flaws() {
   return found;
 }
 
-/** Runs in the page. Measures each screen of a lesson, or on a projector each part. */
-async function measureLesson([id, parts]) {
+/** Runs in the page. Measures each screen of a lesson, or on a projector each part. `isBilingual` asks in both languages. */
+async function measureLesson([id, parts, isBilingual]) {
   const find = (selector) => document.querySelector(selector);
   const pause = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   const change = async (act) => {
@@ -58,9 +59,9 @@ async function measureLesson([id, parts]) {
   const press = (key) => change(() => document.dispatchEvent(new KeyboardEvent("keydown", { key })));
   const screens = [];
   const measure = () => {
-    const { width, height } = find(".stage").getBoundingClientRect();
-    const isFixIt = Boolean(find(".fix-it"));
-    screens.push({ at: location.hash, isFixIt, picture: `${width}×${height}`, flaws: window.flaws(), ...window.density() });
+    const { top, width, height } = find(".stage").getBoundingClientRect();
+    const [isFixIt, hasStage] = [Boolean(find(".fix-it")), !find(".view-timeline")];
+    screens.push({ at: location.hash, isFixIt, hasStage, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() });
   };
   if (find(".present")) {
     for (const part of parts) await change(() => (location.hash = `teach/${id}/${part}`)).then(measure);
@@ -68,16 +69,23 @@ async function measureLesson([id, parts]) {
   }
   await change(() => (location.hash = `lesson-${id}-1`)).then(measure);
   // An answer takes more room than a question that was skipped.
-  while (!find(".dots :last-child.now") || find(".question")) await press(find(".question") ? "1" : "n").then(measure);
+  while (!find(".dots :last-child.now") || find(".question")) {
+    if (isBilingual && find(".question")) {
+      await press("l");
+      screens.at(-1).flaws.push(...window.flaws());
+      await press("l");
+    }
+    await press(find(".question") ? "1" : "n").then(measure);
+  }
   return screens;
 }
 
 /** Measures all lessons. Returns their screens, once none has a flaw. */
-async function measureAll(t, how) {
+async function measureAll(t, { isBilingual, ...how }) {
   const prepare = (context) => context.addInitScript(`window.flaws = ${flaws}; window.density = ${density};`);
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground/lock/redis", prepare, ...how });
   const screens = [];
-  for (const lesson of LESSONS) screens.push(...(await page.evaluate(measureLesson, lesson)));
+  for (const lesson of LESSONS) screens.push(...(await page.evaluate(measureLesson, [...lesson, isBilingual])));
   await close();
   // A part's first screen stands for it.
   const parts = screens.filter((screen, nth) => !screen.isFixIt && screens.findIndex(({ at }) => at === screen.at) === nth);
@@ -89,8 +97,17 @@ async function measureAll(t, how) {
   return { screens, words, controls, label };
 }
 
-test("at 1440×900, a screen has at most 100 words and 22 controls, and labels of 16 px", async (t) => {
-  const { words, controls, label } = await measureAll(t, { width: 1440, height: 900 });
+/** Fails if the picture is elsewhere, or of another size, than on the first screen: its machines would move. */
+function assertStill(screens) {
+  assert.deepEqual(screens.filter(({ picture }) => picture !== screens[0].picture).map(({ at, picture }) => `${at} ${picture}`), []);
+}
+
+/** Leaves out Fix it, which has a column on a laptop, and the screens on which the timeline has the stage's place. */
+const withBand = (screens) => screens.filter(({ isFixIt, hasStage }) => hasStage && !isFixIt);
+
+test("at 1440×900, a screen has at most 100 words and 22 controls, labels of 16 px, and the stage one size", async (t) => {
+  const { screens, words, controls, label } = await measureAll(t, { width: 1440, height: 900 });
+  assertStill(withBand(screens));
   assert(words <= 100 && controls <= 22 && label >= 16);
 });
 
@@ -100,12 +117,15 @@ test("presented at 1280×720, labels have 18 px", async (t) => {
 });
 
 test("at 390×664, labels have 12 px, and the picture has one size", async (t) => {
-  const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true });
+  const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true, isBilingual: true });
   assert(label >= 12);
-  assert.equal(new Set(screens.map((screen) => screen.picture)).size, 1);
+  assertStill(screens);
 });
 
-test("on a small laptop and in Chinese, nothing is sliced or out of sight", (t) => measureAll(t, { width: 1366, height: 650, language: "zh" }));
+test("on a small laptop and in Chinese, nothing is sliced or out of sight, and the stage has one size", async (t) => {
+  const { screens } = await measureAll(t, { width: 1366, height: 650, language: "zh", isBilingual: true });
+  assertStill(withBand(screens));
+});
 
 test("the Playground opens with at most 150 words", async (t) => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground" });

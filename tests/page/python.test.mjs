@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, faultline, root, showPane, start } from "./harness.mjs";
+import { assertAccessible, editorIn, expect, faultline, root, start } from "./harness.mjs";
 import { goTo, runScript } from "./visitor.mjs";
 
 let site;
@@ -81,7 +81,6 @@ test("a link brings the program along", async () => {
   assert.match(link, /#/);
   const other = await context.newPage();
   await other.goto(link);
-  await showPane(other, "code");
   await other.locator(".listing").getByText('with client.lock(f"lock:order:{order}", timeout=30):').waitFor();
   await close();
 });

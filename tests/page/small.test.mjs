@@ -58,7 +58,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
   });
 }
 
-test("on a phone, each icon of the bar has a word, and the Playground has its hint and What if?", async () => {
+test("on a phone, each icon of the bar has a word, and the Playground’s hint and What if? come into sight", async () => {
   const { page, close } = await open(PHONE);
   const tools = page.locator(".tools button");
   const word = (tool) => tool.querySelector(".long")?.innerText ?? JSON.parse(getComputedStyle(tool, "::after").content);
@@ -67,10 +67,20 @@ test("on a phone, each icon of the bar has a word, and the Playground has its hi
   await expect(page.locator(".places a")).toHaveText(["Learn", "Playground", "Your code", "Teach"], { useInnerText: true });
   await assertInSight(tools.last());
   await button(page, "Break it yourself").tap();
-  await page.locator(".playground").getByText("Tap a machine").waitFor();
+  await assertInSight(page.locator(".stage-drawing").getByText("tap or drag"));
   await showTools(page);
+  await assertInSight(button(page, "What if?"));
   await button(page, "What if?").tap();
   await page.locator("#lab-title").waitFor();
+  await close();
+});
+
+test("on a phone, a long text leaves Code and Timeline in sight, and Tools brings the tools there", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/double-spend/damage" });
+  await button(page, "More").tap();
+  for (const name of ["Code", "Timeline", "Next"]) await assertInSight(button(page, name));
+  await showTools(page);
+  await assertInSight(button(page, "What if?"));
   await close();
 });
 

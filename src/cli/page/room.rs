@@ -82,7 +82,8 @@ impl Room {
     /// `false`: this is known already.
     pub(super) fn show(&mut self, mut shown: Shown) -> bool {
         // Lessons mark code with backticks, and phones show plain text.
-        for Both { en, zh } in [&mut shown.text, &mut shown.asks, &mut shown.why] {
+        let texts = [&mut shown.title, &mut shown.text, &mut shown.asks, &mut shown.why];
+        for Both { en, zh } in texts.into_iter().chain(&mut shown.choices) {
             [en, zh].into_iter().for_each(|text| text.retain(|letter| letter != '`'));
         }
         if shown == self.shown {

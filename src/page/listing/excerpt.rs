@@ -1,40 +1,61 @@
 //! The few whole lines that a lesson's part calls in.
 
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
-use crate::listings::{LineId, Listings};
+use crate::listings::{Line, LineId, Listings};
 
 const MOST_LINES: usize = 8;
 
-/// Chooses lines in a row around the first that is `wanted`: others that are wanted too, and then its paragraph.
+/// Chooses lines in a row around the first that is `wanted`, all of one function: the next line, others that are wanted
+/// too, and then the rest of its paragraph.
 pub(super) fn around(
     listings: &Listings,
     wanted: &[LineId],
 ) -> Option<(usize, RangeInclusive<usize>)> {
     let LineId { role, line } = *wanted.first()?;
     let lines = &listings.roles[role].lines;
-    let (mut first, mut last) = (line, line);
-    for other in wanted.iter().filter(|other| other.role == role) {
-        if other.line.max(last) - other.line.min(first) < MOST_LINES {
-            (first, last) = (first.min(other.line), last.max(other.line));
+    let function = function_with(lines, line);
+    let has_code = |at: usize| function.contains(&at) && !lines[at].code.trim().is_empty();
+    let (mut first, mut last) = (line, line + usize::from(has_code(line + 1)));
+    let mut needed = line..=line;
+    for other in wanted.iter().filter(|other| other.role == role).map(|other| other.line) {
+        if function.contains(&other) && other.max(last) - other.min(first) < MOST_LINES {
+            (first, last) = (first.min(other), last.max(other));
+            needed = first..=other.max(*needed.end());
         }
     }
-    let needed = first;
-    let code =
-        |at: usize| lines.get(at).map(|line| &line.code).filter(|code| !code.trim().is_empty());
     for turn in 0..2 * MOST_LINES {
         match turn % 2 {
             _ if last - first + 1 == MOST_LINES => break,
-            0 if first.checked_sub(1).and_then(code).is_some() => first -= 1,
-            1 if code(last + 1).is_some() => last += 1,
+            0 if first.checked_sub(1).is_some_and(has_code) => first -= 1,
+            1 if has_code(last + 1) => last += 1,
             _ => {}
         }
     }
-    // It does not begin in the middle of a statement or a block.
-    let indent =
-        |at: usize| code(at).map_or(usize::MAX, |code| code.len() - code.trim_start().len());
-    let first = (first..=needed).min_by_key(|at| indent(*at))?;
-    Some((role, first..=last))
+    // It neither begins nor ends in the middle of a statement or a block.
+    let depth = |at: &usize| match lines[*at].code.trim() {
+        "" | "}" => usize::MAX,
+        _ => indent(&lines[*at]),
+    };
+    let first = (first..=*needed.start()).min_by_key(depth)?;
+    let ends = |at: &usize| !lines[*at].code.trim_end().ends_with([':', '{', '(', ',']);
+    Some((role, first..=(*needed.end()..=last).rfind(ends).unwrap_or(*needed.end())))
+}
+
+fn indent(line: &Line) -> usize {
+    line.code.len() - line.code.trim_start().len()
+}
+
+/// Finds the function that has a line, with its annotations. SQL has no functions, and is taken whole.
+fn function_with(lines: &[Line], line: usize) -> Range<usize> {
+    let is_annotation = |at: usize| lines[at].code.starts_with('@');
+    let opens =
+        |at: usize| indent(&lines[at]) == 0 && lines[at].code.trim_end().ends_with([':', '{']);
+    let begins = |&at: &usize| {
+        (opens(at) || is_annotation(at)) && !at.checked_sub(1).is_some_and(is_annotation)
+    };
+    let end = (line + 1..lines.len()).find(begins).unwrap_or(lines.len());
+    (0..=line).rfind(begins).unwrap_or(0)..end
 }
 
 #[cfg(test)]
@@ -43,13 +64,16 @@ mod tests {
     use crate::lessons::with_cures;
 
     #[test]
-    fn the_line_to_blame_comes_with_at_most_seven_others() {
+    fn the_line_to_blame_comes_with_at_most_seven_others_of_its_function() {
         for lesson in with_cures() {
             let listings = Listings::of(&lesson.script.setup);
             let culprit = listings.to_blame(lesson.id).unwrap();
             let (role, lines) = around(&listings, &[culprit]).unwrap();
             assert!(role == culprit.role && lines.contains(&culprit.line), "{}", lesson.id);
-            assert!(lines.count() <= MOST_LINES, "{}", lesson.id);
+            let shown = &listings.roles[role].lines[lines];
+            let functions = shown.iter().filter(|line| line.code.starts_with("def ")).count();
+            assert!(shown.len() <= MOST_LINES && functions <= 1, "{}", lesson.id);
+            assert!(shown.len() == 1 || !shown[shown.len() - 1].code.starts_with("def "));
         }
     }
 }

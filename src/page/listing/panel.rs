@@ -127,7 +127,12 @@ pub(crate) fn CodePanel(PanelProps { run, causes, excerpt }: &PanelProps) -> Htm
     let named =
         excerpt.as_ref().filter(|text| !text.is_empty()).and_then(|text| listings.line_with(text));
     let selected = kept.selected.as_ref().map(|selected| selected.line);
-    let wanted: Vec<LineId> = selected.into_iter().chain(named).chain(wanted).collect();
+    let mut wanted: Vec<LineId> = selected.into_iter().chain(named).chain(wanted).collect();
+    // A phone may show only the first, so that is no mere comment.
+    let has_code = |id: &LineId| !listings.roles[id.role].lines[id.line].code.trim().is_empty();
+    if let Some(nth) = wanted.iter().position(has_code) {
+        wanted.swap(0, nth);
+    }
     let current = wanted.first().copied().unwrap_or(LineId { role: 0, line: 0 });
     let few = excerpt.as_ref().map(|_| excerpt::around(listings, &wanted));
     let (panel, roles) = use_sight(if few.is_some() { Vec::new() } else { wanted }, is_behind);

@@ -110,17 +110,6 @@ pub struct Shown {
     pub(crate) closed: bool,
 }
 
-impl Shown {
-    /// Removes the marks around code, as phones show plain text.
-    pub(crate) fn without_backticks(mut self) -> Shown {
-        let texts = [&mut self.title, &mut self.text, &mut self.asks, &mut self.why];
-        for text in texts.into_iter().chain(&mut self.choices) {
-            *text = Both::of(|lang| text.say(lang).replace('`', ""));
-        }
-        self
-    }
-}
-
 /// The server's answer to the trainer's page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Report {

@@ -11,12 +11,11 @@ use crate::lessons::ReviewTask;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::state::{Act, DisplayMode, State};
+use crate::protocols::program::Language;
+use crate::scene::Frame;
 use crate::words::{Text, Ui, stage as words};
 
 const CODE: Text = Text::new("Code", "代码");
-
-/// A lower timeline is a strip.
-const STRIP: i32 = 130;
 
 /// How much of the code is shown.
 #[derive(Clone, PartialEq)]
@@ -80,7 +79,12 @@ pub(super) fn use_panes(state: &State) -> Panes {
 impl State {
     /// Tells whether the whole code is asked for. Somebody's own program is, until they put it away.
     pub(crate) fn shows_whole_code(&self) -> bool {
-        self.shows_code.unwrap_or(matches!(self.screen.place, Place::Code(_)))
+        let is_python =
+            || self.run().look().setup().entry.knobs.language() == Some(Language::Python);
+        self.shows_code.unwrap_or_else(|| {
+            matches!(self.screen.place, Place::Code(_))
+                || self.run().lecture().is_none() && is_python()
+        })
     }
 }
 
@@ -88,7 +92,7 @@ impl Panes {
     pub(super) fn buttons(&self, state: &State, timeline_height: i32) -> Html {
         let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
         html! {
-            <Buttons has_code={state.shows_whole_code()} view={self.view} has_timeline={timeline_height >= STRIP}
+            <Buttons has_code={state.shows_whole_code()} view={self.view} has_timeline={f64::from(timeline_height) >= Frame::STRIP}
                 shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
         }
     }
@@ -107,6 +111,7 @@ struct ButtonsProps {
 #[component]
 fn Buttons(props: &ButtonsProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
+    use_sight_of_tools(props.shows_tools);
     let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
     let choose = |view| sends(Message::Act(Act::View(view)));
     let toggle = |name: &'static str, sign: Html, label: Text, is_on: bool, onclick| {
@@ -128,4 +133,17 @@ fn Buttons(props: &ButtonsProps) -> Html {
             }
         </div>
     }
+}
+
+/// Scrolls to the tools when they are opened: on a phone they are below the story.
+#[hook]
+fn use_sight_of_tools(are_shown: Option<bool>) {
+    let before = use_mut_ref(|| are_shown);
+    use_effect_with(are_shown, move |&are_shown| {
+        if (before.replace(are_shown), are_shown) == (Some(false), Some(true))
+            && let Ok(Some(tools)) = gloo::utils::document().query_selector(".tabs")
+        {
+            tools.scroll_into_view_with_bool(false);
+        }
+    });
 }

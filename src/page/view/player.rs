@@ -62,7 +62,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
 
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
-    let is_told = run.lecture().is_some() && !state.lab.is_open() && !state.is_at_fix();
+    let has_sentence = run.lecture().is_some() && !state.lab.is_open() && !state.is_at_fix();
     // These are too slow to follow a dragged playhead.
     let mut beside = beside.borrow_mut();
     if !state.dragged {
@@ -75,7 +75,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             story(state, &act)
         }),
         // A lesson's story has it, in the place of its sentence.
-        caption: if is_told { Html::default() } else { step_told(&facts, !state.playing) },
+        caption: if has_sentence { Html::default() } else { step_told(&facts, !state.playing) },
         panels: {
             let panel = |tab: &Tab| match tab {
                 Tab::Steps => steps(&facts, &list),

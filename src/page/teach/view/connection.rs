@@ -55,7 +55,7 @@ pub(crate) fn Connection(ConnectionProps { shown }: &ConnectionProps) -> Html {
             // The latest replaces the others, except for answers: the phones' scores are made of those.
             let mut untold = untold.borrow_mut();
             untold.retain(|earlier| !earlier.truth.is_empty());
-            untold.push(Rc::new(shown.clone().without_backticks()));
+            untold.push(Rc::new(shown.clone()));
         }
     });
     html! { if *is_away { <Warning /> } }

@@ -84,15 +84,20 @@ mod tests {
 
     #[test]
     fn the_line_that_a_script_names_is_in_its_listing() {
+        let mut named = 0;
         for lesson in with_recipes().filter(|lesson| lesson.source.contains("\nshow code ")) {
             let mut lecture = LessonState::new(lesson.clone()).unwrap();
             for number in 1..=lecture.count() {
                 let part = lecture_at(&mut lecture, number);
-                if let Show::Code(text) = part.show() {
+                if let Show::Code(text) = part.show()
+                    && !text.is_empty()
+                {
+                    named += 1;
                     let line = Listings::of(part.timeline().setup()).line_with(&text);
                     assert!(line.is_some(), "{}: {text}", lesson.id);
                 }
             }
         }
+        assert!(named >= 2);
     }
 }
