@@ -21,7 +21,7 @@ const WITH_MARKUP =
   "run-cwAAAJHYAQUwLjEuMAAAAAAAAAAAAAAAAAAAAAdNy0EKgCAQBdC9pxg8QNY-vYuYlGQz8DXs-IUQuH-vppojrenaqSDYh4QjILC6Jd6kTfBsF-0UbqYs4TT8CeUrzYUCfDl6Nj2bP4_XqRcQLs56N9ai2w";
 
 /** A link to a run in which six steps were taken, as the page itself makes it. */
-async function sharedLink() {
+async function share() {
   const { page, close } = await site.open(still);
   await walk(page, 6);
   const dialog = await sheet(page, "Share");
@@ -29,6 +29,9 @@ async function sharedLink() {
   await close();
   return address.split("#")[1];
 }
+
+let shared;
+const sharedLink = () => (shared ??= share());
 
 /** Opens a link in a page where five steps were taken, and comes back with what the page says. */
 async function follow(page, fragment) {

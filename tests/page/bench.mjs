@@ -311,7 +311,7 @@ const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, s
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 
-const site = await start();
+const site = await start({ measures: true });
 ignore(site.browser, ...ACTIVITIES); // waiting for rest would be measured, too
 try {
   for (const name of chosen) await PARTS[name](site);

@@ -61,7 +61,12 @@ async function measureLesson([id, parts, isBilingual]) {
   const measure = () => {
     const { top, width, height } = find(".stage").getBoundingClientRect();
     const [isFixIt, hasStage] = [Boolean(find(".fix-it")), !find(".view-timeline")];
-    screens.push({ at: location.hash, isFixIt, hasStage, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() });
+    const answer = find(".revealed");
+    const screen = { at: location.hash, isFixIt, hasStage, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() };
+    // At its address, a part has no answer to the question before it.
+    answer?.style.setProperty("visibility", "hidden");
+    screens.push({ ...screen, words: answer ? window.density().words : screen.words, answered: screen.words });
+    answer?.style.removeProperty("visibility");
   };
   if (find(".present")) {
     for (const part of parts) await change(() => (location.hash = `teach/${id}/${part}`)).then(measure);
@@ -90,8 +95,8 @@ async function measureAll(t, { isBilingual, ...how }) {
   // A part's first screen stands for it.
   const parts = screens.filter((screen, nth) => !screen.isFixIt && screens.findIndex(({ at }) => at === screen.at) === nth);
   const median = (name) => parts.map((screen) => screen[name]).sort((a, b) => a - b)[parts.length >> 1];
-  const [words, controls, label] = ["words", "controls", "label"].map(median);
-  t.diagnostic(`${parts.length} parts: ${words} words, ${controls} controls, labels of ${label} px`);
+  const [words, answered, controls, label] = ["words", "answered", "controls", "label"].map(median);
+  t.diagnostic(`${parts.length} parts: ${words} words, ${answered} with answers, ${controls} controls, labels of ${label} px`);
   assert(parts.length > 400);
   assert.deepEqual(screens.flatMap(({ at, flaws }) => flaws.map((flaw) => `${at} ${flaw}`)), []);
   return { screens, words, controls, label };

@@ -81,7 +81,7 @@ test("keys pick, watch and return, and the answer outlasts another place and lan
   await page.goBack();
   await answerIs(page, LEASE, "broken");
   await page.keyboard.press("l");
-  await page.locator(".fix-verdict", { hasText: "攻破" }).waitFor();
+  await page.locator(".fix-verdict", { hasText: "注入故障后" }).waitFor();
   await close();
 });
 

@@ -35,6 +35,9 @@ export const chromiumArgs = [
   "--disable-sync",
 ];
 
+// A test's page lives for seconds, so only searches are worth optimising. This is ten times V8's own budget.
+const OPTIMISE_LATE = "--js-flags=--wasm-tiering-budget=130000000";
+
 const SUB_PATH = "some/where";
 
 export const dist = join(root, "dist");
@@ -62,8 +65,8 @@ export async function serve(filter = () => true) {
 }
 
 /** Starts a browser whose pages wait until they are at rest: see rest.mjs. */
-export async function launch() {
-  const browser = await chromium.launch({ executablePath: chromiumPath, args: chromiumArgs, timeout: TIMEOUT });
+export async function launch(args = []) {
+  const browser = await chromium.launch({ executablePath: chromiumPath, args: [...chromiumArgs, ...args], timeout: TIMEOUT });
   return browser.on("context", (context) => {
     context.setDefaultTimeout(TIMEOUT);
     context.on("page", waitForRest);
@@ -95,10 +98,11 @@ function keepNotices() {
 /**
  * A server and a browser with a fresh profile. `open` gives a page; `stop` ends everything.
  * Every page that was opened is watched, and its `close` fails on what a visitor must never meet.
+ * `measures` leaves the browser as a visitor has it, for benchmarks.
  */
-export async function start() {
+export async function start({ measures = false } = {}) {
   const server = await serve();
-  const browser = await launch();
+  const browser = await launch(measures ? [] : [OPTIMISE_LATE]);
 
   /**
    * Opens the page in a context of its own (empty storage, empty cache), and begins the lesson where motion is
@@ -173,8 +177,10 @@ export async function settle(page) {
       await expect(page.locator(".scrubber input")).toHaveValue("0");
     }
   }
-  await openPanels(page);
-  if (page.viewportSize().width >= 700) for (const pane of ["code", "timeline"]) await showPane(page, pane);
+  await showTools(page);
+  // All in one turn: hundreds of tests begin here, and a real click takes a tenth of a second.
+  const panes = page.viewportSize().width >= 700 ? ", .views :is([name=code], [name=timeline])[aria-pressed=false]" : "";
+  await page.locator(`.tabs button[aria-expanded=false]${panes}`).evaluateAll((buttons) => buttons.forEach((button) => button.click()));
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
 }
 

@@ -102,11 +102,21 @@ async function paste(program, press) {
 test("a program past a limit names its line", async () => {
   // These two are large only if their shared parts are counted again and again.
   const runs = /shared-tuples|across-a-call/;
-  for (const [name, program] of files("limits")) {
+  for (const [, program] of files("limits").filter(([name]) => runs.test(name))) {
     const { page, close } = await paste(program, "Watch it run");
-    await (runs.test(name) ? ran(page) : page.locator(".troubles").getByText(/Line \d+: Cannot tell/)).waitFor();
+    await ran(page).waitFor();
     await close();
   }
+  const { page, close } = await site.open({ first: true });
+  const refusal = page.locator(".troubles").getByText(/Line \d+: Cannot tell/);
+  await openEditor(page);
+  for (const [name, program] of files("limits").filter(([name]) => !runs.test(name))) {
+    await code(page).fill(program);
+    await expect(refusal, "the last program’s refusal is gone").toHaveCount(0);
+    await page.locator(".own-code").getByRole("button", { name: "Watch it run" }).click();
+    await expect(refusal, name).toBeVisible();
+  }
+  await close();
 });
 
 test("code from a blog runs like the clean file", async () => {

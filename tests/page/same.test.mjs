@@ -21,7 +21,7 @@ function scripts() {
 }
 
 test("every protocol's run ends in the same world", async () => {
-  const { page, context, close } = await site.open({ reducedMotion: "reduce" });
+  const { page, context, close } = await site.open({ reducedMotion: "reduce", first: true });
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const ends = { page: {}, commandLine: {} };
   for (const [protocol, text] of scripts()) {

@@ -84,6 +84,16 @@ test("on a phone, a long text leaves Code and Timeline in sight, and Tools bring
   await close();
 });
 
+test("on a phone, Code and Timeline take turns in the stage’s place", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/the-lock-that-expired/damage" });
+  for (const [name, pane] of [["Code", ".blamed .code-text > code"], ["Timeline", ".diagram-head"], ["Code", ".blamed .code-text > code"]]) {
+    await button(page, name).tap();
+    await assertInSight(page.locator(pane).first());
+    await expect(page.locator(".views [aria-pressed=true]:visible")).toHaveText([name]);
+  }
+  await close();
+});
+
 test("Enter and a digit lead through a lesson", async () => {
   const { page, close } = await open(LAPTOP);
   await expect(page.locator(":focus"), "the first screen takes no focus").toHaveCount(0);

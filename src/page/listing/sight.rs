@@ -38,7 +38,11 @@ fn show(room: &Element, children: &mut dyn Iterator<Item = Element>) {
     if let Some((top, bottom)) = fitting
         && (top < room.scroll_top() || bottom > room.scroll_top() + height)
     {
-        room.set_scroll_top(top.min((top + bottom - height) / 2));
+        // The upper edge falls between two children.
+        let centred = top.min((top + bottom - height) / 2);
+        let all = std::iter::successors(room.first_element_child(), Element::next_element_sibling);
+        let mut tops = all.map(|child| child.unchecked_into::<HtmlElement>().offset_top());
+        room.set_scroll_top(tops.find(|top| *top >= centred).unwrap_or(top));
     }
 }
 

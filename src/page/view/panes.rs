@@ -17,6 +17,9 @@ use crate::words::{Text, Ui, stage as words};
 
 const CODE: Text = Text::new("Code", "代码");
 
+/// A narrower window has the phone's layout of player.css.
+const PHONE_WIDTH: i32 = 700;
+
 /// How much of the code is shown.
 #[derive(Clone, PartialEq)]
 pub(super) enum Code {
@@ -122,10 +125,15 @@ fn Buttons(props: &ButtonsProps) -> Html {
     let (tools, has_stage) = (Ui::of(lang).tools, props.view != Some(View::Timeline));
     let timeline =
         if props.has_timeline { props.hide_timeline.clone() } else { choose(View::Both) };
+    let code = sends(Message::ToggleCode);
+    let (code, timeline) = (
+        displacing(&code, (props.has_timeline && !props.has_code).then_some(&timeline)),
+        displacing(&timeline, (props.has_code && !props.has_timeline).then_some(&code)),
+    );
     html! {
         <div class="views" role="group" aria-label={words::VIEW.say(lang)}>
             { toggle("stage", Html::default(), words::STAGE, has_stage, choose(if has_stage { View::Timeline } else { View::Both })) }
-            { toggle("code", icons::code(), CODE, props.has_code, sends(Message::ToggleCode)) }
+            { toggle("code", icons::code(), CODE, props.has_code, code) }
             { toggle("timeline", icons::timeline(), words::TIMELINE, props.has_timeline, timeline) }
             if let Some(is_shown) = props.shows_tools {
                 <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
@@ -133,6 +141,22 @@ fn Buttons(props: &ButtonsProps) -> Html {
             }
         </div>
     }
+}
+
+/// Has a button put the `other` pane away on a phone, where both take the stage's place.
+fn displacing(
+    own: &Callback<MouseEvent>,
+    other: Option<&Callback<MouseEvent>>,
+) -> Callback<MouseEvent> {
+    let (own, other) = (own.clone(), other.cloned());
+    Callback::from(move |event: MouseEvent| {
+        if let Some(other) = &other
+            && gloo::utils::document_element().client_width() < PHONE_WIDTH
+        {
+            other.emit(event.clone());
+        }
+        own.emit(event);
+    })
 }
 
 /// Scrolls to the tools when they are opened: on a phone they are below the story.

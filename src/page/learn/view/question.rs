@@ -138,9 +138,9 @@ pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) ->
                     { icon(if is_right == Some(false) { Icon::Open } else { Icon::Good }) }<span><b>{ word }</b>{ space }{ truth }</span>
                 </p>
             }
-            if let Some((said, false)) = predicted { <p class="said">{ (ui.you_said)(said) }</p> }
             if voters > 0 { <ul class="votes">{ for votes.iter().map(voted) }</ul> }
             if !why.is_empty() { <p class="why">{ explained(lecture, lang, why) }</p> }
+            if let Some((said, false)) = predicted { <p class="said mistaken">{ (ui.you_said)(said) }</p> }
         </div>
     }
 }
