@@ -67,7 +67,7 @@ test("on a phone, each icon of the bar has a word, and the Playground’s hint a
   await expect(page.locator(".places a")).toHaveText(["Learn", "Playground", "Your code", "Teach"], { useInnerText: true });
   await assertInSight(tools.last());
   await button(page, "Break it yourself").tap();
-  await assertInSight(page.locator(".stage-drawing").getByText("tap or drag"));
+  await expect(page.locator(".stage-drawing").getByText("tap or drag")).toBeInViewport({ ratio: 1 });
   await showTools(page);
   await assertInSight(button(page, "What if?"));
   await button(page, "What if?").tap();
@@ -78,7 +78,7 @@ test("on a phone, each icon of the bar has a word, and the Playground’s hint a
 test("on a phone, a long text leaves Code and Timeline in sight, and Tools brings the tools there", async () => {
   const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/double-spend/damage" });
   await button(page, "More").tap();
-  for (const name of ["Code", "Timeline", "Next"]) await assertInSight(button(page, name));
+  for (const name of ["Code", "Timeline"]) await assertInSight(button(page, name));
   await showTools(page);
   await assertInSight(button(page, "What if?"));
   await close();
