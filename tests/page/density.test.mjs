@@ -99,7 +99,7 @@ async function measureAll(t, { isBilingual, ...how }) {
   t.diagnostic(`${parts.length} parts: ${words} words, ${answered} with answers, ${controls} controls, labels of ${label} px`);
   assert(parts.length > 400);
   assert.deepEqual(screens.flatMap(({ at, flaws }) => flaws.map((flaw) => `${at} ${flaw}`)), []);
-  return { screens, words, controls, label };
+  return { screens, words, answered, controls, label };
 }
 
 /** Fails if the picture is elsewhere, or of another size, than on the first screen: its machines would move. */
@@ -111,9 +111,10 @@ function assertStill(screens) {
 const withBand = (screens) => screens.filter(({ isFixIt, hasStage }) => hasStage && !isFixIt);
 
 test("at 1440×900, a screen has at most 100 words and 22 controls, labels of 16 px, and the stage one size", async (t) => {
-  const { screens, words, controls, label } = await measureAll(t, { width: 1440, height: 900 });
+  const { screens, words, answered, controls, label } = await measureAll(t, { width: 1440, height: 900 });
   assertStill(withBand(screens));
   assert(words <= 100 && controls <= 22 && label >= 16);
+  assert(answered <= 103, "with the answers, the median is over the budget already, and must not grow");
 });
 
 test("presented at 1280×720, labels have 18 px", async (t) => {

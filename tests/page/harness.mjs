@@ -35,7 +35,7 @@ export const chromiumArgs = [
   "--disable-sync",
 ];
 
-// A test's page lives for seconds, so only searches are worth optimising. This is ten times V8's own budget.
+// A test's page lives for seconds, so V8 is to optimise only code that runs long, such as a search.
 const OPTIMISE_LATE = "--js-flags=--wasm-tiering-budget=130000000";
 
 const SUB_PATH = "some/where";

@@ -79,10 +79,10 @@ test("on a phone, a message is dragged as far as the finger goes", async () => {
   await close();
 });
 
-for (const [what, screen] of [["the axis", still], ["the strip", { ...phone, path: "#playground/lock/redis" }]]) {
+for (const [what, screen] of [["the axis", still], ["a phone’s axis", phone], ["the strip", { ...phone, path: "#playground/lock/redis" }]]) {
   test(`dragging along ${what} seeks`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
-    await (screen.touch ? page.keyboard.press("End") : showLanes(page));
+    await (screen.path ? page.keyboard.press("End") : showLanes(page));
     const { of } = await place(page);
     const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);

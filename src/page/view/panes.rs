@@ -143,7 +143,7 @@ fn Buttons(props: &ButtonsProps) -> Html {
     }
 }
 
-/// Has a button put the `other` pane away on a phone, where both take the stage's place.
+/// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.
 fn displacing(
     own: &Callback<MouseEvent>,
     other: Option<&Callback<MouseEvent>>,
