@@ -26,8 +26,13 @@ fn screen(lang: Lang) -> String {
     let mut page = written::<App>(AppProps { state: state.clone(), size: (0, 0) });
     let stages = STAGES.map(|size| {
         let run = state.run().clone();
-        let stage =
-            written::<Stage>(StageProps { run, lang, size, motion_ms: 0, act: Callback::noop() });
+        let stage = written::<Stage>(yew::props!(StageProps {
+            run,
+            lang,
+            size,
+            motion_ms: 0,
+            act: Callback::noop()
+        }));
         stage.replacen("<svg", &format!("<svg data-size=\"{} {}\"", size.0, size.1), 1)
     });
     let place =

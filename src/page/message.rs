@@ -1,6 +1,7 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
 use super::code::CodeMessage;
+use super::flow::Hold;
 use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
@@ -11,6 +12,7 @@ use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 use crate::engine::interference::Interference;
 use crate::engine::script::View;
+use crate::kernel::NodeId;
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Message {
@@ -36,6 +38,18 @@ pub(crate) enum Message {
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
     Teach(TeachMessage),
+    /// A fault is being chosen on the stage, or no longer.
+    Hold(Option<Hold>),
+    /// The tab has gone out of sight, or come back.
+    Hidden(bool),
+    /// Return to the last step, and play on.
+    Live,
+    /// Begin again with a cluster of so many members.
+    Resize(u64),
+    /// Begin or end steady deposits.
+    ToggleStream,
+    /// Make a deposit at this replica.
+    DepositAt(NodeId),
 }
 
 impl State {
@@ -55,7 +69,16 @@ impl State {
             Message::Playground(choice) => self.choose(choice),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
-            Message::Go(route) => self.go(&route),
+            Message::Go(route) => {
+                self.go(&route);
+                self.begin_playing();
+            }
+            Message::Hold(hold) => self.hold(hold),
+            Message::Hidden(is_hidden) => self.playback.is_hidden = is_hidden,
+            Message::Live => self.go_live(),
+            Message::Resize(members) => self.resize(members),
+            Message::ToggleStream => self.toggle_stream(),
+            Message::DepositAt(replica) => self.request(0, Some(replica)),
             Message::Learn(message) => self.update_learn(message),
             Message::Fix(message) => self.update_fix(message),
             Message::Review(message) => self.update_review(message),
@@ -81,5 +104,6 @@ impl State {
         self.note_review();
         self.ask_for_table();
         self.note_stop();
+        self.keep_flowing();
     }
 }

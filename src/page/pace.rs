@@ -1,20 +1,9 @@
-//! Playback speed. Long waits take longer than short ones, but not in proportion: nobody wants to watch
-//! a lease of thirty seconds for thirty seconds.
+//! Playback speed, and the time that a single step takes on the stage. Play has its own [flow](super::flow).
 
-use super::run::last_wait;
-use crate::engine::Timeline;
-use crate::engine::news::is_fault;
 use crate::kernel::Span;
 
 /// Nobody could follow pictures that come faster.
 pub(super) const SHORTEST_MS: u32 = 100;
-/// One picture stands for at most so many repeats.
-const MOST_HURRIED: usize = 64;
-
-/// Returns the most steps that the next picture stands for: the longer a run has repeated itself, the more.
-pub(super) fn stride(run: &Timeline) -> usize {
-    (run.index().repeats(run.position()) / 2).clamp(1, MOST_HURRIED)
-}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -54,25 +43,14 @@ impl Speed {
         }
     }
 
+    pub(super) fn factor(self) -> f64 {
+        f64::from(self.eighths()) / 8.0
+    }
+
     /// Milliseconds for watching a step that comes after `wait`.
     pub fn pause_ms(self, wait: Span) -> u32 {
         let decades = (wait.as_ms() + 1).ilog2().min(16);
         (660 + 50 * decades) * 8 / self.eighths()
-    }
-
-    /// Returns the milliseconds for watching a run's current step: long for a fault, short for routine.
-    pub(super) fn watching_ms(self, run: &Timeline) -> u32 {
-        let (step, pause) = (run.position(), self.pause_ms(last_wait(run)));
-        let entry = run.branch().log()[..step].last();
-        if run.index().repeats(step) > 0 {
-            SHORTEST_MS.min(pause / 2)
-        } else if entry.is_some_and(|entry| is_fault(entry.step.action)) {
-            pause.max(self.pause_ms(Span::LONGEST))
-        } else if run.is_at_news() {
-            pause
-        } else {
-            pause / 2
-        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! Draws the [stage](crate::stage) as SVG, moves it from step to step, and lets people touch it.
 
+mod clock;
 mod hint;
 mod lengths;
 mod menu;
@@ -17,11 +18,14 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::flow::Leg;
+use super::message::Message;
 use super::run::Run;
 use super::state::Act;
+use super::view::context::use_send;
 use super::view::focus::{self, marked};
 use crate::scene::digits::{decimal, tenths};
-use crate::stage::{CardDrawing, Envelope, Post, StageNeeds, Wire, deadlock, turns};
+use crate::stage::{CardDrawing, Envelope, GridDrawing, Post, StageNeeds, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
 use motion::{Frame, Motion, Moving};
@@ -37,6 +41,11 @@ pub(crate) struct StageProps {
     /// The time that the move to this step takes; 0 for a jump.
     pub(crate) motion_ms: u32,
     pub(crate) act: Callback<Act>,
+    /// The leg that follows the run's step, if one has begun.
+    #[prop_or_default]
+    pub(crate) leg: Option<Leg>,
+    #[prop_or_default]
+    pub(crate) is_playing: bool,
 }
 
 #[component]
@@ -46,8 +55,14 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let touch =
         use_memo((), |()| Touch::new(Rc::clone(&motion), props.act.clone(), redraw.clone()));
     if motion.borrow_mut().follow(props) {
-        touch.forget_unless_at(props.run.look().position());
+        touch.forget_unless_at(props.run.look().position(), props.is_playing);
     }
+    let send = use_send();
+    use_effect_with((touch.hold().filter(|_| props.is_playing), send.clone()), |(hold, send)| {
+        let held = hold.map(|_| send.clone());
+        held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
+        move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
+    });
     let frame = motion.borrow_mut().frame(redraw);
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
@@ -103,6 +118,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 onpointerup={on(Touch::release)} onpointercancel={on(Touch::cancel)}
                 onclick={move |event: MouseEvent| clicked.click(&event)}
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
+                if let Some(grid) = frame.picture.grid.clone() { <Grid {grid} /> }
                 <g>{ for wires }</g>
                 { layer("s-inert", scissors) }
                 <g class="s-inert">{ shapes(&moment.past.shapes(layout)) }</g>
@@ -116,8 +132,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     <line class="s-stroke" x1={tenths(from.0)} y1={tenths(from.1)} x2={tenths(to.0)} y2={tenths(to.1)} />
                 }
             </svg>
-            // Always a node: Yew would else build the drawing anew, and lose its focus.
-            { menu::menu(&touch, &motion, &props.run.look()).unwrap_or_default() }
+            // Always nodes: Yew would else build the drawing anew, and lose its focus.
+            { props.leg.as_ref().map(|leg| clock::clock(props.lang, leg, moment.time + frame.passed)).unwrap_or_default() }
+            { menu::menu(&touch, &motion, &props.run.look(), &send).unwrap_or_default() }
         </>
     }
 }
@@ -127,10 +144,17 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
     let directions = wire.directions();
     let (mut label, mut class) =
         (fill(words::WIRE.say(survey.lang), &names(directions[0])), "s-link".to_owned());
+    if wire.is_spoke {
+        class += " s-spoke";
+    }
     let mut tips = Vec::new();
     for direction in directions {
-        let mut travelling =
-            frame.picture.envelopes.iter().filter(|it| it.post == Post::Travelling);
+        let mut travelling = frame
+            .envelopes
+            .iter()
+            .filter(|it| !it.is_dot)
+            .map(|it| &it.envelope)
+            .filter(|it| it.post == Post::Travelling);
         if frame.picture.moment.cuts.contains(&direction) {
             label += &fill(words::IS_CUT.say(survey.lang), &names(direction));
             class += " s-cut";
@@ -150,6 +174,16 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
 }
 
 #[derive(Properties, PartialEq)]
+struct GridProps {
+    grid: Rc<GridDrawing>,
+}
+
+#[component]
+fn Grid(GridProps { grid }: &GridProps) -> Html {
+    html! { <g class="s-grid" role="img"><title>{ &grid.spoken }</title>{ shapes(&grid.shapes) }</g> }
+}
+
+#[derive(Properties, PartialEq)]
 struct LinkProps {
     nth: usize,
     wire: Wire,
@@ -166,7 +200,7 @@ fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Htm
 }
 
 fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
-    let (survey, Moving { envelope, at, size }) = (&motion.survey, moving);
+    let (survey, Moving { envelope, at, size, is_dot }) = (&motion.survey, moving);
     let Envelope { number, short, wire, .. } = envelope;
     let ((x, y), remark) = match touch.pulled(*number) {
         Some(to) => (to, Some(menu::for_pull(motion, envelope, to).text)),
@@ -178,7 +212,8 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target
         tenths(y),
         decimal((size * 100.0) as i64, 2)
     );
-    let mut drawn = shapes(&envelope.shapes(remark.as_deref()));
+    let mut drawn =
+        layer("", if *is_dot { envelope.dot() } else { envelope.shapes(remark.as_deref()) });
     let is_read = envelope.post == Post::Read;
     let can_be_touched = envelope.is_under_way() || is_read;
     if can_be_touched {
@@ -189,5 +224,5 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target
         let target = Target::Message(*number);
         drawn = marked(target.button("s-envelope".into(), label, drawn), next == Some(target));
     }
-    html! { <g class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
+    html! { <g key={*number} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

@@ -16,6 +16,7 @@ const RESTS = 30;
 const IDLE_S = 2;
 const SEARCHES = 3;
 const TIMERS = 5;
+const LIVE_S = 600;
 const STUDENTS = 200;
 
 const at = (share, times) => times.sort((a, b) => a - b)[Math.ceil(share * times.length) - 1];
@@ -125,16 +126,7 @@ async function play(page, frames) {
   await page.locator(".scrubber input").fill(String(EVENTS / 2));
   await page.locator(".transport select").selectOption("4×");
   await page.locator(".transport .primary").click();
-  const work = await page.evaluate(async (frames) => {
-    const painted = new MessageChannel();
-    const work = [];
-    while (work.length < frames) {
-      const due = await new Promise(requestAnimationFrame);
-      await new Promise((done) => ((painted.port1.onmessage = done), painted.port2.postMessage(0)));
-      work.push(performance.now() - due);
-    }
-    return work;
-  }, frames);
+  const work = await played(page, frames);
   await page.locator(".transport .primary").click();
   return work;
 }
@@ -152,6 +144,47 @@ const rest = (page, moves) =>
       await new Promise(requestAnimationFrame);
     }
   }, moves);
+
+/** The time from when each frame is due until it is painted, while the page plays. */
+const played = (page, frames) =>
+  page.evaluate(async (frames) => {
+    const painted = new MessageChannel();
+    const work = [];
+    while (work.length < frames) {
+      const due = await new Promise(requestAnimationFrame);
+      await new Promise((done) => ((painted.port1.onmessage = done), painted.port2.postMessage(0)));
+      work.push(performance.now() - due);
+    }
+    return work;
+  }, frames);
+
+/** Seven replicas of Raft take steady deposits, at 8× for as long as ten minutes take at 1×. */
+async function liveCluster(site) {
+  const { page, close } = await site.open({ first: true, path: "#playground/agree/raft" });
+  const press = (name) => page.getByRole("button", { name, exact: true }).click();
+  for (let replicas = 3; replicas < 7; replicas++) await press("Begin again with one more");
+  await press("Steady deposits");
+  await played(page, FRAMES); // for the compiler
+  console.log("Raft with seven replicas and steady deposits:");
+  row("playing, a frame until painted (budget p95 16.7 ms)", await played(page, 4 * FRAMES), 1);
+  await page.locator(".transport select").selectOption("8×");
+  await page.waitForTimeout((LIVE_S * 1000) / 8);
+  await page.locator(".transport select").selectOption("1×");
+  row("the same after ten minutes", await played(page, 4 * FRAMES), 1);
+  await press("Stop playing");
+  const session = await page.context().newCDPSession(page);
+  const { usedSize } = await session.send("Runtime.getHeapUsage");
+  const memory = await page.evaluate(async () => (await (await import("./faultline-page.js")).default()).memory.buffer.byteLength);
+  const [{ of }, deposits] = [await place(page), await page.locator(".headline").textContent()];
+  console.log(`${of} steps, ${deposits}: ${((usedSize + memory) / 1e6).toFixed(0)} MB in the program and its scripts (budget 200)`);
+  await scrub(page, 30, "drag");
+  row("dragging, a frame until painted (budget p95 16.7 ms)", await scrub(page, FRAMES, "drag"), 1);
+  const began = performance.now();
+  await page.reload();
+  await started(page);
+  console.log(`a reload has ${(await place(page)).of} steps, after ${((performance.now() - began) / 1000).toFixed(1)} s`);
+  await close();
+}
 
 async function longRun(site) {
   const { page, close } = await site.open({ first: true });
@@ -307,7 +340,7 @@ async function handIns(site) {
   }
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, searches, fixes, class: handIns };
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, class: handIns };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

@@ -33,12 +33,12 @@ const DAMAGE = [
   ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/, "Now: pause worker-a for 40 s"], /charged twice/],
   ["a delay charges twice", "the-lock-that-expired", [MORE, /by a delay alone.*Bank time-out/, /^Now: delay every message/], /charged twice/],
   ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/, "Now: crash transfers"], /blocked: banks in doubt/],
-  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /wallet overdrawn/],
+  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/, "Watch what happens"], /wallet overdrawn/],
 ];
 
 for (const [device, how] of Object.entries(DEVICES)) {
   for (const [what, lesson, task, damage] of DAMAGE) {
-    const presses = ["Break it yourself", ...task, "Watch what happens"];
+    const presses = ["Break it yourself", ...task];
     test(`on ${device}, ${what} after ${presses.length} presses and about 15 s`, async (t) => {
       const { page, close } = await site.open({ ...how, first: true, path: `#lesson-${lesson}-0` });
       for (const name of presses) {

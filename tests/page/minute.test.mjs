@@ -44,14 +44,15 @@ for (const { width, height, touch } of screens) {
   for (const reducedMotion of ["no-preference", "reduce"]) {
     test(`at ${width} × ${height}, motion: ${reducedMotion}, Alice has paid twice without a click, on screen`, async () => {
       const { page, close } = await site.open({ width, height, touch, reducedMotion, first: true, prepare: installClock });
+      for (let turn = 0; turn < 80 && (await page.locator(".beat").count()); turn++) await page.clock.runFor(250);
       await headlineIs(page, "Order 42 charged twice");
-      await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+      await page.getByRole("button", { name: "Play again", exact: true }).waitFor();
       await expect.poll(async () => (await seen(how(page))).inside, "the one button is in sight").toBe(true);
       await expect.poll(async () => (await seen(headline(page))).inside, "and what the ledger says").toBe(true);
       await showLanes(page);
       await expect.poll(() => charges(page)).toBe(2);
 
-      // Nothing moves by itself, neither now nor when the lesson begins.
+      // Nothing moves on by itself, neither now nor when the lesson begins.
       const end = await place(page);
       await page.clock.runFor(2000);
       await expect.poll(() => place(page)).toStrictEqual(end);

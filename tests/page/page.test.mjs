@@ -17,7 +17,7 @@ const message = (page) => drawing(page).getByRole("button", { name: /^Message .*
 
 test("with motion unwanted the page opens still", async () => {
   const { page, close } = await site.open({ ...still, first: true });
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Play again", exact: true }).waitFor();
   await stepIs(page, 27);
   await page.getByRole("button", { name: "How could that happen?" }).click();
   await stepIs(page, 1);

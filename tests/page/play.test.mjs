@@ -79,17 +79,17 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await close();
   });
 
-  test(`on ${device}, Raft's leader is cut off, and both sides get a deposit`, async () => {
+  test(`on ${device}, Raft's leader is cut off, and only the others can commit its deposit`, async () => {
     const { page, press, stepUntil, close } = await visit(how, "Raft");
     await stepUntil(onStage(page, /^replica-a, leader/));
     await press(onStage(page, /^replica-a/));
     await press(inMenu(page, "Cut off"));
     await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor({ state: "attached" }); // a line has no area
-    await press(button(page, "Deposit at replica-a"));
-    await press(button(page, "Deposit at replica-b"));
-    await stepUntil(onStage(page, /^replica-[bc].*deposit 3, committed/));
-    const alone = await onStage(page, /^replica-a/).locator("title").textContent();
-    assert.match(alone, /leader.*deposit 2(?!, committed)/);
+    await press(button(page, "Deposit"));
+    const logs = page.locator(".s-grid");
+    await stepUntil(logs.filter({ hasText: /deposit 2, committed/ }));
+    await onStage(page, /^replica-a, leader/).waitFor();
+    assert.match(await logs.textContent(), /^.*?replica-a, .*?deposit 2(?!, committed)/);
     await expect(page.locator(".tries .done")).toHaveCount(2);
     await close();
   });
@@ -97,15 +97,16 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
 
 test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
   const { page, close } = await visit({}, "Raft");
-  const [upper, lower] = await Promise.all(["b", "c"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
-  const y = (upper.y + upper.height + lower.y) / 2;
-  await page.mouse.move(upper.x + 10, y);
+  const [upper, right, left] = await Promise.all([..."abc"].map((it) => onStage(page, new RegExp(`^replica-${it}`)).boundingBox()));
+  const y = (upper.y + upper.height + left.y) / 2;
+  await page.mouse.move(left.x + 10, y);
   await page.mouse.down();
-  await page.mouse.move(upper.x + upper.width - 10, y, { steps: 4 });
+  await page.mouse.move(right.x + right.width - 10, y, { steps: 4 });
   await page.mouse.up();
   await page.locator(".caption").getByText("The network is split").waitFor();
-  await expect(faults(page)).toHaveText(["partition replica-c | replica-a, replica-b"], { useInnerText: true });
-  await page.mouse.click(upper.x + 40, y);
+  await expect(faults(page)).toHaveText(["partition replica-a | replica-b, replica-c"], { useInnerText: true });
+  const onWall = await page.locator(".s-wall").evaluate((wall) => DOMPoint.fromPoint(wall.getPointAtLength(8)).matrixTransform(wall.getScreenCTM()).toJSON());
+  await page.mouse.click(onWall.x, onWall.y);
   await inMenu(page, "Reconnect").click();
   await onStage(page, /^Wall/).waitFor({ state: "detached" });
   await close();

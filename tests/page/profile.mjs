@@ -137,24 +137,48 @@ const begin = async (page) => {
 };
 const refused = (page) => page.locator("#start-trouble").waitFor();
 
+/** Lets time pass, and the stage draw a frame of it. */
+async function pass(page, ms) {
+  await page.clock.runFor(ms);
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+}
+
+/** Watches the film. Each beat is paused by a touch on a machine or an envelope, and goes on. Then it begins again. */
+async function watchFilm(page) {
+  const toggle = () => page.locator(".transport .primary").dispatchEvent("click");
+  for (let turn = 1; await page.locator(".beat").count(); turn++) {
+    await pass(page, 300);
+    if (turn % 5) continue;
+    for (const type of ["pointerdown", "pointercancel"]) {
+      await page.locator(turn % 2 ? ".s-card" : ".s-card, .s-envelope").last().dispatchEvent(type, { isPrimary: true });
+      await pass(page, 1);
+    }
+    if (await page.locator(".beat").count()) await toggle();
+  }
+  await pass(page, 300);
+  await toggle();
+}
+
 /** Plays the run from its start to its end, and goes on wherever it stops. */
 async function play(page) {
   const slider = page.locator(".scrubber input");
   await page.locator("body").dispatchEvent("keydown", { key: "Home" });
   for (let turns = 0; await slider.evaluate((input) => input.value !== input.max); turns++) {
     if (turns > 500) throw new Error("the run does not play to its end");
-    await page.evaluate(() => document.querySelector(".transport .primary:is([title=Play], [title=播放])")?.click());
-    await page.clock.runFor(400);
+    // At the film's end, Play would begin it again.
+    const onward = ".transport .primary:is([title=Play], [title=播放]), .transport .primary:not([title^=Stop], [title^=停止]) + button";
+    await page.evaluate((onward) => document.querySelector(onward)?.click(), onward);
+    await pass(page, 400);
   }
 }
 
-/** Watches, handles and resizes the damage that the page opens with, and then the lesson's first part. */
+/** Watches, handles and resizes the film that the page opens with, and then the lesson's first part. */
 async function firstVisit(page) {
   await started(page);
   await page.evaluate(() => (document.documentElement.style.opacity = 0)); // to paint takes time, and calls no function
   const size = page.viewportSize();
   for (const isBegun of [false, true]) {
-    if (isBegun) await begin(page);
+    await (isBegun ? begin : watchFilm)(page);
     await play(page);
     await page.evaluate(tryEverything);
     for (const [width, height] of [...SIZES, [size.width, size.height]]) {

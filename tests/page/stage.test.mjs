@@ -1,8 +1,8 @@
 // The stage: watching it, and interfering by mouse, finger and keyboard.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
-import { focusIs, leave, place, runScript, sheet, stepIs } from "./visitor.mjs";
+import { assertAccessible, editorIn, expect, installClock, start } from "./harness.mjs";
+import { focusIs, leave, placeBeyond, runScript, sheet, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -126,16 +126,21 @@ for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]
   });
 }
 
-test("a touch stops time", async () => {
-  const { page, close } = await open({ reducedMotion: "no-preference" }, "run agree/raft\nplay 2 steps\n");
+test("a touch on an envelope stops time until its fault is chosen", async () => {
+  const { page, close } = await open({ reducedMotion: "no-preference", prepare: installClock });
   const play = page.getByRole("button", { name: "Play", exact: true });
   await play.click();
   await play.waitFor({ state: "detached" });
-  await onStage(page, /^replica-a/).click();
-  await play.waitFor();
-  const { step } = await place(page);
-  await inMenu(page, "Crash").click();
-  await stepIs(page, step + 1);
+  const envelope = page.locator(".s-envelope").first();
+  await envelope.dispatchEvent("click");
+  await page.locator(".stage-clock").getByText("time stands").waitFor();
+  await page.clock.runFor(3000);
+  await stepIs(page, 2);
+  await inMenu(page, "Lose").click();
+  await page.locator(".faults .what").getByText(/^lose/).waitFor();
+  await stepIs(page, 3);
+  await page.clock.runFor(1500);
+  await placeBeyond(page, 3);
   await close();
 });
 

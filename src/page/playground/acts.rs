@@ -4,7 +4,8 @@ use super::{Button, Guide, Press};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Lapse, Timeline, cures, replay, turns};
-use crate::kernel::{NodeId, Span};
+use crate::kernel::{Action, NodeId, Span};
+use crate::ledger::Settlement;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -12,6 +13,10 @@ use crate::page::run;
 use crate::page::run::Run;
 use crate::page::state::{Act, State};
 use crate::protocols::settings::Setting;
+
+/// The least time between two steady deposits, and the most of them that wait for an answer.
+const BETWEEN_DEPOSITS: Span = Span::ms(60);
+const MOST_WAITING: usize = 5;
 
 /// An action of free play. Numbers are places in the lists that the page shows.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,9 +40,14 @@ pub enum PlayAct {
 
 impl State {
     pub(crate) fn play(&mut self, act: PlayAct) {
-        self.playing = false;
+        let was_playing = std::mem::take(&mut self.playing);
+        let goes_on = match act {
+            PlayAct::Request(_) | PlayAct::Turn(_) | PlayAct::Approach(_) => false,
+            PlayAct::BeginAgain => true,
+            _ => was_playing && self.is_endless(),
+        };
         match act {
-            PlayAct::Request(nth) => self.request(nth),
+            PlayAct::Request(nth) => self.request(nth, None),
             PlayAct::Turn(node) => self.by_hand(|run| turns::take_turn(run, node)),
             PlayAct::Approach(nth) => self.take_task(nth),
             PlayAct::RemoveFault(nth) => self.edit(nth, |list| drop(list.remove(nth))),
@@ -50,6 +60,9 @@ impl State {
             PlayAct::BeginAgain => self.begin_again(),
             PlayAct::Risk(settings) => self.flip(&settings),
         }
+        if goes_on {
+            self.begin_playing();
+        }
     }
 
     /// Returns the guide for a run that is made from the one that is shown.
@@ -60,7 +73,20 @@ impl State {
         }
     }
 
+    /// Begins again with another number of replicas or peers.
+    pub(crate) fn resize(&mut self, members: u64) {
+        let mut setup = self.run().look().setup().clone();
+        let Some((quantity, ..)) = super::cluster::size(&setup) else { return };
+        if setup.settings.set(quantity.name, &members.to_string()).is_ok() {
+            let opening = super::begun_under(&self.run().look(), setup);
+            self.revise((opening, Vec::new()));
+            self.runs[self.at].guide.task = None;
+            self.begin_playing();
+        }
+    }
+
     fn begin_again(&mut self) {
+        self.playback.streams = false;
         let guide = Guide { task: None, ..self.guide() };
         let opening = super::begun_again(&self.run().look());
         if self.is_free() {
@@ -86,6 +112,7 @@ impl State {
             self.notice = Some(Notice::NoChance);
             return;
         };
+        self.playback.is_paused = false;
         let mut moment = task.moment(&self.run().look());
         let goes_on = self.run().guide.follows(&task)
             && moment.is_some()
@@ -180,9 +207,16 @@ impl State {
             && self.challenge_shown().is_none()
     }
 
-    fn request(&mut self, nth: usize) {
-        let old = self.run().look();
-        match Button::all(old.setup()).get(nth).and_then(|button| button.press(&old).ok()) {
+    pub(crate) fn shows_cluster(&self) -> bool {
+        self.is_free() && !super::cluster::members(&self.run().look()).is_empty()
+    }
+
+    /// Presses a customer's button. That starts a run which was paused.
+    pub(crate) fn request(&mut self, nth: usize, replica: Option<NodeId>) {
+        self.playback.is_paused = false;
+        let (old, wait) = (self.run().look(), self.wait_for_fault());
+        let button = Button::all(old.setup()).into_iter().nth(nth);
+        match button.and_then(|button| button.press_at(&old, replica).ok()) {
             Some(Press::Give(instruction)) => {
                 drop(old);
                 self.give(&[instruction], None);
@@ -190,12 +224,55 @@ impl State {
             Some(Press::Grow(setup, instruction)) => {
                 let (mut new, lapses) = interference::retrace(&old, setup);
                 drop(old);
-                match new.give(Span::ZERO, &instruction, None).err() {
+                let wait = new.next_in().map_or(wait, |next| next.min(wait));
+                match new.give(wait, &instruction, None).err() {
                     Some(why) => self.notice = Some(Notice::Refused(why)),
                     None => self.revise((new, lapses)),
                 }
+                self.react();
             }
-            None => {}
+            None => {
+                drop(old);
+                self.react();
+            }
+        }
+    }
+
+    pub(crate) fn toggle_stream(&mut self) {
+        let streams = !self.playback.streams;
+        if streams {
+            self.change(|run| run.seek(run.len()));
+            self.request(0, None);
+            self.playing = true;
+        }
+        self.playback.streams = streams;
+    }
+
+    /// Makes the next of the steady deposits, if it is due. Customers hold back while many wait for their answers.
+    pub(crate) fn stream(&mut self) {
+        let run = self.run().look();
+        let log = run.branch().log();
+        let last = log.iter().rposition(|entry| matches!(entry.step.action, Action::Command(_)));
+        let since = run.now().minus(run.index().time(last.map_or(0, |last| last + 1)));
+        let open = || {
+            let payments = run.world().books().payments;
+            payments.iter().filter(|payment| payment.settlement == Settlement::Open).count()
+        };
+        if run.position() < run.len() || since < BETWEEN_DEPOSITS || open() >= MOST_WAITING {
+            return;
+        }
+        let press = Button::all(run.setup()).first().map(|button| button.press(&run));
+        drop(run);
+        match press {
+            // These are no moves to undo one by one.
+            Some(Ok(Press::Give(deposit))) => {
+                self.notice = self
+                    .change(|run| run.give(Span::ZERO, &deposit, None))
+                    .err()
+                    .map(Notice::Refused);
+            }
+            Some(Err(obstacle)) if !Button::is_limit(&obstacle) => {}
+            _ => self.playback.streams = false,
         }
     }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod acts;
 pub(crate) mod choice;
+pub(crate) mod cluster;
 mod requests;
 mod tasks;
 #[cfg(test)]
@@ -17,7 +18,7 @@ use crate::kernel::{Action, Span};
 use crate::lessons::{self, Lesson};
 use crate::protocols::PLAYGROUNDS;
 use crate::protocols::playground::Playground;
-pub(crate) use requests::{Button, Press, busiest};
+pub(crate) use requests::{Button, Press};
 pub(crate) use tasks::{Attack, Task, tasks};
 
 /// The lesson and the task that free play follows.
@@ -61,15 +62,25 @@ fn playground(entry: &Entry) -> Option<&'static Playground> {
     PLAYGROUNDS.iter().copied().find(|it| it.arena == entry.arena)
 }
 
-/// Opens a protocol with its own defaults.
+/// Opens a protocol with its own defaults. A peer lock has three workers, since two make no ring.
 pub(crate) fn opening(entry: &'static Entry) -> Timeline {
-    under_way(Setup::of(entry), Vec::new())
+    let mut setup = Setup::of(entry);
+    if cluster::is_peer_lock(entry) {
+        // It is within their range.
+        let _ = setup.settings.set("workers", "3");
+    }
+    under_way(setup, Vec::new())
 }
 
 /// Opens the setup of a run with the requests of its rules, and without its faults.
 pub(crate) fn begun_again(run: &Timeline) -> Timeline {
+    begun_under(run, run.setup().clone())
+}
+
+/// The same under a setup that has the same requests.
+fn begun_under(run: &Timeline, setup: Setup) -> Timeline {
     let is_request = |rule: &&Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
-    under_way(run.setup().clone(), run.rules().iter().filter(is_request).cloned().collect())
+    under_way(setup, run.rules().iter().filter(is_request).cloned().collect())
 }
 
 /// Starts a run, and makes its first request if that is due at once. Where statements interleave, it makes all. A run

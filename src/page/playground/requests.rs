@@ -1,12 +1,13 @@
 //! The customers' buttons. A run's workload grows when it has no further request of a kind.
 
+use super::cluster;
 use crate::catalog::Setup;
-use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
-use crate::kernel::{Action, Rng, Span, Step};
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, NodeId, Protocol, Rng, Step};
 use crate::protocols::Role;
 use crate::protocols::gateway::asks_again;
 use crate::protocols::playground::{Further, Request};
-use crate::protocols::settings::Range;
+use crate::protocols::settings::{Range, Settings};
 use crate::protocols::simulation::{CommandView, Health};
 use crate::protocols::wording::Phrase;
 use crate::words::Text;
@@ -20,24 +21,19 @@ const NOTHING_OPEN: Text =
     Text::new("No request is waiting for an answer", "没有等待响应的请求，无法重发");
 const NO_RETRIES: Text = Text::new("The customer has no retries left", "重试次数已用完");
 
-/// Steps in which all requests of a run reach the cards.
-const BUSY_STEPS: u32 = 200;
-
 #[derive(Clone, Debug)]
 pub(crate) struct Button {
     pub(crate) label: Phrase,
     /// The commands of the largest workload, in order, as scripts write them.
     commands: Vec<String>,
     further: Further,
-    /// The replica that is asked, from 0.
-    replica: u8,
 }
 
 /// The meaning of a press.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Press {
     Give(Instruction),
-    /// The instruction is one of a larger workload.
+    /// The instruction is one of another workload.
     Grow(Setup, Instruction),
 }
 
@@ -48,36 +44,38 @@ impl Button {
         for request @ &Request { label, further, .. } in requests(setup) {
             let own = commands(&largest(setup, further), request);
             let commands = own.map(|command| command.text).collect();
-            let button = Button { label: label.into(), commands, further, replica: 0 };
-            if let Further::Routed { .. } = further {
-                for (replica, node) in (0..).zip(world.nodes_as(Role::Replica)) {
-                    let label = label.with([(&world.names()[node.index()]).into()]);
-                    buttons.push(Button { label, replica, ..button.clone() });
-                }
-            } else if !button.commands.is_empty() {
-                buttons.push(button);
-            }
+            let button = Button { label: label.into(), commands, further };
+            buttons.extend(Some(button).filter(|button| !button.commands.is_empty()));
         }
         for CommandView { nth, text, .. } in world.commands() {
             if buttons.iter().all(|button| !button.commands.contains(&text)) {
                 let (label, further) = (world.command_label(nth), Further::None);
-                buttons.push(Button { label, commands: vec![text], further, replica: 0 });
+                buttons.push(Button { label, commands: vec![text], further });
             }
         }
         buttons
-    }
-
-    /// Tells whether two buttons count towards the same limit.
-    pub(crate) fn shares_limit(&self, other: &Button) -> bool {
-        self.commands == other.commands
     }
 
     /// States the button's limit, and how much of it a run has used.
     pub(crate) fn limit(&self, run: &Timeline) -> Phrase {
         match self.further {
             Further::Retry => RETRIES.into(),
+            Further::Added { .. } => {
+                let (world, used) = (run.world().world(), self.used(run).len());
+                let most = world.protocol().most_further_commands();
+                USED.with([(used + world.further_given()).into(), (used + most).into()])
+            }
             _ => USED.with([self.used(run).len().into(), self.commands.len().into()]),
         }
+    }
+
+    pub(crate) fn adds(&self) -> bool {
+        matches!(self.further, Further::Added { .. })
+    }
+
+    /// Tells whether an obstacle lasts until the run begins again.
+    pub(crate) fn is_limit(obstacle: &Phrase) -> bool {
+        matches!(obstacle, Phrase::Words(text, _) if [USED_UP, NO_RETRIES].contains(text))
     }
 
     /// Decides what a press does now.
@@ -85,11 +83,22 @@ impl Button {
     /// # Errors
     /// Says why it does nothing.
     pub(crate) fn press(&self, run: &Timeline) -> Result<Press, Phrase> {
+        self.press_at(run, None)
+    }
+
+    /// The same, where a deposit goes to a replica of one's choice, and not to the leader.
+    pub(super) fn press_at(
+        &self,
+        run: &Timeline,
+        replica: Option<NodeId>,
+    ) -> Result<Press, Phrase> {
         let (used, mut obstacle) = (self.used(run), None);
+        if let Further::Added { trim } = self.further {
+            return Button::add(run, replica, &used, trim);
+        }
         for nth in (0..self.commands.len()).filter(|nth| !used.contains(nth)) {
             let mut setup = run.setup().clone();
-            let kept = used.last().map_or(0, |last| last + 1);
-            self.further.provide(&mut setup.settings, kept, nth, self.replica);
+            self.further.provide(&mut setup.settings, nth);
             let world = setup.open();
             let mut known = world.commands().into_iter();
             let Some(command) = known.find(|known| known.text == self.commands[nth]) else { break };
@@ -104,6 +113,34 @@ impl Button {
             Further::Retry => self.retry(run),
             _ => Err(obstacle.unwrap_or_else(|| USED_UP.with([self.commands.len().into()]))),
         }
+    }
+
+    /// Chooses a further command. Before the first, the workload is cut down to the requests that are `used`.
+    fn add(
+        run: &Timeline,
+        replica: Option<NodeId>,
+        used: &[usize],
+        trim: fn(&mut Settings, usize),
+    ) -> Result<Press, Phrase> {
+        let (world, replicas) = (run.world(), run.world().nodes_as(Role::Replica));
+        let running = replicas.iter().copied().find(|it| world.health(*it) == Some(Health::Up));
+        let replica = replica.or_else(|| cluster::leader(run)).or(running);
+        let nth = replicas.iter().position(|it| Some(*it) == replica).unwrap_or(0);
+        let (given, most) =
+            (world.world().further_given(), world.world().protocol().most_further_commands());
+        let command = world.further_commands().into_iter().nth(nth).filter(|_| given < most);
+        let command = command.ok_or_else(|| USED_UP.with([(used.len() + most).into()]))?;
+        check_running(run, &world.names()[command.node.index()])?;
+        let (mut setup, instruction) =
+            (run.setup().clone(), Instruction::Do(Action::Command(command.nth)));
+        if given == 0 {
+            trim(&mut setup.settings, used.last().map_or(0, |last| last + 1));
+        }
+        Ok(if setup == *run.setup() {
+            Press::Give(instruction)
+        } else {
+            Press::Grow(setup, instruction)
+        })
     }
 
     /// Lists the commands that were given, and those that the run's script will give.
@@ -133,22 +170,6 @@ impl Button {
     }
 }
 
-/// Plays all the requests that buttons can make without further machines, so that the stage can keep room for them.
-pub(crate) fn busiest(setup: &Setup) -> Option<Timeline> {
-    let is_routed = |request: &&Request| matches!(request.further, Further::Routed { .. });
-    let request = requests(setup).iter().find(is_routed)?;
-    let setup = largest(setup, request.further);
-    let rule = |command: CommandView| {
-        let instruction = Instruction::Do(Action::Command(command.nth));
-        Rule { trigger: Trigger::At(Span::ZERO), instruction, lasts: None, line: 1 }
-    };
-    let rules = commands(&setup, request).map(rule).collect();
-    let mut run = Timeline::new(setup, rules);
-    // It may end sooner.
-    let _ = run.play(Until::Steps(BUSY_STEPS));
-    Some(run)
-}
-
 fn requests(setup: &Setup) -> &'static [Request] {
     super::playground(setup.entry).map_or(&[], |playground| playground.requests)
 }
@@ -161,8 +182,7 @@ fn commands(setup: &Setup, request: &'static Request) -> impl Iterator<Item = Co
 fn largest(setup: &Setup, further: Further) -> Setup {
     let mut offered = setup.entry.knobs.quantities.iter();
     let most = match further {
-        Further::None | Further::Retry => 1,
-        Further::Routed { most, .. } => most,
+        Further::None | Further::Retry | Further::Added { .. } => 1,
         Further::Counted(count) => {
             match offered.find(|own| own.name == count.name).map(|own| own.range) {
                 Some(Range::Count { most, .. }) => most as usize,
@@ -171,7 +191,7 @@ fn largest(setup: &Setup, further: Further) -> Setup {
         }
     };
     let mut setup = setup.clone();
-    further.provide(&mut setup.settings, 0, most - 1, 0);
+    further.provide(&mut setup.settings, most - 1);
     setup
 }
 

@@ -1,6 +1,7 @@
 //! Free play, as somebody at the page has it.
 
 mod breaking;
+mod cluster;
 mod customers;
 
 use super::*;
@@ -219,11 +220,11 @@ fn only_the_majority_takes_a_deposit() {
     page.0.act(Act::Back);
     assert_eq!(page.run().position(), walled - 4, "a wall is one step");
     page.0.act(Act::Step);
-    page.press("Deposit at replica-b");
-    page.press("Deposit at replica-a");
+    page.deposit_at("replica-b");
+    page.deposit_at("replica-a");
     assert_eq!(
         page.faults(),
-        ["partition replica-a | replica-b, replica-c", "request: deposit 2", "request: deposit 3"]
+        ["partition replica-a | replica-b, replica-c", "request: a deposit", "request: a deposit"]
     );
     for _ in 0..400 {
         page.0.act(Act::Step);

@@ -9,6 +9,7 @@ use crate::protocols::simulation::{Health, Simulation};
 
 /// Only so many of the latest steps by hand are looked at.
 const MOST_BY_HAND: usize = 64;
+const MOST_DEPOSITS: usize = 8;
 const PAUSE: Span = Span::s(40);
 
 /// Lists the nodes that it can be done to in this world.
@@ -63,7 +64,13 @@ pub(super) fn deed(action: Action) -> Option<(Deed, NodeId)> {
 /// Tells whether somebody has done it by hand in this branch.
 pub(super) fn is_done(run: &Timeline, to_try: &Try) -> bool {
     let log = run.branch().log().iter().enumerate().rev();
-    let by_hand = log.filter(|(_, entry)| matches!(entry.by, By::Hand { .. })).take(MOST_BY_HAND);
+    let by_hand = log.filter(|(_, entry)| matches!(entry.by, By::Hand { .. }));
+    // Of a stream of deposits, the first few and the latest tell enough.
+    let mut deposits = by_hand.clone().filter(|(_, entry)| entry.step.action.further().is_some());
+    let deposits: Vec<_> =
+        deposits.next().into_iter().chain(deposits.rev().take(MOST_DEPOSITS)).collect();
+    let others = by_hand.filter(|(_, entry)| entry.step.action.further().is_none());
+    let by_hand = others.take(MOST_BY_HAND).chain(deposits);
     by_hand.into_iter().any(|(before, entry)| {
         let world = || run.branch().world(before);
         let is_target = |node| (to_try.targets)(&world()).contains(&node);

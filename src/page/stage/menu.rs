@@ -14,6 +14,8 @@ use crate::engine::partition::{Cut, Partition};
 use crate::engine::slow::Slow;
 use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Refusal, Span};
+use crate::page::message::Message;
+use crate::page::playground::{Button, cluster};
 use crate::page::selection::Selection;
 use crate::page::state::Act;
 use crate::protocols::simulation::Health;
@@ -25,6 +27,9 @@ use crate::words::{Lang, Text, gesture, narrate, stage as words};
 
 /// An envelope that is pulled so far from its wire is lost.
 const OFF_THE_WIRE: f64 = 40.0;
+
+const TIME_OUT: Text = Text::new("Time out now", "立即超时");
+const DEPOSIT: Text = Text::new("Deposit here", "向它存款");
 
 pub(super) struct Choice {
     icon: Icon,
@@ -89,6 +94,24 @@ fn for_links(motion: &Motion, node: NodeId) -> Choice {
         Some(act) => Choice { act, ..choice(motion, Icon::SCISSORS, words::CUT_OFF, "", &[]) },
         None => reconnect(motion, &partition),
     }
+}
+
+/// Offers to end a replica's wait for a leader.
+fn time_out(motion: &Motion, run: &Timeline, node: NodeId) -> Option<Choice> {
+    let timers = cluster::time_out(run.world(), node);
+    let is_up = run.world().health(node) == Some(Health::Up);
+    (is_up && !timers.is_empty()).then(|| Choice {
+        act: Act::Give(timers, None),
+        ..choice(motion, Icon::CLOCK, TIME_OUT, "", &[])
+    })
+}
+
+/// Tells whether free play can send a deposit to this node.
+fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
+    let buttons = || Button::all(run.setup());
+    motion.run.lecture().is_none()
+        && cluster::replicas(run.world()).contains(&node)
+        && buttons().first().is_some_and(|button| button.adds() && button.press(run).is_ok())
 }
 
 pub(super) fn for_node(motion: &Motion, node: NodeId, health: Health, lasts: Span) -> Vec<Choice> {
@@ -177,17 +200,24 @@ fn length_choice(touch: &Rc<Touch>, lang: Lang, timers: &Timers, chosen: Span) -
 }
 
 /// Draws the menu that is open, if its target is still there.
-pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option<Html> {
+pub(super) fn menu(
+    touch: &Rc<Touch>,
+    motion: &Motion,
+    run: &Timeline,
+    send: &Callback<Message>,
+) -> Option<Html> {
     let (survey, layout, target) = (&motion.survey, &motion.layout, touch.open.get()?);
     let length = touch.length.get().unwrap_or_else(|| a_while(motion));
     // The nodes whose timers run while a fault of that length lasts.
-    let (mut waiting, mut remark) = (Vec::new(), None);
+    let (mut waiting, mut remark, mut deposit) = (Vec::new(), None, None);
     let (title, area, choices, more) = match target {
         Target::Node(node) => {
             let health = motion.now.moment.nodes.get(node.index())?.health;
             waiting.extend(run.world().world().node_ids().filter(|_| health == Health::Up));
             let mut choices = for_node(motion, node, health, length);
             choices.push(for_links(motion, node));
+            choices.extend(time_out(motion, run, node));
+            deposit = takes_deposit(motion, run, node).then_some(node);
             (
                 survey.name(node).to_owned(),
                 layout.place(node)?.card,
@@ -205,7 +235,11 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option
                 remark =
                     Some(narrate::refusal(survey.lang, &survey.names, &Refusal::NeverTwice(at)));
             }
-            let area = around(layout.wire(at.from, at.to)?.at(at.from, envelope.share), 0.0, 28.0);
+            let area = around(
+                layout.wire(at.from, at.to)?.at(at.from, motion.share_of(envelope)),
+                0.0,
+                28.0,
+            );
             (envelope.wire.clone(), area, choices, Some(Selection::Message(number)))
         }
         Target::Turn(_) => return None,
@@ -243,6 +277,14 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option
         act: Act::Select(Some(it)),
         ..choice(motion, Icon::DOTS, words::MORE, "", &[])
     });
+    let deposit = deposit.map(|replica| {
+        let touch = Rc::clone(touch);
+        let onclick = send.reform(move |event: MouseEvent| {
+            touch.close(None, event.detail() == 0);
+            Message::DepositAt(replica)
+        });
+        html! { <button type="button" class="request" {onclick}>{ DEPOSIT.say(survey.lang) }</button> }
+    });
     let is_above = area.y > layout.size.1 - area.y - area.h;
     let at = (
         (area.x + area.w / 2.0) / layout.size.0,
@@ -253,7 +295,7 @@ pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option
     Some(html! {
         <Popover title={title.clone()} {at} {is_above} {dismiss}>
             <code>{ title }</code>
-            <div>{ for choices.into_iter().map(|it| button("", it)) }</div>
+            <div>{ for choices.into_iter().map(|it| button("", it)) }{ deposit }</div>
             if !waiting.is_empty() { { length_choice(touch, survey.lang, &Timers::of(run, &waiting), length) } }
             { more.map(|it| button("quiet", it)) }
             if let Some(remark) = remark { <small>{ remark }</small> }

@@ -1,8 +1,5 @@
-//! The move from one step to the next. It has two beats: time passes and an envelope arrives; then the node changes, and
-//! its envelopes leave. A stage that stands still asks for no frames.
-//!
-//! The playhead is always a whole step. Only the stage moves in between: envelopes by their state, rings by simulated
-//! time.
+//! The stage between two steps. In Play it glides through a [`Leg`]. A single step is a move with two beats: time passes
+//! and an envelope arrives; then the node changes, and its envelopes leave. A stage that stands still asks for no frames.
 
 use std::rc::Rc;
 
@@ -12,20 +9,23 @@ use yew::UseForceUpdateHandle;
 use super::{StageProps, plan};
 use crate::catalog::Setup;
 use crate::kernel::Span;
+use crate::page::flow::{Leg, NOTICED};
 use crate::page::run::Run;
-use crate::stage::{Cast, Envelope, Layout, Moment, Point, Post, StageNeeds, Wall};
+use crate::stage::{Cast, Envelope, GridDrawing, Layout, Moment, Point, Post, StageNeeds, Wall};
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
 const TURN: f64 = 0.5;
 const END: f64 = 0.85;
-/// A shorter wait drains no ring visibly.
-const NOTICED: Span = Span::ms(20);
+/// An envelope that is not due yet keeps between these shares of its wire, clear of the machines.
+const CLEAR: (f64, f64) = (0.2, 0.8);
+const FLIGHT_MS: f64 = 450.0;
 
 /// A moment with its envelopes in place.
 pub(super) struct Picture {
     pub(super) walls: Vec<Wall>,
     pub(super) moment: Moment,
     pub(super) envelopes: Vec<Envelope>,
+    pub(super) grid: Option<Rc<GridDrawing>>,
 }
 
 pub(super) struct Motion {
@@ -40,11 +40,19 @@ pub(super) struct Motion {
     tryout: Option<usize>,
     planned: (Cast, (i32, i32)),
     under_way: Option<Move>,
+    /// The leg that follows the picture, and whether it plays.
+    leg: Option<Leg>,
+    pub(super) glides: bool,
+    /// The shares of their wires at which envelopes were drawn last, by their numbers.
+    shares: Vec<(u32, f64)>,
+    /// The same where the glide or the move began, and the share of the leg that was done then.
+    starts: (Vec<(u32, f64)>, f64),
     next_frame: Option<AnimationFrame>,
 }
 
 struct Move {
-    from: Rc<Picture>,
+    /// `None` after a glide, which was the first beat.
+    from: Option<Rc<Picture>>,
     began_ms: f64,
     lasts_ms: f64,
 }
@@ -61,11 +69,14 @@ pub(super) struct Moving {
     pub(super) envelope: Envelope,
     pub(super) at: Point,
     pub(super) size: f64,
+    /// Whether it is a mere dot, as a heartbeat in a ring that plays.
+    pub(super) is_dot: bool,
 }
 
 impl Picture {
-    fn of(layout: &Layout, moment: Moment) -> Rc<Picture> {
+    fn of(survey: &StageNeeds, layout: &Layout, moment: Moment) -> Rc<Picture> {
         Rc::new(Picture {
+            grid: GridDrawing::of(survey, layout, &moment).map(Rc::new),
             envelopes: Envelope::placed(layout, &moment),
             walls: moment.walls(layout),
             moment,
@@ -109,12 +120,16 @@ impl Motion {
         let layout = lay_out(&survey.cast, props.size, before);
         Motion {
             shown: moment.step,
-            now: Picture::of(&layout, moment),
+            now: Picture::of(&survey, &layout, moment),
             run: props.run.clone(),
             setup: run.setup().clone(),
             tryout: props.run.tryout_number(),
             planned: (survey.cast.clone(), props.size),
             under_way: None,
+            leg: props.leg.clone(),
+            glides: props.is_playing && props.leg.is_some(),
+            shares: Vec::new(),
+            starts: (Vec::new(), 0.0),
             next_frame: None,
             survey,
             layout,
@@ -129,86 +144,142 @@ impl Motion {
             *self = Motion::after(plan::continues(&self.run, &props.run).then_some(self), props);
             return true;
         }
-        if self.run == props.run && self.planned.1 == props.size {
-            return false;
+        let (has_glided, is_new) = (self.glides, self.run != props.run);
+        (self.leg, self.glides) = (props.leg.clone(), props.is_playing && props.leg.is_some());
+        let (from, is_changed) = (Rc::clone(&self.now), is_new || self.planned.1 != props.size);
+        if is_changed {
+            self.run = props.run.clone();
+            self.survey.follow(&run);
+            let moment = Moment::of(&run, &mut self.survey);
+            if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
+                self.layout = lay_out(&self.survey.cast, props.size, Some(self));
+                self.planned = (self.survey.cast.clone(), props.size);
+            }
+            self.now = Picture::of(&self.survey, &self.layout, moment);
         }
-        self.run = props.run.clone();
-        self.survey.follow(&run);
-        let moment = Moment::of(&run, &mut self.survey);
-        if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
-            self.layout = lay_out(&self.survey.cast, props.size, Some(self));
-            self.planned = (self.survey.cast.clone(), props.size);
+        if is_new || has_glided != self.glides {
+            let is_timed = props.motion_ms > 0 || self.leg.is_some();
+            let began_ms = if is_timed { js_sys::Date::now() } else { 0.0 };
+            let done = self.leg.as_ref().map_or(0.0, |leg| leg.share(began_ms));
+            self.starts = (self.shares.clone(), done);
+            let goes_on = props.motion_ms > 0 && from.moment.step < self.now.moment.step;
+            let from = (!has_glided).then_some(from);
+            let lasts_ms = props.motion_ms.into();
+            self.under_way = (goes_on && !self.glides).then_some(Move { from, began_ms, lasts_ms });
         }
-        let from = std::mem::replace(&mut self.now, Picture::of(&self.layout, moment));
-        let moves = props.motion_ms > 0 && from.moment.step < self.now.moment.step;
-        self.under_way = moves.then(|| Move {
-            from,
-            began_ms: js_sys::Date::now(),
-            lasts_ms: props.motion_ms.into(),
-        });
-        true
+        is_changed
+    }
+
+    /// Returns the share of its wire at which an envelope is in sight.
+    pub(super) fn share_of(&self, envelope: &Envelope) -> f64 {
+        share_in(&self.shares, envelope).unwrap_or(envelope.share)
     }
 
     /// Works out what to draw now, and asks for the next frame while there is more to come.
     pub(super) fn frame(&mut self, redraw: UseForceUpdateHandle) -> Frame {
-        let progress = self
-            .under_way
-            .as_ref()
-            .map_or(END, |it| (js_sys::Date::now() - it.began_ms) / it.lasts_ms);
+        // Without a browser, nothing moves and there is no clock.
+        let is_timed = self.under_way.is_some() || self.leg.is_some();
+        let now_ms = if is_timed { js_sys::Date::now() } else { 0.0 };
+        let progress =
+            self.under_way.as_ref().map_or(END, |it| (now_ms - it.began_ms) / it.lasts_ms);
         self.under_way.take_if(|_| !(0.0..END).contains(&progress));
-        self.next_frame = self
-            .under_way
-            .as_ref()
-            .map(|_| request_animation_frame(move |_| redraw.force_update()));
-        let (now, from) = (&self.now, self.under_way.as_ref().map_or(&self.now, |it| &it.from));
-        let wait = now.moment.time.minus(from.moment.time);
+        let (picture, mut passed, shares) = match self.leg.as_ref().filter(|_| self.glides) {
+            Some(leg) => (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms))),
+            None => self.moving(progress),
+        };
+        if let Some(leg) = self.leg.as_ref().filter(|leg| leg.wait >= NOTICED) {
+            passed = leg.passed(now_ms);
+        }
+        let moving = |&(envelope, share): &(&Envelope, f64)| {
+            let at =
+                self.layout.wire(envelope.at.from, envelope.at.to)?.at(envelope.at.from, share);
+            // It comes out of a card, and goes into one.
+            let edge =
+                if self.glides && envelope.post == Post::Travelling { 0.5 } else { envelope.share };
+            let size = (3.0 * (share / edge).min((1.0 - share) / (1.0 - edge))).clamp(0.2, 1.0);
+            let is_dot = self.glides && envelope.is_routine && !self.layout.ring.is_empty();
+            let mut envelope = envelope.clone();
+            envelope.remaining = envelope.remaining.minus(passed);
+            Some(Moving { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
+        };
+        let frame = Frame {
+            picture: Rc::clone(picture),
+            passed,
+            envelopes: shares.iter().filter_map(moving).collect(),
+            is_moving: self.under_way.is_some() || self.glides,
+        };
+        self.shares =
+            shares.into_iter().map(|(envelope, share)| (envelope.number, share)).collect();
+        self.shown = frame.picture.moment.step;
+        let runs = self.under_way.is_some() || self.leg.as_ref().is_some_and(|leg| leg.tempo > 0.0);
+        self.next_frame = runs.then(|| request_animation_frame(move |_| redraw.force_update()));
+        frame
+    }
+
+    /// Places the envelopes at a share of a leg. Each covers as much of its way as the leg does of its time.
+    fn gliding(&self, leg: &Leg, done: f64) -> Vec<(&Envelope, f64)> {
+        let (starts, began) = &self.starts;
+        let part = ((done - began) / (1.0 - began).max(0.001)).clamp(0.0, 1.0);
+        let share = |envelope: &Envelope| {
+            let start = share_in(starts, envelope).unwrap_or(0.0);
+            let goal = match envelope.post {
+                Post::Lost(_) => return envelope.share,
+                Post::Travelling
+                    if leg.first == Some(envelope.at) || envelope.remaining <= leg.wait =>
+                {
+                    1.0
+                }
+                Post::Travelling => {
+                    let due = leg.wait.as_s() / envelope.remaining.as_s();
+                    (start + (1.0 - start) * due).clamp(CLEAR.0, CLEAR.1).max(start)
+                }
+                _ => envelope.share,
+            };
+            // One that only has to reach a door or a wall does not take all of a long wait for it.
+            let is_early = envelope.post != Post::Travelling && envelope.remaining < leg.wait;
+            let haste = if is_early { (leg.ms / FLIGHT_MS).max(1.0) } else { 1.0 };
+            start + (goal - start) * (part * haste).min(1.0)
+        };
+        let envelopes = self.now.envelopes.iter().filter(|envelope| envelope.post != Post::Read);
+        envelopes.map(|envelope| (envelope, share(envelope))).collect()
+    }
+
+    /// Chooses the picture for a share of a move, with the time that has passed since and the places of its envelopes.
+    fn moving(&self, progress: f64) -> (&Rc<Picture>, Span, Vec<(&Envelope, f64)>) {
+        let (now, from) = (&self.now, self.under_way.as_ref().and_then(|it| it.from.as_ref()));
+        let wait = from.map_or(Span::ZERO, |from| now.moment.time.minus(from.moment.time));
         let goal = |it: &Envelope| {
             now.envelope(it.number).filter(|it| it.post != Post::Read).map_or(1.0, |it| it.share)
         };
         // A fault needs no first beat.
-        let has_first_beat = !wait.is_zero()
-            || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share);
-        let turn = if has_first_beat { TURN } else { 0.0 };
-        let moving = |envelope: &Envelope, share: f64| {
-            let at =
-                self.layout.wire(envelope.at.from, envelope.at.to)?.at(envelope.at.from, share);
-            // It comes out of a card, and goes into one.
-            let size = (3.0 * (share / envelope.share).min((1.0 - share) / (1.0 - envelope.share)))
-                .clamp(0.2, 1.0);
-            Some(Moving { envelope: envelope.clone(), at, size })
-        };
-        let (picture, passed, envelopes) = if progress < turn {
-            let part = eased(progress / turn);
+        let first = from.filter(|from| {
+            !wait.is_zero()
+                || from.envelopes.iter().any(|it| it.is_under_way() && goal(it) != it.share)
+        });
+        if let Some(from) = first.filter(|_| progress < TURN) {
+            let part = eased(progress / TURN);
             let coming = from.envelopes.iter().filter(|it| it.is_under_way());
-            let passed = if wait < NOTICED {
-                Span::ZERO
-            } else {
-                Span::us((wait.as_us() as f64 * part) as u64)
-            };
-            (
-                from,
-                passed,
-                coming
-                    .filter_map(|it| moving(it, it.share + (goal(it) - it.share) * part))
-                    .collect(),
-            )
-        } else {
-            let part = eased((progress - turn) / (END - turn));
-            let is_new = |it: &Envelope| it.is_under_way() && from.envelope(it.number).is_none();
-            let leaving = now
-                .envelopes
-                .iter()
-                .filter_map(|it| moving(it, it.share * if is_new(it) { part } else { 1.0 }));
-            (now, Span::ZERO, leaving.collect())
-        };
-        self.shown = picture.moment.step;
-        Frame {
-            picture: Rc::clone(picture),
-            passed,
-            envelopes,
-            is_moving: self.under_way.is_some(),
+            let passed = if wait < NOTICED { 0.0 } else { wait.as_us() as f64 * part };
+            let shares = coming.map(|it| (it, it.share + (goal(it) - it.share) * part));
+            return (from, Span::us(passed as u64), shares.collect());
         }
+        let turn = first.map_or(0.0, |_| TURN);
+        let part =
+            if self.under_way.is_some() { eased((progress - turn) / (END - turn)) } else { 1.0 };
+        let share = |it: &Envelope| {
+            let start = match share_in(&self.starts.0, it) {
+                _ if !it.is_under_way() => it.share,
+                Some(_) if first.is_some() => it.share,
+                start => start.unwrap_or(0.0),
+            };
+            start + (it.share - start) * part
+        };
+        (now, Span::ZERO, now.envelopes.iter().map(|it| (it, share(it))).collect())
     }
+}
+
+fn share_in(shares: &[(u32, f64)], envelope: &Envelope) -> Option<f64> {
+    shares.iter().find(|(number, _)| *number == envelope.number).map(|(_, share)| *share)
 }
 
 fn eased(share: f64) -> f64 {

@@ -1,11 +1,10 @@
 //! Decides what the stage keeps from one run to the next, so that machines keep their places.
 
-use crate::page::playground;
 use crate::page::run::Run;
 use crate::stage::StageNeeds;
 use crate::words::Lang;
 
-/// Surveys a run, with room for what is to come: a lesson's other runs, or the customers' further requests.
+/// Surveys a run, with room for a lesson's other runs.
 pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     let now = run.look();
     let mut survey = StageNeeds::of(&now, lang);
@@ -15,8 +14,6 @@ pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
                 survey.cast.include(&StageNeeds::of(other, lang).cast);
             }
         }
-    } else if let Some(busiest) = playground::busiest(now.setup()) {
-        survey.make_room_for(&busiest);
     }
     survey
 }

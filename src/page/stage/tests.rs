@@ -12,7 +12,13 @@ pub(super) const DESKTOP: (i32, i32) = (1069, 489);
 pub(super) const PHONE: [(i32, i32); 2] = [(390, 510), (390, 350)];
 
 pub(super) fn props(run: &Run, size: (i32, i32)) -> StageProps {
-    StageProps { run: run.clone(), lang: Lang::En, size, motion_ms: 0, act: Callback::noop() }
+    yew::props!(StageProps {
+        run: run.clone(),
+        lang: Lang::En,
+        size,
+        motion_ms: 0,
+        act: Callback::noop()
+    })
 }
 
 fn cards(motion: &Motion) -> Vec<Rect> {

@@ -1,4 +1,4 @@
-//! Mouse, finger and keyboard on the stage. A touch stops time, so nobody has to hit a moving envelope twice.
+//! Mouse, finger and keyboard on the stage. A touch holds time up, so nobody has to hit a moving envelope twice.
 //!
 //! A tap opens a menu. An envelope that is pulled along its wire is delayed, and off it lost. A stroke cuts the wires that
 //! it crosses, or puts a wall between the machines on its two sides.
@@ -14,6 +14,7 @@ use super::menu;
 use super::motion::Motion;
 use crate::engine::partition::Partition;
 use crate::kernel::{NodeId, Span};
+use crate::page::flow::Hold;
 use crate::page::state::{Act, PlayAct};
 use crate::stage::Point;
 
@@ -106,10 +107,19 @@ impl Touch {
         Touch { drawing, open, length, press, released, step, motion, act, redraw }
     }
 
-    /// Closes the menu when the run has gone on.
-    pub(super) fn forget_unless_at(&self, step: usize) {
-        if self.step.get() != step {
+    /// Closes the menu when the run has gone on. Only one that plays slowly goes on behind it.
+    pub(super) fn forget_unless_at(&self, step: usize, is_playing: bool) {
+        if self.step.replace(step) != step && !is_playing {
             self.open.set(None);
+        }
+    }
+
+    /// Tells how time is held up by the menu that is open, or by the gesture that is being made.
+    pub(super) fn hold(&self) -> Option<Hold> {
+        let touched = self.press.get().filter(|press| press.target.is_some() || press.to.is_some());
+        match self.open.get().map(Some).or(touched.map(|press| press.target))? {
+            Some(Target::Message(_)) => Some(Hold::Stop),
+            _ => Some(Hold::Slow),
         }
     }
 
@@ -135,15 +145,19 @@ impl Touch {
         )
     }
 
-    /// Stops the run. For an envelope that has arrived it goes back to where that was under way, so the run branches there.
+    /// Notes the step that is touched. For an envelope that has arrived it goes back to where that was under way, so the
+    /// run branches there.
     fn stop_time(&self, target: Option<Target>) {
         let motion = self.motion.borrow();
         let has_arrived = |number| !motion.now.envelope(number).is_some_and(|it| it.is_under_way());
         let is_caught = matches!(target, Some(Target::Message(number)) if has_arrived(number));
-        let now = motion.now.moment.step;
-        self.step.set(if is_caught { motion.shown.min(now.saturating_sub(1)) } else { now });
+        let (now, shown) = (motion.now.moment.step, motion.shown);
+        self.step.set(if is_caught { shown.min(now.saturating_sub(1)) } else { now });
         drop(motion);
-        self.act.emit(Act::Seek(self.step.get()));
+        if is_caught || shown != now {
+            self.act.emit(Act::Seek(self.step.get()));
+        }
+        self.redraw.force_update();
     }
 
     pub(super) fn press(&self, event: &PointerEvent) {
@@ -188,7 +202,8 @@ impl Touch {
             return Some(menu::for_pull(&motion, motion.now.envelope(number)?, press.to?).act);
         }
         let [from, to] = self.stroke()?;
-        let crossed = motion.layout.wires.iter().filter(|it| it.is_crossed(from, to));
+        let crossed =
+            motion.layout.wires.iter().filter(|it| !it.is_spoke && it.is_crossed(from, to));
         let crossed: Vec<_> = crossed.flat_map(|it| it.directions()).collect();
         let wall = motion.layout.divided([from, to], &motion.survey.cast.machines);
         // A stroke means a wall if it is long and parts machines of a kind, or if it crosses all of several wires.

@@ -1,30 +1,163 @@
 //! Playback: stepping, playing and jumping within a run.
 
-use super::{Notice, State};
+use super::{DisplayMode, Notice, State};
 use crate::engine::{PlayError, Timeline};
-use crate::page::pace::{self, SHORTEST_MS};
-use crate::page::run;
+use crate::kernel::Span;
+use crate::page::flow::{Hold, Leg, Mood, Pacer};
+use crate::page::pace::SHORTEST_MS;
+use crate::page::place::Place;
+use crate::page::playground::cluster;
+use crate::page::run::{self, Run};
 
-/// The way to a lesson's next part lasts this long at most, however many steps it has.
-const TO_NEXT_PART_MS: u32 = 2_000;
+/// The way to a lesson's next part lasts this long at most, however many steps it has. Only a lease adds to that.
+const TO_NEXT_PART_MS: f64 = 3_000.0;
+/// The most for one step of that way.
+const STEP_OF_PART_MS: f64 = 700.0;
+/// The flight of a cluster's messages, and the same while deposits stream in.
+const FLIGHT_MS: f64 = 450.0;
+const BUSY_FLIGHT_MS: f64 = 280.0;
+/// After so many repeats, a cluster hurries to the end of a fault that lasts long.
+const SEEN_REPEATS: usize = 24;
+/// The speed of time while a fault's menu is open.
+const SLOWED: f64 = 0.05;
+/// A cluster plays so many steps: hours at the usual speed. A reload has to take them all again.
+const MOST_LIVE_STEPS: usize = 50_000;
+
+/// The state of playback between two steps.
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct Playback {
+    /// The time of day at the last message.
+    pub(crate) now_ms: f64,
+    /// The leg that is under way or paused, and the run as it was when that began.
+    leg: Option<(Leg, Run)>,
+    pacer: Pacer,
+    hold: Option<Hold>,
+    pub(crate) is_hidden: bool,
+    /// Whether somebody has paused, or goes step by step. The run then waits after a fault, too.
+    pub(crate) is_paused: bool,
+    /// Whether deposits come by themselves.
+    pub(crate) streams: bool,
+}
 
 impl State {
-    /// Milliseconds until the next step of playback: the time that the stage takes to show the last one.
+    /// Milliseconds until the next step of playback. At rest, the time that the stage takes to show the last one.
     pub fn pause_ms(&self) -> u32 {
-        let run = self.run();
-        let pause = self.speed.pause_ms(run::last_wait(&run.look()));
-        match run.lecture().filter(|_| self.rushes()) {
-            _ if !self.stepped => pause.min(SHORTEST_MS),
-            Some(lecture) => pause.min(SHORTEST_MS.max(TO_NEXT_PART_MS / lecture.steps() as u32)),
-            None if self.playing => self.speed.watching_ms(&run.look()),
-            None if run.look().is_at_news() => pause,
+        let run = self.run().look();
+        let pause = self.speed.pause_ms(run::last_wait(&run));
+        match self.leg().and_then(Leg::left_ms) {
+            Some(left) => left,
+            None if !self.stepped => pause.min(SHORTEST_MS),
+            None if run.is_at_news() => pause,
             None => pause * 2 / 3,
         }
     }
 
-    /// Tells whether a lesson's way is played in a fixed time. An attack has no text, so it is watched step by step.
-    fn rushes(&self) -> bool {
-        self.to_beat && !self.watches_attack()
+    pub(crate) fn leg(&self) -> Option<&Leg> {
+        self.playback.leg.as_ref().filter(|(_, run)| run == self.run()).map(|(leg, _)| leg)
+    }
+
+    /// Returns the time since the current step at which a fault or a request comes now.
+    pub(crate) fn wait_for_fault(&self) -> Span {
+        let leg = self.leg().filter(|_| !self.still);
+        leg.map_or(Span::ZERO, |leg| leg.wait_for_fault(self.playback.now_ms))
+    }
+
+    /// Plans the next leg if the run plays, and sets its speed. It follows every message.
+    pub(in crate::page) fn keep_flowing(&mut self) {
+        if self.playback.leg.as_ref().is_some_and(|(_, run)| !run.is(self.run())) {
+            self.playback.pacer = Pacer::default();
+        }
+        if self.leg().is_none() {
+            let (run, mood, most) = (self.run().clone(), self.mood(), self.steps_to_beat());
+            let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), mood, most));
+            self.playback.leg = leg.map(|leg| (leg, run));
+        }
+        let tempo = match self.playback.hold {
+            _ if !self.playing || self.playback.is_hidden => 0.0,
+            Some(Hold::Stop) => 0.0,
+            Some(Hold::Slow) => SLOWED,
+            None => self.speed.factor(),
+        };
+        if let Some((leg, _)) = &mut self.playback.leg {
+            leg.set_tempo(tempo, self.playback.now_ms);
+        }
+    }
+
+    fn mood(&self) -> Mood {
+        // An attack has no text, so it is watched step by step.
+        let part = self.run().lecture().filter(|_| self.to_beat && !self.watches_attack());
+        match (self.beat(), part.map(|lecture| lecture.steps())) {
+            (Some((_, steps, ms)), _) => Mood::Timed { steps, ms },
+            (_, Some(steps)) => {
+                Mood::Timed { steps, ms: TO_NEXT_PART_MS.min(STEP_OF_PART_MS * steps as f64) }
+            }
+            _ if !self.is_endless() || self.waits_for_rule() => Mood::Watched,
+            _ => Mood::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
+        }
+    }
+
+    /// Tells whether the run only repeats itself until a rule is due, or a long fault ends.
+    fn waits_for_rule(&self) -> bool {
+        let run = self.run().look();
+        run.index().repeats(run.position()) > SEEN_REPEATS && !run.is_undisturbed_from_here()
+    }
+
+    fn steps_to_beat(&self) -> usize {
+        let lecture = self.run().lecture().filter(|_| self.to_beat);
+        lecture.map_or(usize::MAX, |it| it.target().saturating_sub(it.position()))
+    }
+
+    /// Tells whether the run is a cluster in free play, which goes on while it has heartbeats.
+    pub(crate) fn is_endless(&self) -> bool {
+        self.is_free() && cluster::replicas(self.run().look().world()).len() > 1
+    }
+
+    /// Tells whether the run is at its last step, and nothing is left to watch.
+    pub(crate) fn has_ended(&self) -> bool {
+        let run = self.run().look();
+        run.position() == run.len()
+            && if self.is_endless() { run.next_in().is_none() } else { run.is_quiet() }
+    }
+
+    /// Tells whether the run goes on by itself when something was done to it. In Wallet, the learner schedules.
+    pub(crate) fn is_alive(&self) -> bool {
+        (self.is_free() || self.film().is_some()) && !self.run().look().world().interleaves()
+    }
+
+    /// Starts what has just come into sight, if it plays by itself: a film, or free play that no script tells.
+    pub(crate) fn begin_playing(&mut self) {
+        if self.still || self.screen.is_home || self.guise != DisplayMode::Whole {
+            return;
+        }
+        if self.has_film_ended() {
+            return self.play_film();
+        }
+        let run = self.run().look();
+        let goes_on = run.position() == run.len() && run.broken().is_empty();
+        drop(run);
+        let is_bare = self.screen.place == Place::Playground && self.run().script().is_none();
+        if goes_on && is_bare && self.is_alive() && !self.has_ended() {
+            (self.playing, self.to_beat, self.playback.is_paused) = (true, false, false);
+        }
+    }
+
+    /// Goes on after a fault or a request, unless that has broken a law.
+    pub(in crate::page) fn react(&mut self) {
+        let may = !self.still && !self.playback.is_paused && self.is_alive();
+        self.to_beat = false;
+        self.playing = may && !self.has_just_broken() && !self.has_ended();
+    }
+
+    /// Returns to the run's last step, and plays on from there.
+    pub(in crate::page) fn go_live(&mut self) {
+        self.change(|run| run.seek(run.len()));
+        (self.playing, self.playback.is_paused) = (!self.has_ended(), false);
+    }
+
+    /// Slows free play down, or lets it go on. Anything else is paused: a touch takes over.
+    pub(in crate::page) fn hold(&mut self, hold: Option<Hold>) {
+        self.playback.hold = hold;
+        self.playing &= hold.is_none() || self.is_free();
     }
 
     /// Moves within the run and stops playing.
@@ -34,10 +167,15 @@ impl State {
     }
 
     pub(super) fn step(&mut self) {
-        self.playing = false;
+        (self.playing, self.playback.is_paused) = (false, true);
         if let Err(ended) = self.change(run::step) {
             self.notice = Some(Notice::Ended(ended));
         }
+    }
+
+    pub(super) fn step_back(&mut self) {
+        self.playback.is_paused = true;
+        self.travel(run::step_back);
     }
 
     pub(super) fn go_to_end(&mut self) {
@@ -59,61 +197,56 @@ impl State {
     }
 
     pub(super) fn toggle_play(&mut self) {
-        self.playing = !self.playing;
+        (self.playing, self.playback.is_paused) = (!self.playing, self.playing);
         self.to_beat = self.to_beat && self.is_short_of_its_beat();
-        let ended = {
-            let run = self.run().look();
-            run.position() == run.len() && run.is_quiet()
-        };
-        if self.playing && ended {
+        if self.playing && self.has_film_ended() {
+            self.play_film();
+        } else if self.playing && self.has_ended() {
             self.change(|run| run.seek(0));
         }
     }
 
-    /// Takes one step of playback, or several: through repeats, or on a long way to a lesson's next part.
+    /// Takes the steps of the leg that has been shown.
     pub(super) fn tick(&mut self) {
-        let way = self.run().lecture().filter(|_| self.rushes()).map(|lecture| lecture.steps());
-        let Some(way) = way else { return self.hurry() };
-        for _ in 0..way.div_ceil((TO_NEXT_PART_MS / SHORTEST_MS) as usize) {
+        let (steps, is_hurried) = self.leg().map_or((1, false), |it| (it.steps, it.is_hurried));
+        let last = self.run().look().position() + steps;
+        while self.playing {
             self.play_on();
+            let run = self.run().look();
+            let (step, repeats) = (run.position(), run.index().repeats(run.position()));
+            let is_unending = is_hurried
+                && repeats > 0
+                && repeats.is_multiple_of(run::MOST_STEPS_AT_ONCE)
+                && run.is_undisturbed_from_here();
+            drop(run);
+            if is_unending {
+                (self.playing, self.notice) = (false, Some(Notice::Unending));
+            }
+            if step >= last || steps == 1 || is_hurried && repeats == 0 {
+                break;
+            }
+        }
+        if self.playing && self.playback.streams {
+            self.stream();
         }
     }
 
-    fn hurry(&mut self) {
-        let stride = pace::stride(&self.run().look());
-        for _ in 0..stride {
-            self.play_on();
-            let run = self.run().look();
-            let (repeats, is_alone) =
-                (run.index().repeats(run.position()), run.is_undisturbed_from_here());
-            drop(run);
-            if repeats == 0 {
-                break;
-            }
-            if is_alone && repeats.is_multiple_of(run::MOST_STEPS_AT_ONCE) {
-                (self.playing, self.notice) = (false, Some(Notice::Unending));
-            }
-        }
+    fn has_just_broken(&self) -> bool {
+        let run = self.run().look();
+        run.index().breaks().iter().any(|(_, step)| *step as usize == run.position())
     }
 
     /// Advances playback, and stops it when a law breaks.
     fn play_on(&mut self) {
-        if !self.playing {
-            return;
-        }
         if self.to_beat {
-            self.approach();
-            return;
+            return self.approach();
         }
-        match self.change(run::step) {
+        let is_too_long = self.is_endless() && self.run().look().position() >= MOST_LIVE_STEPS;
+        match if is_too_long { Err(PlayError::TooLong) } else { self.change(run::step) } {
             Ok(()) => {
-                let run = self.run().look();
-                let here = run.position();
-                let breaks = run.index().breaks().iter().any(|(_, step)| *step as usize == here);
-                let over = here == run.len() && run.is_quiet();
-                drop(run);
-                self.playing = !breaks && !over;
-                if over {
+                let has_ended = self.has_ended();
+                self.playing = !self.has_just_broken() && !has_ended;
+                if has_ended {
                     self.tell_if_it_goes_round();
                 }
             }

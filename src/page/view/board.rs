@@ -7,11 +7,13 @@ use super::laws::ask;
 use super::on_click;
 use crate::engine::grid;
 use crate::lab::Command;
-use crate::ledger::{Books, Law};
+use crate::ledger::{Books, Law, Settlement};
+use crate::page::playground::cluster::Quorum;
 use crate::page::run::Run;
 use crate::page::say;
 use crate::page::state::Act;
 use crate::protocols::Arena;
+use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui, narrate};
 
 #[derive(Properties, PartialEq)]
@@ -24,6 +26,26 @@ pub struct BoardProps {
 /// The laws that a headline is usually about, most serious first.
 const HEADLINE_LAWS: [Law; 3] =
     [Law::AN_ORDER_IS_CHARGED_ONCE, Law::MONEY_IS_CONSERVED, Law::EVERY_ORDER_IS_SETTLED];
+
+/// More payments are counted, and only the latest are listed.
+const MOST_NAMED: usize = 6;
+
+/// Writes a headline that counts the payments of each outcome, and names the first of the `broken` laws.
+fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item = Law>) -> String {
+    let mut counts: Vec<(String, usize)> = Vec::new();
+    for payment in books.payments.iter().filter(|it| it.settlement != Settlement::NotSubmitted) {
+        let (outcome, _) = narrate::payment_outcome(lang, arena, payment);
+        match counts.iter_mut().find(|(known, _)| *known == outcome) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((outcome, 1)),
+        }
+    }
+    let counts = counts.iter().map(|(outcome, count)| {
+        fill(Text::new("{} {}", "{} 笔{}").say(lang), &[&count.to_string(), outcome])
+    });
+    let breach = broken.take(1).map(|law| law.breach.say(lang).to_owned());
+    counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang))
+}
 
 /// A headline in which only what went wrong has the colour of errors.
 pub(crate) fn told(
@@ -47,14 +69,23 @@ pub(crate) fn told(
 pub fn board(props: &BoardProps) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();
-    let books = run.world().books();
+    let mut books = run.world().books();
     let (arena, calls) = (run.setup().entry.arena, run.world().calls());
     let title =
         if calls.is_empty() { ui.ledger } else { Text::new("Calls", "调用").say(props.lang) };
     let breaks = run.broken();
     let bad = !breaks.is_empty();
-    let (mut headline, _) =
-        narrate::news_of_run(props.lang, &run, breaks.iter().map(|(law, _)| *law));
+    let laws = breaks.iter().map(|(law, _)| *law);
+    let mut headline = match books.payments.len() {
+        ..=MOST_NAMED => narrate::news_of_run(props.lang, &run, laws).0,
+        _ => {
+            let counted = counted(props.lang, arena, &books, laws);
+            books.payments.drain(..books.payments.len() - MOST_NAMED);
+            counted
+        }
+    };
+    let is_stuck = Quorum::of(&run).is_some_and(|quorum| !quorum.has_majority());
+    let is_unsettled = is_stuck || run.is_unsettled();
     if run.position() == 0 && !bad {
         headline = ui.not_begun.to_owned();
     }
@@ -64,13 +95,13 @@ pub fn board(props: &BoardProps) -> Html {
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
     let (class, drawing) = if bad {
         ("panel board bad", Icon::Bad)
-    } else if run.is_unsettled() || !untested.is_empty() || lacks_logic {
+    } else if is_unsettled || !untested.is_empty() || lacks_logic {
         ("panel board unsettled", Icon::Open)
     } else {
         ("panel board", Icon::Good)
     };
     // A lesson's stage has a verdict only when there is one to give.
-    let is_pending = untested.is_empty() && !bad && (run.position() == 0 || run.is_unsettled());
+    let is_pending = untested.is_empty() && !bad && (run.position() == 0 || is_unsettled);
     let class = classes!(class, is_pending.then_some("pending"));
     let has_balances = narrate::has_balances(&run);
     let drift = say::drift(ui, books.drift());

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use super::{browser, memory};
+use crate::page::film::FILMS;
 use crate::page::route::{ATTACK, Route};
 use crate::page::state::{DisplayMode, State};
 
@@ -32,6 +33,7 @@ thread_local! {
 }
 
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
+/// So does the lesson that follows the first screen.
 pub(super) fn note(state: &State) {
     let mut route = state.route();
     if let Route::Lesson { part, .. } = &mut route
@@ -56,7 +58,12 @@ pub(super) fn note(state: &State) {
         let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
         // An embedded page shares its history with the page around it.
         let may_add = old.is_in_bar() && !goes_on && state.guise != DisplayMode::Embedded;
-        new.write(may_add && old.route.without_part() != new.route.clone().without_part());
+        let leaves_film = FILMS.iter().any(|film| old.route == Route::lesson(film.lesson))
+            && old.route != new.route;
+        new.write(
+            may_add
+                && (leaves_film || old.route.without_part() != new.route.clone().without_part()),
+        );
     }
 }
 

@@ -14,7 +14,7 @@ use super::panes::{Code, use_panes};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
 use super::stage::{stage_place, timeline_place, use_sight_of_lane};
-use super::steps::{step_told, steps, use_steps};
+use super::steps::{steps, under_stage, use_steps};
 use super::tools::Tools;
 use super::transport::transport;
 use crate::lessons::ReviewTask;
@@ -24,6 +24,7 @@ use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
+use crate::page::playground::view::cluster::ClusterBar;
 use crate::page::playground::view::story::free_play;
 use crate::page::state::{Act, State, Tab};
 use crate::page::teach::view::agenda::opening;
@@ -63,6 +64,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
     let has_sentence = run.lecture().is_some() && !state.lab.is_open() && !state.is_at_fix();
+    let is_cluster = state.shows_cluster();
     // These are too slow to follow a dragged playhead.
     let mut beside = beside.borrow_mut();
     if !state.dragged {
@@ -75,7 +77,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             story(state, &act)
         }),
         // A lesson's story has it, in the place of its sentence.
-        caption: if has_sentence { Html::default() } else { step_told(&facts, !state.playing) },
+        caption: if has_sentence { Html::default() } else { under_stage(state, &facts) },
         panels: {
             let panel = |tab: &Tab| match tab {
                 Tab::Steps => steps(&facts, &list),
@@ -116,6 +118,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.is_at_prologue().then_some("prologue"),
         (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
+        is_cluster.then_some("cluster"),
     );
     html! {
         <main {class} onmouseover={point_out} onmouseout={point_out}>
@@ -132,6 +135,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
+                    if is_cluster { <ClusterBar run={run.clone()} /> }
                     { stage_place(state, &act, &above, stage_size) }
                     { caption.clone() }
                     { timeline_place(state, &act, &place, size) }

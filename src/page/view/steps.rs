@@ -12,6 +12,7 @@ use super::named::coloured;
 use super::on_click;
 use crate::engine::{By, Timeline, partition};
 use crate::kernel::{InFlight, TimerChange};
+use crate::page::playground::cluster::Quorum;
 use crate::page::say;
 use crate::page::state::{Act, State};
 use crate::protocols::simulation::StepRecord;
@@ -41,6 +42,21 @@ pub fn caption(props: &BoardProps) -> Html {
     // A new element for each step: words that move within one count as a shift of the page.
     html! {
         <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>
+    }
+}
+
+/// Draws the line below the stage. A cluster that plays is too fast for captions, so that line tells how it stands.
+pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
+    let run = props.run.look();
+    let quorum = state.playing.then(|| Quorum::of(&run)).flatten();
+    let Some(told) = quorum.and_then(|quorum| quorum.state()) else {
+        return step_told(props, !state.playing);
+    };
+    let text = narrate::phrase(props.lang, &told);
+    html! {
+        <div class="step-told">
+            <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>
+        </div>
     }
 }
 

@@ -25,6 +25,7 @@ impl Store {
     fn dispatch(&mut self, message: Message) {
         let state = Rc::make_mut(&mut self.state);
         let before = state.kept_parts();
+        state.playback.now_ms = js_sys::Date::now();
         state.teach.today = browser::today();
         state.notice.take_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
         for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {

@@ -54,7 +54,11 @@ pub(crate) fn load(then: Callback<bool>) {
 ///
 /// `tests/page/profile.mjs` must do everything that does not wait, so that its code is in the program's first part.
 pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
-    let Message::Act(act) = message else { return !scripts::are_loaded() };
+    let act = match message {
+        Message::Act(act) => act,
+        Message::Hold(_) | Message::Hidden(_) => return false,
+        _ => return !scripts::are_loaded(),
+    };
     match act {
         _ if scripts::are_loaded() => false,
         Act::Lesson { .. } => !state.is_at_prologue(),

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use super::icons::{Icon, endless, icon, information};
 use super::{on_click, texts};
+use crate::engine::PlayError;
 use crate::page::notice::Notice;
 use crate::page::say;
-use crate::page::state::Act;
+use crate::page::state::{Act, PlayAct};
 use crate::words::{Lang, Text, Ui};
 
 pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
@@ -47,6 +48,8 @@ pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callba
                     <p>{ say::notice(lang, names, notice) }</p>
                     if *notice == Notice::NoLessons {
                         <button type="button" onclick={texts::retry(act)}>{ TRY_AGAIN.say(lang) }</button>
+                    } else if matches!(notice, Notice::Ended(PlayError::TooLong | PlayError::TooManyMessages)) {
+                        <button type="button" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ ui.challenge_again }</button>
                     } else if matches!(notice, Notice::NoPython | Notice::NoSql) {
                         <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>
                     }

@@ -3,14 +3,20 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::icons::{Icon, icon};
+use super::context::{use_lang, use_send};
+use super::icons::{self, Icon, icon};
 use super::on_click;
+use crate::engine::partition::gesture;
 use crate::engine::{News, Timeline};
+use crate::page::message::Message;
 use crate::page::pace::Speed;
 use crate::page::state::{Act, State};
 use crate::scene;
 use crate::scene::digits::decimal;
-use crate::words::{Lang, Ui};
+use crate::words::{Lang, Text, Ui};
+
+const AGAIN: Text = Text::new("Play again", "再看一遍");
+const LIVE: Text = Text::new("Live", "实时");
 
 /// More marks of faults would only fill the slider.
 const MOST_MARKS: usize = 40;
@@ -19,27 +25,31 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
     let (ui, lang) = (Ui::of(state.lang), state.lang);
     let run = state.run().look();
     let (here, last) = (run.position(), run.len());
-    let ended = here == last && run.is_quiet();
-    let button = |label: &'static str, drawing: Icon, class: &'static str, off: bool, does: Act| {
+    let ended = !state.playing && state.has_ended();
+    let button = |label: &'static str, drawing: Html, class: &'static str, off: bool, does: Act| {
         let send = on_click(act, does);
         html! {
             <button type="button" {class} aria-label={label} title={label} disabled={off} onclick={send}>
-                { icon(drawing) }
+                { drawing }
             </button>
         }
     };
-    let (play, play_icon) =
-        if state.playing { (ui.pause_playing, Icon::Pause) } else { (ui.play, Icon::Play) };
+    let (play, play_icon) = match state.playing {
+        true => (ui.pause_playing, icon(Icon::Pause)),
+        false if state.has_film_ended() => (AGAIN.say(lang), icons::endless()),
+        false => (ui.play, icon(Icon::Play)),
+    };
     html! {
         <section class="transport" aria-label={ui.transport}>
                 <div class="group">
-                    { button(ui.to_start, Icon::Start, "far", here == 0, Act::ToStart) }
-                    { button(ui.back, Icon::Back, "", here == 0, Act::Back) }
+                    { button(ui.to_start, icon(Icon::Start), "far", here == 0, Act::ToStart) }
+                    { button(ui.back, icon(Icon::Back), "", here == 0, Act::Back) }
                     { button(play, play_icon, "primary", false, Act::TogglePlay) }
-                    { button(ui.step, Icon::Step, "", ended, Act::Step) }
-                    { button(ui.to_end, Icon::End, "far", ended, Act::ToEnd) }
+                    { button(ui.step, icon(Icon::Step), "", ended, Act::Step) }
+                    { button(ui.to_end, icon(Icon::End), "far", ended, Act::ToEnd) }
                 </div>
                 { scrubber(&run, state.run().seen(), lang, act) }
+                if state.is_endless() { <Live is_live={state.playing && here == last} /> }
                 <p class="clock">
                     <span class="time">{ scene::clock(lang, run.now()) }</span>
                     <span class="count">{ (ui.step_of)(here, last) }</span>
@@ -50,6 +60,20 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                     { speed_choice(state.speed, lang, act) }
                 </div>
         </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct LiveProps {
+    is_live: bool,
+}
+
+/// The button that returns to the last step of a cluster, and lets it play on.
+#[component]
+fn Live(LiveProps { is_live }: &LiveProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    html! {
+        <button type="button" class="live" aria-pressed={is_live.to_string()} onclick={send.reform(|_| Message::Live)}>{ LIVE.say(lang) }</button>
     }
 }
 
@@ -66,7 +90,11 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
         format!("{}, {}", (ui.step_of)(run.position(), last), scene::clock(lang, run.now()));
     let breaks = run.index().standing_breaks(seen).map(|(_, step)| at(*step as usize));
     let news = run.index().news().iter().take_while(|(step, _)| *step as usize <= seen);
-    let faults = news.filter(|(_, news)| *news == News::Fault).take(MOST_MARKS);
+    // The cuts of one gesture have one mark.
+    let is_last = |step: usize| gesture(run.branch().log(), step).end == step + 1;
+    let faults = news
+        .filter(|(step, news)| *news == News::Fault && is_last(*step as usize))
+        .take(MOST_MARKS);
     let faults = faults.map(|(step, _)| at(*step as usize));
     let forks = run.branches().iter().filter_map(|branch| branch.parent);
     let forks = forks.filter(|(from, _)| *from == run.current()).map(|(_, step)| at(step));

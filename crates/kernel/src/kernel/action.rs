@@ -50,6 +50,19 @@ pub enum Action {
     Heal(NodeId, NodeId),
 }
 
+impl Action {
+    /// The number of the first [further command](super::Protocol::further_commands).
+    #[doc(hidden)]
+    pub const FIRST_FURTHER: u16 = 1 << 15;
+
+    /// Returns the place of a further command among its like.
+    #[doc(hidden)]
+    pub fn further(self) -> Option<usize> {
+        let Action::Command(nth) = self else { return None };
+        nth.checked_sub(Action::FIRST_FURTHER).map(usize::from)
+    }
+}
+
 /// An action after a wait: the unit of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Step {

@@ -95,6 +95,19 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
 
     /// What someone outside can ask for, and of which node.
     fn commands(&self) -> Vec<(NodeId, Self::Command)>;
+
+    /// Lists what someone can ask for besides, again and again. These are no part of the workload, so no search gives
+    /// them, and a world that has had none is the same as if there were none.
+    #[doc(hidden)]
+    fn further_commands(&self) -> &[(NodeId, Self::Command)] {
+        &[]
+    }
+
+    /// Returns how many further commands a run takes in all.
+    #[doc(hidden)]
+    fn most_further_commands(&self) -> usize {
+        0
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -26,7 +26,7 @@ pub type NodeOf<P> = Node<<P as Protocol>::Memory, <P as Protocol>::Disk, <P as 
 struct State<M, D, T: Ord, G> {
     nodes: Vec<Node<M, D, T>>,
     network: Network<G>,
-    /// Each command can be given once.
+    /// Each command of the workload can be given once. Each further one that was given adds a `true`.
     given: Vec<bool>,
 }
 
@@ -138,6 +138,21 @@ impl<P: Protocol> World<P> {
         self.state.given.get(usize::from(nth)).copied().unwrap_or(false)
     }
 
+    /// Finds a command of the workload, or a further one, and the node that it is asked of.
+    #[doc(hidden)]
+    pub fn command(&self, nth: u16) -> Option<(NodeId, P::Command)> {
+        match Action::Command(nth).further() {
+            Some(further) => self.protocol.further_commands().get(further).cloned(),
+            None => self.protocol.commands().into_iter().nth(usize::from(nth)),
+        }
+    }
+
+    /// Counts the further commands that were given.
+    #[doc(hidden)]
+    pub fn further_given(&self) -> usize {
+        self.state.given.len() - self.protocol.commands().len()
+    }
+
     /// Estimated memory. What is shared with other worlds counts in part.
     pub fn bytes(&self) -> usize {
         let State { nodes, network, given } = &self.state;
@@ -239,8 +254,11 @@ impl<P: Protocol> World<P> {
             }
             Action::Fire { node, timer } => return self.fire(node, timer, rng),
             Action::Command(nth) => {
-                let (node, command) = self.protocol.commands().swap_remove(usize::from(nth));
-                self.state.given[usize::from(nth)] = true;
+                let Some((node, command)) = self.command(nth) else { return outcome };
+                match action.further() {
+                    Some(_) => self.state.given.push(true),
+                    None => self.state.given[usize::from(nth)] = true,
+                }
                 return self.handle(node, Input::Command(command), rng);
             }
             Action::Crash { node, keep } => {

@@ -68,7 +68,7 @@ pub fn colours(node: usize) -> String {
 /// Lists the class of each node's colour. Only those who compete have one; the others are [`GREY`].
 #[doc(hidden)]
 pub fn palette(world: &Simulation) -> Vec<&'static str> {
-    let mut own = ["of-1", "of-2", "of-3", "of-4", "of-5", "of-6"].into_iter().cycle();
+    let mut own = ["of-1", "of-2", "of-3", "of-4", "of-5", "of-6", "of-7"].into_iter().cycle();
     let machines = world.machines().into_iter();
     machines.map(|it| it.competes().then(|| own.next()).flatten().unwrap_or(GREY)).collect()
 }

@@ -1,7 +1,7 @@
 //! Draws a machine: its head, its memory and its disk. Paused it is frozen; crashed it is dark but for the disk.
 
 use super::content::Piece;
-use super::items::Column;
+use super::items::{self, Column};
 use super::layout::{Layout, Place};
 use super::moment::NodeState;
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
@@ -61,7 +61,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn card(mut self) -> CardDrawing {
-        let node = self.place.node;
+        let Place { node, is_round, .. } = *self.place;
         let health = match self.state.health {
             Health::Up if self.moment.actor == Some(node) && self.passed.is_zero() => "s-acts",
             Health::Up => "",
@@ -76,8 +76,10 @@ impl Painter<'_> {
             }
             (class, std::mem::take(&mut self.pen.shapes))
         };
-        let (head, tags) = (layer("s-head", Self::head), layer("s-tags", Self::tags));
-        let (memory, disk) = (layer("s-memory", Self::memory), layer("s-disk", Self::disk));
+        let head = layer("s-head", if is_round { Self::disc } else { Self::head });
+        let tags = layer("s-tags", Self::tags);
+        let memory = layer("s-memory", if is_round { Self::tally } else { Self::memory });
+        let disk = layer("s-disk", Self::disk);
         let layers = [head, memory, disk, layer("s-marks", Self::damage), tags];
         let damaged = self.moment.marks(node).next().map_or("", |_| " s-damaged");
         let class = format!("s-card {} {health}{damaged}", self.survey.colour(node));
@@ -126,6 +128,57 @@ impl Painter<'_> {
             self.survey.name(node),
         );
         self.pen.text("s-quiet", plain(13.5), (x, y + 8.5), room, &status);
+    }
+
+    /// Draws a member of a ring: its initial and its status, inside its next time-out. Its role stands below.
+    fn disc(&mut self) {
+        let Place { node, head, memory, .. } = *self.place;
+        let NodeState { role, status, timer, crown, health, clock, .. } = self.state;
+        let ((x, y), radius, name) = (head.centre(), head.w / 2.0, self.survey.name(node));
+        self.pen.disc("s-ground", (x, y), radius);
+        match timer {
+            _ if *health != Health::Up => {}
+            Some((timer, whole)) if crown.is_none() => {
+                let left = timer.remaining.minus(self.passed);
+                self.pen.ring("s-patience", (x, y), radius - 3.0, left, *whole);
+            }
+            _ => self.pen.disc("s-patience", (x, y), radius - 3.0),
+        }
+        let initial = if status.is_some() { (x, y - 9.0) } else { (x, y) };
+        self.pen.text("s-own s-name", bold(25.0).centred(), initial, head.w, &items::initial(name));
+        self.pen.spoken = vec![name.to_owned()];
+        let [role, status] = [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
+        // A fault's tag takes the role's place.
+        let has_tag = *health != Health::Up || clock.set_ms != 0 || clock.rate != Rate::TRUE;
+        match role.filter(|_| *health != Health::Down) {
+            Some(role) if has_tag => self.pen.say(&role),
+            Some(role) => {
+                let font = if crown.is_some() { bold(14.0) } else { plain(14.0) };
+                self.pen.text(
+                    "s-ink s-halo",
+                    font.centred(),
+                    memory.centre(),
+                    memory.w + 16.0,
+                    &role,
+                );
+            }
+            None => {}
+        }
+        let status = status.unwrap_or_default();
+        self.pen.text("s-ink", plain(13.5).centred(), (x, y + 13.0), head.w - 17.0, &status);
+        self.filled = memory.y + memory.h;
+    }
+
+    /// Draws the votes that a disc collects, in the place of the crown that they may win.
+    fn tally(&mut self) {
+        let [Piece::Item(Item::Tally(tally))] = &self.state.memory[..] else { return };
+        if self.state.health != Health::Down {
+            let text = format!("{} {}", phrase(self.lang, &tally.label), items::count(tally));
+            let (centre, w) =
+                ((self.place.head.centre().0, self.place.head.y - 2.0), bold(13.5).width(&text));
+            self.pen.rect("s-tinted", Rect::around(centre, w + 14.0, 20.0), 10.0);
+            self.pen.text("s-own", bold(13.5).centred(), centre, w, &text);
+        }
     }
 
     /// Says the node's role and what it does, as far as there is room.
@@ -183,14 +236,14 @@ impl Painter<'_> {
 
     fn tags(&mut self) {
         let (card, NodeState { health, since, clock, crown, .. }) = (self.place.card, self.state);
+        let is_round = self.place.is_round;
         if let Some(is_replaced) = crown {
             self.pen.colour = if *is_replaced { WRONG } else { "s-payment" };
-            self.pen.icon(
-                "s-crown",
-                Icon::CROWN,
-                (card.x + (card.w / 8.0).min(28.0), card.y - 1.0),
-                26.0,
-            );
+            let (at, size) = match is_round {
+                true => ((card.centre().0, card.y - 5.0), 32.0),
+                false => ((card.x + (card.w / 8.0).min(28.0), card.y - 1.0), 26.0),
+            };
+            self.pen.icon("s-crown", Icon::CROWN, at, size);
         }
         let mut tags = Vec::new();
         let paused =
@@ -216,27 +269,24 @@ impl Painter<'_> {
         }
         self.pen.colour = FAULT;
         let head = self.place.head;
-        let room = (head.w / tags.len() as f64).max(82.0);
-        let mut right = head.x + head.w - if head.w > 150.0 { 8.0 } else { 0.0 };
+        let room = (head.w / tags.len() as f64).max(if is_round { 96.0 } else { 82.0 });
+        // A card's name is right below its tags.
+        let y = if is_round { self.place.memory.centre().1 } else { card.y - 7.0 };
+        let corner = head.x + head.w - if head.w > 150.0 { 8.0 } else { 0.0 };
+        let mut right = if is_round { card.x + card.w } else { corner };
         for (icon, text, value) in tags {
             let long = fill(text.say(self.lang), &[&value]);
             let is_long = value.is_empty() || bold(13.5).fits(&long, room - 26.0);
             right -= 2.0
-                + self.pen.tag(
-                    icon,
-                    if is_long { long.trim() } else { &value },
-                    // The name is right below it.
-                    (right, card.y - 7.0),
-                    room,
-                );
+                + self.pen.tag(icon, if is_long { long.trim() } else { &value }, (right, y), room);
         }
-        self.past_tags(right);
+        self.past_tags(if is_round { card.x + card.w + 12.0 } else { right });
     }
 
     /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.
     fn past_tags(&mut self, mut right: f64) {
-        let Place { node, card, .. } = *self.place;
-        let y = card.y - 6.0;
+        let Place { node, card, is_round, .. } = *self.place;
+        let y = card.y + if is_round { 6.0 } else { -6.0 };
         let left =
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
         let tags = self.moment.past.tags(node, self.state.health);
@@ -244,7 +294,7 @@ impl Painter<'_> {
             let (text, font) = (text.say(self.lang), bold(12.5));
             let room =
                 (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
-            let is_spelled = font.fits(text, room);
+            let is_spelled = !is_round && font.fits(text, room);
             let w = if is_spelled { room + 24.0 } else { 20.0 };
             right -= w;
             self.pen.rect("s-outlined", Rect { x: right, y: y - 9.0, w, h: 18.0 }, 9.0);
@@ -260,12 +310,13 @@ impl Painter<'_> {
 
     /// Spells out the card's most serious mark.
     fn damage(&mut self) {
-        let Place { node, card, memory, disk, .. } = *self.place;
+        let Place { node, card, memory, disk, is_round, .. } = *self.place;
         let Some(worst) = self.moment.marks(node).next() else { return };
         let text = phrase(self.lang, &worst.text);
         // In an empty memory, no envelope or neighbour gets in its way.
         let is_free = self.state.memory.is_empty() && disk.is_some() && memory.h > 40.0;
         let (area, filled) = if is_free { (memory, memory.y) } else { (card, self.filled) };
+        let area = if is_round { Rect::around(card.centre(), 100.0, card.h) } else { area };
         // A deadlock has its own label, on arrows that would cross this one.
         if !self.moment.waits.iter().any(|wait| wait.waiter == node && wait.is_in_cycle) {
             damage::label(&mut self.pen, &text, area, filled, self.floor);
@@ -342,7 +393,6 @@ impl Painter<'_> {
         let mut column =
             Column::new(&mut self.pen, self.survey, self.place.node, (area.x, area.y), area.w);
         column.floor = area.y + area.h;
-        column.step = self.moment.step;
         column.passed = Span::us(passed.as_ms().saturating_mul(clock.rate.as_permille().into()));
         column.clock_ms =
             has_clock.then(|| self.moment.time.as_ms() as i64 + clock.set_ms + clock.gained_ms);

@@ -20,6 +20,7 @@ impl CloseUp {
     /// Draws the machines that are named in two columns, at the run's current step.
     pub fn of(run: &Timeline, columns: [&[&str]; 2], lang: Lang) -> CloseUp {
         let mut survey = StageNeeds::blank(run, lang);
+        survey.has_grid = false;
         survey.look_through(run);
         let mut moment = Moment::of(run, &mut survey);
         let columns: [Vec<NodeId>; 2] =

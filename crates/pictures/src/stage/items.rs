@@ -30,15 +30,25 @@ pub(super) struct Column<'a> {
     pub(super) w: f64,
     /// The lower end of the room for all pieces. Zero while they are measured.
     pub(super) floor: f64,
-    pub(super) step: usize,
-    /// The time since that step, by the node's clock.
+    /// The time since the step, by the node's clock.
     pub(super) passed: Span,
-    /// The node's clock at that step, if its card shows it.
+    /// The node's clock at the step, if its card shows it.
     pub(super) clock_ms: Option<i64>,
     /// The sum of that clock's jumps.
     pub(super) set_ms: i64,
     /// The things on this card that break a law.
     pub(super) guilty: Vec<Subject>,
+}
+
+/// Returns the letter that tells a node from its like: `replica-b` is B.
+pub(super) fn initial(name: &str) -> String {
+    name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?").to_ascii_uppercase()
+}
+
+/// Prints how many have said yes, and how many must.
+pub(super) fn count(tally: &Tally) -> String {
+    let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
+    format!("{yes}/{}", tally.needed)
 }
 
 impl<'a> Column<'a> {
@@ -59,7 +69,6 @@ impl<'a> Column<'a> {
             y,
             w,
             floor: 0.0,
-            step: 0,
             passed: Span::ZERO,
             clock_ms: Some(0),
             set_ms: 0,
@@ -209,14 +218,13 @@ impl<'a> Column<'a> {
         y - self.y + LINE / 2.0 - NEXT_LINE
     }
 
-    /// Draws a node as a small disc with the letter that tells it from its like: `replica-b` is B.
+    /// Draws a node as a small disc with its [`initial`].
     pub(super) fn initial(&mut self, node: NodeId, centre: Point, is_filled: bool) {
         let name = self.survey.name(node);
-        let letter = name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?");
         let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(node));
         let (ground, ink) = if is_filled { ("s-own", "s-on") } else { ("s-outlined", "s-own") };
         self.pen.disc(ground, centre, 8.0);
-        self.pen.text(ink, bold(12.0).centred(), centre, 14.0, &letter.to_ascii_uppercase());
+        self.pen.text(ink, bold(12.0).centred(), centre, 14.0, &initial(name));
         self.pen.spoken.pop();
         self.pen.say(name);
         self.pen.colour = before;
@@ -393,8 +401,7 @@ impl<'a> Column<'a> {
     }
 
     fn tally(&mut self, tally: &Tally) -> f64 {
-        let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
-        let (word, count) = (self.said(&tally.label), format!("{yes}/{}", tally.needed));
+        let (word, count) = (self.said(&tally.label), count(tally));
         let label = format!("{word} {count}");
         if plain(13.5).width(&label) + 2.0 + 19.0 * tally.votes.len() as f64 > self.w {
             return self.pair("s-ink", (0.0, 0.0), &word, &count);

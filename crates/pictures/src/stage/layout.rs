@@ -1,14 +1,14 @@
 //! Places the cards in a window. Tiers are columns or rows, and a card's content is below its head or beside it:
 //! of all these arrangements, the one wins that can be drawn largest. Once chosen, tiers and their direction stay.
 //!
-//! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`].
+//! They are chosen once for a width of the stage, and outlast questions, faults and cures: see [`Layout::rearranged`]. A
+//! cluster has a [ring](super::ring) in their place.
 
 use super::needs::{Cast, WIDTHS};
 use super::pen::Point;
 use super::tiers::Tiers;
 use super::wire::Wire;
 use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
 use crate::scene::labels::Rect;
 
 /// Places in [`WIDTHS`].
@@ -19,7 +19,7 @@ const WIDE: usize = 5;
 const SIDE: usize = 3;
 const MOST_ZOOM: f64 = 2.6;
 /// Up to this zoom, larger labels count for more than roomy cards.
-const AMPLE_ZOOM: f64 = 1.6;
+pub(super) const AMPLE_ZOOM: f64 = 1.6;
 /// In a narrower row, texts would shrink by more than the zoom gains.
 const NARROWEST_ROW: f64 = 390.0;
 /// The height of a card's head.
@@ -36,6 +36,8 @@ pub struct Place {
     pub(super) memory: Rect,
     pub(super) disk: Option<Rect>,
     pub(super) tier: usize,
+    /// Whether it is a disc, with a line below it.
+    pub(super) is_round: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -47,7 +49,15 @@ pub struct Layout {
     /// Whether tiers are rows, as on a phone.
     pub(super) in_rows: bool,
     /// The names of the machines in each tier.
-    tiers: Vec<Vec<String>>,
+    pub(super) tiers: Vec<Vec<String>>,
+    /// The members of a cluster, clockwise from the top. Empty where there are tiers.
+    pub ring: Vec<NodeId>,
+    pub(super) centre: Point,
+    pub(super) radii: Point,
+    /// The arrangement of the ring and the other parts.
+    pub(super) shape: usize,
+    /// The place of the replicas' logs.
+    pub grid: Option<Rect>,
 }
 
 /// Cards that have their sizes, and no positions yet.
@@ -67,7 +77,13 @@ struct Tier {
 
 impl Place {
     /// Sizes a card at the origin, as large as any of its kind in the tier needs to be.
-    fn sized(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize, is_flat: bool) -> Place {
+    pub(super) fn sized(
+        cast: &Cast,
+        tier: &[NodeId],
+        node: NodeId,
+        width: usize,
+        is_flat: bool,
+    ) -> Place {
         let [memory, disk] = heights(cast, tier, node, width);
         let padded = |h: f64, by: f64| if h > 0.0 { h + by } else { 0.0 };
         let area = |x, y, w, h| Rect { x, y, w, h };
@@ -88,10 +104,26 @@ impl Place {
             (area(0.0, 0.0, side, h.min(60.0)), area(side, top, w, h - top), area(side, h, w, 0.0))
         };
         let card = area(0.0, 0.0, disk.x + disk.w, disk.y + disk.h);
-        Place { node, card, head, memory, disk: (disk.h > 0.0).then_some(disk), tier: 0 }
+        Place {
+            node,
+            card,
+            head,
+            memory,
+            disk: (disk.h > 0.0).then_some(disk),
+            tier: 0,
+            is_round: false,
+        }
     }
 
-    fn moved(self, (x, y): Point, tier: usize) -> Place {
+    /// Sizes a disc at the origin. The disc is its head.
+    pub(super) fn round(node: NodeId) -> Place {
+        let card = Rect { x: 0.0, y: 0.0, w: 88.0, h: 96.0 };
+        let head = Rect { x: 6.0, w: 76.0, h: 76.0, ..card };
+        let memory = Rect { y: 78.0, h: 18.0, ..card };
+        Place { node, card, head, memory, disk: None, tier: 0, is_round: true }
+    }
+
+    pub(super) fn moved(self, (x, y): Point, tier: usize) -> Place {
         let moved = |rect: Rect| Rect { x: rect.x + x.round(), y: rect.y + y.round(), ..rect };
         Place {
             card: moved(self.card),
@@ -111,17 +143,21 @@ fn heights(cast: &Cast, tier: &[NodeId], node: NodeId, width: usize) -> [f64; 2]
 
 /// Returns the width that the cards of a tier would like: a log runs across its card, and customers are small.
 fn widest(cast: &Cast, tier: &[NodeId], usual: usize) -> usize {
-    let is_customer = |node: &NodeId| matches!(cast.kind(*node), Machine::Phone | Machine::Shop);
     match tier.iter().map(|it| cast.needs[it.index()].cells).max() {
         Some(1..=3) => WIDE + 1,
         Some(4..) => WIDE + 2,
-        _ if tier.iter().all(is_customer) => SIDE,
+        _ if tier.iter().all(|node| cast.is_customer(*node)) => SIDE,
         _ => usual,
     }
 }
 
-fn most(values: impl Iterator<Item = f64>) -> f64 {
+pub(super) fn most(values: impl Iterator<Item = f64>) -> f64 {
     values.fold(0.0, f64::max)
+}
+
+/// Chooses the zoom, given the largest that fits. Once labels are large, spare room goes to the wires first.
+pub(super) fn zoom_within(largest: f64) -> f64 {
+    largest.min((0.88 * largest).clamp(AMPLE_ZOOM, MOST_ZOOM))
 }
 
 /// Turns `(x, y)` into `(along, across)` and back. Along runs from the customer to the money, across through a tier.
@@ -262,6 +298,9 @@ impl Arrangement {
 impl Layout {
     /// Lays the machines out in a window of so many pixels.
     pub fn of(cast: &Cast, room: Point) -> Layout {
+        if !cast.ring().is_empty() {
+            return Layout::of_ring(cast, room, None);
+        }
         let mut all = Vec::new();
         for (nth, tiers) in cast.tierings().iter().enumerate() {
             let first = all.len();
@@ -273,6 +312,11 @@ impl Layout {
 
     /// Lays the machines out again, for other cards or another height, in the same direction and order.
     pub fn rearranged(&self, cast: &Cast, room: Point) -> Layout {
+        match cast.ring().len() {
+            members if members != self.ring.len() => return Layout::of(cast, room),
+            1.. => return Layout::of_ring(cast, room, Some(self.shape)),
+            0 => {}
+        }
         let mut all = Arrangement::all(cast, &cast.tiers_like(&self.tiers), room);
         all.retain(|arrangement| arrangement.in_rows == self.in_rows);
         let shape = |place: &Place| (place.card.w, place.head.w);
@@ -312,17 +356,16 @@ impl Layout {
         let best =
             all.iter().min_by_key(|it| (-1e4 * it.merit * it.zoom(room).min(AMPLE_ZOOM)) as i32);
         let Some(best) = best else { return Layout::default() };
-        // Once labels are large, spare room goes to the wires first.
-        let zoom = best.zoom(room).min((0.88 * best.zoom(room)).clamp(AMPLE_ZOOM, MOST_ZOOM));
+        let zoom = zoom_within(best.zoom(room));
         let size = (room.0 / zoom, room.1 / zoom);
         let name = |place: &Place| cast.names[place.node.index()].clone();
         let tiers = best.tiers.iter().map(|tier| tier.cards.iter().map(name).collect()).collect();
         let mut layout = Layout {
             size,
             places: best.spread(size),
-            wires: Vec::new(),
             in_rows: best.in_rows,
             tiers,
+            ..Layout::default()
         };
         layout.wires = layout.connect(cast);
         layout

@@ -1,8 +1,8 @@
-//! Draws a replicated log: a cell for each entry, in the colour of its term. It is hollow until the node knows that it is
-//! committed, and then filled.
+//! Draws a log: a cell for each entry, in the colour of its term. It is hollow until the node knows that it is committed,
+//! and then filled. A lone server has its log on its card, and replicas have theirs in the [grid](super::grid).
 
 use super::items::{Column, GAP, LINE};
-use super::pen::{FAULT, WRONG, around, bold, plain};
+use super::pen::{WRONG, bold, plain};
 use crate::protocols::card::Cell;
 use crate::scene::labels::Rect;
 use crate::words::stage as words;
@@ -41,23 +41,12 @@ impl Column<'_> {
         for (nth, cell) in shown.iter().enumerate() {
             self.cell(cell, place(nth), cell.index as usize != nth + 1);
         }
-        for (nth, cell) in shown.iter().enumerate().filter(|(_, it)| it.term.is_some()) {
-            self.overwritten(cell, cells, place(nth));
-        }
         let last = place(shown.len().max(1) - 1);
         last.y + last.h - self.y
     }
 
-    fn cell(&mut self, cell: &Cell, place: Rect, is_numbered: bool) {
-        let term = cell.term.map_or(0, |(_, term)| term);
-        let is_guilty = self.guilty.iter().any(|subject| subject.is_cell(cell));
-        self.pen.colour = if is_guilty { WRONG } else { TERMS[term as usize % TERMS.len()] };
-        let (ground, ink) =
-            if cell.is_committed { ("s-own", "s-on") } else { ("s-unsure", "s-own") };
-        self.pen.rect(ground, place, 6.0);
-        if cell.is_payment {
-            self.pen.disc("s-coin", (place.x + place.w - 3.0, place.y + 2.5), 4.5);
-        }
+    pub(super) fn cell(&mut self, cell: &Cell, place: Rect, is_numbered: bool) {
+        let (term, ink) = (cell.term.map_or(0, |(_, term)| term), self.cell_ground(cell, place));
         let (text, font) =
             (self.said(&cell.text), if cell.is_payment { bold(13.5) } else { plain(13.5) });
         let head = match cell.term {
@@ -70,8 +59,14 @@ impl Column<'_> {
         };
         let Rect { x, y, w, h } = place;
         if h > LINE {
-            self.pen.text(ink, plain(12.5).centred(), (x + w / 2.0, y + 12.0), w - 4.0, &head);
-            self.pen.text(ink, font.centred(), (x + w / 2.0, y + 26.5), w - 4.0, &text);
+            self.pen.text(
+                ink,
+                plain(12.5).centred(),
+                (x + w / 2.0, y + h / 2.0 - 7.0),
+                w - 4.0,
+                &head,
+            );
+            self.pen.text(ink, font.centred(), (x + w / 2.0, y + h / 2.0 + 7.5), w - 4.0, &text);
         } else {
             let used = plain(12.5).width(&head) + 10.0;
             self.pen.text(ink, plain(12.5), (x + 5.0, y + h / 2.0), used, &head);
@@ -82,26 +77,20 @@ impl Column<'_> {
         }
     }
 
-    /// Hangs the payment that a cell once held below it, unless the log has it elsewhere by now.
-    fn overwritten(&mut self, cell: &Cell, log: &[Cell], place: Rect) {
-        let (step, node) = (self.step, self.node);
-        let here = self
-            .survey
-            .logged
-            .iter()
-            .filter(|(since, _, it)| *since <= step && it.index == cell.index);
-        let is_gone = |old: &Cell| log.iter().all(|it| it.text != old.text);
-        let Some((.., old)) = here.clone().find(|(_, of, old)| *of == node && is_gone(old)) else {
-            return;
-        };
-        // A leader may replace what nobody took for committed.
-        let was_committed = here.into_iter().any(|(.., it)| it.text == old.text && it.is_committed);
-        self.pen.colour = if was_committed { WRONG } else { FAULT };
-        let text = self.said(&old.text);
-        let w = bold(12.0).width(&text) + 10.0;
-        let centre = (place.x + place.w - w / 2.0 + 5.0, place.y + place.h + 4.0);
-        self.pen.rect("s-tinted s-askew", around(centre, w, 17.0), 4.0);
-        self.pen.text("s-own s-askew", bold(12.0).centred(), centre, w, &text);
-        self.pen.say(words::OVERWRITTEN.say(self.survey.lang));
+    /// Draws a cell without its words, and returns the paint for those.
+    pub(super) fn cell_ground(&mut self, cell: &Cell, place: Rect) -> &'static str {
+        let term = cell.term.map_or(0, |(_, term)| term);
+        let is_guilty = self.guilty.iter().any(|subject| subject.is_cell(cell));
+        self.pen.colour = if is_guilty { WRONG } else { TERMS[term as usize % TERMS.len()] };
+        self.pen.rect(if cell.is_committed { "s-own" } else { "s-unsure" }, place, 6.0);
+        if cell.is_payment {
+            self.pen.disc("s-coin", (place.x + place.w - 3.0, place.y + 2.5), 4.5);
+        }
+        if cell.is_committed { "s-on" } else { "s-own" }
     }
+}
+
+/// Returns the number at the end of a cell's text.
+pub(super) fn number(text: &str) -> &str {
+    &text[text.trim_end_matches(|letter: char| letter.is_ascii_digit()).len()..]
 }

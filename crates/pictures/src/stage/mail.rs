@@ -52,18 +52,21 @@ pub struct Envelope {
     pub share: f64,
     /// The messages in its stack.
     pub(crate) count: usize,
-    remaining: Span,
+    pub remaining: Span,
     /// Whether it has its sender's colour. An answer has its receiver's, as an outline.
     is_solid: bool,
     /// Whether there is no room for its text.
     is_bare: bool,
+    /// Whether a viewer has seen its like before, as with a heartbeat.
+    pub is_routine: bool,
 }
 
 /// Lists the envelopes after the run's current step.
 pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     let (world, step) = (run.world(), run.position());
     let (numbers, cuts) = (run.under_way(step), world.cuts());
-    let envelope = |number, at: InFlight, post, short: &Phrase, wire| {
+    let envelope = |number: u32, at: InFlight, post, short: &Phrase, wire| {
+        let sent = run.index().messages().get(number as usize);
         let is_solid = survey.colour(at.from) != GREY;
         let colour = survey.colour(if is_solid { at.from } else { at.to });
         let (short, remaining) = (phrase(survey.lang, short), Span::ZERO);
@@ -80,6 +83,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
             remaining,
             is_solid,
             is_bare: false,
+            is_routine: sent.is_some_and(|line| run.index().repeats(line.sent as usize) > 0),
         }
     };
     let mut all: Vec<Envelope> = Vec::new();
@@ -220,6 +224,14 @@ impl Envelope {
             }
             _ => None,
         }
+    }
+
+    /// Draws the envelope as a dot around the origin.
+    pub fn dot(&self) -> Vec<Shape> {
+        let mut pen = Pen { colour: self.colour, ..Pen::default() };
+        pen.disc("s-reach", (0.0, 0.0), 16.0);
+        pen.disc("s-own", (0.0, 0.0), 6.0);
+        pen.shapes
     }
 
     /// Draws the envelope around the origin, with a remark below it.

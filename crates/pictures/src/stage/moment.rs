@@ -1,6 +1,7 @@
 //! Everything that the stage shows after one step, before it has a place.
 
 use super::content::{self, Locking, Piece, Wait};
+use super::grid::Row;
 use super::mail::{self, Envelope};
 use super::needs::{StageNeeds, cards, claims};
 use super::past::Past;
@@ -45,6 +46,8 @@ pub struct NodeState {
     /// For a crashed node, what it has lost.
     pub(super) memory: Vec<Piece>,
     pub(super) disk: Vec<Piece>,
+    /// The part of its disk that stands in the grid.
+    pub(super) row: Option<Row>,
 }
 
 /// A node's clock. Worlds hold no dates, so it is worked out from the run's faults.
@@ -88,6 +91,7 @@ impl Moment {
                 areas.push(Rect { y: place.head.y - 14.0, h: 14.0, ..place.head });
             }
         }
+        areas.extend(layout.grid);
         for slow in &self.slow_wires {
             let wire = layout.wire(slow.from, slow.to);
             areas.extend(wire.map(|wire| Rect::around(wire.clock_at(slow.from), 22.0, 22.0)));
@@ -125,8 +129,10 @@ impl Moment {
                     content::memory(node, &card, readings, &claims, &locking, &survey.names)
                 }
             };
-            let disk = content::disk(&card, world.durable_card(node).as_ref());
-            survey.measure(step, node, Some(health), [&memory, &disk]);
+            let mut disk = content::disk(&card, world.durable_card(node).as_ref());
+            let mut row = survey.take_row(node, &mut disk);
+            row.iter_mut().for_each(|row| row.recall(run, node));
+            survey.measure(node, Some(health), [&memory, &disk]);
             // A lease has its own ring, and the timers of a server only tidy up.
             let is_server = matches!(survey.cast.kind(node), Machine::Server | Machine::Cache);
             let has_lease = content::locks(&card).any(|lock| lock.left.is_some());
@@ -145,7 +151,7 @@ impl Moment {
             let Card { role, status, .. } = card;
             let status = status.or_else(|| role.is_none().then(|| world.badge(node))?);
             let (since, clock) = (run.index().time(since), clocks[node.index()]);
-            NodeState { health, since, role, status, timer, crown, clock, memory, disk }
+            NodeState { health, since, role, status, timer, crown, clock, memory, disk, row }
         };
         let nodes = (0..).map(NodeId).zip(cards).map(state).collect();
         let mail = mail::envelopes(run, survey);

@@ -5,13 +5,15 @@
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
 use super::content::{self, Piece};
+use super::grid::Row;
 use super::items::Column;
+use super::log::MOST_CELLS;
 use super::pen::Pen;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::{Cents, Claimed};
 use crate::listings::Tracker;
-use crate::protocols::card::{Card, Cell, Item, Machine};
+use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::{Content, contents};
@@ -34,6 +36,17 @@ pub(super) struct Need {
     /// The length of its log, or of one that is as wide as its tables.
     pub(super) cells: usize,
     pub(super) takes_part: bool,
+    /// Whether the grid shows a fact beside its log.
+    pub(super) has_fact: bool,
+    /// Whether its card shows anything but a tally.
+    has_more: bool,
+}
+
+impl Need {
+    /// Tells whether a disc can stand for the card.
+    pub(super) fn is_only_a_log(&self) -> bool {
+        self.cells > 0 && !self.has_more
+    }
 }
 
 /// The part of a survey that decides the layout.
@@ -62,6 +75,8 @@ impl Cast {
             }
             need.cells = need.cells.max(theirs.cells);
             need.takes_part |= theirs.takes_part;
+            need.has_fact |= theirs.has_fact;
+            need.has_more |= theirs.has_more;
         }
         for (one, another) in &other.pairs {
             let ends = [one, another].map(|end| self.named(&other.names[end.index()]));
@@ -100,10 +115,10 @@ pub struct StageNeeds {
     pub(super) scales: Vec<Scales>,
     /// The longest time that each timer was set for, by its node and name.
     timers: Vec<(NodeId, String, Span)>,
+    /// Whether replicas have their logs in a grid, and not on their cards.
+    pub(super) has_grid: bool,
     /// The worth of a coin.
     pub(super) coin: Cents,
-    /// The payments that logs have had in this branch, and since which step.
-    pub(super) logged: Vec<(usize, NodeId, Cell)>,
     /// The memory and disk of each node that were measured last.
     measured: Vec<[Vec<Piece>; 2]>,
     /// The branch that was looked through, and how often somebody had interfered with it.
@@ -125,10 +140,10 @@ impl StageNeeds {
                 pairs: Vec::new(),
             },
             colours: palette(world),
+            has_grid: world.machines().iter().filter(|kind| **kind == Machine::Replica).count() > 1,
             scales: names.iter().map(|_| Scales::default()).collect(),
             timers: Vec::new(),
             coin: amounts.fold(Cents::whole(100), common_divisor),
-            logged: Vec::new(),
             measured: vec![Default::default(); names.len()],
             followed: None,
             tracker: None,
@@ -177,7 +192,6 @@ impl StageNeeds {
         for message in branch.index().messages() {
             self.cast.connect(message.from, message.to);
         }
-        self.logged.clear();
         self.scales.iter_mut().for_each(|it| it.opening.clear());
         self.measured.fill(Default::default());
         let mut world = branch.world(0);
@@ -199,7 +213,9 @@ impl StageNeeds {
                 }
                 let readings = self.readings(run, step, node, card);
                 let memory = content::memory(node, card, readings, &claims, &locking, &self.names);
-                self.measure(step, node, world.health(node), [&memory, &content::disk(card, None)]);
+                let mut disk = content::disk(card, None);
+                self.take_row(node, &mut disk);
+                self.measure(node, world.health(node), [&memory, &disk]);
             }
         }
     }
@@ -219,10 +235,19 @@ impl StageNeeds {
         self.timers.iter().map(|it| it.2).max().unwrap_or_default()
     }
 
-    /// Makes room for what a node has in memory and on disk at a step.
+    /// Takes a replica's log from its disk, and makes room for it in the grid.
+    pub(super) fn take_row(&mut self, node: NodeId, disk: &mut Vec<Piece>) -> Option<Row> {
+        let row = (self.has_grid && self.cast.kind(node) == Machine::Replica)
+            .then(|| Row::take(disk))??;
+        let need = &mut self.cast.needs[node.index()];
+        need.cells = need.cells.max((row.last() as usize).clamp(1, MOST_CELLS));
+        need.has_fact |= row.fact.is_some();
+        Some(row)
+    }
+
+    /// Makes room for what a node has in memory and on disk.
     pub(super) fn measure(
         &mut self,
-        step: usize,
         node: NodeId,
         health: Option<Health>,
         mut parts: [&[Piece]; 2],
@@ -236,8 +261,10 @@ impl StageNeeds {
                 continue;
             }
             for piece in pieces {
+                let is_tally = matches!(piece, Piece::Item(Item::Tally(_)));
+                self.cast.needs[node.index()].has_more |= !is_tally;
                 if let Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item) = piece {
-                    self.note(step, node, item);
+                    self.note(node, item);
                 }
             }
             for (nth, width) in WIDTHS.into_iter().enumerate() {
@@ -250,7 +277,7 @@ impl StageNeeds {
         }
     }
 
-    fn note(&mut self, step: usize, node: NodeId, item: &Item) {
+    fn note(&mut self, node: NodeId, item: &Item) {
         let scales = &mut self.scales[node.index()];
         match item {
             Item::Lock(lock) => {
@@ -262,12 +289,7 @@ impl StageNeeds {
             Item::Table(_) => self.cast.needs[node.index()].cells = 1,
             Item::Log(cells) => {
                 let need = &mut self.cast.needs[node.index()];
-                need.cells = need.cells.max(cells.len().min(super::log::MOST_CELLS));
-                for cell in cells.iter().filter(|it| it.is_payment) {
-                    if !self.logged.iter().any(|(_, of, known)| *of == node && known == cell) {
-                        self.logged.push((step, node, cell.clone()));
-                    }
-                }
+                need.cells = need.cells.max(cells.len().min(MOST_CELLS));
             }
             _ => {}
         }

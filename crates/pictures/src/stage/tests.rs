@@ -57,7 +57,12 @@ impl Show {
         let to = |it: Envelope| {
             format!("{} for {}: {:?}\n", it.short, self.survey.name(it.at.to), it.post)
         };
-        cards.chain(envelopes.map(to)).collect()
+        let logs = self.grid(moment).map(|grid| grid.spoken + "\n");
+        cards.chain(logs).chain(envelopes.map(to)).collect()
+    }
+
+    fn grid(&self, moment: &Moment) -> Option<GridDrawing> {
+        GridDrawing::of(&self.survey, &self.layout, moment)
     }
 
     /// Asserts that scenes follow each other. In a scene, all its texts are on the stage at once.
@@ -120,7 +125,7 @@ fn two_phase_commit_shows_its_votes_and_its_decision() {
 fn a_committed_deposit_is_seen_being_overwritten() {
     Show::lesson("committed-almost").plays(&[
         &["term 1, deposit 1, committed"],
-        &["term 2, no-op, deposit 1, overwritten", "crashed", "disk stays"],
+        &["term 2, no-op, deposit 1, overwritten", "crashed"],
     ]);
 }
 
@@ -142,15 +147,18 @@ fn a_deadlock_is_a_cycle_of_arrows() {
 #[test]
 fn a_partition_is_one_wall_between_its_groups() {
     let raft = "run agree/raft\nat 0s submit deposit 1\nplay 20 steps\n";
-    for (alone, others, lines) in [("a", ["b", "c"], 1), ("b", ["a", "c"], 2)] {
+    for (alone, others) in [("a", ["b", "c"]), ("b", ["a", "c"])] {
         let cuts =
             others.map(|other| format!("cut replica-{alone} <-> replica-{other}\n")).concat();
         for room in [DESKTOP, PHONE] {
             let mut show = Show::of(&format!("{raft}{cuts}"), Lang::En, room);
             let moment = show.at(show.run.len());
             let [wall] = &moment.walls(&show.layout)[..] else { panic!("one wall") };
-            let Figure::Path(path) = &wall.shapes()[0].figure else { panic!("a path") };
-            assert_eq!((path.matches('M').count(), moment.lone_cuts()), (lines, vec![]));
+            assert_eq!(moment.lone_cuts(), []);
+            for wire in show.layout.wires.iter().filter(|wire| !wire.is_spoke) {
+                let is_crossed = wall.lines.iter().any(|[from, to]| wire.is_crossed(*from, *to));
+                assert_eq!(is_crossed, wall.partition.separates(wire.ends[0], wire.ends[1]));
+            }
         }
     }
 }
@@ -188,11 +196,8 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
                     "{}",
                     script.id
                 );
-                assert!(
-                    !layout.places[..nth].iter().any(|it| it.card.overlaps(&place.card)),
-                    "{}",
-                    script.id
-                );
+                let mut others = layout.places[..nth].iter().map(|it| it.card).chain(layout.grid);
+                assert!(!others.any(|other| other.overlaps(&place.card)), "{}", script.id);
             }
             for moment in &moments {
                 let placed =

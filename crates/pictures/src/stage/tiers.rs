@@ -32,7 +32,7 @@ impl Cast {
             .rfind(|apart| tier.iter().zip(&tier[*apart..]).any(|(a, b)| self.is_wired(*a, *b)))
     }
 
-    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.machines.len() as u8).map(NodeId)
     }
 
@@ -77,24 +77,32 @@ impl Cast {
         all.into_iter().min_by_key(moved).unwrap_or_default()
     }
 
+    pub(super) fn is_customer(&self, node: NodeId) -> bool {
+        matches!(self.kind(node), Machine::Phone | Machine::Shop)
+    }
+
+    /// Lists the machines by their kinds. Customers who never ask and watchers who never look would only take room.
+    pub(super) fn on_stage(&self) -> Vec<NodeId> {
+        let is_silent = self.needs.iter().all(|it| !it.takes_part);
+        let is_needed = |node: &NodeId| {
+            is_silent || self.needs[node.index()].takes_part || !self.kind(*node).is_outside()
+        };
+        let mut all: Vec<NodeId> = Vec::new();
+        for node in self.nodes().filter(is_needed) {
+            all.insert(all.partition_point(|it| self.kind(*it) <= self.kind(node)), node);
+        }
+        all
+    }
+
     fn tiers(&self) -> Tiers {
         // A bank that customers talk to themselves stands with them, outside the system.
         let serves_phones =
             |node| self.nodes().any(|it| self.kind(it) == Machine::Phone && self.talks(it, node));
         let asks = |node: &NodeId| match self.kind(*node) {
             Machine::Bank => serves_phones(*node),
-            kind => matches!(kind, Machine::Phone | Machine::Shop),
+            _ => self.is_customer(*node),
         };
-        // Customers who never ask and watchers who never look would only take room.
-        let is_silent = self.needs.iter().all(|it| !it.takes_part);
-        let is_extra = |node: &NodeId| self.kind(*node).is_outside();
-        let cast = self
-            .nodes()
-            .filter(|it| is_silent || self.needs[it.index()].takes_part || !is_extra(it));
-        let mut rest: Vec<NodeId> = Vec::new();
-        for node in cast {
-            rest.insert(rest.partition_point(|it| self.kind(*it) <= self.kind(node)), node);
-        }
+        let mut rest = self.on_stage();
         let mut tiers = Tiers::new();
         while let Some(&first) = rest.first() {
             let is_near = |node: &&NodeId| match tiers.last() {

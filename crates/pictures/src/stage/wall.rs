@@ -17,12 +17,15 @@ const REACH: f64 = 40.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wall {
     pub partition: Partition,
-    lines: Vec<[Point; 2]>,
+    pub(super) lines: Vec<[Point; 2]>,
 }
 
 impl Wall {
     /// Draws straight lines between the groups where there is a way, and otherwise around each card of the smaller one.
     pub(super) fn of(layout: &Layout, partition: &Partition) -> Wall {
+        if partition.0.iter().flatten().all(|node| layout.ring.contains(node)) {
+            return Wall { partition: partition.clone(), lines: wedges(layout, &partition.0[0]) };
+        }
         let cards = partition.0.each_ref().map(|group| {
             group.iter().filter_map(|it| Some(layout.place(*it)?.card)).collect::<Vec<_>>()
         });
@@ -80,6 +83,28 @@ fn straight(cards: &[Vec<Rect>; 2], wires: &[Point], upright: bool) -> Option<Ve
     between.collect()
 }
 
+/// Cuts each run of neighbours out of the ring, like a piece of cake.
+fn wedges(layout: &Layout, group: &[NodeId]) -> Vec<[Point; 2]> {
+    let count = layout.ring.len();
+    let is_in = |nth: usize| group.contains(&layout.ring[nth % count]);
+    let at = |nth: f64, out: f64| {
+        let (x, y) = layout.on_ring(nth / count as f64, out);
+        (x.clamp(0.0, layout.size.0), y.clamp(0.0, layout.size.1))
+    };
+    if count == 2 {
+        let ((x, y), reach) = (layout.centre, layout.places[0].card.w.max(90.0));
+        return vec![[(x - reach, y), (x + reach, y)]];
+    }
+    let firsts = (0..count).filter(|nth| is_in(*nth) && !is_in(nth + count - 1));
+    let wedge = |first: usize| {
+        let length = (first..).take_while(|nth| is_in(*nth)).count() as f64;
+        let (from, to) = (first as f64 - 0.5, first as f64 + length - 0.5);
+        let tip = at((from + to) / 2.0, if group.len() as f64 > length { 0.3 } else { 0.12 });
+        [[at(from, 1.1), tip], [tip, at(to, 1.1)]]
+    };
+    firsts.flat_map(wedge).collect()
+}
+
 fn fence(&Rect { x, y, w, h }: &Rect) -> [[Point; 2]; 4] {
     let (left, top, right, bottom) = (x - 4.0, y - 4.0, x + w + 4.0, y + h + 4.0);
     let corners = [(left, top), (right, top), (right, bottom), (left, bottom)];
@@ -87,17 +112,20 @@ fn fence(&Rect { x, y, w, h }: &Rect) -> [[Point; 2]; 4] {
 }
 
 impl Layout {
-    /// Divides the cards beside a stroke by its sides, if that makes a partition.
+    /// Divides the cards beside a stroke by its sides, if that makes a partition. A stroke through a ring divides all
+    /// of its members, and nobody else.
     pub fn divided(&self, [from, to]: [Point; 2], machines: &[Machine]) -> Option<Partition> {
         let length = (to.0 - from.0).hypot(to.1 - from.1);
         let (dx, dy) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
         let mut groups = [Vec::new(), Vec::new()];
-        for place in &self.places {
+        let is_inner = |wire: &&Wire| wire.ends.iter().all(|end| self.ring.contains(end));
+        let splits_ring = self.wires.iter().filter(is_inner).any(|wire| wire.is_crossed(from, to));
+        for place in self.places.iter().filter(|it| !splits_ring || self.ring.contains(&it.node)) {
             let (x, y) = (
                 place.card.x + place.card.w / 2.0 - from.0,
                 place.card.y + place.card.h / 2.0 - from.1,
             );
-            if (-REACH..length + REACH).contains(&(x * dx + y * dy)) {
+            if splits_ring || (-REACH..length + REACH).contains(&(x * dx + y * dy)) {
                 groups[usize::from(dx * y > dy * x)].push(place.node);
             }
         }

@@ -14,6 +14,22 @@ pub struct Wire {
     pub ends: [NodeId; 2],
     /// A cubic Bézier curve.
     curve: [Point; 4],
+    /// Whether it leads from a customer to a cluster. There are many, so each is drawn only while it matters.
+    pub is_spoke: bool,
+}
+
+impl Place {
+    /// Returns the share of a way from its middle that lies within its disc or card.
+    fn leaving(&self, (dx, dy): Point) -> f64 {
+        match self.is_round {
+            true => (self.head.w / 2.0 + 3.0) / dx.hypot(dy),
+            false => (self.card.w / 2.0 / dx.abs()).min(self.card.h / 2.0 / dy.abs()),
+        }
+    }
+
+    fn middle(&self) -> Point {
+        if self.is_round { self.head.centre() } else { self.card.centre() }
+    }
 }
 
 impl Wire {
@@ -21,6 +37,17 @@ impl Wire {
     pub(super) fn bow(apart: usize, in_rows: bool) -> f64 {
         (apart as f64).sqrt() * if in_rows { 60.0 } else { 170.0 }
             - if in_rows { 25.0 } else { 85.0 }
+    }
+
+    pub(super) fn straight(one: &Place, other: &Place, is_spoke: bool) -> Wire {
+        let (from, to) = (one.middle(), other.middle());
+        let way = (to.0 - from.0, to.1 - from.1);
+        let (first, last) = (one.leaving(way), 1.0 - other.leaving(way));
+        let curve = [0.0, 1.0, 2.0, 3.0].map(|third| {
+            let share = first + (last - first) * third / 3.0;
+            (from.0 + way.0 * share, from.1 + way.1 * share)
+        });
+        Wire { ends: [one.node, other.node], curve, is_spoke }
     }
 
     pub fn path(&self) -> String {
@@ -127,6 +154,7 @@ impl Layout {
         Wire {
             ends,
             curve: [from, (bend, from.1), (bend, to.1), to].map(|it| turned(self.in_rows, it)),
+            is_spoke: false,
         }
     }
 

@@ -169,7 +169,11 @@ impl Books {
 
     /// The payment of this number, to report on.
     pub fn payment(&mut self, id: PaymentId, amount: Cents) -> &mut Payment {
-        let known = self.payments.iter().position(|payment| payment.id == id);
+        // Hundreds of payments stand nearly in the order of their numbers.
+        let (before, after) = self.payments.split_at(self.payments.len().min(id.0 as usize));
+        let is_it = |payment: &Payment| payment.id == id;
+        let known = before.iter().rposition(is_it);
+        let known = known.or_else(|| Some(before.len() + after.iter().position(is_it)?));
         let at = known.unwrap_or_else(|| {
             let settlement = Settlement::NotSubmitted;
             self.payments.push(Payment { id, amount, settlement, bookings: Vec::new() });

@@ -43,7 +43,7 @@ impl Guarantee {
 
 /// A kind of command.
 pub struct Request {
-    /// The button's text. `{}` is the replica that a routed request asks.
+    /// The button's text.
     pub label: Text,
     /// The first words of its commands in scripts.
     pub command: &'static str,
@@ -58,24 +58,21 @@ pub enum Further {
     Retry,
     /// A setting counts the requests.
     Counted(&'static Quantity),
-    /// Each replica has a button. `route` takes the arguments of [`Further::provide`].
-    Routed {
-        most: usize,
-        route: fn(&mut Settings, usize, usize, u8),
+    /// The run takes further commands. `trim` cuts the workload down to its first requests, which are kept.
+    Added {
+        trim: fn(&mut Settings, usize),
     },
 }
 
 impl Further {
-    /// Changes a workload so that it has its `nth` request, from 0. The others of the first `kept` stay as they are.
-    pub fn provide(self, settings: &mut Settings, kept: usize, nth: usize, replica: u8) {
-        match self {
-            Further::Counted(count) if settings.offers(count.name) => {
-                let needed = settings.count_of(count).max(nth as u64 + 1);
-                // A count beyond the range changes nothing.
-                let _ = settings.set(count.name, &needed.to_string());
-            }
-            Further::Routed { route, .. } => route(settings, kept, nth, replica),
-            _ => {}
+    /// Changes a workload so that it has its `nth` request, from 0.
+    pub fn provide(self, settings: &mut Settings, nth: usize) {
+        if let Further::Counted(count) = self
+            && settings.offers(count.name)
+        {
+            let needed = settings.count_of(count).max(nth as u64 + 1);
+            // A count beyond the range changes nothing.
+            let _ = settings.set(count.name, &needed.to_string());
         }
     }
 }

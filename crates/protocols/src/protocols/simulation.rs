@@ -362,11 +362,23 @@ impl Simulation {
             .collect()
     }
 
+    /// Lists the commands that can be given again and again, besides those of the workload.
+    #[doc(hidden)]
+    pub fn further_commands(&self) -> Vec<CommandView> {
+        let view = |(nth, (node, command)): (u16, &(NodeId, Message))| CommandView {
+            nth,
+            node: *node,
+            text: command.words().wire,
+            given: false,
+        };
+        (Action::FIRST_FURTHER..).zip(self.0.protocol().further_commands()).map(view).collect()
+    }
+
     /// Names a command in a word or two.
     #[doc(hidden)]
     pub fn command_label(&self, nth: u16) -> Phrase {
-        match self.0.protocol().commands.get(usize::from(nth)) {
-            Some((_, command)) => label(command, self.0.protocol()),
+        match self.0.command(nth) {
+            Some((_, command)) => label(&command, self.0.protocol()),
             None => nth.into(),
         }
     }
@@ -422,10 +434,7 @@ pub fn call_name(calls: &[String], id: PaymentId) -> Option<&String> {
 fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
     let node = outcome.before.as_ref().map(|(id, _)| *id);
     let command = match step.action {
-        Action::Command(nth) => {
-            let commands = world.protocol().commands();
-            commands.into_iter().nth(usize::from(nth)).map(|(_, command)| command)
-        }
+        Action::Command(nth) => world.command(nth).map(|(_, command)| command),
         _ => None,
     };
     let dialect = world.protocol().dialect;

@@ -7,9 +7,9 @@ use crate::lab::Command;
 use crate::lessons::{Lesson, LessonState, Outcome};
 #[expect(deprecated)]
 pub use crate::page::compat::{LessonProps, lesson_panel};
+use crate::page::film::{FILMS, Film};
 use crate::page::learn::fix::view::fix_it;
 use crate::page::learn::review::view as review;
-use crate::page::opening::FIRST_LESSON;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, Dialog, PlayAct, State};
@@ -33,10 +33,6 @@ const FOR_ME: Text = Text::new("Show me", "替我操作");
 const ABOUT: Text = Text::new("How it works", "工作原理");
 const MESSAGES: Text = Text::new("messages", "消息");
 const SCENARIO: Text = Text::new("Scenario", "场景");
-const SCENARIOS: [(&str, Text); 2] = [
-    (FIRST_LESSON, Text::new("Lock expiry", "锁过期")),
-    ("double-spend", Text::new("Double spend", "双花")),
-];
 
 /// Draws what the run's script says of it. Without a task, `otherwise` is one press away.
 pub(crate) fn task(state: &State, otherwise: &str) -> Html {
@@ -82,7 +78,7 @@ fn heading(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let is_new = is_cover && state.screen.place != Place::Teach && state.done.is_empty();
     html! {
         <div class="story-head">
-            if is_new && SCENARIOS.iter().any(|(id, _)| *id == lesson.id) {
+            if is_new && Film::of(lesson.id).is_some() {
                 { scenarios(lang, lesson, act) }
             } else {
                 { crumb(state) }
@@ -169,7 +165,7 @@ fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
 fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
     html! {
         <div class="systems scenarios" role="group" aria-label={SCENARIO.say(lang)}>
-            for (id, label) in SCENARIOS {
+            for &Film { lesson: id, label, .. } in &FILMS {
                 <button type="button" aria-pressed={(id == lesson.id).to_string()}
                     onclick={on_click(act, Act::Follow(Route::lesson(id).to_string()))}>{ label.say(lang) }</button>
             }

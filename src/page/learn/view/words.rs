@@ -16,12 +16,17 @@ use crate::page::teach::speaker::NOTES;
 use crate::page::teach::view::class::class_here;
 use crate::page::view::board::BoardProps;
 use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
 use crate::page::view::steps::step_told;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui};
 
+const ABOUT_US: Text = Text::new(
+    "Faultline runs real lock and commit protocols. Tap a machine to break one.",
+    "Faultline 运行真实的锁与提交协议。点机器即可注入故障。",
+);
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");
 const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
@@ -48,7 +53,8 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let (is_cover, is_trying) = (lecture.number() == 0, lecture.shows_own_try());
     let presents = state.guise == DisplayMode::Presented;
-    let has_left = !state.is_under_way() && !lecture.arrived();
+    let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
+    let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();
     let breaks_it = lecture.review_task() == Some(ReviewTask::Break) && lecture.position() > 0;
     // The lesson's sentence is about another moment, so the step's own takes its place.
     let is_stepping = (has_left || breaks_it) && !state.playing;
@@ -61,8 +67,11 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let asked = lecture.question(lang).filter(|_| state.shows_question());
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
-        <div class={classes!("words", (has_left && state.playing).then_some("outdated"))}>
+        <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing).then_some("outdated"))}>
             if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lecture.lesson()) }</h2> }
+            if let Some(beat) = beat {
+                <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
+            }
             { review::steps(state, lecture) }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             { step_told(&facts, is_stepping) }
@@ -73,6 +82,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 if let Some(task) = open_task(state, lecture) { { your_turn(state, lecture, task) } }
                 if is_trying { { own_try(state, lecture, act) } }
             </div>
+            if state.film().is_some() { <p class="about-us">{ ABOUT_US.say(lang) }</p> }
             if has_left && !is_cover && !is_trying {
                 <div class="lesson-aside">
                     if !lecture.is_on_its_way() { <p>{ ui.lesson_left }</p> }

@@ -149,7 +149,12 @@ fn play_hurries_through_the_heartbeats_of_a_long_pause() {
     let mut page = Page::of("agree/raft");
     page.0.act(Act::ToEnd);
     page.give(Action::Pause(page.node("replica-c")), Some(Span::s(15)));
-    let watched = page.watch();
+    page.0.act(Act::TogglePlay);
+    let mut watched = 0;
+    while !page.run().is_undisturbed_from_here() {
+        watched += page.0.pause_ms();
+        page.0.act(Act::Tick);
+    }
     assert!(page.run().len() > 500 && watched < 30_000, "{watched} ms");
 }
 

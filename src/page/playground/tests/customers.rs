@@ -13,7 +13,7 @@ impl Page {
     }
 
     /// Reads the line below the first button: `Err` if the button is disabled.
-    fn note(&self) -> Result<String, String> {
+    pub(super) fn note(&self) -> Result<String, String> {
         let button = Button::all(self.run().setup()).remove(0);
         let said = |phrase| narrate::phrase(Lang::En, &phrase);
         button.press(&self.run()).map(|_| said(button.limit(&self.run()))).map_err(said)
@@ -31,14 +31,13 @@ impl Page {
 fn one_gateway_makes_deposits_in_order_at_any_replica() {
     let mut page = Page::of("agree/raft");
     for (number, replica) in (2..).zip(["a", "a", "c", "b", "c"]) {
-        assert_eq!(page.note(), Ok(format!("{} sent, limit 6 per run", number - 1)));
-        page.press(&format!("Deposit at replica-{replica}"));
+        assert_eq!(page.note(), Ok(format!("{} sent, limit 241 per run", number - 1)));
+        page.deposit_at(&format!("replica-{replica}"));
         assert_eq!(
             page.last_sent(),
             format!("gateway-a -> replica-{replica}: POST /deposits/{number}")
         );
     }
-    assert_eq!(page.note(), Err("Limit: 6 per run".into()));
     (0..300).for_each(|_| page.0.act(Act::Step));
     assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
     let (arena, books) = (page.run().setup().entry.arena, page.run().world().books());
@@ -69,9 +68,12 @@ fn a_script_keeps_the_requests_that_it_has_yet_to_make() {
     let mut page = Page::of_script(
         "run agree/raft\nat 0s submit deposit 1\nat 1s submit deposit 2\nplay 1 steps",
     );
-    page.press("Deposit at replica-b");
+    page.deposit_at("replica-b");
     assert_eq!(page.last_sent(), "gateway-a -> replica-b: POST /deposits/3");
-    assert_eq!((page.run().rules().len(), page.note()), (2, Ok("3 sent, limit 6 per run".into())));
+    assert_eq!(
+        (page.run().rules().len(), page.note()),
+        (2, Ok("3 sent, limit 242 per run".into()))
+    );
 }
 
 #[test]

@@ -34,11 +34,20 @@ const LENGTHS: [Span; 6] =
     [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
 const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
+const MOST_DEPOSITS: usize = 3;
+
+fn is_further(made: &Interference) -> bool {
+    made.action().and_then(Action::further).is_some()
+}
 
 pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let all = interference::list(&run, run.len());
-    let own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    let mut own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    // Many deposits would hide the faults.
+    if own.iter().filter(|(_, made)| is_further(made)).count() > MOST_DEPOSITS {
+        own.retain(|(_, made)| !is_further(made));
+    }
     if own.is_empty() && !state.run().can_undo() && run.branch().parent.is_none() {
         return html! { <p class="gloss stage-hint">{ HINT.say(lang) }</p> };
     }

@@ -1,6 +1,7 @@
 //! The components of the Playground.
 
 mod choice;
+pub(crate) mod cluster;
 pub(crate) mod faults;
 pub(crate) mod saviour;
 pub(crate) mod story;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::cluster::ClusterButtons;
 use super::faults::faults;
 use super::saviour::Saviour;
 use super::switches::switches;
@@ -12,7 +13,7 @@ use super::tasks::Tasks;
 use crate::lab::Command;
 use crate::page::code::view::sql;
 use crate::page::learn::view::lesson::task;
-use crate::page::playground::Button;
+use crate::page::playground::{Button, cluster};
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::context::{use_act, use_lang};
@@ -38,7 +39,8 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 { task(state, run.look().setup().entry.gloss.say(lang)) }
                 if is_free {
                     if is_bare { { switches(state, act) } }
-                    <Saviour run={run.clone()} />
+                    // It plays the run again and again, which would hold a live one up.
+                    if !(state.playing && state.is_endless()) { <Saviour run={run.clone()} /> }
                     if is_bare {
                         <Tasks run={run.clone()} is_playing={state.playing}>{ made() }</Tasks>
                     } else {
@@ -58,7 +60,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
             if is_free && is_sql {
                 { sql::scheduler(state, act) }
             } else if is_free {
-                <Customers run={run.clone()} />
+                <Customers run={run.clone()} streams={state.playback.streams} />
             }
         </>
     }
@@ -84,29 +86,39 @@ pub(super) fn use_in_sight<T: PartialEq + 'static>(news: Option<T>) -> NodeRef {
     place
 }
 
+#[derive(Properties, PartialEq)]
+struct CustomersProps {
+    run: Run,
+    streams: bool,
+}
+
 #[component]
-fn Customers(PlayProps { run }: &PlayProps) -> Html {
+fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
     let (lang, act) = (use_lang(), &use_act());
     let buttons: Rc<Vec<Button>> = use_memo(run.look().setup().clone(), Button::all);
     let now = run.look();
-    let numbered: Vec<_> = buttons.iter().enumerate().collect();
-    // Buttons with one limit share the line that states it, or says why they are disabled.
-    let kind = |kind: &[(usize, &Button)]| {
-        let (first, button) = kind[0];
-        let (id, obstacle) = (format!("request-{first}"), button.press(&now).err());
+    // The line below a button states its limit, or says why it is disabled.
+    let request = |(nth, button): (usize, &Button)| {
+        let (id, obstacle) = (format!("request-{nth}"), button.press(&now).err());
         html! {
-            <div class="requests">
-                for (nth, button) in kind {
+            <>
+                <div class="requests">
                     <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
-                        onclick={on_click(act, Act::Play(PlayAct::Request(*nth)))}>{ phrase(lang, &button.label) }</button>
+                        onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>{ phrase(lang, &button.label) }</button>
+                    <small {id}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
+                    if obstacle.as_ref().is_some_and(Button::is_limit) {
+                        <button type="button" class="link" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
+                    }
+                </div>
+                if button.adds() && cluster::has_leaders(&now) {
+                    <ClusterButtons run={run.clone()} {streams} can_deposit={obstacle.is_none()} />
                 }
-                <small id={id.clone()}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
-            </div>
+            </>
         }
     };
     html! {
         <div class="customers" role="group" aria-label={CUSTOMERS.say(lang)}>
-            { for numbered.chunk_by(|(_, one), (_, next)| one.shares_limit(next)).map(kind) }
+            { for buttons.iter().enumerate().map(request) }
         </div>
     }
 }

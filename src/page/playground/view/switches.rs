@@ -17,8 +17,8 @@ const TITLE: Text =
 const CURES: Text = Text::new("Cures in use: {} of {}", "已启用的防护措施：{}/{}");
 const ALL: Text = Text::new("All settings", "全部设置");
 const MOST_SHOWN: usize = 2;
-/// The settings that count the members of a cluster.
-const MACHINES: [&str; 2] = ["replicas", "masters"];
+/// The setting that counts Redlock's servers. A cluster's size is chosen on the stage.
+const MASTERS: &str = "masters";
 
 pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
@@ -53,7 +53,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     });
     let counts = setup.entry.knobs.quantities.iter().filter_map(|quantity| {
         let Range::Count { least, most, .. } = quantity.range else { return None };
-        let now = setup.settings.get(quantity.name).filter(|_| MACHINES.contains(&quantity.name))?;
+        let now = setup.settings.get(quantity.name).filter(|_| quantity.name == MASTERS)?;
         let buttons = (least..=most).map(|count| {
             let is_on = now.to_string() == count.to_string();
             let set = Act::Set(quantity.name, count.to_string());

@@ -8,17 +8,22 @@ use crate::protocols::simulation::Simulation;
 #[derive(Clone, Debug)]
 pub(in crate::engine) struct Renumbering {
     nodes: Vec<Option<NodeId>>,
-    commands: Vec<Option<u16>>,
+    /// The old number of each command that both have, and the new one.
+    commands: Vec<(u16, u16)>,
 }
 
 impl Renumbering {
     pub(in crate::engine) fn between(old: &Simulation, new: &Simulation) -> Renumbering {
-        let (names, commands) = (new.names(), new.commands());
+        let all = |world: &Simulation| [world.commands(), world.further_commands()].concat();
+        let (names, commands) = (new.names(), all(new));
         let node = |name| names.iter().position(|it| *it == name).map(|at| NodeId(at as u8));
         let command = |text| commands.iter().find(|it| it.text == text).map(|it| it.nth);
         Renumbering {
             nodes: old.names().into_iter().map(node).collect(),
-            commands: old.commands().into_iter().map(|it| command(it.text)).collect(),
+            commands: all(old)
+                .into_iter()
+                .filter_map(|it| Some((it.nth, command(it.text)?)))
+                .collect(),
         }
     }
 
@@ -64,7 +69,9 @@ impl Renumbering {
     fn action(&self, action: Action) -> Option<Action> {
         Some(match action {
             Action::Elapse => action,
-            Action::Command(nth) => Action::Command((*self.commands.get(usize::from(nth))?)?),
+            Action::Command(nth) => {
+                Action::Command(self.commands.iter().find(|(old, _)| *old == nth)?.1)
+            }
             Action::Deliver(at) => Action::Deliver(self.message(at)?),
             Action::Drop(at) => Action::Drop(self.message(at)?),
             Action::Duplicate(at) => Action::Duplicate(self.message(at)?),

@@ -423,10 +423,11 @@ fn push_changed<T: Clone + PartialEq>(changes: &mut Vec<(u32, T)>, step: u32, va
 fn postings(books: &Books) -> Vec<Posting> {
     let mut postings: Vec<Posting> = Vec::new();
     for payment in &books.payments {
+        let first = postings.len();
         for booking in payment.bookings.iter().filter(|it| it.state != Booked::Refused) {
             let (at, payment, times) =
                 (booking.at, payment.id, u32::from(booking.state == Booked::Done));
-            match postings.iter_mut().find(|known| (known.at, known.payment) == (at, payment)) {
+            match postings[first..].iter_mut().find(|known| known.at == at) {
                 Some(known) => known.times += times,
                 None => postings.push(Posting { at, payment, times }),
             }

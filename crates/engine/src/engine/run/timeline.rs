@@ -172,6 +172,27 @@ impl Timeline {
         planned.into_iter().chain(self.world.horizon()).min()
     }
 
+    /// Lists the steps that come next, without taking them. Beyond the branch's tip, the list ends where a rule
+    /// is due, and knows of none that an event would start.
+    #[doc(hidden)]
+    pub fn steps_ahead(&self) -> impl Iterator<Item = Step> {
+        let recorded = self.branch().log()[self.position..].iter().map(|entry| entry.step);
+        let (mut world, mut now) = (None, self.index().time(self.len()));
+        let natural = (self.len()..).map_while(move |number| {
+            let world = world.get_or_insert_with(|| match self.position == self.len() {
+                true => self.world.clone(),
+                false => self.branch().world(self.len()),
+            });
+            let Choice::Natural(step) = self.branch().director(self.len()).choose(world, now)?
+            else {
+                return None;
+            };
+            now = now + step.wait;
+            world.advance(&step, &mut self.setup.seed.rng(number as u64)).ok().map(|()| step)
+        });
+        recorded.chain(natural)
+    }
+
     /// Tells whether a link has just healed by itself, and the next one heals at the same moment.
     #[doc(hidden)]
     pub fn is_mending(&self) -> bool {

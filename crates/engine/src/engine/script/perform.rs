@@ -235,6 +235,9 @@ impl fmt::Display for Halt {
         }
         write!(f, "'{}' is not possible: ", self.text)?;
         match self.why {
+            MoveError::Refused(Refusal::NoSuchCommand(Action::FIRST_FURTHER..)) => {
+                f.write_str("the run has reached its limit of further requests")?;
+            }
             MoveError::Refused(Refusal::NoSuchCommand(_)) => {
                 let request = self.text.rsplit("submit ").next().unwrap_or_default();
                 write!(f, "{request} can be submitted only once")?;

@@ -162,7 +162,8 @@ impl<'t> Phrase<'_, 't> {
             .map(|instruction| instruction.to_string())
             .chain(commands.iter().cloned());
         Err(if is_command {
-            self.words.fail_at(columns, unknown(Name::Instruction, &text, commands.iter().cloned()))
+            let all = self.vocabulary.all_commands().map(|(_, command)| command.clone());
+            self.words.fail_at(columns, unknown(Name::Instruction, &text, all))
         } else {
             start.fail(unknown(Name::Instruction, first, known))
         })

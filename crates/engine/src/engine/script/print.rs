@@ -109,8 +109,9 @@ impl Vocabulary {
                 format!("fire {} #{}", name(node), u32::from(*timer) + 1)
             }
             Action::Command(nth) => {
-                let command = self.commands.get(usize::from(*nth)).cloned();
-                command.unwrap_or_else(|| format!("command #{}", u32::from(*nth) + 1))
+                let command = self.all_commands().find(|(known, _)| known == nth);
+                let numbered = || format!("command #{}", u32::from(*nth) + 1);
+                command.map_or_else(numbered, |(_, text)| text.clone())
             }
             Action::Crash { node, keep: 0 } => format!("crash {}", name(node)),
             Action::Crash { node, keep } => format!("crash {} keeping {keep}", name(node)),

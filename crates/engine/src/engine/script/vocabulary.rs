@@ -3,7 +3,7 @@
 use super::error::{ErrorKind, Name};
 use super::task::{About, questions};
 use crate::catalog::Setup;
-use crate::kernel::NodeId;
+use crate::kernel::{Action, NodeId};
 use crate::ledger::{Law, PaymentId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,6 +12,8 @@ pub struct Vocabulary {
     pub verbs: Vec<&'static str>,
     /// What customers can ask for.
     pub commands: Vec<String>,
+    /// What they can ask for again and again.
+    pub(super) further: Vec<String>,
     pub laws: &'static [Law],
     pub orders: Vec<PaymentId>,
     pub accounts: Vec<String>,
@@ -28,6 +30,7 @@ impl Vocabulary {
             questions: questions(&world, &verbs),
             verbs,
             commands: world.commands().into_iter().map(|command| command.text).collect(),
+            further: world.further_commands().into_iter().map(|command| command.text).collect(),
             laws: world.laws(),
             orders: books.payments.iter().map(|order| order.id).collect(),
             accounts: books.accounts.iter().map(|account| account.owner.to_string()).collect(),
@@ -54,7 +57,12 @@ impl Vocabulary {
     }
 
     pub(super) fn command(&self, text: &str) -> Option<u16> {
-        (0..).zip(&self.commands).find(|(_, command)| *command == text).map(|(nth, _)| nth)
+        self.all_commands().find(|(_, command)| *command == text).map(|(nth, _)| nth)
+    }
+
+    /// Lists the commands of the workload and the further ones, with their numbers.
+    pub(super) fn all_commands(&self) -> impl Iterator<Item = (u16, &String)> + Clone {
+        (0..).zip(&self.commands).chain((Action::FIRST_FURTHER..).zip(&self.further))
     }
 
     pub(super) fn law(&self, word: &str) -> Result<Law, ErrorKind> {

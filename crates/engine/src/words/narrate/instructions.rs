@@ -195,6 +195,9 @@ fn action_phrase(
             Text::new("fire {}’s timer number {} now", "让 {} 的第 {} 个定时器立即触发"),
             vec![node(id), ordinal(timer)],
         ),
+        Action::Command(Action::FIRST_FURTHER..) => {
+            (Text::new("send a further request", "追加一个请求"), vec![])
+        }
         Action::Command(nth) => (
             Text::new("send the customer’s request {}", "发出用户的第 {} 个请求"),
             vec![ordinal(nth)],

@@ -2,7 +2,7 @@
 
 use super::units::{name, ordinal, span};
 use crate::engine::Misfire;
-use crate::kernel::Refusal;
+use crate::kernel::{Action, Refusal};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -69,6 +69,13 @@ pub fn refusal(lang: Lang, names: &[String], refusal: &Refusal) -> String {
                 "{} 没有这个正在运行的定时器。请选择它泳道上画出的定时器。",
             ),
             vec![node(id)],
+        ),
+        Refusal::NoSuchCommand(Action::FIRST_FURTHER..) => (
+            Text::new(
+                "This run has reached its limit of further requests. Begin again for more.",
+                "这次运行追加的请求已达上限。如需更多，请重新开始。",
+            ),
+            vec![],
         ),
         Refusal::NoSuchCommand(_) => (
             Text::new(

@@ -43,7 +43,7 @@ pub fn why_refused(
         }
     };
     match why {
-        Refusal::NoSuchCommand(_) => {
+        Refusal::NoSuchCommand(..Action::FIRST_FURTHER) => {
             let command = Vocabulary::of(run.setup()).say(instruction);
             let text = Text::new("{} can be submitted only once", "同一个请求只能提交一次");
             fill(text.say(lang), &[command.trim_start_matches("submit ")])

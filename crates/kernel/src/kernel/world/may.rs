@@ -27,10 +27,12 @@ impl<P: Protocol> World<P> {
                 _ => Err(Refusal::NotUp(node)),
             },
             Action::Command(nth) => {
-                if usize::from(nth) >= self.state.given.len() || self.was_given(nth) {
-                    return Err(Refusal::NoSuchCommand(nth));
-                }
-                let (node, _) = self.protocol.commands().swap_remove(usize::from(nth));
+                let is_open = match action.further() {
+                    Some(_) => self.further_given() < self.protocol.most_further_commands(),
+                    None => !self.was_given(nth),
+                };
+                let command = is_open.then(|| self.command(nth)).flatten();
+                let (node, _) = command.ok_or(Refusal::NoSuchCommand(nth))?;
                 if self.existing(node)?.life.is_up() { Ok(()) } else { Err(Refusal::NotUp(node)) }
             }
             Action::Crash { node, .. } => match self.existing(node)?.life {

@@ -1,4 +1,4 @@
-//! Replicated logs on their cards.
+//! Clusters: their ring, and the grid of their logs.
 
 use super::*;
 
@@ -6,8 +6,8 @@ use super::*;
 fn an_entry_has_the_colour_of_its_term_and_is_filled_once_it_is_committed() {
     let mut show = Show::lesson("committed-almost");
     let mut seen = Vec::new();
-    for card in show.moments().iter().flat_map(|moment| show.cards(moment)) {
-        let boxes = shapes(&card).filter(|shape| matches!(shape.figure, Figure::Box { .. }));
+    for grid in show.moments().iter().filter_map(|moment| show.grid(moment)) {
+        let boxes = grid.shapes.iter().filter(|shape| matches!(shape.figure, Figure::Box { .. }));
         seen.extend(boxes.map(|shape| (shape.colour, shape.paint)));
     }
     for term in ["s-term-1", "s-term-2"] {
@@ -16,19 +16,64 @@ fn an_entry_has_the_colour_of_its_term_and_is_filled_once_it_is_committed() {
     }
 }
 
+/// Lists the left edges of a grid's cells, by the heights of their rows.
+fn cells(grid: &GridDrawing) -> Vec<Vec<i32>> {
+    let mut rows = std::collections::BTreeMap::<i32, Vec<i32>>::new();
+    for shape in grid.shapes.iter().filter(|shape| shape.colour.starts_with("s-term")) {
+        if let (Figure::Box { rect, .. }, "s-own" | "s-unsure") = (&shape.figure, shape.paint) {
+            rows.entry(rect.y as i32).or_default().push(rect.x as i32);
+        }
+    }
+    rows.into_values().collect()
+}
+
 #[test]
-fn five_entries_are_whole_in_a_window_of_any_size() {
-    let requests: String = (1..=4).map(|nth| format!("at 400ms submit deposit {nth}\n")).collect();
-    let script = format!("run agree/raft\nset deposits 4\n{requests}play 600ms");
+fn long_logs_show_their_ends_aligned_by_index_in_a_window_of_any_size() {
+    let deposits = |count| "submit deposit at replica-a\nplay 50ms\n".repeat(count);
+    let (first, more, last) = (deposits(2), deposits(25), deposits(2));
+    let script = format!(
+        "run agree/raft\nset replicas 7\nplay 100ms\n{first}crash replica-g\n{more}crash replica-f\n{last}"
+    );
     let mut show = Show::of(&script, Lang::En, DESKTOP);
     let moment = show.at(show.run.len());
     for room in [DESKTOP, (1014.0, 390.0), (960.0, 520.0), (723.0, 392.0), PHONE] {
         show.layout = Layout::of(&show.survey.cast, room);
-        for card in show.cards(&moment).iter().filter(|card| card.spoken.starts_with("replica")) {
-            let deposits = shapes(card).filter(|shape| {
-                matches!(&shape.figure, Figure::Text { text, .. } if text.starts_with("deposit ") && !text.contains('…'))
-            });
-            assert_eq!(deposits.count(), 4, "{room:?}: {}", card.spoken);
+        let grid = show.grid(&moment).unwrap();
+        let [whole, .., behind] = &cells(&grid)[..] else { panic!("{room:?}") };
+        assert!(whole.len() >= 7 && whole[..whole.len() - 2] == *behind, "{room:?}");
+        assert!(grid.spoken.contains("replica-g, ← ends at 3"), "{}", grid.spoken);
+    }
+}
+
+#[test]
+fn clusters_stand_in_a_ring_and_only_those_with_logs_have_a_grid() {
+    for (setup, members, has_grid) in [
+        ("agree/raft\nset replicas 7\nat 0s submit deposit 1", 7, true),
+        ("agree/zab\nat 0s submit deposit 1", 3, true),
+        ("agree/multi-paxos\nat 0s submit deposit 1", 3, true),
+        ("agree/paxos\nset replicas 5\nat 0s submit deposit 1", 5, false),
+        ("lock/ricart-agrawala\nset workers 4\nat 0s submit order 42", 4, false),
+        ("lock/redis\nset workers 4\nat 0s submit order 42", 0, false),
+    ] {
+        for room in [DESKTOP, PHONE] {
+            let Show { layout, .. } = Show::of(&format!("run {setup}"), Lang::En, room);
+            assert_eq!((layout.ring.len(), layout.grid.is_some()), (members, has_grid), "{setup}");
         }
     }
+}
+
+#[test]
+fn a_stroke_through_a_ring_divides_its_members_and_leaves_the_customers_alone() {
+    let show =
+        Show::of("run agree/raft\nset replicas 5\nat 0s submit deposit 1", Lang::En, DESKTOP);
+    let (x, y) = show.layout.centre;
+    let wall = show.layout.divided([(x - 60.0, y), (x + 60.0, y)], &show.survey.cast.machines);
+    let names = wall
+        .unwrap()
+        .0
+        .map(|group| group.iter().map(|it| show.survey.name(*it)).collect::<Vec<_>>());
+    assert_eq!(
+        names,
+        [vec!["replica-c", "replica-d"], vec!["replica-a", "replica-b", "replica-e"]]
+    );
 }

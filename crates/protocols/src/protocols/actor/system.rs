@@ -45,6 +45,8 @@ pub struct System {
     pub(crate) dialect: &'static Dialect,
     /// The requests' own names, such as `redeem(7)`. Empty where the arena numbers them.
     pub(crate) calls: Vec<String>,
+    further: Vec<(NodeId, Message)>,
+    most_further: usize,
 }
 
 impl System {
@@ -66,7 +68,14 @@ impl System {
             interleaves: false,
             dialect: &Dialect::PLAIN,
             calls: Vec::new(),
+            further: Vec::new(),
+            most_further: 0,
         }
+    }
+
+    /// Offers [further commands](Protocol::further_commands), of which a run takes `most` in all.
+    pub(crate) fn taking(self, further: Vec<(NodeId, Message)>, most: usize) -> System {
+        System { further, most_further: most, ..self }
     }
 
     /// Makes the order of timers that are due together a free choice: of a search, or of a person who schedules.
@@ -123,6 +132,14 @@ impl Protocol for System {
 
     fn commands(&self) -> Vec<(NodeId, Message)> {
         self.commands.clone()
+    }
+
+    fn further_commands(&self) -> &[(NodeId, Message)] {
+        &self.further
+    }
+
+    fn most_further_commands(&self) -> usize {
+        self.most_further
     }
 }
 

@@ -11,6 +11,7 @@ mod call;
 #[cfg(test)]
 mod card_tests;
 pub mod chain;
+mod deposits;
 mod dialects;
 pub mod event;
 mod items;
@@ -42,7 +43,7 @@ use crate::text::Text;
 
 pub use laws::LAWS;
 use phone::Phone;
-use shared_gateway::SharedGateway;
+use shared_gateway::{SharedGateway, SubmitAt};
 #[doc(hidden)]
 pub use words::DEPOSIT_AT;
 use words::QUANTITIES;
@@ -98,6 +99,10 @@ fn outcome(deposit: &Payment) -> Outcome {
     Outcome { text, is_bad }
 }
 
+/// The protocols that get nowhere without a majority of their replicas.
+#[doc(hidden)]
+pub const BY_MAJORITY: [&str; 4] = ["paxos", "multi-paxos", "raft", "zab"];
+
 pub const AMOUNT: Cents = Cents::whole(100);
 
 /// A link between replicas in one data centre.
@@ -148,7 +153,7 @@ impl Workload {
 }
 
 /// Builds a simulation of replicas that `replica` makes. Each deposit has its own gateway, and each
-/// gateway asks a different replica first.
+/// gateway asks a different replica first. Further deposits come through the first gateway.
 pub fn open<A: Actor>(
     settings: &Settings,
     between_replicas: Link,
@@ -184,10 +189,10 @@ pub fn open_with<A: Actor>(
     };
     let gateway = |gateway: u8| {
         let name = format!("gateway-{}", letter(gateway));
-        let own = (0..deposits).filter(|nth| gateway_of(*nth) == gateway);
-        match own.clone().count() {
-            1 => Member::new(name, Role::Gateway, errand(gateway)),
-            _ => Member::new(name, Role::Gateway, SharedGateway(own.map(errand).collect())),
+        let planned = (0..deposits).filter(|nth| gateway_of(*nth) == gateway).map(errand).collect();
+        match gateway {
+            0 => Member::new(name, Role::Gateway, SharedGateway::new(planned, deposit(deposits))),
+            _ => Member::new(name, Role::Gateway, errand(gateway)),
         }
     };
     let replica = |nth| Member::new(format!("replica-{}", letter(nth)), Role::Replica, replica());
@@ -200,14 +205,16 @@ pub fn open_with<A: Actor>(
         (NodeId(first + gateway_of(nth)), Message::new(Submit(wire::ERRAND.noun, deposit(nth))))
     };
     let commands = (0..deposits).map(begin).chain(administration).collect();
-    Simulation::new(System::new(settings, &LAWS, members, commands, |from, to| {
+    let further = workload.replicas().map(|at| (NodeId(first), Message::new(SubmitAt(at))));
+    let system = System::new(settings, &LAWS, members, commands, |from, to| {
         let is_outside = from.role == Role::Gateway || to.role == Role::Gateway;
         if is_outside {
             Link { delivery: Delivery::Unordered, latency: (Span::ms(10), Span::ms(20)) }
         } else {
             between_replicas
         }
-    }))
+    });
+    Simulation::new(system.taking(further.collect(), words::MOST_FURTHER_DEPOSITS))
 }
 
 /// Reads the digits of `deposit-at` as replicas, from 0.

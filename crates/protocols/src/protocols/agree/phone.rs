@@ -119,7 +119,7 @@ impl Phone {
     fn on_credited(&self, balance: Cents, cx: &mut Context) {
         change(cx, |screen| {
             screen.known = screen.known.max(balance);
-            screen.reads += 1;
+            screen.reads = screen.reads.saturating_add(1);
             screen.waits = Some(Waits { known: screen.known, asked: 0 });
         });
         cx.happens(READ.asked(cx.disk().reads, vec![]));

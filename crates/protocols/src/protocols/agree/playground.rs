@@ -1,7 +1,4 @@
 //! Free play with a replicated ledger.
-//!
-//! The replica that a deposit asks is a setting (`deposit-at`) and no further command, since a search gives every
-//! command.
 
 use super::words;
 use crate::kernel::NodeId;
@@ -18,9 +15,9 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
     requests: &[Request {
-        label: Text::new("Deposit at {}", "存入 {}"),
+        label: Text::new("Deposit", "存款"),
         command: "submit",
-        further: Further::Routed { most: words::MOST_DEPOSITS, route },
+        further: Further::Added { trim },
     }],
     tries: &[
         Try {
@@ -58,18 +55,11 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     delay: None,
 };
 
-/// Sends a deposit to a replica. Gateways without a deposit to keep leave, so that gateway-a makes the new one.
-fn route(settings: &mut Settings, kept: usize, nth: usize, replica: u8) {
-    let digits = (0..kept.max(nth + 1)).fold(0, |digits, deposit| {
-        let asked =
-            if deposit == nth { replica } else { super::first_asked(settings, deposit as u8) };
-        10 * digits + u64::from(asked) + 1
-    });
+/// Has the gateways without a deposit to keep leave, so that further deposits go on with the next number.
+fn trim(settings: &mut Settings, kept: usize) {
     let gateways = settings.count_of(&words::DEPOSITS).min(kept.max(1) as u64);
-    for (quantity, count) in [(words::DEPOSIT_AT, digits), (words::DEPOSITS, gateways)] {
-        // Both are within their ranges.
-        let _ = settings.set(quantity.name, &count.to_string());
-    }
+    // It is within its range.
+    let _ = settings.set(words::DEPOSITS.name, &gateways.to_string());
 }
 
 fn replicas(world: &Simulation) -> Vec<NodeId> {

@@ -7,7 +7,7 @@ use crate::protocols::wording::{MessageWords, TimerWords, Worded, says};
 use crate::text::Text;
 
 pub const WORKLOAD: [Quantity; 3] = [REPLICAS, DEPOSITS, ASK_AGAIN];
-/// The workload of the built-in protocols, which free play can add deposits to.
+/// The workload of the built-in protocols.
 pub(super) const QUANTITIES: [Quantity; 4] = [REPLICAS, DEPOSITS, DEPOSIT_AT, ASK_AGAIN];
 
 pub(super) const REPLICAS: Quantity = Quantity {
@@ -27,7 +27,8 @@ pub(super) const DEPOSITS: Quantity = Quantity {
     range: Range::Count { default: 2, least: 1, most: 4 },
 };
 
-pub(super) const MOST_DEPOSITS: usize = 6;
+/// The most deposits of a run beyond its workload. The phone numbers its reads with one byte.
+pub(super) const MOST_FURTHER_DEPOSITS: usize = 240;
 
 pub const DEPOSIT_AT: Quantity = Quantity {
     name: "deposit-at",

@@ -5,11 +5,11 @@ use litemap::LiteMap;
 use super::state::{Ballot, Command, Proposal, Proposals, Slot, Stored};
 use super::wire::Packet;
 use crate::kernel::{NodeId, Rule, Span};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
+use crate::ledger::{Cents, Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::{Answer, Request};
 use crate::protocols::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
-use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, deposits, event, items};
 use crate::protocols::card::{Card, Cell, Item};
 use crate::protocols::wording::{Timed, TimerWords};
 use crate::protocols::{Glance, Row};
@@ -162,14 +162,8 @@ impl Actor for Replica {
         });
         score.decided.push((node.id, performed.collect()));
 
-        let credited = node.disk.deposits(slot_out);
-        for deposit in node.disk.deposits(node.disk.last() + 1) {
-            let is_done = credited.contains(&deposit);
-            let state = if is_done { Booked::Done } else { Booked::Pending };
-            // A copy moves no money.
-            let booking = Booking { at: node.id, amount: Cents(0), state };
-            score.books.payment(deposit, AMOUNT).bookings.push(booking);
-        }
+        let known = node.disk.deposits(node.disk.last() + 1);
+        deposits::book(node.id, &node.disk.deposits(slot_out), &known, score);
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -6,6 +6,7 @@ use litemap::LiteMap;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
+use crate::protocols::agree::deposits::Distinct;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::DEPOSIT;
 use crate::protocols::wording::Phrase;
@@ -68,15 +69,13 @@ impl Stored {
 
     /// The deposits in the slots before `end`. Two slots can have the same command: it is performed once.
     pub fn deposits(&self, end: Slot) -> Vec<PaymentId> {
-        let mut deposits = Vec::new();
+        let mut distinct = Distinct::default();
         for command in (1..end).filter_map(|slot| self.command(slot)) {
-            if let Command::Serve { request: Request::Deposit(deposit), .. } = command
-                && !deposits.contains(&deposit)
-            {
-                deposits.push(deposit);
+            if let Command::Serve { request: Request::Deposit(deposit), .. } = command {
+                distinct.add(deposit);
             }
         }
-        deposits
+        distinct.deposits
     }
 }
 

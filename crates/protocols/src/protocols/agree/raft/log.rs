@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
+use crate::protocols::agree::deposits::Distinct;
 use crate::protocols::agree::words::DEPOSIT;
 use crate::protocols::agree::{items, letter};
 use crate::protocols::wording::{Phrase, phrase};
@@ -132,16 +133,19 @@ impl Log {
 
     /// What the snapshot and the entries up to an index come to.
     pub fn ledger(&self, until: Index, has_sessions: bool) -> Ledger {
-        let Ledger { mut credited, mut sessions } = self.snapshot.ledger.clone();
+        let Ledger { mut credited, sessions } = self.snapshot.ledger.clone();
+        let mut sessions = Distinct::of(sessions);
         for (_, entry) in self.entries().take_while(|(index, _)| *index <= until) {
             if let Command::Deposit { deposit, .. } = entry.command
-                && !sessions.contains(&deposit)
+                && !sessions.has(deposit)
             {
                 credited.push(deposit);
-                sessions.extend(has_sessions.then_some(deposit));
+                if has_sessions {
+                    sessions.add(deposit);
+                }
             }
         }
-        Ledger { credited, sessions }
+        Ledger { credited, sessions: sessions.deposits }
     }
 }
 

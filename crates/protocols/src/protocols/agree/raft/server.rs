@@ -7,13 +7,13 @@ use super::log::{Command, Entry, Index, Ledger, Persistent, Term, replica};
 use super::wire::{Read, Rpc};
 use super::{Options, election, lease};
 use crate::kernel::{NodeId, Rule};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
+use crate::ledger::{Cents, Claim, Claimed, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::words::{
     BALANCE, CANDIDATE, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
 };
-use crate::protocols::agree::{AMOUNT, Workload, event, items};
+use crate::protocols::agree::{AMOUNT, Workload, deposits, event, items};
 use crate::protocols::card::{Card, Cell, Item};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
@@ -261,13 +261,7 @@ impl Actor for Server {
 
         let credited = self.ledger(commit_index, node.disk).credited;
         let known = log.ledger(log.last().index, true).credited;
-        let waits = known.into_iter().filter(|deposit| !credited.contains(deposit));
-        let done = credited.iter().map(|deposit| (*deposit, Booked::Done));
-        for (deposit, state) in done.chain(waits.map(|deposit| (deposit, Booked::Pending))) {
-            // A copy moves no money.
-            let booking = Booking { at: node.id, amount: Cents(0), state };
-            score.books.payment(deposit, AMOUNT).bookings.push(booking);
-        }
+        deposits::book(node.id, &credited, &known, score);
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

@@ -269,6 +269,7 @@ pub(super) const SNAPSHOTS: Switch = Switch {
 
 pub(super) const QUANTITIES: [Quantity; 6] = {
     let [replicas, deposits, deposit_at, ask_again] = agree::QUANTITIES;
+    let replicas = Quantity { range: Range::Count { default: 3, least: 3, most: 7 }, ..replicas };
     [replicas, deposits, deposit_at, ask_again, TRANSFERS, JOINS]
 };
 

@@ -1,0 +1,254 @@
+//! The replicas' logs in one grid: a row for each replica, and a column for each index. Long logs show their ends.
+
+use super::content::Piece;
+use super::items::Column;
+use super::needs::Cast;
+use super::pen::{FAULT, INHERITED, Pen, Point, Shape, WRONG, around, bold, plain};
+use super::{Icon, Layout, Moment, StageNeeds, log};
+use crate::engine::Timeline;
+use crate::engine::index::Posting;
+use crate::kernel::{Action, NodeId};
+use crate::protocols::card::{Cell, Item};
+use crate::protocols::wording::Phrase;
+use crate::scene::GREY;
+use crate::scene::labels::Rect;
+use crate::words::narrate::phrase;
+use crate::words::{Text, stage as words};
+
+const TITLE: Text = Text::new("Logs", "日志");
+const LEGEND: Text = Text::new("filled: committed", "实心：已提交");
+const ENDS_AT: Text = Text::new("← ends at {}", "← 止于 {}");
+
+/// The room for the title and the indexes, for the replicas' initials, and for the fact beside a log.
+const HEAD: f64 = 39.0;
+const INITIALS: f64 = 28.0;
+const FACT: f64 = 58.0;
+const PADDING: f64 = 6.0;
+/// The least and the most distance between columns, and between rows.
+const COLUMN: Point = (29.0, 84.0);
+const ROW: Point = (22.0, 42.0);
+/// An overwritten entry is remembered for so many changes of the books.
+const REMEMBERED: usize = 120;
+
+/// A replica's disk, as the grid shows it.
+pub(super) struct Row {
+    pub(super) cells: Vec<Cell>,
+    is_unsynced: bool,
+    /// A label and its value, such as a vote, and whether a crash could lose it.
+    pub(super) fact: Option<(Phrase, Phrase, bool)>,
+    /// The payments that it has lost to other entries lately.
+    overwritten: Vec<Cell>,
+}
+
+impl Row {
+    /// Takes the log out of a disk's pieces, and the first fact with it.
+    pub(super) fn take(disk: &mut Vec<Piece>) -> Option<Row> {
+        let mut take = |is_it: fn(&Item) -> bool| {
+            let is_wanted =
+                |it: &Piece| matches!(it, Piece::Item(it) | Piece::Unsynced(it) if is_it(it));
+            match disk.remove(disk.iter().position(is_wanted)?) {
+                Piece::Item(item) => Some((item, false)),
+                Piece::Unsynced(item) => Some((item, true)),
+                _ => None,
+            }
+        };
+        let (Item::Log(cells), is_unsynced) = take(|it| matches!(it, Item::Log(_)))? else {
+            return None;
+        };
+        let fact = match take(|it| matches!(it, Item::Fact(..))) {
+            Some((Item::Fact(label, value), is_unsynced)) => Some((label, value, is_unsynced)),
+            _ => None,
+        };
+        Some(Row { cells, is_unsynced, fact, overwritten: Vec::new() })
+    }
+
+    /// Looks back for the last step in which the node dropped a payment from its log.
+    pub(super) fn recall(&mut self, run: &Timeline, node: NodeId) {
+        let changes = run.index().posting_changes();
+        let past = &changes[..changes.partition_point(|(at, _)| *at as usize <= run.position())];
+        let drops = |change: &&[(u32, Vec<Posting>)]| {
+            let step = change[1].0 as usize;
+            run.index().node(step) == Some(node)
+                && matches!(run.branch().log()[step - 1].step.action, Action::Deliver(_))
+                && loses_payment(&change[0].1, &change[1].1, node)
+        };
+        let Some(change) = past.windows(2).rev().take(REMEMBERED).find(drops) else { return };
+        let before = run.branch().world(change[1].0 as usize - 1).card(node).unwrap_or_default();
+        let cells = before.disk.into_iter().flat_map(|item| match item {
+            Item::Log(cells) => cells,
+            _ => Vec::new(),
+        });
+        let is_replaced = |old: &Cell| {
+            // A snapshot, which has no term, keeps what it replaces.
+            let differs =
+                |now: &Cell| now.text != old.text && now.term.is_some() == old.term.is_some();
+            self.at(old.index).is_none_or(differs)
+        };
+        self.overwritten = cells.filter(|old| old.is_payment && is_replaced(old)).collect();
+    }
+
+    fn at(&self, index: u32) -> Option<&Cell> {
+        self.cells.binary_search_by_key(&index, |cell| cell.index).ok().map(|at| &self.cells[at])
+    }
+
+    pub(super) fn last(&self) -> u32 {
+        self.cells.last().map_or(0, |cell| cell.index)
+    }
+}
+
+fn loses_payment(before: &[Posting], after: &[Posting], node: NodeId) -> bool {
+    let mut kept = Vec::new();
+    for posting in after.iter().filter(|posting| posting.at == node) {
+        let number = posting.payment.0 as usize;
+        kept.resize(kept.len().max(number + 1), false);
+        kept[number] = true;
+    }
+    before.iter().any(|it| it.at == node && kept.get(it.payment.0 as usize) != Some(&true))
+}
+
+/// Returns the least size of a cast's grid and the largest: nothing if it has no logs.
+pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
+    let rows = cast.ring().iter().filter(|node| cast.needs[node.index()].cells > 0).count() as f64;
+    let beside = if rows > 0.0 { 2.0 * PADDING + INITIALS + fact_width(cast) } else { 0.0 };
+    let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), HEAD + PADDING + rows * row);
+    (size(7.0 * COLUMN.0, ROW.0), size(13.0 * COLUMN.0, ROW.1))
+}
+
+fn fact_width(cast: &Cast) -> f64 {
+    if cast.needs.iter().any(|need| need.has_fact) { FACT } else { 0.0 }
+}
+
+/// The grid at one moment.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct GridDrawing {
+    pub shapes: Vec<Shape>,
+    /// All that it shows, for screen readers.
+    pub spoken: String,
+}
+
+impl GridDrawing {
+    pub fn of(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Option<GridDrawing> {
+        let (area, mut pen, lang) = (layout.grid?, Pen::default(), survey.lang);
+        let row = |node: &NodeId| Some((*node, moment.nodes[node.index()].row.as_ref()?));
+        let rows: Vec<_> = layout.ring.iter().filter_map(row).collect();
+        pen.rect("s-shelf s-logs", area, 12.0);
+        let (left, right) = (area.x + PADDING, area.x + area.w - PADDING);
+        pen.icon("s-quiet", Icon::DISK, (left + 9.0, area.y + 14.0), 13.0);
+        pen.text("s-ink", bold(14.0), (left + 20.0, area.y + 14.0), 60.0, TITLE.say(lang));
+        let legend = (right - 3.0, area.y + 14.0);
+        pen.text("s-quiet", plain(12.5).right(), legend, area.w - 90.0, LEGEND.say(lang));
+
+        let (x, w) = (left + INITIALS, right - left - INITIALS - fact_width(&survey.cast));
+        let last = rows.iter().map(|(_, row)| row.last()).max().unwrap_or(0);
+        let longest = survey.cast.needs.iter().map(|need| need.cells).max().unwrap_or(0) as u32;
+        let columns = last.max(longest).clamp(3, ((w / COLUMN.0) as u32).max(3));
+        let indexes = last.saturating_sub(columns) + 1..=last.max(columns);
+        let apart = (w / f64::from(columns)).min(COLUMN.1);
+        let high = (area.h - HEAD - PADDING) / rows.len() as f64;
+        let place = |index: u32, nth: usize| Rect {
+            x: x + apart * f64::from(index - indexes.start()),
+            y: area.y + HEAD + high * nth as f64,
+            w: apart - 3.0,
+            h: high - 3.0,
+        };
+        let spoken = pen.spoken.len();
+        for index in indexes.clone() {
+            let above = (place(index, 0).centre().0, area.y + HEAD - 8.0);
+            pen.text("s-quiet", plain(12.5).centred(), above, apart, &index.to_string());
+        }
+        if let Some((label, ..)) = rows.iter().find_map(|(_, row)| row.fact.as_ref()) {
+            let above = (right - FACT / 2.0, area.y + HEAD - 8.0);
+            pen.text("s-quiet", plain(12.5).centred(), above, FACT, &phrase(lang, label));
+        }
+        pen.spoken.truncate(spoken);
+
+        for (nth, (node, row)) in rows.into_iter().enumerate() {
+            let first = place(*indexes.start(), nth);
+            let y = first.centre().1;
+            let mut column = Column::new(&mut pen, survey, node, (0.0, 0.0), 0.0);
+            column.guilty = moment.marks(node).map(|mark| mark.subject).collect();
+            column.initial(node, (left + 11.0, y), true);
+            if (1..*indexes.start()).contains(&row.last()) {
+                let text = column.said(&ENDS_AT.with([row.last().into()]));
+                column.pen.text("s-quiet", plain(13.5), (x, y), w, &text);
+            }
+            for cell in indexes.clone().filter_map(|index| row.at(index)) {
+                column.grid_cell(cell, place(cell.index, nth));
+            }
+            for old in row.overwritten.iter().filter(|old| indexes.contains(&old.index)) {
+                column.overwritten(old, place(old.index, nth));
+            }
+            if row.is_unsynced {
+                column.unsynced(Rect { w: w - 3.0, ..first });
+            }
+            if let Some(fact) = &row.fact {
+                column.fact(fact, Rect { x: right - FACT, w: FACT, ..first });
+            }
+        }
+        for shape in pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
+            shape.colour = moment.alarm();
+        }
+        Some(GridDrawing { spoken: pen.spoken.join(", "), shapes: pen.shapes })
+    }
+}
+
+impl Column<'_> {
+    /// Draws a cell with its term and its text, or in less room with one of them.
+    fn grid_cell(&mut self, cell: &Cell, place: Rect) {
+        if place.w > 58.0 && place.h > 30.0 {
+            return self.cell(cell, place, false);
+        }
+        let (ink, text) = (self.cell_ground(cell, place), self.said(&cell.text));
+        let term = cell.term.map(|(word, term)| (self.said(&word.with([term.into()])), term));
+        let short = match &term {
+            Some((_, term)) if place.w > 70.0 => format!("{term} · {text}"),
+            Some((_, term)) => term.to_string(),
+            None if place.w > 44.0 => text.clone(),
+            None => log::number(&text).to_owned(),
+        };
+        let spoken = self.pen.spoken.len();
+        self.pen.text(ink, bold(13.5).centred(), place.centre(), place.w - 3.0, &short);
+        self.pen.spoken.truncate(spoken);
+        self.pen.spoken.extend(term.map(|(said, _)| said).into_iter().chain([text]));
+        if cell.is_committed {
+            self.pen.say(words::COMMITTED.say(self.survey.lang));
+        }
+    }
+
+    /// Hangs the payment that a place once held at its corner, struck out.
+    fn overwritten(&mut self, old: &Cell, place: Rect) {
+        self.pen.colour = WRONG;
+        let text = self.said(&old.text);
+        let term = old.term.filter(|_| place.w < 58.0).map(|(_, term)| term.to_string());
+        let shown =
+            term.as_deref().unwrap_or(if place.w < 58.0 { log::number(&text) } else { &text });
+        let (w, spoken) = (bold(11.5).width(shown) + 8.0, self.pen.spoken.len());
+        let centre = (place.x + place.w - w / 2.0 + 3.0, place.y + place.h - 2.0);
+        self.pen.rect("s-tinted s-askew", around(centre, w, 14.0), 4.0);
+        self.pen.text("s-own s-askew", bold(11.5).centred(), centre, w, shown);
+        self.pen.spoken.truncate(spoken);
+        self.pen.say(&text);
+        self.pen.say(words::OVERWRITTEN.say(self.survey.lang));
+    }
+
+    fn unsynced(&mut self, area: Rect) {
+        self.pen.colour = FAULT;
+        self.pen.rect("s-dashed", area, 7.0);
+        self.pen.say(words::UNSYNCED.say(self.survey.lang));
+    }
+
+    /// Draws a fact's value: a machine by its initial.
+    fn fact(&mut self, (label, value, is_unsynced): &(Phrase, Phrase, bool), place: Rect) {
+        let (label, value) = (self.said(label), self.said(value));
+        self.pen.say(&label);
+        self.pen.colour = GREY;
+        match self.survey.cast.named(&value) {
+            Some(node) => self.initial(node, place.centre(), false),
+            None => self.pen.text("s-ink", bold(13.5).centred(), place.centre(), place.w, &value),
+        }
+        if *is_unsynced {
+            self.unsynced(around(place.centre(), 34.0, place.h.min(24.0)));
+        }
+        self.pen.colour = INHERITED;
+    }
+}

@@ -1,0 +1,86 @@
+//! The films of the first screen: a lesson's cover plays to its damage, with a few words for each beat.
+
+use super::opening::FIRST_LESSON;
+use super::state::{DisplayMode, State};
+use crate::words::Text;
+
+pub(super) struct Film {
+    pub(super) lesson: &'static str,
+    /// The text of its button.
+    pub(super) label: Text,
+    beats: &'static [Beat],
+}
+
+pub(super) struct Beat {
+    /// The step after which it begins. The next beat ends it, or else the damage.
+    from: usize,
+    /// Its length, but for the time that a lease takes to drain.
+    ms: u16,
+    pub(super) words: Text,
+}
+
+const fn beat(from: usize, ms: u16, en: &'static str, zh: &'static str) -> Beat {
+    Beat { from, ms, words: Text::new(en, zh) }
+}
+
+pub(super) static FILMS: [Film; 2] = [
+    Film {
+        lesson: FIRST_LESSON,
+        label: Text::new("Lock expiry", "锁过期"),
+        beats: &[
+            beat(0, 2_200, "One order, two workers, one lock.", "一笔订单，两个 worker，一把锁。"),
+            beat(4, 1_500, "worker-a has the lock.", "worker-a 拿到了锁。"),
+            beat(5, 1_500, "Then it freezes.", "随即它卡住了。"),
+            beat(6, 1_300, "Its lease drains away.", "租约一点点耗尽。"),
+            beat(11, 1_500, "The lock goes to worker-b.", "锁到了 worker-b 手里。"),
+            beat(14, 2_200, "Now both think they hold it.", "现在两个都以为锁在自己手里。"),
+            beat(18, 1_800, "worker-b charges Alice.", "worker-b 向 Alice 扣款。"),
+            beat(23, 2_600, "worker-a wakes, and charges again.", "worker-a 醒来，又扣了一次。"),
+        ],
+    },
+    Film {
+        lesson: "double-spend",
+        label: Text::new("Double spend", "双花"),
+        beats: &[
+            beat(0, 2_200, "100.00, and two payments at once.", "余额 100.00，两笔付款同时到。"),
+            beat(2, 2_400, "app-a checks: enough for 80.00.", "app-a 一查：够付 80.00。"),
+            beat(5, 2_400, "app-b checks: enough for 70.00.", "app-b 一查：够付 70.00。"),
+            beat(8, 3_800, "app-a subtracts, and commits.", "app-a 扣款并提交。"),
+            beat(18, 3_400, "app-b subtracts, too.", "app-b 也照样扣款。"),
+        ],
+    },
+];
+
+impl Film {
+    pub(super) fn of(lesson: &str) -> Option<&'static Film> {
+        FILMS.iter().find(|film| film.lesson == lesson)
+    }
+}
+
+impl State {
+    /// Finds the film of the cover that is shown. A trainer has other words for it.
+    pub(super) fn film(&self) -> Option<&'static Film> {
+        let film = Film::of(self.run().lecture().filter(|it| it.number() == 0)?.lesson().id);
+        film.filter(|_| self.guise != DisplayMode::Presented && !self.screen.is_home)
+    }
+
+    /// Finds the beat that the film has come to, with its steps and its milliseconds.
+    pub(super) fn beat(&self) -> Option<(&'static Beat, usize, f64)> {
+        let (beats, lecture) = (self.film()?.beats, self.run().lecture()?);
+        let next = beats.partition_point(|beat| beat.from <= lecture.position());
+        let (beat, end) =
+            (&beats[next - 1], beats.get(next).map_or(lecture.target(), |it| it.from));
+        let is_on = self.to_beat && lecture.position() < end;
+        is_on.then(|| (beat, end - beat.from, beat.ms.into()))
+    }
+
+    /// Tells whether a film rests on its damage.
+    pub(super) fn has_film_ended(&self) -> bool {
+        self.film().is_some() && !self.is_short_of_its_beat()
+    }
+
+    pub(super) fn play_film(&mut self) {
+        self.change(|run| run.seek(0));
+        (self.playing, self.to_beat) = (true, true);
+    }
+}

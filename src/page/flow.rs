@@ -1,0 +1,254 @@
+//! The flow of time in Play. It is a way of showing a run's steps, and changes none.
+//!
+//! The run stands at a step, and the stage glides through the [`Leg`] that follows: a wait, or the flight of the messages
+//! that are under way together. At its end the leg's steps are taken. So a fault meets the world that is in sight.
+
+use super::pace::SHORTEST_MS;
+use crate::engine::Timeline;
+use crate::engine::news::is_fault;
+use crate::kernel::{Action, InFlight, NodeId, Span};
+use crate::protocols::card::{Item, Machine};
+use crate::protocols::simulation::Simulation;
+
+/// A shorter wait drains no ring visibly.
+pub(super) const NOTICED: Span = Span::ms(20);
+/// Messages that arrive further apart do not travel together.
+const TOGETHER: Span = Span::ms(100);
+/// One leg has at most so many steps.
+const MOST_STEPS: usize = 64;
+/// A lease that runs out drains for so long, whatever its length.
+const LEASE_MS: f64 = 4_400.0;
+/// A cluster's waits take so many times as long as they are, so that its timers drain evenly.
+const CLUSTER_SLOWER: f64 = 9.0;
+const LONGEST_WAIT_MS: f64 = 5_000.0;
+/// A cluster's messages get faster after so many legs without a wait, as when a log is repaired.
+const CALM_LEGS: u32 = 8;
+
+/// The way from the current step to the next picture.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Leg {
+    pub(super) steps: usize,
+    /// The simulated time until its first step, and until its last.
+    first_wait: Span,
+    pub(super) wait: Span,
+    /// The message of its first step, which a script may deliver early.
+    pub(super) first: Option<InFlight>,
+    /// Whether it stands for many repeats, and so ends at the first step that is none.
+    pub(super) is_hurried: bool,
+    /// Its length at the usual speed.
+    pub(super) ms: f64,
+    /// The share of it that was done at a time of day, and its speed since.
+    done: f64,
+    since_ms: f64,
+    pub(super) tempo: f64,
+}
+
+/// A slower flow, while somebody chooses a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Hold {
+    Slow,
+    /// An envelope would arrive meanwhile.
+    Stop,
+}
+
+/// What the length of a leg depends on, besides the run.
+#[derive(Clone, Copy)]
+pub(super) enum Mood {
+    /// Step by step, with time to read what matters.
+    Watched,
+    /// The same for a cluster that goes on for ever. It has this long for a flight.
+    Live(f64),
+    /// So many steps are to take so long in all. Only a lease may add to that.
+    Timed { steps: usize, ms: f64 },
+}
+
+/// What playback remembers from leg to leg.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct Pacer {
+    /// The most that was left of each lease.
+    leases: Vec<Lease>,
+    legs_since_wait: u32,
+}
+
+#[derive(Clone, PartialEq)]
+struct Lease {
+    node: NodeId,
+    /// The name of its timer, or empty for one on a card.
+    name: String,
+    left: Span,
+}
+
+impl Leg {
+    /// Finds the steps that the next picture stands for: at `least` so many, and at `most`.
+    fn of(run: &Timeline, least: usize, most: usize) -> Leg {
+        let flights = run.world().world().network().flights();
+        let mut flying: Vec<_> = flights.map(|(at, flight)| (at, flight.remaining)).collect();
+        let wait = run.next_in().unwrap_or_default();
+        let mut leg = Leg {
+            steps: 1,
+            first_wait: wait,
+            wait,
+            first: None,
+            is_hurried: false,
+            ms: 0.0,
+            done: 0.0,
+            since_ms: 0.0,
+            tempo: 0.0,
+        };
+        let mut is_together = true;
+        for (nth, step) in run.steps_ahead().take(most).enumerate() {
+            let wait = if nth == 0 { step.wait } else { leg.wait + step.wait };
+            let message = if let Action::Deliver(at) = step.action { Some(at) } else { None };
+            if nth == 0 {
+                (leg.first_wait, leg.first) = (wait, message);
+            }
+            let arrives = |(at, left): &(InFlight, Span)| {
+                message.is_some_and(|it| (it.from, it.to) == (at.from, at.to)) && *left <= wait
+            };
+            let old = flying.iter().position(arrives).map(|at| flying.remove(at));
+            is_together &= old.is_some() && wait <= leg.first_wait + TOGETHER;
+            if nth >= least && !is_together {
+                break;
+            }
+            (leg.steps, leg.wait) = (nth + 1, wait);
+        }
+        leg
+    }
+
+    /// Returns the share that is done at a time of day.
+    pub(super) fn share(&self, now_ms: f64) -> f64 {
+        (self.done + (now_ms - self.since_ms) * self.tempo / self.ms).clamp(0.0, 1.0)
+    }
+
+    /// Returns the simulated time that has passed since the current step.
+    pub(super) fn passed(&self, now_ms: f64) -> Span {
+        Span::us((self.wait.as_us() as f64 * self.share(now_ms)) as u64)
+    }
+
+    /// Returns the wait before a fault that is made now: none during a flight, so that it follows its cue.
+    pub(super) fn wait_for_fault(&self, now_ms: f64) -> Span {
+        let passed = Span::ms(self.passed(now_ms).min(self.first_wait).as_ms());
+        if passed < NOTICED { Span::ZERO } else { passed }
+    }
+
+    /// Returns the milliseconds from its last change of speed to its end. `None` while it stands.
+    pub(super) fn left_ms(&self) -> Option<u32> {
+        (self.tempo > 0.0).then(|| ((1.0 - self.done) * self.ms / self.tempo) as u32)
+    }
+
+    /// Returns the simulated seconds that pass in a real one.
+    pub(super) fn rate(&self) -> f64 {
+        self.wait.as_s() * 1000.0 * self.tempo / self.ms
+    }
+
+    pub(super) fn set_tempo(&mut self, tempo: f64, now_ms: f64) {
+        if tempo != self.tempo {
+            (self.done, self.since_ms, self.tempo) = (self.share(now_ms), now_ms, tempo);
+        }
+    }
+}
+
+impl Pacer {
+    /// Plans the next leg, of at `most` so many steps.
+    pub(super) fn leg(&mut self, run: &Timeline, mood: Mood, most: usize) -> Leg {
+        let (repeats, shortest) = (run.index().repeats(run.position()), f64::from(SHORTEST_MS));
+        let lease = self.draining(run, repeats);
+        let least = match mood {
+            Mood::Watched => repeats / 2,
+            Mood::Live(_) => 1,
+            Mood::Timed { steps, ms } => (steps as f64 * shortest / ms).ceil() as usize,
+        };
+        let most = most.clamp(1, MOST_STEPS.max(least));
+        let mut leg = Leg::of(run, least.clamp(1, most), most);
+        // A lease is to be seen draining, whatever repeats itself meanwhile.
+        while leg.steps > 1 && lease.is_some_and(|whole| leg.wait.as_us() > whole.as_us() / 8) {
+            leg = Leg::of(run, leg.steps / 2, leg.steps / 2);
+        }
+        self.legs_since_wait = if leg.wait < NOTICED { self.legs_since_wait + 1 } else { 0 };
+        let waited = 90.0 * f64::from((leg.wait.as_ms() + 1).ilog2().min(16));
+        let usual = match mood {
+            Mood::Watched if repeats > 0 => shortest,
+            Mood::Watched => watched_ms(run).max(waited),
+            Mood::Live(flight) => {
+                let hurry = f64::from(self.legs_since_wait.max(CALM_LEGS)) / f64::from(CALM_LEGS);
+                let flight = if leg.first.is_some() { flight / hurry } else { 0.0 };
+                flight.max((leg.wait.as_s() * 1000.0 * CLUSTER_SLOWER).min(LONGEST_WAIT_MS))
+            }
+            Mood::Timed { steps, ms } => ms * leg.steps as f64 / steps as f64,
+        };
+        let drained =
+            lease.map_or(0.0, |whole| LEASE_MS * (leg.wait.as_s() / whole.as_s()).min(1.0));
+        // A lease sets the pace of the waits that it outlasts, so it drains evenly.
+        let is_even = drained >= 2.0 * shortest && leg.first.is_none();
+        leg.ms = if is_even { drained } else { usual.max(drained).max(shortest) };
+        leg.is_hurried = matches!(mood, Mood::Watched) && least > 1;
+        leg
+    }
+
+    /// Returns the full length of the shortest lease that is running out.
+    fn draining(&mut self, run: &Timeline, repeats: usize) -> Option<Span> {
+        let whole = |lease: Lease| {
+            let at = self.leases.iter().position(|known| known.is(&lease)).unwrap_or_else(|| {
+                self.leases.push(lease.clone());
+                self.leases.len() - 1
+            });
+            let whole = lease.left.max(self.leases[at].left);
+            self.leases[at].left = whole;
+            // Nobody knows yet whether it will, but one that was renewed for long will hardly do so.
+            lease.runs_out(run, whole).unwrap_or(repeats < 4 * MOST_STEPS).then_some(whole)
+        };
+        leases(run.world()).into_iter().filter_map(whole).min()
+    }
+}
+
+impl Lease {
+    fn is(&self, other: &Lease) -> bool {
+        (self.node, &self.name) == (other.node, &other.name)
+    }
+
+    /// Tells whether it is neither renewed nor given back, if the run's steps reach that far.
+    fn runs_out(&self, run: &Timeline, whole: Span) -> Option<bool> {
+        let end = run.now() + self.left;
+        let step = run.index().first_after(end.minus(Span::us(1))) - 1;
+        let most = end.minus(run.index().time(step)) + Span::us(whole.as_us() / 16);
+        let goes_on = |later: &Lease| later.is(self) && later.left <= most;
+        let is_still_there = || leases(&run.branch().world(step)).iter().any(goes_on);
+        match step < run.len() {
+            true => Some(is_still_there()),
+            false => (step > run.position() && !is_still_there()).then_some(false),
+        }
+    }
+}
+
+/// Lists the leases that run: timers that end one, and whatever a card shows as running out.
+fn leases(world: &Simulation) -> Vec<Lease> {
+    let mut all = Vec::new();
+    for (node, machine) in (0..).map(NodeId).zip(world.machines()) {
+        let timers = world.timers(node).into_iter().filter(|timer| timer.ends_lease);
+        all.extend(timers.map(|timer| Lease { node, name: timer.name, left: timer.remaining }));
+        // A replica's card has its whole log, and its leases are timers.
+        let card = (machine != Machine::Replica).then(|| world.card(node)).flatten();
+        for item in card.into_iter().flat_map(|card| card.memory.into_iter().chain(card.disk)) {
+            let left = match item {
+                Item::Lock(lock) => lock.left,
+                Item::Slip(slip) => slip.left,
+                _ => None,
+            };
+            all.extend(left.map(|left| Lease { node, name: String::new(), left }));
+        }
+    }
+    all.retain(|lease| !lease.left.is_zero());
+    all
+}
+
+/// Returns the milliseconds for reading about the current step: long for a fault, short for routine.
+fn watched_ms(run: &Timeline) -> f64 {
+    let entry = run.branch().log()[..run.position()].last();
+    if entry.is_some_and(|entry| is_fault(entry.step.action)) {
+        900.0
+    } else if run.is_at_news() {
+        600.0
+    } else {
+        340.0
+    }
+}

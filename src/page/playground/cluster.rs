@@ -1,0 +1,169 @@
+//! A cluster in free play: its size, whether a majority can talk, and the things that one press does to it.
+
+use crate::catalog::{Entry, Setup};
+use crate::engine::partition::Partition;
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, NodeId, Rng, Step};
+use crate::ledger::Claimed;
+use crate::protocols::agree::BY_MAJORITY;
+use crate::protocols::card::Machine;
+use crate::protocols::settings::{Quantity, Range};
+use crate::protocols::simulation::{Health, Simulation};
+use crate::protocols::wording::Phrase;
+use crate::words::Text;
+
+const CAN_TALK: Text = Text::new("{} of {} can talk: a majority", "{}/{} 互通：过半");
+const TOO_FEW: Text = Text::new("{} of {} can talk: no majority", "{}/{} 互通：未过半");
+const STUCK: Text = Text::new(
+    "It takes {} of {} to elect a leader or to commit. Nothing commits now.",
+    "选主和提交都需要 {}/{} 个副本，现在什么都提交不了。",
+);
+const CUT_OFF: Text = Text::new(
+    "{} still takes deposits, but reaches only {} of {}. It cannot commit them.",
+    "{} 仍在接收存款，但只能连通 {}/{} 个副本，无法提交。",
+);
+const LEADS: Text = Text::new(
+    "{} leads. An entry commits once {} of {} have it.",
+    "{} 是领导者。一条日志写入 {}/{} 个副本即可提交。",
+);
+const NO_LEADER: Text = Text::new(
+    "No leader is at work. The first replica to time out stands for election.",
+    "没有在任的领导者。最先超时的副本将发起选举。",
+);
+
+/// The locks that workers agree on among themselves.
+const PEER_LOCKS: [&str; 3] = ["ricart-agrawala", "lamport", "maekawa"];
+/// A replica's patience with its leader. The second timer starts when the first has ended.
+const TIME_OUTS: [&str; 2] = ["leader-silent", "election-timeout"];
+
+pub(crate) fn replicas(world: &Simulation) -> Vec<NodeId> {
+    of_kind(world, Machine::Replica)
+}
+
+fn of_kind(world: &Simulation, kind: Machine) -> Vec<NodeId> {
+    (0..).map(NodeId).zip(world.machines()).filter(|it| it.1 == kind).map(|it| it.0).collect()
+}
+
+pub(super) fn is_peer_lock(entry: &Entry) -> bool {
+    entry.arena.id == "lock" && PEER_LOCKS.contains(&entry.id)
+}
+
+/// Lists the replicas of a run, or the workers of a peer lock. Empty unless there are several.
+pub(crate) fn members(run: &Timeline) -> Vec<NodeId> {
+    let kind = if is_peer_lock(run.setup().entry) { Machine::Worker } else { Machine::Replica };
+    Some(of_kind(run.world(), kind)).filter(|members| members.len() > 1).unwrap_or_default()
+}
+
+/// Finds the setting that counts a cluster's members, with its least and its most.
+pub(super) fn size(setup: &Setup) -> Option<(&'static Quantity, u64, u64)> {
+    let name = if is_peer_lock(setup.entry) { "workers" } else { "replicas" };
+    let quantity = setup.entry.knobs.quantities.iter().find(|it| it.name == name)?;
+    let Range::Count { least, most, .. } = quantity.range else { return None };
+    Some((quantity, least, most))
+}
+
+/// Lists the running replicas that take themselves for the leader, that of the latest term last.
+fn leaders(run: &Timeline) -> Vec<NodeId> {
+    let mut leaders: Vec<(u32, NodeId)> = Vec::new();
+    for claim in run.index().claims(run.position()) {
+        if let Claimed::Leads(term) = claim.kind
+            && claim.lane == claim.whose
+            && run.world().health(claim.lane) == Some(Health::Up)
+        {
+            leaders.insert(leaders.partition_point(|it| it.0 <= term), (term, claim.lane));
+        }
+    }
+    leaders.into_iter().map(|(_, leader)| leader).collect()
+}
+
+/// Tells whether the protocol has leaders: the others have no timer that runs from the start.
+pub(super) fn has_leaders(run: &Timeline) -> bool {
+    run.branch().world(0).horizon().is_some()
+}
+
+pub(super) fn leader(run: &Timeline) -> Option<NodeId> {
+    leaders(run).pop()
+}
+
+/// Returns the cuts that leave the leader, or else the first member, with a minority of its neighbours.
+pub(super) fn split(run: &Timeline) -> Vec<Instruction> {
+    let mut others = members(run);
+    let first = others.iter().position(|node| Some(*node) == leader(run)).unwrap_or(0);
+    others.rotate_left(first);
+    let minority = others.drain(..((others.len() - 1) / 2).max(1)).collect();
+    let wall = Partition([minority, others]);
+    wall.cuts().map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect()
+}
+
+/// Returns the instructions that use up a replica's patience with its leader. Empty if it waits for none.
+pub(crate) fn time_out(world: &Simulation, node: NodeId) -> Vec<Instruction> {
+    let mut world = world.clone();
+    let fire = |name: &str| {
+        let instruction = Instruction::Fire { node, timer: name.into() };
+        world.advance(&Step::now(instruction.resolve(&world).ok()?), &mut Rng::Least).ok()?;
+        Some(instruction)
+    };
+    TIME_OUTS.into_iter().filter_map(fire).collect()
+}
+
+/// The replicas of a protocol that needs a majority of them.
+pub(crate) struct Quorum<'r> {
+    run: &'r Timeline,
+    /// Without those that most others have removed, or not added yet.
+    members: Vec<NodeId>,
+}
+
+impl<'r> Quorum<'r> {
+    pub(crate) fn of(run: &'r Timeline) -> Option<Quorum<'r>> {
+        let entry = run.setup().entry;
+        (entry.arena.id == "agree" && BY_MAJORITY.contains(&entry.id)).then(|| {
+            let (mut members, removed) = (replicas(run.world()), run.world().score().removed);
+            let half = (members.len() - 1) / 2;
+            members.retain(|node| removed.iter().filter(|it| it.1 == *node).count() <= half);
+            Quorum { run, members }
+        })
+    }
+
+    fn needed(&self) -> usize {
+        self.members.len() / 2 + 1
+    }
+
+    /// Counts the running members that a running replica can ask and hear, itself included.
+    fn reach(&self, node: NodeId) -> usize {
+        let (world, cuts) = (self.run.world(), self.run.world().cuts());
+        let talks = |other: &&NodeId| {
+            [(node, **other), (**other, node)]
+                .iter()
+                .all(|link| world.health(link.0) == Some(Health::Up) && !cuts.contains(link))
+        };
+        self.members.iter().filter(talks).count()
+    }
+
+    fn most_talking(&self) -> usize {
+        self.members.iter().map(|node| self.reach(*node)).max().unwrap_or(0)
+    }
+
+    pub(crate) fn has_majority(&self) -> bool {
+        self.most_talking() >= self.needed()
+    }
+
+    /// Says how many can talk.
+    pub(crate) fn count(&self) -> Phrase {
+        let text = if self.has_majority() { CAN_TALK } else { TOO_FEW };
+        text.with([self.most_talking().into(), self.members.len().into()])
+    }
+
+    /// Says in a sentence how the cluster stands. Nothing for a working one that has no leaders at all.
+    pub(crate) fn state(&self) -> Option<Phrase> {
+        let (leaders, names) = (leaders(self.run), self.run.world().names());
+        let name = |node: &NodeId| Phrase::from(&names[node.index()]);
+        let (needed, all) = (Phrase::from(self.needed()), Phrase::from(self.members.len()));
+        let cut_off = leaders.iter().find(|leader| self.reach(**leader) < self.needed());
+        match (cut_off, leaders.last()) {
+            _ if !self.has_majority() => Some(STUCK.with([needed, all])),
+            (Some(old), _) => Some(CUT_OFF.with([name(old), self.reach(*old).into(), all])),
+            (_, Some(leader)) => Some(LEADS.with([name(leader), needed, all])),
+            _ => has_leaders(self.run).then(|| NO_LEADER.into()),
+        }
+    }
+}

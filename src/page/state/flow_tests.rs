@@ -1,0 +1,201 @@
+//! The flow of time in Play, and the films of the first screen.
+
+use super::*;
+use crate::engine::Script;
+use crate::kernel::{Action, TimerChange};
+use crate::lessons::LESSONS;
+use crate::page::film::FILMS;
+use crate::page::flow::Hold;
+use crate::page::message::Message;
+use crate::page::scripts;
+use crate::words::narrate::caption;
+
+fn at(address: &str) -> State {
+    let mut page = State::new(Lang::En, false);
+    page.act(Act::Follow("learn".into()));
+    page.act(Act::Follow(address.into()));
+    page
+}
+
+fn position(page: &State) -> usize {
+    page.run().look().position()
+}
+
+/// Plays until the run rests. Lists each leg's first step, its last, and its milliseconds.
+fn watch(page: &mut State) -> Vec<(usize, usize, u32)> {
+    let mut legs = Vec::new();
+    while page.playing {
+        let (from, ms) = (position(page), page.pause_ms());
+        page.act(Act::Tick);
+        legs.push((from + 1, position(page), ms));
+    }
+    legs
+}
+
+#[test]
+fn each_film_tells_its_beats_slowly_enough_and_rests_on_the_damage_within_20_seconds() {
+    for film in &FILMS {
+        let (mut page, mut beats) = (at(&format!("learn/{}", film.lesson)), Vec::new());
+        while let Some((beat, ..)) = page.beat() {
+            if beats.last().is_none_or(|(words, _)| *words != beat.words.en) {
+                beats.push((beat.words.en, 0));
+            }
+            beats.last_mut().unwrap().1 += page.pause_ms();
+            page.act(Act::Tick);
+        }
+        assert!(beats.iter().all(|(_, ms)| *ms >= 1_400), "{beats:?}");
+        assert!((10_000..=19_500).contains(&beats.iter().map(|it| it.1).sum::<u32>()), "{beats:?}");
+        assert!(page.has_film_ended() && !page.playing && !page.run().look().broken().is_empty());
+        page.act(Act::TogglePlay);
+        assert_eq!((position(&page), page.playing), (0, true), "it plays again");
+    }
+}
+
+#[test]
+fn the_beats_of_the_first_film_begin_with_what_they_tell() {
+    let (mut page, mut told) = (at(""), Vec::<(&str, String)>::new());
+    while let Some((beat, ..)) = page.beat() {
+        if told.last().is_none_or(|(words, _)| *words != beat.words.en) {
+            told.push((beat.words.en, caption(Lang::En, &page.run().look()).unwrap_or_default()));
+        }
+        page.act(Act::Tick);
+    }
+    let cues =
+        ["", "lock", "paused", "bank", "deletes the lock", "worker-b", "charges", "worker-a"];
+    assert_eq!(told.len(), cues.len());
+    assert!(told.iter().zip(cues).all(|((_, caption), cue)| caption.contains(cue)), "{told:#?}");
+}
+
+#[test]
+fn a_touch_takes_over_from_the_film_and_a_fault_goes_on() {
+    let mut page = at("");
+    (0..4).for_each(|_| page.act(Act::Tick));
+    page.update(Message::Hold(Some(Hold::Slow)));
+    page.update(Message::Hold(None));
+    assert!(!page.playing && page.beat().is_some());
+    page.act(tests::crash(1));
+    assert!(page.playing && page.beat().is_none());
+}
+
+#[test]
+fn nothing_begins_by_itself_without_motion_in_wallet_or_from_a_link() {
+    let mut still = State::new(Lang::En, true);
+    still.act(Act::Follow("playground/agree/raft".into()));
+    still.act(tests::crash(1));
+    let (script, end) = scripts::shared(at("playground/lock/redis").run());
+    let linked = at(&scripts::link(&script, None, &end).unwrap());
+    assert_eq!(linked.notice, Some(Notice::Opened));
+    for page in [still, at("playground/wallet/check-then-debit"), linked] {
+        assert!(!page.playing, "{:?}", page.route());
+    }
+}
+
+#[test]
+fn messages_that_are_under_way_together_travel_together_and_the_run_stays_the_same() {
+    let mut page = at("playground/commit/two-phase");
+    let legs = watch(&mut page);
+    let run = page.run().look();
+    let arrived = |step| run.record(step).unwrap().arrived.as_ref().map(|it| it.text.clone());
+    let is_prepare = |step| arrived(step).is_some_and(|text| text.contains("PREPARE"));
+    assert!(
+        legs.iter().any(|(first, last, _)| first < last && (*first..=*last).all(is_prepare)),
+        "{legs:?}"
+    );
+    let stepped = Script::parse("run commit/two-phase\nat 0s submit transfer 7\nplay until quiet");
+    assert_eq!(run.branch().log().len(), stepped.as_ref().unwrap().play().timeline.len());
+    assert_eq!(run.fingerprint(), stepped.unwrap().play().timeline.fingerprint());
+}
+
+#[test]
+fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
+    let (mut seen, mut hasty) = (0, Vec::new());
+    for lesson in LESSONS.iter() {
+        let mut page = at(&format!("learn/{}", lesson.id));
+        page.open_part(lesson.id, 1);
+        let (first, mut legs) = (position(&page), Vec::new());
+        while page.run().lecture().is_some_and(|it| it.shown_run() == 0 && it.number() < it.count())
+        {
+            page.turn(true);
+            page.keep_flowing();
+            if page.run().lecture().is_some_and(|it| it.shown_run() == 0) {
+                legs.extend(watch(&mut page));
+            }
+        }
+        let lecture = page.run().lecture().unwrap();
+        let run = &lecture.timelines()[0];
+        for end in first + 1..=legs.last().map_or(0, |leg| leg.1) {
+            let record = run.record(end).unwrap();
+            let Some(lease) = record.fired.as_ref().filter(|timer| timer.ends_lease) else {
+                continue;
+            };
+            let sets = |step: &usize| {
+                let earlier = run.record(*step).unwrap();
+                // One that a clock's jump ends has not run out.
+                let length = run.index().time(end).minus(run.index().time(*step));
+                let is_it = |(timer, change): &(_, _)| {
+                    timer == lease && *change == TimerChange::Set(length) && !length.is_zero()
+                };
+                earlier.node == record.node && earlier.timers.iter().any(is_it)
+            };
+            let Some(start) = (first..end).rev().filter(|step| *step > 0).find(sets) else {
+                continue;
+            };
+            let within = legs.iter().filter(|(from, to, _)| *to > start && *from <= end);
+            let ms: u32 = within.map(|leg| leg.2).sum();
+            seen += 1;
+            hasty.extend((ms < 4_000).then(|| format!("{}, step {end}: {ms} ms", lesson.id)));
+        }
+    }
+    assert!(seen >= 10 && hasty.is_empty(), "of {seen}: {hasty:#?}");
+}
+
+/// The first film, a second into the long wait of its lease.
+fn draining() -> State {
+    let mut page = at("");
+    while position(&page) < 6 {
+        page.act(Act::Tick);
+    }
+    page.playback.now_ms += 1_000.0;
+    page
+}
+
+#[test]
+fn a_lease_drains_evenly_and_a_pause_keeps_what_is_left() {
+    let mut page = draining();
+    let rate = page.leg().unwrap().rate();
+    page.act(Act::TogglePlay);
+    page.playback.now_ms += 60_000.0;
+    assert_eq!(page.wait_for_fault().as_ms() / 100, 68);
+    page.act(Act::TogglePlay);
+    while position(&page) < 10 {
+        page.act(Act::Tick);
+    }
+    assert!((page.leg().unwrap().rate() / rate - 1.0).abs() < 0.01);
+}
+
+#[test]
+fn a_fault_comes_at_the_time_that_is_in_sight() {
+    let mut page = draining();
+    page.act(Act::Give(vec![Instruction::Do(Action::Resume(NodeId(1)))], None));
+    assert_eq!((position(&page), page.run().look().now().as_ms() / 100), (7, 68));
+    watch(&mut page);
+    assert!(page.run().look().broken().is_empty(), "it has woken up within its lease");
+}
+
+#[test]
+fn a_menu_slows_free_play_and_an_envelopes_menu_or_a_hidden_tab_stops_it() {
+    let mut page = at("playground/agree/raft");
+    let left = |page: &State| page.leg().unwrap().left_ms();
+    let usual = left(&page).unwrap();
+    page.update(Message::Hold(Some(Hold::Slow)));
+    assert_eq!(left(&page).unwrap() / usual, 20);
+    for (stop, go_on) in [
+        (Message::Hold(Some(Hold::Stop)), Message::Hold(None)),
+        (Message::Hidden(true), Message::Hidden(false)),
+    ] {
+        page.update(stop);
+        assert_eq!(left(&page), None);
+        page.update(go_on);
+        assert_eq!(left(&page), Some(usual));
+    }
+}
