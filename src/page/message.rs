@@ -66,7 +66,10 @@ impl State {
             }
             Message::Code(message) => self.in_code(message),
             Message::Act(act) => self.act(act),
-            Message::Playground(choice) => self.choose(choice),
+            Message::Playground(choice) => {
+                self.choose(choice);
+                self.begin_playing();
+            }
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => {

@@ -26,7 +26,7 @@ async function watch(page, target, text, seconds = 40) {
 
 test("the first screen plays its story, rests on the damage, plays it again, and Back returns to it", async () => {
   const { page, close } = await site.open({ first: true, prepare: installClock });
-  await page.getByText("Faultline runs real lock and commit protocols.").waitFor();
+  await page.getByText("Faultline runs real lock, commit and consensus protocols.").waitFor();
   await watch(page, page.locator(".beat"), "Its lease drains away.", 6);
   const left = async () => Number(/(\d+) s left/.exec(await machine(page, "redis").textContent())[1]);
   await pass(page, 500);
@@ -86,7 +86,9 @@ for (const [device, how] of [["a laptop", {}], ["a phone", { width: 390, height:
 }
 
 test("a cluster slows behind a menu, stops in a hidden tab, and outlives a reload", async () => {
-  const { page, close } = await site.open({ first: true, path: "#playground/agree/raft", prepare: installClock });
+  const { page, close } = await site.open({ first: true, path: "#playground", prepare: installClock });
+  await page.getByRole("link", { name: "Raft", exact: true }).click();
+  await button(page, "Stop playing").waitFor();
   const stepsIn = async (seconds) => {
     const { step } = await place(page);
     for (let second = 0; second < seconds; second++) await pass(page, 1000);

@@ -163,10 +163,11 @@ async function liveCluster(site) {
   const { page, close } = await site.open({ first: true, path: "#playground/agree/raft" });
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   for (let replicas = 3; replicas < 7; replicas++) await press("Begin again with one more");
-  await press("Steady deposits");
-  await played(page, FRAMES); // for the compiler
-  console.log("Raft with seven replicas and steady deposits:");
+  await played(page, 2 * FRAMES); // for the compiler
+  console.log("Raft with seven replicas:");
   row("playing, a frame until painted (budget p95 16.7 ms)", await played(page, 4 * FRAMES), 1);
+  await press("Steady deposits");
+  row("the same with steady deposits", await played(page, 4 * FRAMES), 1);
   await page.locator(".transport select").selectOption("8×");
   await page.waitForTimeout((LIVE_S * 1000) / 8);
   await page.locator(".transport select").selectOption("1×");

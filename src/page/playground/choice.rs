@@ -1,7 +1,7 @@
 //! The choice of protocols, and the runs that one can go on with.
 
 use super::playground;
-use crate::catalog::{self, Entry, Setup};
+use crate::catalog::{self, Entry};
 use crate::page::find::Found;
 use crate::page::place::Place;
 use crate::page::run::Run;
@@ -64,7 +64,7 @@ impl State {
             }
             Choice::Protocol(id) => {
                 let Some(entry) = super::find(&id) else { return };
-                let defaults = Setup::of(entry);
+                let defaults = super::opening(entry).setup().clone();
                 let has_them =
                     |run: &Run| run.script().is_none() && *run.look().setup() == defaults;
                 let open = self.played().rfind(|(_, run)| has_them(run)).map(|(at, _)| at);

@@ -2,10 +2,11 @@
 
 use crate::catalog::{Entry, Setup};
 use crate::engine::partition::Partition;
-use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Rng, Step};
+use crate::engine::{By, Instruction, Timeline};
+use crate::kernel::{Action, NodeId, Rng, Span, Step};
 use crate::ledger::Claimed;
 use crate::protocols::agree::BY_MAJORITY;
+use crate::protocols::agree::event::OVERWRITES;
 use crate::protocols::card::Machine;
 use crate::protocols::settings::{Quantity, Range};
 use crate::protocols::simulation::{Health, Simulation};
@@ -22,6 +23,22 @@ const CUT_OFF: Text = Text::new(
     "{} still takes deposits, but reaches only {} of {}. It cannot commit them.",
     "{} 仍在接收存款，但只能连通 {}/{} 个副本，无法提交。",
 );
+const TWO_LEADERS: Text = Text::new(
+    "{} still takes deposits, but reaches only {} of {}. Only {} can commit.",
+    "{} 仍在接收存款，但只能连通 {}/{} 个副本。只有 {} 能提交。",
+);
+const OVERWRITTEN: Text = Text::new(
+    "{}’s entries that never committed are overwritten. The gateway asks again for them.",
+    "{} 上未提交的日志被覆盖。网关会重试这些存款。",
+);
+const REPAIRED: Text = Text::new(
+    "{} is back, and {} sends it what it has missed.",
+    "{} 回来了，{} 把它缺的日志补发给它。",
+);
+const REFUSED: Text = Text::new(
+    "{} has timed out, but gets no pre-votes: the others still hear {}.",
+    "{} 超时了，但拿不到预投票：其他副本仍能收到 {} 的心跳。",
+);
 const LEADS: Text = Text::new(
     "{} leads. An entry commits once {} of {} have it.",
     "{} 是领导者。一条日志写入 {}/{} 个副本即可提交。",
@@ -31,6 +48,8 @@ const NO_LEADER: Text = Text::new(
     "没有在任的领导者。最先超时的副本将发起选举。",
 );
 
+/// What has happened is told for so long.
+const LATELY: Span = Span::ms(400);
 /// The locks that workers agree on among themselves.
 const PEER_LOCKS: [&str; 3] = ["ricart-agrawala", "lamport", "maekawa"];
 /// A replica's patience with its leader. The second timer starts when the first has ended.
@@ -117,7 +136,11 @@ impl<'r> Quorum<'r> {
     pub(crate) fn of(run: &'r Timeline) -> Option<Quorum<'r>> {
         let entry = run.setup().entry;
         (entry.arena.id == "agree" && BY_MAJORITY.contains(&entry.id)).then(|| {
-            let (mut members, removed) = (replicas(run.world()), run.world().score().removed);
+            // A score takes long, and only these settings change who belongs to the cluster.
+            let changed = run.setup().settings.changed();
+            let may_change = changed.iter().any(|set| ["joins", "membership"].contains(&set.name));
+            let removed = if may_change { run.world().score().removed } else { Vec::new() };
+            let mut members = replicas(run.world());
             let half = (members.len() - 1) / 2;
             members.retain(|node| removed.iter().filter(|it| it.1 == *node).count() <= half);
             Quorum { run, members }
@@ -153,6 +176,37 @@ impl<'r> Quorum<'r> {
         text.with([self.most_talking().into(), self.members.len().into()])
     }
 
+    /// Says what has lately happened to a follower of a working leader, if the picture alone would leave one wondering.
+    fn news(&self, leader: NodeId) -> Option<Phrase> {
+        let (run, names) = (self.run, self.run.world().names());
+        let name = |node: NodeId| Phrase::from(&names[node.index()]);
+        let first = run.index().first_after(run.now().minus(LATELY));
+        let has_pre_votes =
+            run.setup().settings.get("pre-vote").is_some_and(|it| it.to_string() == "on");
+        (first..=run.position()).rev().find_map(|step| {
+            let (entry, events) =
+                (run.branch().log()[step - 1], run.index().events_between(step, step));
+            let node =
+                run.index().node(step).filter(|it| *it != leader && self.members.contains(it))?;
+            let had_leader = || {
+                run.index()
+                    .claims(step)
+                    .iter()
+                    .any(|claim| claim.lane == leader && claim.whose == leader)
+            };
+            match (entry.by, entry.step.action) {
+                _ if events.iter().any(|(_, event)| event.verb.name == OVERWRITES.name) => {
+                    Some(OVERWRITTEN.with([name(node)]))
+                }
+                (_, Action::Restart(_)) => Some(REPAIRED.with([name(node), name(leader)])),
+                (By::Hand { .. }, Action::Fire { .. }) if has_pre_votes && had_leader() => {
+                    Some(REFUSED.with([name(node), name(leader)]))
+                }
+                _ => None,
+            }
+        })
+    }
+
     /// Says in a sentence how the cluster stands. Nothing for a working one that has no leaders at all.
     pub(crate) fn state(&self) -> Option<Phrase> {
         let (leaders, names) = (leaders(self.run), self.run.world().names());
@@ -161,8 +215,13 @@ impl<'r> Quorum<'r> {
         let cut_off = leaders.iter().find(|leader| self.reach(**leader) < self.needed());
         match (cut_off, leaders.last()) {
             _ if !self.has_majority() => Some(STUCK.with([needed, all])),
+            (Some(old), Some(new)) if self.reach(*new) >= self.needed() => {
+                Some(TWO_LEADERS.with([name(old), self.reach(*old).into(), all, name(new)]))
+            }
             (Some(old), _) => Some(CUT_OFF.with([name(old), self.reach(*old).into(), all])),
-            (_, Some(leader)) => Some(LEADS.with([name(leader), needed, all])),
+            (_, Some(leader)) => {
+                self.news(*leader).or_else(|| Some(LEADS.with([name(leader), needed, all])))
+            }
             _ => has_leaders(self.run).then(|| NO_LEADER.into()),
         }
     }

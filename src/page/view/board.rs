@@ -13,7 +13,7 @@ use crate::page::run::Run;
 use crate::page::say;
 use crate::page::state::Act;
 use crate::protocols::Arena;
-use crate::words::text::fill;
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui, narrate};
 
 #[derive(Properties, PartialEq)]
@@ -29,6 +29,8 @@ const HEADLINE_LAWS: [Law; 3] =
 
 /// More payments are counted, and only the latest are listed.
 const MOST_NAMED: usize = 6;
+const DEPOSITS: Text = Text::new("Deposits", "存款");
+const REQUESTS: Text = Text::new("Requests", "请求");
 
 /// Writes a headline that counts the payments of each outcome, and names the first of the `broken` laws.
 fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item = Law>) -> String {
@@ -44,7 +46,9 @@ fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item 
         fill(Text::new("{} {}", "{} 笔{}").say(lang), &[&count.to_string(), outcome])
     });
     let breach = broken.take(1).map(|law| law.breach.say(lang).to_owned());
-    counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang))
+    let told = counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang));
+    let what = if arena.id == "agree" { DEPOSITS } else { REQUESTS };
+    labelled(lang, what.say(lang), &told)
 }
 
 /// A headline in which only what went wrong has the colour of errors.

@@ -110,10 +110,9 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
 fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     let world = plan.timeline.world();
     let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
-    let views = nodes.filter_map(move |node| Some((node, world.node(node)?)));
-    views.flat_map(move |(node, view)| {
-        let up = view.health == crate::protocols::simulation::Health::Up;
-        view.timers.into_iter().map(move |timer| {
+    nodes.flat_map(move |node| {
+        let up = world.health(node) == Some(crate::protocols::simulation::Health::Up);
+        world.timers(node).into_iter().map(move |timer| {
             let left = duration(timer.remaining);
             let title = plan.words.phrase(&timer.title);
             TimerTick {

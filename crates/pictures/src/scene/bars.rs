@@ -229,7 +229,6 @@ fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
     if kind == BarKind::Doubt {
         return None;
     }
-    let view = plan.timeline.world().node(lane)?;
-    let ends = view.timers.iter().filter(|timer| timer.ends_lease);
+    let ends = plan.timeline.world().timers(lane).into_iter().filter(|timer| timer.ends_lease);
     ends.map(|timer| timer.remaining).min().map(|left| plan.ahead.x(left))
 }

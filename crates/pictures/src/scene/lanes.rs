@@ -62,14 +62,15 @@ pub(super) fn lanes(plan: &Plan<'_>) -> Vec<Lane> {
 }
 
 fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
-    let view = plan.timeline.world().node(node)?;
+    let world = plan.timeline.world();
+    let (health, rate) = (world.health(node)?, world.world().node(node)?.rate);
     let (words, frame) = (plan.words, plan.frame);
-    let state = match view.health {
+    let state = match health {
         Health::Up => None,
         Health::Paused => Some(words.paused),
         Health::Down => Some(words.crashed),
     };
-    let badge = view.glance.badge.filter(|_| state.is_none());
+    let badge = state.is_none().then(|| world.badge(node)).flatten();
     let badge = badge.map(|badge| words.phrase(&badge));
     let badge = badge.as_deref().or(state).unwrap_or_default();
     // A strip has lanes for the dock alone.
@@ -77,11 +78,11 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     Some(Lane {
         node,
         name: shorten(plan.name(node), Face::Strong, room).unwrap_or_default(),
-        health: view.health,
+        health,
         state,
         colour: plan.colour(node),
         badge: badge.to_owned(),
-        notes: notes(plan, node, view.rate, room),
+        notes: notes(plan, node, rate, room),
         top: frame.lane_top(node),
         line: frame.line(node),
         start: if plan.track.is_whole { 0.0 } else { plan.left() },

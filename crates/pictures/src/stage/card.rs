@@ -280,7 +280,7 @@ impl Painter<'_> {
             right -= 2.0
                 + self.pen.tag(icon, if is_long { long.trim() } else { &value }, (right, y), room);
         }
-        self.past_tags(if is_round { card.x + card.w + 12.0 } else { right });
+        self.past_tags(if is_round { card.x + card.w + 5.0 } else { right });
     }
 
     /// Draws a hollow tag for each fault that is over, to the left of `right`: only its icon where room is short.

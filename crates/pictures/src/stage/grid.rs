@@ -16,7 +16,8 @@ use crate::words::narrate::phrase;
 use crate::words::{Text, stage as words};
 
 const TITLE: Text = Text::new("Logs", "日志");
-const LEGEND: Text = Text::new("filled: committed", "实心：已提交");
+const LEGEND: Text = Text::new("filled: known committed", "实心：已知提交");
+const TERMS: Text = Text::new("terms; filled: known committed", "数字是任期；实心：已知提交");
 const ENDS_AT: Text = Text::new("← ends at {}", "← 止于 {}");
 
 /// The room for the title and the indexes, for the replicas' initials, and for the fact beside a log.
@@ -114,6 +115,11 @@ pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
     (size(7.0 * COLUMN.0, ROW.0), size(13.0 * COLUMN.0, ROW.1))
 }
 
+/// Tells whether a cell has room for its term and its text in words.
+fn is_roomy(cell: Rect) -> bool {
+    cell.w > 58.0 && cell.h > 30.0
+}
+
 fn fact_width(cast: &Cast) -> f64 {
     if cast.needs.iter().any(|need| need.has_fact) { FACT } else { 0.0 }
 }
@@ -135,9 +141,6 @@ impl GridDrawing {
         let (left, right) = (area.x + PADDING, area.x + area.w - PADDING);
         pen.icon("s-quiet", Icon::DISK, (left + 9.0, area.y + 14.0), 13.0);
         pen.text("s-ink", bold(14.0), (left + 20.0, area.y + 14.0), 60.0, TITLE.say(lang));
-        let legend = (right - 3.0, area.y + 14.0);
-        pen.text("s-quiet", plain(12.5).right(), legend, area.w - 90.0, LEGEND.say(lang));
-
         let (x, w) = (left + INITIALS, right - left - INITIALS - fact_width(&survey.cast));
         let last = rows.iter().map(|(_, row)| row.last()).max().unwrap_or(0);
         let longest = survey.cast.needs.iter().map(|need| need.cells).max().unwrap_or(0) as u32;
@@ -151,6 +154,12 @@ impl GridDrawing {
             w: apart - 3.0,
             h: high - 3.0,
         };
+        let has_terms =
+            rows.iter().flat_map(|(_, row)| row.cells.last()).any(|it| it.term.is_some());
+        let legend =
+            if has_terms && !is_roomy(place(*indexes.start(), 0)) { TERMS } else { LEGEND };
+        let corner = (right - 3.0, area.y + 14.0);
+        pen.text("s-quiet", plain(12.5).right(), corner, area.w - 80.0, legend.say(lang));
         let spoken = pen.spoken.len();
         for index in indexes.clone() {
             let above = (place(index, 0).centre().0, area.y + HEAD - 8.0);
@@ -195,7 +204,7 @@ impl GridDrawing {
 impl Column<'_> {
     /// Draws a cell with its term and its text, or in less room with one of them.
     fn grid_cell(&mut self, cell: &Cell, place: Rect) {
-        if place.w > 58.0 && place.h > 30.0 {
+        if is_roomy(place) {
             return self.cell(cell, place, false);
         }
         let (ink, text) = (self.cell_ground(cell, place), self.said(&cell.text));
@@ -219,9 +228,8 @@ impl Column<'_> {
     fn overwritten(&mut self, old: &Cell, place: Rect) {
         self.pen.colour = WRONG;
         let text = self.said(&old.text);
-        let term = old.term.filter(|_| place.w < 58.0).map(|(_, term)| term.to_string());
-        let shown =
-            term.as_deref().unwrap_or(if place.w < 58.0 { log::number(&text) } else { &text });
+        let short = old.term.map_or(log::number(&text).to_owned(), |(_, term)| term.to_string());
+        let shown = if is_roomy(place) { &text } else { &short };
         let (w, spoken) = (bold(11.5).width(shown) + 8.0, self.pen.spoken.len());
         let centre = (place.x + place.w - w / 2.0 + 3.0, place.y + place.h - 2.0);
         self.pen.rect("s-tinted s-askew", around(centre, w, 14.0), 4.0);

@@ -487,7 +487,11 @@ fn record(world: &World, step: &Step, outcome: Outcome<System>) -> StepRecord {
         }),
         changes: outcome.before.map_or_else(Vec::new, |(id, before)| {
             let glance = |node| world.protocol().glance(id, node);
-            world.node(id).map_or_else(Vec::new, |after| changes(glance(&before), glance(after)))
+            // A replica's glance has its whole log, and none of the timers that a heartbeat restarts.
+            let is_replica = world.protocol().members[id.index()].role == Role::Replica;
+            let after =
+                world.node(id).filter(|after| !(is_replica && after.knows_the_same(&before)));
+            after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)))
         }),
     }
 }

@@ -24,8 +24,8 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text, Ui};
 
 const ABOUT_US: Text = Text::new(
-    "Faultline runs real lock and commit protocols. Tap a machine to break one.",
-    "Faultline 运行真实的锁与提交协议。点机器即可注入故障。",
+    "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",
+    "Faultline 运行真实的锁、提交与共识协议。点机器即可注入故障。",
 );
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");

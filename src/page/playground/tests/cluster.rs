@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::engine::Script;
+use crate::ledger::Cents;
 use crate::page::message::Message;
 use crate::page::playground::cluster::{self, Quorum};
 use crate::page::scripts;
@@ -93,6 +94,7 @@ fn a_leader_that_was_away_has_its_log_repaired() {
     assert_eq!(page.logs()[0], "-1? d1? d1?");
     page.give(Action::Restart(page.node("replica-a")), None);
     page.within(15, |page| page.logs()[0] == "-1 d1 d1 -2 d2");
+    assert!(page.says()[1].starts_with("replica-a is back, and replica-"));
     assert_eq!(page.run().branches().len(), 1);
 }
 
@@ -122,10 +124,14 @@ fn the_entries_of_a_leader_among_the_two_are_overwritten() {
         page.logs()[3].starts_with("-1 d1 -2 d2") && !page.logs()[3].contains('?')
     });
     assert!(page.logs()[0].starts_with("-1 d1 d1?"));
-    let old = "replica-a still takes deposits, but reaches only 2 of 5. It cannot commit them.";
-    assert_eq!(page.says(), ["3 of 5 can talk: a majority", old]);
+    let [count, state] = page.says();
+    assert_eq!(count, "3 of 5 can talk: a majority");
+    assert!(
+        state.starts_with("replica-a still takes deposits, but reaches only 2 of 5. Only replica-")
+    );
     page.0.act(Act::Give(wall.iter().filter_map(Instruction::inverse).collect(), None));
     page.within(20, |page| page.logs()[..2].iter().all(|log| log.starts_with("-1 d1 -2 d2")));
+    assert!(page.says()[1].contains("entries that never committed are overwritten"));
     assert_eq!(page.grid().matches("deposit 2, overwritten").count(), 2, "{}", page.grid());
     assert!(page.run().index().breaks().is_empty());
 }
@@ -140,6 +146,24 @@ fn a_replica_that_is_told_to_time_out_stands_first() {
         page.within(5, |page| cluster::leader(&page.run()).is_some());
         assert_eq!(cluster::leader(&page.run()), Some(last), "{id}");
     }
+}
+
+#[test]
+fn a_follower_that_times_out_under_a_working_leader_is_told_to_get_no_pre_votes() {
+    let mut page = Page::five_with_a_leader();
+    let timers = cluster::time_out(page.run().world(), page.node("replica-e"));
+    page.0.act(Act::Give(timers, None));
+    assert!(page.says()[1].starts_with("replica-e has timed out, but gets no pre-votes"));
+    page.within(15, |page| page.says()[1].starts_with("replica-a leads"));
+}
+
+#[test]
+fn the_phone_keeps_up_with_steady_deposits_while_the_first_replica_is_down() {
+    let mut page = Page::five_with_a_leader();
+    page.crash("replica-a");
+    page.0.update(Message::ToggleStream);
+    page.within(200, |page| page.charges() == 20);
+    assert!(page.run().world().books().accounts[0].balance >= Cents::whole(1_600));
 }
 
 #[test]

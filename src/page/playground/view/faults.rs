@@ -36,18 +36,15 @@ const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
 const MOST_DEPOSITS: usize = 3;
 
-fn is_further(made: &Interference) -> bool {
-    made.action().and_then(Action::further).is_some()
-}
-
 pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());
     let all = interference::list(&run, run.len());
     let mut own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
-    // Many deposits would hide the faults.
-    if own.iter().filter(|(_, made)| is_further(made)).count() > MOST_DEPOSITS {
-        own.retain(|(_, made)| !is_further(made));
-    }
+    // More deposits would hide the faults.
+    let mut deposits = 0..MOST_DEPOSITS;
+    own.retain(|(_, made)| {
+        made.action().and_then(Action::further).is_none() || deposits.next().is_some()
+    });
     if own.is_empty() && !state.run().can_undo() && run.branch().parent.is_none() {
         return html! { <p class="gloss stage-hint">{ HINT.say(lang) }</p> };
     }

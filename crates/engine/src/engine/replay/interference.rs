@@ -109,10 +109,7 @@ pub fn list(run: &Timeline, last: usize) -> Vec<Interference> {
     let by_hand = (1..).zip(log).filter_map(|(step, entry)| {
         let By::Hand { lasts } = entry.by else { return None };
         let steps = Some(gesture(log, step)).filter(|steps| steps.start == step)?;
-        let instruction = |step: usize| match log[step - 1].step.action {
-            Action::Fire { .. } => run.instruction(step, &log[step - 1]),
-            action => Instruction::Do(action),
-        };
+        let instruction = |step: usize| run.instruction(step, &log[step - 1]);
         let instructions = steps.clone().map(instruction).collect();
         Some(Interference { source: Source::Hand(steps, entry.step.wait), instructions, lasts })
     });

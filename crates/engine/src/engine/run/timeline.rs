@@ -394,12 +394,13 @@ impl Timeline {
 
     /// What a step did, with a timer's name instead of its number.
     pub(in crate::engine) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
-        let fired = self.record(step).and_then(|record| record.fired.clone());
-        match (entry.step.action, fired) {
-            (Action::Fire { node, .. }, Some(timer)) => {
+        // A record has to be rebuilt, so only a timer asks for it.
+        let fired = || self.record(step)?.fired.clone();
+        match entry.step.action {
+            Action::Fire { node, .. } if let Some(timer) = fired() => {
                 Instruction::Fire { node, timer: timer.name }
             }
-            (action, _) => Instruction::Do(action),
+            action => Instruction::Do(action),
         }
     }
 

@@ -16,6 +16,8 @@ use crate::text::Text;
 
 /// After so many requests alice puts the phone away.
 const MOST_ASKS: u8 = 12;
+/// No workload has more deposits.
+const MOST_PLANNED: u8 = 6;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Phone {
@@ -120,7 +122,10 @@ impl Phone {
         change(cx, |screen| {
             screen.known = screen.known.max(balance);
             screen.reads = screen.reads.saturating_add(1);
-            screen.waits = Some(Waits { known: screen.known, asked: 0 });
+            // In a stream of deposits no read lasts until its time-out, so the next one tries the next replica.
+            let open = screen.waits.filter(|_| screen.reads > MOST_PLANNED);
+            let asked = open.map_or(0, |open| open.asked % self.workload.replicas);
+            screen.waits = Some(Waits { known: screen.known, asked });
         });
         cx.happens(READ.asked(cx.disk().reads, vec![]));
         self.ask(cx);

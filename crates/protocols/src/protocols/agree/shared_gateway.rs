@@ -89,14 +89,13 @@ impl Actor for SharedGateway {
     fn on_message(
         &self,
         asked: &mut Asked,
-        from: NodeId,
+        _: NodeId,
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        if let Some(SubmitAt(replica)) = message.get() {
-            let deposit = self.add(asked, *replica, cx);
-            return self.on_message(asked, from, &Message::new(Submit(ERRAND.noun, deposit)), cx);
-        }
+        let added = message.get().map(|SubmitAt(replica)| self.add(asked, *replica, cx));
+        let submit = added.map(|deposit| Message::new(Submit(ERRAND.noun, deposit)));
+        let message = submit.as_ref().unwrap_or(message);
         let deposit = match (message.get(), message.get()) {
             (Some(Submit(_, deposit)), _)
             | (_, Some(Answer::Credited { deposit, .. } | Answer::Declined { deposit })) => {
