@@ -4,6 +4,7 @@
 //! that are under way together. At its end the leg's steps are taken. So a fault meets the world that is in sight.
 
 use super::pace::SHORTEST_MS;
+use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::news::is_fault;
 use crate::kernel::{Action, InFlight, NodeId, Span};
@@ -65,8 +66,9 @@ pub(super) enum Mood {
 /// What playback remembers from leg to leg.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Pacer {
-    /// The most that was left of each lease.
+    /// The most that was left of each lease under this setup.
     leases: Vec<Lease>,
+    setup: Option<Setup>,
     legs_since_wait: u32,
 }
 
@@ -187,6 +189,9 @@ impl Pacer {
 
     /// Returns the full length of the shortest lease that is running out.
     fn draining(&mut self, run: &Timeline, repeats: usize) -> Option<Span> {
+        if self.setup.as_ref() != Some(run.setup()) {
+            (self.setup, self.leases) = (Some(run.setup().clone()), Vec::new());
+        }
         let whole = |lease: Lease| {
             let at = self.leases.iter().position(|known| known.is(&lease)).unwrap_or_else(|| {
                 self.leases.push(lease.clone());

@@ -100,7 +100,7 @@ test("where something else will open, the first screen is not shown", async () =
 
 for (const { touch, ...viewport } of [...sizes, { width: 1920, height: 1080 }, { width: 412, height: 915, touch: true }]) {
   test(`the program takes over, and nothing moves: ${viewport.width} wide`, async () => {
-    const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch });
+    const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch, reducedMotion: "reduce" });
     const places = () =>
       page.evaluate(() =>
         [...document.querySelectorAll(".lesson-title, .lesson-key, .lesson-nav button, .headline, .controls button")]

@@ -7,6 +7,8 @@ import { after, before, beforeEach, afterEach, test } from "node:test";
 import { expect, installClock, launch, openPanels, root, serve } from "./harness.mjs";
 import { assertSteps } from "./visitor.mjs";
 
+const STILL = { reducedMotion: "reduce" }; // the first screen rests on its damage
+
 let browser, folder, server;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
@@ -75,7 +77,7 @@ const update = (page) =>
   });
 
 test("after the first load the page works without a network, rules' sources and all", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await visit(context);
   server.stop();
   await context.setOffline(true);
@@ -91,7 +93,7 @@ test("after the first load the page works without a network, rules' sources and 
 });
 
 test("kept, the page still saves the diagram, and opens as its address says", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await visit(context);
   for (const [label, name] of [["Timeline as SVG", "faultline-timeline.svg"], ["Stage as PNG", "faultline-stage.png"]]) {
     await page.getByRole("button", { name: "Share" }).first().click();
@@ -106,7 +108,7 @@ test("kept, the page still saves the diagram, and opens as its address says", as
 });
 
 test("on the first visit, too, the rules' sources are there once the page is kept", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await visit(context);
   server.stop();
   await context.setOffline(true);
@@ -117,7 +119,7 @@ test("on the first visit, too, the rules' sources are there once the page is kep
 });
 
 test("a new version comes whole, when it is kept, and only then", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await visit(context);
   deploy("Second");
   await reload(page);
@@ -131,7 +133,7 @@ test("a new version comes whole, when it is kept, and only then", async () => {
 });
 
 test("while another page of the old version is open, both stay with it", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const other = await visit(context);
   const page = await visit(context);
   deploy("Second");
@@ -145,7 +147,7 @@ test("while another page of the old version is open, both stay with it", async (
 });
 
 test("a version that is deployed only in part is refused, and the old one stays", async () => {
-  const context = await browser.newContext();
+  const context = await browser.newContext(STILL);
   const page = await visit(context);
   deploy("Second", { whole: false });
   assert.equal(await update(page), "redundant");

@@ -3,6 +3,7 @@
 use super::{DisplayMode, Notice, State};
 use crate::engine::{PlayError, Timeline};
 use crate::kernel::Span;
+use crate::lessons::LessonState;
 use crate::page::flow::{Hold, Leg, Mood, Pacer};
 use crate::page::pace::SHORTEST_MS;
 use crate::page::place::Place;
@@ -64,9 +65,6 @@ impl State {
 
     /// Plans the next leg if the run plays, and sets its speed. It follows every message.
     pub(in crate::page) fn keep_flowing(&mut self) {
-        if self.playback.leg.as_ref().is_some_and(|(_, run)| !run.is(self.run())) {
-            self.playback.pacer = Pacer::default();
-        }
         if self.leg().is_none() {
             let (run, mood, most) = (self.run().clone(), self.mood(), self.steps_to_beat());
             let leg = self.playing.then(|| self.playback.pacer.leg(&run.look(), mood, most));
@@ -131,6 +129,11 @@ impl State {
         }
         if self.has_film_ended() {
             return self.play_film();
+        }
+        // A reload may have come in the middle of it.
+        let is_before_damage = |it: &LessonState| it.is_on_its_way() && it.position() < it.target();
+        if self.film().is_some() && self.run().lecture().is_some_and(|it| is_before_damage(&it)) {
+            (self.playing, self.to_beat) = (true, true);
         }
         let run = self.run().look();
         let goes_on = run.position() == run.len() && run.broken().is_empty();

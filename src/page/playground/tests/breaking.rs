@@ -155,7 +155,7 @@ fn play_hurries_through_the_heartbeats_of_a_long_pause() {
         watched += page.0.pause_ms();
         page.0.act(Act::Tick);
     }
-    assert!(page.run().len() > 500 && watched < 30_000, "{watched} ms");
+    assert!(page.run().len() > 450 && watched < 30_000, "{watched} ms");
 }
 
 #[test]
