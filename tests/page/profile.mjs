@@ -100,6 +100,7 @@ async function tryEverything() {
   await press(document.body, "Home");
   await drawn();
   delete document.hidden;
+  await send(document, Event, "visibilitychange");
   await seek(5); // the playhead comes to rest by a timer
 }
 
