@@ -14,7 +14,7 @@ pub(super) struct Film {
 pub(super) struct Beat {
     /// The step after which it begins. The next beat ends it, or else the damage.
     from: usize,
-    /// Its length, but for the time that a lease takes to drain.
+    /// The beat's length. A draining lease adds to it.
     ms: u16,
     pub(super) words: Text,
 }

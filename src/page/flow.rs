@@ -36,7 +36,7 @@ pub(crate) struct Leg {
     pub(super) first: Option<InFlight>,
     /// Whether it stands for many repeats, and so ends at the first step that is none.
     pub(super) is_hurried: bool,
-    /// Its length at the usual speed.
+    /// The leg's length at the usual speed.
     pub(super) ms: f64,
     /// The share of it that was done at a time of day, and its speed since.
     done: f64,
@@ -52,7 +52,7 @@ pub(crate) enum Hold {
     Stop,
 }
 
-/// What the length of a leg depends on, besides the run.
+/// The kind of pace, which decides how long a leg takes.
 #[derive(Clone, Copy)]
 pub(super) enum Mood {
     /// Step by step, with time to read what matters.
@@ -63,7 +63,7 @@ pub(super) enum Mood {
     Timed { steps: usize, ms: f64 },
 }
 
-/// What playback remembers from leg to leg.
+/// The planner of legs. It remembers the leases and the waits that it has seen.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Pacer {
     /// The most that was left of each lease under this setup.

@@ -98,12 +98,16 @@ test("where something else will open, the first screen is not shown", async () =
   await close();
 });
 
-for (const { touch, ...viewport } of [...sizes, { width: 1920, height: 1080 }, { width: 412, height: 915, touch: true }]) {
-  test(`the program takes over, and nothing moves: ${viewport.width} wide`, async () => {
-    const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch, reducedMotion: "reduce" });
+const WINDOWS = [...sizes, { width: 1920, height: 1080 }, { width: 412, height: 915, touch: true }];
+const visits = ["reduce", "no-preference"].flatMap((reducedMotion) => WINDOWS.map((size) => ({ ...size, reducedMotion })));
+for (const { touch, reducedMotion, ...viewport } of visits) {
+  test(`the program takes over, and nothing moves: ${viewport.width} wide, motion: ${reducedMotion}`, async () => {
+    const { page, release, close } = await held({ viewport, hasTouch: touch, isMobile: touch, reducedMotion });
+    // The film begins without a verdict.
+    const parts = `.lesson-title, .lesson-key, .lesson-nav button, .controls button${reducedMotion === "reduce" ? ", .headline" : ""}`;
     const places = () =>
-      page.evaluate(() =>
-        [...document.querySelectorAll(".lesson-title, .lesson-key, .lesson-nav button, .headline, .controls button")]
+      page.locator(parts).evaluateAll((all) =>
+        all
           .map((it) => [it.textContent, it.getBoundingClientRect()])
           .filter(([, { width }]) => width > 0)
           .map(([text, { x, y }]) => [text, x, y]),

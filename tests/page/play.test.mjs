@@ -89,7 +89,8 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     const logs = page.locator(".s-grid");
     await stepUntil(logs.filter({ hasText: /deposit 2, committed/ }));
     await onStage(page, /^replica-a, leader/).waitFor();
-    assert.match(await logs.textContent(), /^.*?replica-a, .*?deposit 2(?!, committed)/);
+    const [alone] = (await logs.textContent()).split("replica-b, term");
+    assert.match(alone, /deposit 2(?!, committed)/);
     await expect(page.locator(".tries .done")).toHaveCount(2);
     await close();
   });

@@ -48,7 +48,7 @@ const NO_LEADER: Text = Text::new(
     "没有在任的领导者。最先超时的副本将发起选举。",
 );
 
-/// What has happened is told for so long.
+/// The time for which an overwrite, a restart or a time-out stays in the caption.
 const LATELY: Span = Span::ms(400);
 /// The locks that workers agree on among themselves.
 const PEER_LOCKS: [&str; 3] = ["ricart-agrawala", "lamport", "maekawa"];

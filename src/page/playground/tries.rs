@@ -9,6 +9,7 @@ use crate::protocols::simulation::{Health, Simulation};
 
 /// Only so many of the latest steps by hand are looked at.
 const MOST_BY_HAND: usize = 64;
+/// Only so many of the first further deposits are looked at.
 const MOST_DEPOSITS: usize = 8;
 const PAUSE: Span = Span::s(40);
 

@@ -12,7 +12,7 @@ pub struct Vocabulary {
     pub verbs: Vec<&'static str>,
     /// What customers can ask for.
     pub commands: Vec<String>,
-    /// What they can ask for again and again.
+    /// The further commands, which can be given again and again.
     pub(super) further: Vec<String>,
     pub laws: &'static [Law],
     pub orders: Vec<PaymentId>,

@@ -55,7 +55,7 @@ pub(crate) static PLAYGROUND: Playground = Playground {
     delay: None,
 };
 
-/// Has the gateways without a deposit to keep leave, so that further deposits go on with the next number.
+/// Removes the gateways whose deposits are not kept, so that further deposits go on with the next number.
 fn trim(settings: &mut Settings, kept: usize) {
     let gateways = settings.count_of(&words::DEPOSITS).min(kept.max(1) as u64);
     // It is within its range.
