@@ -86,8 +86,8 @@ fn shows(claims: &[Claim], claim: &Claim, balance: Cents) -> Says {
     differs.map_or(Says::Shows(balance), |original| Says::ShowsBut(balance, original))
 }
 
-/// Why a worker's belief is in doubt. A service's record is right. Without a service, two believers
-/// contradict each other.
+/// Why a worker's belief is in doubt. A service's record is right, whatever the worker's own lease says.
+/// Without a service, two believers contradict each other.
 fn but(claims: &[Claim], worker: NodeId, served: bool) -> Option<But> {
     let is_on_record =
         |worker: NodeId| Claimed::OnRecord.among(claims).any(|record| record.whose == worker);
@@ -101,5 +101,5 @@ fn but(claims: &[Claim], worker: NodeId, served: bool) -> Option<But> {
         return Some(But::Also(other));
     }
     let holds = Claimed::Held.among(claims).any(|claim| claim.lane == worker);
-    (!holds).then_some(But::LeaseOver)
+    (!served && !holds).then_some(But::LeaseOver)
 }

@@ -7,15 +7,16 @@ use super::moment::NodeState;
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
 use super::{Icon, Moment, StageNeeds, damage};
 use crate::kernel::{NodeId, Rate, Span};
-use crate::protocols::card::Item;
+use crate::protocols::card::{Item, Machine};
 use crate::protocols::simulation::Health;
 use crate::scene::digits::decimal;
 use crate::scene::labels::Rect;
 use crate::scene::{GREY, duration};
 use crate::words::narrate::phrase;
 use crate::words::text::fill;
-use crate::words::{Lang, stage as words};
+use crate::words::{Lang, Text, stage as words};
 
+const EMPTY_DISK: Text = Text::new("empty disk", "磁盘为空");
 const CORNER: f64 = 13.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -130,7 +131,7 @@ impl Painter<'_> {
         self.pen.text("s-quiet", plain(13.5), (x, y + 8.5), room, &status);
     }
 
-    /// Draws a member of a ring: its initial and its status, inside its next time-out. Its role stands below.
+    /// Draws a member of a ring: its name and its status, inside its next time-out. Its role stands below.
     fn disc(&mut self) {
         let Place { node, head, memory, .. } = *self.place;
         let NodeState { role, status, timer, crown, health, clock, .. } = self.state;
@@ -144,8 +145,10 @@ impl Painter<'_> {
             }
             _ => self.pen.disc("s-patience", (x, y), radius - 3.0),
         }
-        let initial = if status.is_some() { (x, y - 9.0) } else { (x, y) };
-        self.pen.text("s-own s-name", bold(25.0).centred(), initial, head.w, &items::initial(name));
+        // The name's last part is large, as it stands alone in the grid: `replica`, `A`.
+        let (kind, initial) = (name.rsplit_once('-').unwrap_or_default().0, items::initial(name));
+        self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 32.0, kind);
+        self.pen.text("s-own s-name", bold(22.0).centred(), (x, y - 2.0), head.w, &initial);
         self.pen.spoken = vec![name.to_owned()];
         let [role, status] = [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
         // A fault's tag takes the role's place.
@@ -165,7 +168,7 @@ impl Painter<'_> {
             None => {}
         }
         let status = status.unwrap_or_default();
-        self.pen.text("s-ink", plain(13.5).centred(), (x, y + 13.0), head.w - 17.0, &status);
+        self.pen.text("s-ink", plain(13.5).centred(), (x, y + 15.5), head.w - 21.0, &status);
         self.filled = memory.y + memory.h;
     }
 
@@ -191,7 +194,11 @@ impl Painter<'_> {
         }
         let (long, short) = match (role, status, timer) {
             (Some(role), Some(status), _) => (format!("{role} · {status}"), role),
-            (Some(one), ..) | (_, Some(one), _) => return one,
+            // A key gives way to its value: `= a1`.
+            (Some(one), ..) | (_, Some(one), _) => {
+                let value = one[one.find("= ").unwrap_or(0)..].to_owned();
+                (one, value)
+            }
             (.., Some((timer, _))) => {
                 let left = countdown(timer.remaining.minus(self.passed));
                 (
@@ -375,14 +382,14 @@ impl Painter<'_> {
         self.pen.rect("s-tab", Rect { x, y: y - 6.5, w, h: 13.0 }, 6.5);
         self.pen.icon(paint, Icon::DISK, (x + 10.0, y), 10.0);
         self.pen.text(paint, plain(11.0), (x + 17.0, y), w, remark);
-        if pieces.is_empty() && self.state.health == Health::Down {
-            self.pen.text(
-                "s-quiet",
-                plain(13.5),
-                (disk.x + 11.0, disk.y + 20.0),
-                disk.w,
-                words::EMPTY.say(self.lang),
-            );
+        // A coordinator's disk is large, and long empty: its icon alone does not explain the area.
+        let is_down = self.state.health == Health::Down;
+        if pieces.is_empty()
+            && (is_down || self.survey.cast.kind(self.place.node) == Machine::Coordinator)
+        {
+            let text = if is_down { words::EMPTY } else { EMPTY_DISK };
+            let at = (disk.x + 11.0, disk.y + 20.0);
+            self.pen.text("s-quiet", plain(13.5), at, disk.w - 14.0, text.say(self.lang));
         }
         self.pieces(Rect { y: disk.y + 10.0, ..disk }, pieces, self.passed);
     }

@@ -45,10 +45,10 @@ pub(super) fn initial(name: &str) -> String {
     name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?").to_ascii_uppercase()
 }
 
-/// Prints how many have said yes, and how many must.
+/// Prints how many have said yes, out of all voters.
 pub(super) fn count(tally: &Tally) -> String {
     let yes = tally.votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
-    format!("{yes}/{}", tally.needed)
+    format!("{yes}/{}", tally.votes.len())
 }
 
 impl<'a> Column<'a> {

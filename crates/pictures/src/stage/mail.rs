@@ -2,7 +2,7 @@
 //!
 //! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
 
-use super::pen::{FAULT, Pen, Shape, around, bold, countdown, plain};
+use super::pen::{FAULT, Font, Pen, Shape, around, bold, countdown, plain};
 use super::{Icon, Layout, Moment, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::{Fate, InFlight, Span};
@@ -17,6 +17,9 @@ use crate::words::{Lang, stage as words};
 const HEIGHT: f64 = 25.0;
 /// The height of the remark below an envelope.
 const REMARK: f64 = 14.0;
+/// The font and the height of the tag with an envelope's value.
+const VALUE: Font = bold(12.5);
+const TAG: f64 = 15.0;
 /// Further messages in one direction of a wire join the stack of the last.
 const MOST_APART: u16 = 3;
 /// With more messages under way, each direction has one stack.
@@ -159,9 +162,11 @@ impl Envelope {
                 Post::Read => (0.94, 0.55..0.95),
             };
             let area = |share, is_bare| {
-                let body =
-                    around(wire.at(from, share), envelope.width(is_bare) + 4.0, HEIGHT + 3.0);
-                Rect { h: body.h + if envelope.is_slow() { REMARK } else { 0.0 }, ..body }
+                // A value's tag may reach over the edges of cards.
+                let w = (envelope.width(is_bare) + 4.0).max(envelope.tag().0 - 16.0);
+                let body = around(wire.at(from, share), w, HEIGHT + 3.0);
+                let below = envelope.tag().1 + if envelope.is_slow() { REMARK } else { 0.0 };
+                Rect { h: body.h + below, ..body }
             };
             let free = |is_bare: bool| {
                 let shares =
@@ -205,13 +210,26 @@ impl Envelope {
         self.post == Post::Travelling && self.remaining >= SLOW
     }
 
+    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. A bare envelope keeps its value.
+    fn parts(&self) -> (&str, &str) {
+        self.short.split_once(" · ").unwrap_or((&self.short, ""))
+    }
+
+    /// Measures the tag below the envelope, which shows its value.
+    fn tag(&self) -> super::Point {
+        match self.parts().1 {
+            "" => (0.0, 0.0),
+            value => (VALUE.width(value) + 8.0, TAG),
+        }
+    }
+
     fn width(&self, is_bare: bool) -> f64 {
-        if is_bare { HEIGHT } else { bold(14.0).width(&self.short).min(84.0) + 32.0 }
+        if is_bare { HEIGHT } else { bold(14.0).width(self.parts().0).min(84.0) + 32.0 }
     }
 
     /// Measures the envelope at a point, with its remark.
     pub fn area(&self, at: super::Point, lang: Lang) -> Rect {
-        let h = HEIGHT + self.remark(lang).map_or(0.0, |_| REMARK);
+        let h = HEIGHT + self.tag().1 + self.remark(lang).map_or(0.0, |_| REMARK);
         Rect { h, ..around(at, self.width(self.is_bare), HEIGHT) }
     }
 
@@ -246,13 +264,18 @@ impl Envelope {
             _ if self.is_solid => ("s-own", "s-on", Icon::MAIL),
             _ => ("s-outlined", "s-own", Icon::MAIL),
         };
-        let w = self.width(self.is_bare);
+        let (w, (name, value), tag) = (self.width(self.is_bare), self.parts(), self.tag());
         pen.rect("s-reach", around((0.0, 0.0), w + 10.0, HEIGHT + 14.0), 10.0);
         pen.rect(ground, around((0.0, 0.0), w, HEIGHT), 7.0);
         pen.icon(ink, icon, ((HEIGHT - w) / 2.0, 0.0), 15.0);
         if !self.is_bare {
             let font = if self.post == Post::Read { plain(14.0) } else { bold(14.0) };
-            pen.text(ink, font.centred(), (9.0, 0.0), w - 29.0, &self.short);
+            pen.text(ink, font.centred(), (9.0, 0.0), w - 29.0, name);
+        }
+        if !value.is_empty() {
+            let centre = (0.0, (HEIGHT + tag.1) / 2.0);
+            pen.rect("s-outlined", around(centre, tag.0, tag.1), 5.0);
+            pen.text("s-own", VALUE.centred(), centre, tag.0, value);
         }
         if self.count > 1 {
             // The text is only that of the first message.
@@ -264,7 +287,7 @@ impl Envelope {
         pen.text(
             "s-own s-halo",
             plain(12.5).centred(),
-            (0.0, 20.0),
+            (0.0, 20.0 + tag.1),
             f64::MAX,
             remark.unwrap_or_default(),
         );

@@ -131,7 +131,8 @@ impl Block {
             Block::Ring(members, least) => {
                 let (card, span) = (members[0].card, span(members.len()));
                 let room = ((area.w - card.w) / span.0.max(0.1), (area.h - card.h) / span.1);
-                let widest = if members[0].is_round { 1.6 } else { 2.6 };
+                // A small ring needs its width for the labels of its envelopes.
+                let widest = if members[0].is_round && members.len() > 4 { 1.6 } else { 2.6 };
                 let radii = (
                     room.0.min(least.0.max(widest * room.1)),
                     room.1.min(least.1.max(1.1 * room.0)),

@@ -28,7 +28,7 @@ impl StageNeeds {
         node: NodeId,
         card: &Card,
     ) -> Vec<Piece> {
-        if !matches!(card.memory[..], [Item::Code(_)]) {
+        if !matches!(card.memory[..], [.., Item::Code(_)]) {
             return Vec::new();
         }
         self.tracker.take_if(|tracker| tracker.setup() != run.setup());

@@ -114,11 +114,57 @@ fn a_lease_drains_while_time_passes() {
 fn two_phase_commit_shows_its_votes_and_its_decision() {
     Show::of("run commit/two-phase\nat 0s submit transfer 7\nplay until quiet", Lang::En, DESKTOP)
         .plays(&[
-            &["coordinator", "votes 0/2", "PREPARE for bank-north", "PREPARE for bank-south"],
+            &[
+                "phase 1, PREPARE",
+                "votes 0/2",
+                "empty disk",
+                "PREPARE for bank-north",
+                "PREPARE for bank-south",
+            ],
             &["Commit or abort?", "YES for transfers"],
             &["votes 1/2"],
-            &["on disk, transfer 7, COMMIT", "COMMIT for bank-north", "COMMIT for bank-south"],
+            &[
+                "phase 2, COMMIT",
+                "on disk, transfer 7, COMMIT",
+                "COMMIT for bank-north",
+                "COMMIT for bank-south",
+            ],
         ]);
+}
+
+#[test]
+fn redis_shows_its_key_and_value_in_a_window_of_any_size() {
+    for room in [DESKTOP, (1366.0, 340.0), PHONE] {
+        Show::of("run lock/redis\nat 0s submit order 42\nplay 1s", Lang::En, room)
+            .plays(&[&["redis, lock:order:42 = a1"]]);
+    }
+}
+
+#[test]
+fn a_worker_on_record_is_not_marked_as_wrong() {
+    let script =
+        "run lock/row\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 60s\nplay 60s";
+    let mut show = Show::of(script, Lang::En, DESKTOP);
+    for moment in show.moments() {
+        let told = show.told(&moment);
+        assert!(!(told.contains("lock, worker-a") && told.contains("the lock, but")), "{told}");
+    }
+}
+
+#[test]
+fn a_promise_and_an_accept_show_their_value_in_a_window_of_any_size() {
+    let script = "run agree/paxos\nseed least\nat 0s submit deposit 1\nat 140ms submit deposit 2\nplay until quiet";
+    for room in [DESKTOP, PHONE] {
+        let mut show = Show::of(script, Lang::En, room);
+        let moments = show.moments();
+        let placed = moments.iter().flat_map(|moment| Envelope::placed(&show.layout, moment));
+        let is_value = |shape: &Shape| matches!(&shape.figure, Figure::Text { text, .. } if text == "deposit 1");
+        let with_value = placed.filter(|envelope| envelope.shapes(None).iter().any(is_value));
+        let labels: Vec<String> = with_value.map(|envelope| envelope.short).collect();
+        for name in ["Accept 1a", "Promise 2b", "Accept 2b"] {
+            assert!(labels.contains(&format!("{name} · deposit 1")), "{name} in {labels:?}");
+        }
+    }
 }
 
 #[test]

@@ -32,6 +32,15 @@ fn a_guarded_update_believes_no_balance_and_goes_by_its_row_count() {
 }
 
 #[test]
+fn each_server_holds_a_mutex_of_its_own() {
+    race("process-mutex", Lang::En, DESKTOP).plays(&[
+        &["own mutex, free"],
+        &["own mutex, app-a", "own mutex, app-b", "balance is 100"],
+        &["own mutex, free, committed"],
+    ]);
+}
+
+#[test]
 fn a_rows_version_stands_under_its_balance() {
     race("version-column", Lang::En, DESKTOP)
         .plays(&[&["alice, 100.00, version, 1"], &["alice, 20.00, version, 2"]]);

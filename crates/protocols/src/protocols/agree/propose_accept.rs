@@ -11,7 +11,7 @@ use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open};
 use crate::kernel::{Dated, NodeId, Rule};
 use crate::ledger::{PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item};
+use crate::protocols::card::{Card, Slip, Stamp};
 use crate::protocols::settings::Knobs;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, says};
 use crate::protocols::{Entry, Glance, Never, Notes};
@@ -104,8 +104,11 @@ impl Actor for Replica {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let cell = node.disk.0.map(|it| items::cell(1, Some(Request::Deposit(it)), true));
-        Card::of([], [Item::Log(cell.into_iter().collect())])
+        let accepted = node.disk.0.map(|deposit| {
+            let value = items::entry(Some(Request::Deposit(deposit)));
+            Slip::new(items::ACCEPTED, value, Stamp::Done).about(deposit).into()
+        });
+        Card::of([], accepted)
     }
 }
 

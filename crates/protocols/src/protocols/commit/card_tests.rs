@@ -1,6 +1,6 @@
 //! The cards of a run show what it is about.
 
-use super::{outbox, seata_at, two_phase};
+use super::{outbox, seata_at, tcc, two_phase};
 use crate::kernel::{Action, NodeId, Seed, Step};
 use crate::protocols::Entry;
 use crate::protocols::card::{Item, Tally};
@@ -76,9 +76,9 @@ fn read(item: &Item) -> Option<String> {
         Item::Queue(label, tickets) => {
             tickets.iter().fold(english(label), |all, (it, _)| all + " " + &english(it))
         }
-        Item::Tally(Tally { label, votes, needed }) => {
+        Item::Tally(Tally { label, votes, .. }) => {
             let yes = votes.iter().filter(|(_, vote)| *vote == Some(true)).count();
-            format!("{} {yes}/{needed}", english(label))
+            format!("{} {yes}/{}", english(label), votes.len())
         }
         Item::Log(cells) => cells.iter().fold("log".into(), |all, it| {
             let term = it.term.map_or(0, |(_, term)| term);
@@ -93,13 +93,24 @@ fn read(item: &Item) -> Option<String> {
 fn two_phase_commit_shows_promises_votes_and_a_decision_that_survives_a_crash() {
     let mut story = Story::of(&two_phase::ENTRIES[0], &[]);
     story.act(Action::Command(0));
-    story.reaches("transfers", "votes 0/2 |");
+    story.reaches("transfers", "phase 1 PREPARE, votes 0/2 |");
     story.reaches("bank-north", "| alice 1000.00, promised -100.00 Tentative");
-    story.reaches("transfers", "votes 1/2 |");
-    story.reaches("transfers", "votes 2/2, acks 0/2 | transfer 7 COMMIT Done");
+    story.reaches("transfers", "phase 1 PREPARE, votes 1/2 |");
+    story.reaches("transfers", "phase 2 COMMIT, acks 0/2 | transfer 7 COMMIT Done");
     story.act(Action::Crash { node: story.node("transfers"), keep: 0 });
     story.reaches("transfers", "| transfer 7 COMMIT Done");
     story.reaches("bank-north", "| alice 900.00, committed -100.00 Done");
+}
+
+#[test]
+fn tcc_shows_usable_and_reserved_money_until_a_cancel_releases_it() {
+    let mut story = Story::of(&tcc::ENTRIES[0], &[]);
+    story.act(Action::Crash { node: story.node("bank-south"), keep: 0 });
+    story.act(Action::Command(0));
+    story.reaches("bank-north", "| alice 1000.00, usable 900.00, reserved 100.00 Tentative");
+    story.reaches("bank-north", "| alice 1000.00, Cancel 7 released Refused");
+    story.act(Action::Restart(story.node("bank-south")));
+    story.reaches("bank-south", "| bob 0.00, Cancel 7 before Try Refused");
 }
 
 #[test]

@@ -29,6 +29,11 @@ pub(super) fn event(id: PaymentId, is_in_outbox: bool) -> Item {
     Slip::new(phrase!("event {}", "事件 {}", id), place, Stamp::Open).into()
 }
 
+/// Names the phase that a coordinator is in, by its number and its message.
+pub(super) fn phase(number: u8, message: impl Into<Phrase>) -> Item {
+    Item::fact(phrase!("phase {}", "阶段 {}", number), message)
+}
+
 /// Tallies the banks' answers where all are needed: each has said yes, unless it is `missing`.
 pub(super) fn answers(label: Text, workload: Workload, missing: &[NodeId]) -> Item {
     let vote = |bank| (bank, (!missing.contains(&bank)).then_some(true));

@@ -8,7 +8,7 @@ use super::{Cast, app_name, event, payment_of};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Score, Settlement};
 use crate::protocols::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::protocols::card::{Card, Code, Item, Progress};
+use crate::protocols::card::{Card, Code, Item, LockState, Progress};
 use crate::protocols::gateway::Submit;
 use crate::protocols::wording::{Phrase, Timed, TimerWords, next_statement, phrase, reply_timeout};
 use crate::protocols::{Glance, Row};
@@ -172,11 +172,13 @@ impl Actor for App {
             (None, Settlement::Declined) => Progress::RolledBack(standing(node.disk)),
             (None, _) => Progress::Idle(standing(node.disk)),
         };
+        let memory =
+            self.mutex(node.id, running).into_iter().chain([Item::Code(Code { progress })]);
         let keeps_values = self.recipe.keeps_values(node.id.index());
         Card {
             status: (running.is_some() && node.disk.attempt > 1).then(|| standing(node.disk)),
             vacant: keeps_values.then_some(Text::new("no value yet", "还没有取到值")),
-            ..Card::of([Item::Code(Code { progress })], []).role(self.recipe.title(node.id.index()))
+            ..Card::of(memory, []).role(self.recipe.title(node.id.index()))
         }
     }
 
@@ -216,6 +218,21 @@ fn standing(request: &Request) -> Phrase {
 }
 
 impl App {
+    /// Shows the mutex in this server's memory, if its call takes one. Nobody else can hold it.
+    fn mutex(&self, me: NodeId, running: Option<&Running>) -> Option<Item> {
+        let listing = self.recipe.listing(me.index());
+        let line_of = |call: &str| {
+            let mut lines = listing.iter();
+            let found = lines.find(|(_, text)| text.trim().to_ascii_lowercase().starts_with(call));
+            found.map(|(number, _)| *number)
+        };
+        let held = line_of("call mutex_lock")?..line_of("call mutex_unlock").unwrap_or(u32::MAX);
+        let line = running.and_then(|running| running.call.line(&self.recipe));
+        let holder = line.is_some_and(|line| held.contains(&line)).then_some(me);
+        let name = Some(phrase!("own mutex", "本机互斥锁"));
+        Some(Item::Lock(LockState { name, holder, ..LockState::default() }))
+    }
+
     fn on_submit(&self, running: &mut Option<Running>, cx: &mut Context) {
         cx.happens(event::SUBMITS.of([payment_of(cx.me()).into()]));
         self.begin(running, cx);

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::kernel::{Dated, NodeId};
 use crate::ledger::PaymentId;
+use crate::protocols::agree::words::DEPOSIT;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::text::Text;
 
@@ -80,10 +81,16 @@ impl Worded for Packet {
     }
 
     fn short(&self) -> Phrase {
+        let carrying = |name: String, proposal: &Proposal| {
+            phrase!("{} · {}", "{} · {}", name, DEPOSIT.with([proposal.value.into()]))
+        };
         match self {
             Packet::Prepare(number) => format!("Prepare {number}").into(),
-            Packet::Promise(number, _) => format!("Promise {number}").into(),
-            Packet::Accept(proposal) => format!("Accept {}", proposal.number).into(),
+            Packet::Promise(number, None) => format!("Promise {number}").into(),
+            Packet::Promise(number, Some(accepted)) => {
+                carrying(format!("Promise {number}"), accepted)
+            }
+            Packet::Accept(proposal) => carrying(format!("Accept {}", proposal.number), proposal),
             Packet::Accepted(_) => phrase!("accepted", "Accepted"),
             Packet::Overtaken(_) => phrase!("too low", "编号太小"),
             Packet::Chosen(_) => phrase!("chosen", "已选定"),

@@ -295,8 +295,7 @@ impl Actor for Server {
             Some(Part::Leader(_)) => (Some(LEADER), None),
         };
         let mut disk = vec![Item::Log(compacted.chain(cells).collect())];
-        let vote = voted_for.filter(|_| tally.is_none());
-        disk.extend(vote.map(|to| Item::fact(phrase!("voted for", "投票给"), replica(to))));
+        disk.extend(voted_for.map(|to| Item::fact(phrase!("voted for", "投票给"), replica(to))));
         Card { role: role.map(Phrase::from), ..Card::of(tally, disk) }
             .status(TERM.with([current_term.into()]))
     }

@@ -137,15 +137,26 @@ impl Actor for Bank {
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let Ledger { balance, bookings, fence } = node.disk;
         let mut disk = vec![Item::amount(self.customer.owner, *balance)];
+        if node.disk.free() != *balance {
+            disk.push(Item::fact(phrase!("usable", "可用"), node.disk.free()));
+        }
         for (&id, status) in fence {
+            let cancel = |effect: Phrase| {
+                let label = phrase!("Cancel {}", "Cancel #{}", id);
+                Some(Slip::new(label, effect, Stamp::Refused).about(id).into())
+            };
             disk.extend(match *status {
                 Status::Tried(amount) => {
-                    let slip = Slip::new(phrase!("set aside", "已冻结"), amount, Stamp::Tentative);
+                    let label = if amount.0 < 0 {
+                        phrase!("reserved", "冻结")
+                    } else {
+                        phrase!("incoming", "待入账")
+                    };
+                    let slip = Slip::new(label, Cents(amount.0.abs()), Stamp::Tentative);
                     Some(slip.by(self.workload.service_of(id)).into())
                 }
-                Status::Rollbacked | Status::Suspended => {
-                    Some(items::transfer(id, phrase!("cancelled", "已取消"), Stamp::Refused))
-                }
+                Status::Rollbacked => cancel(phrase!("released", "已释放")),
+                Status::Suspended => cancel(phrase!("before Try", "空回滚")),
                 Status::Refunded(amount) => {
                     Some(Slip::new(phrase!("given back", "已退回"), amount, Stamp::Wrong).into())
                 }

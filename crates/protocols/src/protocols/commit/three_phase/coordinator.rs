@@ -104,9 +104,11 @@ impl Actor for Coordinator {
         let tally = |label, missing| items::answers(label, self.workload, missing);
         let memory = match node.memory {
             None | Some(Phase::Idle) => vec![],
-            Some(Phase::Voting(missing)) => vec![tally(items::VOTES, missing)],
+            Some(Phase::Voting(missing)) => {
+                vec![items::phase(1, "CAN-COMMIT"), tally(items::VOTES, missing)]
+            }
             Some(Phase::PreCommitting(missing)) => {
-                vec![tally(items::VOTES, &[]), tally(items::ACKS, missing)]
+                vec![items::phase(2, "PRE-COMMIT"), tally(items::ACKS, missing)]
             }
         };
         let record = match node.disk {

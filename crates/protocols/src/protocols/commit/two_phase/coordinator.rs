@@ -137,11 +137,10 @@ impl Actor for Coordinator {
         let tally = |label, missing| items::answers(label, self.variant.workload, missing);
         let running = node.memory.and_then(Option::as_ref);
         let memory = running.map_or_else(Vec::new, |Running { phase, missing, .. }| match phase {
-            Phase::Preparing => vec![tally(items::VOTES, missing)],
-            Phase::Telling(Decision::Commit) => {
-                vec![tally(items::VOTES, &[]), tally(items::ACKS, missing)]
+            Phase::Preparing => vec![items::phase(1, "PREPARE"), tally(items::VOTES, missing)],
+            Phase::Telling(decision) => {
+                vec![items::phase(2, decision), tally(items::ACKS, missing)]
             }
-            Phase::Telling(Decision::Abort) => vec![tally(items::ACKS, missing)],
         });
         let record = node.disk.records.iter().rev().find_map(|record| match record {
             Record::Collecting(txn) => Some(items::under_way(txn.transfer)),

@@ -1,11 +1,11 @@
-//! The card of a Redis: the lock with its lease, and the counter of fencing tokens.
+//! The card of a Redis: the lock’s key and value, its lease, and the counter of fencing tokens.
 
 use super::{Redis, RedisNode, Timer, holder, lock_key};
 use crate::kernel::Span;
 use crate::protocols::actor::Seen;
 use crate::protocols::card::{Card, Item};
 use crate::protocols::lock::{ORDER, cards};
-use crate::protocols::wording::phrase;
+use crate::protocols::wording::{Phrase, phrase};
 use crate::services::redis::{Key, Keyspace};
 
 /// Shows the keys in memory, or those in the append-only file while Redis is down.
@@ -19,7 +19,16 @@ pub(crate) fn card(redis: Option<&Redis>, node: &Seen<impl RedisNode>) -> Card {
         None if node.disk.keyspace.is_empty() => Vec::new(),
         None => items(&node.disk.keyspace, &key, node.disk.left(&key)),
     };
-    cards::server(redis.is_some(), items)
+    let status = redis.and_then(|redis| entry(&redis.keyspace, &key));
+    Card { status, ..cards::server(redis.is_some(), items) }
+}
+
+/// Prints a key that exists, with its value unless that is a hash.
+fn entry(keyspace: &Keyspace, key: &Key) -> Option<Phrase> {
+    match keyspace.get(key) {
+        Some(value) => Some(format!("{key} = {value}").into()),
+        None => holder(keyspace).map(|_| key.into()),
+    }
 }
 
 fn items(keyspace: &Keyspace, lock: &Key, left: Option<Span>) -> Vec<Item> {

@@ -4,7 +4,7 @@ CREATE TABLE payouts (id INT PRIMARY KEY, amount INT NOT NULL);
 INSERT INTO accounts VALUES (1, 100);
 
 -- transaction: withdraw(request, amount)
-CALL mutex_lock('wallet:1');
+CALL mutex_lock('wallet:1'); -- in app memory, not in the DB
 BEGIN;
 SELECT balance INTO :balance FROM accounts WHERE id = 1;
 IF :balance < :amount THEN ROLLBACK; RETURN; END IF;
