@@ -16,7 +16,7 @@ test("on a phone, a cell opens its run, Back returns to that cell, and the table
   await assertAccessible(page);
   await expect.poll(() => page.locator(".lab-table").evaluate((table) => table.scrollWidth <= table.clientWidth)).toBe(true);
 
-  const cell = page.locator("tr", { hasText: "Lease and watchdog" }).locator("[data-head*=pauses] button");
+  const cell = page.locator("tr", { hasText: "Redis: lease and watchdog" }).locator("[data-head*=pauses] button");
   await expect(cell).toHaveText(/charged twice/, { useInnerText: true });
   await cell.scrollIntoViewIfNeeded();
   const place = await cell.boundingBox();

@@ -25,6 +25,8 @@ pub(crate) struct Table {
     pub(super) is_done: bool,
     /// The run of the cell that was opened last.
     run: Option<Run>,
+    /// The step of that run that shows the cell's outcome.
+    outcome_step: usize,
 }
 
 impl State {
@@ -77,7 +79,7 @@ impl State {
         None
     }
 
-    /// Opens a cell's run. That of the cell before gives way, unless the learner has changed it.
+    /// Opens a cell's run and plays it to its outcome. It replaces the last cell's run, unless that was changed.
     pub(crate) fn open_cell(&mut self, cell: sheet::Place) {
         let Some(script) = self.learn.table.sheet.runs.get(cell.run as usize) else { return };
         let Ok((run, _)) = scripts::open(self.lang, script) else { return };
@@ -90,7 +92,17 @@ impl State {
             None => self.open(run),
         }
         (self.screen.is_home, self.fit) = (false, true);
-        self.act(Act::Seek(cell.step as usize));
+        self.learn.table.outcome_step = cell.step as usize;
+        self.act(Act::Seek(if self.still { cell.step as usize } else { 0 }));
+        (self.playing, self.to_beat) = (!self.still, false);
+    }
+
+    /// Counts the steps to a cell's outcome. `None` past it, and in any run but the cell's unchanged one.
+    pub(crate) fn steps_to_cell_outcome(&self) -> Option<usize> {
+        if self.table_of_run().is_none() || !self.run().earlier.is_empty() {
+            return None;
+        }
+        self.learn.table.outcome_step.checked_sub(self.run().look().position())
     }
 }
 
@@ -127,6 +139,23 @@ mod tests {
         }
         act(&mut state, Act::Follow("learn".into()));
         assert_eq!(state.route(), Route::Home(Place::Learn));
+    }
+
+    #[test]
+    fn a_cell_plays_its_run_past_two_holders_and_stops_at_the_damage() {
+        let mut state = State::new(Lang::En, false);
+        act(&mut state, Act::Follow("learn/locks/table".into()));
+        let filled = begin(&mut state).work(|| 0.0).unwrap();
+        act(&mut state, Act::Lab(LabAct::Answered(filled)));
+        let sheet::Block::Table(_, lines) = &state.learn.table.sheet.blocks[1] else { panic!() };
+        let paused_with_watchdog = lines[2].cells[2].place.unwrap();
+        act(&mut state, Act::Lab(LabAct::Visit(paused_with_watchdog)));
+        assert!(state.playing && state.run().look().position() == 0);
+        while state.playing {
+            act(&mut state, Act::Tick);
+        }
+        let run = state.run().look();
+        assert_eq!(run.first_damage(run.len()).map(|(_, step)| step), Some(run.position()));
     }
 
     #[test]

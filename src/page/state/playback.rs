@@ -239,7 +239,7 @@ impl State {
         run.index().breaks().iter().any(|(_, step)| *step as usize == run.position())
     }
 
-    /// Advances playback, and stops it when a law breaks.
+    /// Advances playback, and stops it when a law breaks, or at the outcome of a table's cell.
     fn play_on(&mut self) {
         if self.to_beat {
             return self.approach();
@@ -248,7 +248,9 @@ impl State {
         match if is_too_long { Err(PlayError::TooLong) } else { self.change(run::step) } {
             Ok(()) => {
                 let has_ended = self.has_ended();
-                self.playing = !self.has_just_broken() && !has_ended;
+                let to_outcome = self.steps_to_cell_outcome();
+                let stops = to_outcome.map_or_else(|| self.has_just_broken(), |steps| steps == 0);
+                self.playing = !stops && !has_ended;
                 if has_ended {
                     self.tell_if_it_goes_round();
                 }

@@ -83,3 +83,15 @@ fn a_tick_that_rests_on_an_assumption_has_a_star_and_a_footnote() {
     assert_eq!(first_cells[2..], ["credited once*", "credited once"], "in Redis, and in a table");
     assert!(footnote.text.starts_with("* Assumes “appendfsync always”"), "{}", footnote.text);
 }
+
+#[test]
+fn a_cell_that_says_charged_twice_stops_at_the_second_charge() {
+    let is_twice = |cell: &Cell| cell.harm == Harm::Damage && cell.payment.times() == 2;
+    for (.., cell) in cells().into_iter().filter(|(table, ..)| table.chapter == "locks") {
+        if is_twice(cell) {
+            let run = cell.script.play().timeline;
+            let step = run.first_damage(run.len()).map(|(_, step)| step);
+            assert_eq!(step, Some(cell.step), "{}", cell.script);
+        }
+    }
+}

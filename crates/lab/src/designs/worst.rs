@@ -155,8 +155,8 @@ impl Cell {
             broken: broken.map(|(law, _)| *law),
             time: index.time(end).minus(index.time(start)),
             messages: index.sent_between(start, end - 1).len(),
-            // A payment may be repeated again after the law has broken.
-            step: broken.filter(|_| payment.times() < 2).map_or(run.len(), |(_, at)| *at as usize),
+            // The second payment breaks the law, but only the run's end shows a third.
+            step: broken.filter(|_| payment.times() < 3).map_or(run.len(), |(_, at)| *at as usize),
             is_declined: table.declined.is_some() && payment.settlement == Settlement::Declined,
             payment,
             struck_after,

@@ -56,6 +56,15 @@ pub(super) static TABLE: Table = Table {
                 "涉及资金时的首选：多一次往返，但不依赖时钟。",
             ),
         },
+        Design {
+            title: Text::new("Multi-Paxos: reads go through the log", "Multi-Paxos：读也走日志"),
+            setup: "run agree/multi-paxos",
+            advice: Text::new(
+                "As safe as Raft. Raft elects only a replica whose log is up to date; here any may lead, and must \
+                 first fill its log’s holes.",
+                "和 Raft 一样安全。Raft 只选日志足够新的副本当领导者；这里谁都能当选，但要先补齐日志空洞。",
+            ),
+        },
     ],
     faults: [
         Fault {

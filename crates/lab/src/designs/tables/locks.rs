@@ -6,9 +6,11 @@ use crate::words::Text;
 pub(super) static TABLE: Table = Table {
     chapter: "locks",
     gloss: Text::new(
-        "Two workers share a Redis lock with a lease of 30 s. Charging an order takes 2 s of work. Times \
-         run until the gateway has its answer.",
-        "两个 worker 共用一把 Redis 锁，租约 30 秒。处理一个订单要 2 秒。耗时算到网关收到响应为止。",
+        "Two workers share a lock whose lease or session lasts 30 s. It is kept on one server: by Redis in \
+         memory, by the others on disk. Charging an order takes 2 s of work. Times run until the gateway \
+         has its answer.",
+        "两个 worker 共用一把锁，租约或会话超时为 30 秒。锁服务只有一台：Redis 只存内存，其余都落盘。\
+         处理一个订单要 2 秒。耗时算到网关收到响应为止。",
     ),
     request: "seed least\nat 0s submit order 42",
     ends: &["acknowledges"],
@@ -17,7 +19,7 @@ pub(super) static TABLE: Table = Table {
     time: Text::new("in {}", "耗时 {}"),
     designs: &[
         Design {
-            title: Text::new("SETNX, then EXPIRE", "先 SETNX，再 EXPIRE"),
+            title: Text::new("Redis: SETNX, then EXPIRE", "Redis：先 SETNX，再 EXPIRE"),
             setup: "run lock/redis\nset fencing off\nset acquire setnx-then-expire",
             advice: Text::new(
                 "Never: a crash between the two leaves the lock for ever.",
@@ -25,7 +27,7 @@ pub(super) static TABLE: Table = Table {
             ),
         },
         Design {
-            title: Text::new("A lease: SET NX PX", "租约：SET NX PX"),
+            title: Text::new("Redis: a lease, SET NX PX", "Redis：租约（SET NX PX）"),
             setup: "run lock/redis\nset fencing off",
             advice: Text::new(
                 "When the lock only saves work, and a rare second run does no harm.",
@@ -33,7 +35,7 @@ pub(super) static TABLE: Table = Table {
             ),
         },
         Design {
-            title: Text::new("Lease and watchdog", "租约 + 看门狗"),
+            title: Text::new("Redis: lease and watchdog", "Redis：租约 + 看门狗"),
             setup: "run lock/redis\nset fencing off\nset watchdog on",
             advice: Text::new(
                 "For the same kind of work, when you cannot tell how long it takes.",
@@ -41,7 +43,7 @@ pub(super) static TABLE: Table = Table {
             ),
         },
         Design {
-            title: Text::new("Lease, watchdog and fencing token", "租约 + 看门狗 + 栅栏令牌"),
+            title: Text::new("Redis: watchdog and fencing token", "Redis：看门狗 + 栅栏令牌"),
             setup: "run lock/redis\nset watchdog on",
             advice: Text::new(
                 "When the resource can check tokens, and their counter is never lost (here it is in Redis).",
@@ -49,7 +51,34 @@ pub(super) static TABLE: Table = Table {
             ),
         },
         Design {
-            title: Text::new("Lease and idempotency key", "租约 + 幂等键"),
+            title: Text::new("ZooKeeper: session and fencing token", "ZooKeeper：会话 + 栅栏令牌"),
+            setup: "run lock/zookeeper-sequential",
+            advice: Text::new(
+                "When waiters should be served in order. A pause ends a session too, so it still needs the token.",
+                "适合需要按顺序排队的场景。暂停同样会让会话过期，所以仍然要用令牌。",
+            ),
+        },
+        Design {
+            title: Text::new("etcd: lease and fencing token", "etcd：租约 + 栅栏令牌"),
+            setup: "run lock/etcd",
+            advice: Text::new(
+                "As ZooKeeper, if you already run etcd. The key’s revision is the token.",
+                "与 ZooKeeper 相当，适合已经在用 etcd 的场景。键的修订号就是令牌。",
+            ),
+        },
+        Design {
+            title: Text::new(
+                "Database row: watchdog and fencing token",
+                "数据库锁表：看门狗 + 栅栏令牌",
+            ),
+            setup: "run lock/row\nset watchdog on",
+            advice: Text::new(
+                "When you want no further server, and waiters may poll. The row’s version is the token.",
+                "适合不想多维护一个组件、等待者可以轮询的场景。行的版本号就是令牌。",
+            ),
+        },
+        Design {
+            title: Text::new("Redis: lease and idempotency key", "Redis：租约 + 幂等键"),
             setup: "run lock/redis\nset fencing off\nset key per-order",
             advice: Text::new(
                 "The first choice for money: the bank charges once, whoever has the lock.",
@@ -75,11 +104,13 @@ pub(super) static TABLE: Table = Table {
         },
         Fault {
             title: Text::new(
-                "The work takes 20 s, and Redis restarts empty",
-                "业务处理 20 秒，其间 Redis 重启并丢失数据",
+                "The work takes 20 s, and the lock server restarts",
+                "业务处理 20 秒，其间锁服务重启",
             ),
             given: "set work 20s",
-            strike: Strike::AtAnyStep("crash redis 1s"),
+            strike: Strike::AtAnyStep(
+                "crash redis 1s\ncrash zookeeper 1s\ncrash etcd 1s\ncrash database 1s",
+            ),
         },
     ],
 };
