@@ -1,15 +1,17 @@
-//! Finds lessons, recipes, protocols and terms by the words that people bring.
+//! Finds lessons, recipes, protocols, terms and tables by the words that people bring.
 
 mod known;
 mod query;
 mod ranking;
 mod synonyms;
+mod tables;
 mod topics;
 
 use std::sync::Arc;
 
 use crate::catalog::{self, Entry, Name};
 use crate::engine::script::nearest;
+use crate::lessons::chapters::Chapter;
 use crate::lessons::{AS_PUBLISHED, Lesson};
 use crate::sorted;
 use crate::words::{Lang, terms};
@@ -33,11 +35,14 @@ pub struct Found {
 
 /// Finds whatever has all of these words, in any language, and the lessons about a symptom. The best come first.
 pub fn find(words: &str, lang: Lang) -> Found {
-    let mut query = Query::new(words);
+    let mut query = Query::typed(words);
     if query.words.is_empty() {
         return Found::default();
     }
     let mut found = search(&query, lang);
+    if !tables::asked_for(&query).is_empty() {
+        return Found { terms: terms_mentioned(&query, lang), ..found };
+    }
     if found.is_empty() {
         query.is_unfinished = true;
         found = search(&query, lang);
@@ -49,11 +54,27 @@ pub fn find(words: &str, lang: Lang) -> Found {
     Found { meant, ..found }
 }
 
+/// Finds the chapters whose tables compare what these words name.
+pub(crate) fn find_tables(words: &str) -> Vec<&'static Chapter> {
+    tables::asked_for(&Query::typed(words))
+}
+
+/// Lists the terms that a comparison names, with their meanings.
+fn terms_mentioned(query: &Query, lang: Lang) -> Vec<(&'static str, &'static str)> {
+    let is_mentioned = |name: &&str| !name.is_empty() && query.mentions(name);
+    (terms::all().iter())
+        .filter(|term| [term.name.en, term.name.zh, term.also.en].iter().any(is_mentioned))
+        .map(|term| (term.name.say(lang), term.meaning.say(lang)))
+        .collect()
+}
+
 fn search(query: &Query, lang: Lang) -> Found {
     // The last word of a product's name is often a common one: "queue" does not ask for Solid Queue.
     let is_asked_for = |name: &&&str| {
         let first = name.split(' ').next().filter(|_| query.words.len() == 1);
-        query.mentions(name) || query.is_among(&[first.unwrap_or(name)])
+        // So is any part of an idea's name: "cache" does not ask for cache penetration.
+        let is_product = name.starts_with(|letter: char| letter.is_ascii_uppercase());
+        query.mentions(name) || is_product && query.is_among(&[first.unwrap_or(name)])
     };
     let product = |known: &'static Known| Some((known, *known.names.iter().find(is_asked_for)?));
     let is_described = |(entry, name): &(&Entry, &Name)| {
@@ -134,6 +155,8 @@ mod tests {
             ("两阶段", "commit/two-phase"),
             ("微信支付", "checkout/webhooks"),
             ("Alipay", "checkout/webhooks"),
+            ("红锁", "lock/redlock"),
+            ("文件锁", "lock/file"),
         ];
         for (name, nearest) in names {
             assert_eq!(protocol(name).as_deref(), Some(nearest), "{name}");
@@ -170,7 +193,25 @@ mod tests {
             ("分布式锁", "how-a-redis-lock-works"),
             ("Redis分布式锁", "how-a-redis-lock-works"),
             ("分布式事务", "how-two-phase-commit-works"),
-            ("２ＰＣ", "in-doubt-for-ever"),
+            ("２ＰＣ", "how-two-phase-commit-works"),
+            ("2PC", "how-two-phase-commit-works"),
+            ("TCC", "how-sagas-and-tcc-work"),
+            ("ZK", "how-a-zookeeper-lock-works"),
+            ("一致性算法", "how-raft-works"),
+            ("一致性协议", "how-raft-works"),
+            ("容错", "how-raft-works"),
+            ("split vote", "how-raft-works"),
+            ("日志复制", "how-raft-replicates"),
+            ("Raft log replication", "how-raft-replicates"),
+            ("Raft 网络分区", "how-raft-heals"),
+            ("pre-vote", "how-raft-heals"),
+            ("CAP", "how-raft-heals"),
+            ("缓存和数据库一致性", "the-balance-that-came-back"),
+            ("余额查询不一致", "the-balance-from-yesterday"),
+            ("事务消息", "the-event-nobody-published"),
+            ("半消息", "the-event-nobody-published"),
+            ("RocketMQ", "the-event-nobody-published"),
+            ("分布式任务", "the-task-that-died-with-its-worker"),
             ("write skew", "two-accounts-one-limit"),
             ("写偏斜", "two-accounts-one-limit"),
             ("double charge", "did-the-charge-go-through"),
@@ -196,7 +237,8 @@ mod tests {
                 "{words}"
             );
         }
-        for id in topics::ALL.iter().flat_map(|(_, ids)| *ids) {
+        let introductions = topics::INTRODUCTIONS.iter().map(|(_, id)| id);
+        for id in topics::ALL.iter().flat_map(|(_, ids)| *ids).chain(introductions) {
             assert!(crate::lessons::find(id).is_some(), "{id}");
         }
     }
@@ -264,6 +306,75 @@ mod tests {
         for unrelated in ["how do I centre a div in CSS", "今天天气怎么样"] {
             assert!(find(unrelated, Lang::En).is_empty(), "{unrelated}");
         }
+    }
+
+    #[test]
+    fn two_names_or_a_difference_lead_to_the_tables() {
+        let all = "retries balance locks queues caches transactions consensus";
+        for (words, chapters) in [
+            ("TCC 和 2PC 的区别", "transactions"),
+            ("TCC 2PC", "transactions"),
+            ("Redis 和 ZooKeeper 分布式锁怎么选", "locks"),
+            ("etcd or zk", "locks"),
+            ("Paxos 和 Raft 的区别", "consensus"),
+            ("Raft vs Multi-Paxos", "consensus"),
+            ("乐观锁和悲观锁", "balance"),
+            ("分布式事务和分布式锁有什么区别", "locks transactions"),
+            ("缓存方案怎么选", "caches"),
+            ("方案怎么选", all),
+            ("Which design, when?", all),
+            ("What’s the difference?", all),
+            ("Multi-Paxos", ""),
+            ("Redis分布式锁", ""),
+            ("tabs vs spaces", ""),
+            ("", ""),
+        ] {
+            let found: Vec<_> = find_tables(words).iter().map(|chapter| chapter.id).collect();
+            assert_eq!(found.join(" "), chapters, "{words}");
+        }
+    }
+
+    #[test]
+    fn a_comparison_finds_the_introduction_and_the_term_of_each_side() {
+        let commit = "how-two-phase-commit-works";
+        for (words, first, names) in [
+            ("TCC 和 2PC 的区别", [commit, "how-sagas-and-tcc-work"], ["TCC", "两阶段提交"]),
+            (
+                "分布式事务和分布式锁有什么区别",
+                ["how-a-redis-lock-works", commit],
+                ["分布式锁", "分布式事务"],
+            ),
+        ] {
+            assert_eq!(lessons(words)[..2], first, "{words}");
+            let terms = find(words, Lang::Zh).terms;
+            assert!(names.iter().all(|name| terms.iter().any(|term| term.0 == *name)), "{words}");
+        }
+    }
+
+    #[test]
+    fn what_is_not_here_gets_an_honest_no() {
+        for (words, nearest) in [
+            ("RocketMQ", "commit/outbox"),
+            ("事务消息", "commit/outbox"),
+            ("半消息", "commit/outbox"),
+            ("缓存穿透", "cache/stampede"),
+            ("CAP 定理", "agree/raft"),
+            ("拜占庭容错", "agree/raft"),
+        ] {
+            assert_eq!(find(words, Lang::Zh).known[0].0.nearest, nearest, "{words}");
+        }
+        for part in ["cache", "缓存", "事务", "消息", "@Transactional"] {
+            assert!(find(part, Lang::En).known.is_empty(), "{part}");
+        }
+    }
+
+    #[test]
+    fn another_name_finds_the_same_and_one_shared_word_nothing() {
+        for (other, ours) in [("Watcher", "watch"), ("红锁", "Redlock"), ("文件锁", "锁文件")]
+        {
+            assert!(!lessons(other).is_empty() && lessons(other) == lessons(ours), "{other}");
+        }
+        assert!(lessons("一致性评审").is_empty());
     }
 
     #[test]

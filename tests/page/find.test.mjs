@@ -47,6 +47,15 @@ test("a product leads to the nearest protocol, with an honest word", async () =>
   await close();
 });
 
+test("two names lead to the table that compares them", async () => {
+  const { page, close } = await site.open(MAP);
+  await page.getByRole("searchbox").fill("Redis vs ZooKeeper");
+  await page.locator(".map-found a").first().click();
+  await page.waitForURL(/#learn\/locks\/table$/);
+  await page.locator(".designs[aria-busy=false] tr", { hasText: "ZooKeeper: session" }).waitFor();
+  await close();
+});
+
 test("the Playground's finder narrows its protocols by product or symptom, and outlasts a reload", async () => {
   const { page, close } = await site.open({ ...MAP, path: "#playground" });
   await page.getByRole("searchbox").pressSequentially("kafka");

@@ -1,4 +1,4 @@
-//! Products that people ask for by name, the protocol that comes nearest, and what is different there.
+//! Products and ideas that people ask for by name, the protocol that comes nearest, and what is different there.
 
 use crate::words::Text;
 
@@ -70,6 +70,13 @@ pub(super) const ALL: &[Known] = &[
         "这里没有 {} 本身。这里是本地消息表，由转发程序从表里读取事件。",
     ),
     known(
+        &["RocketMQ", "transactional message", "half message", "事务消息", "半消息"],
+        "commit/outbox",
+        "RocketMQ and its transactional (half) messages are not here. The outbox solves the same problem: publish only \
+         what was committed.",
+        "这里没有 RocketMQ 和它的事务消息（半消息）。本地消息表解决的是同一个问题：事务提交了，消息才发出去。",
+    ),
+    known(
         &["TiDB", "TiKV"],
         "commit/percolator",
         "TiDB’s transactions are based on Percolator.",
@@ -89,7 +96,7 @@ pub(super) const ALL: &[Known] = &[
         "这里没有 {} 本身。但问题与消息确认相同：先提交 offset 再处理，还是处理完再提交？",
     ),
     known(
-        &["SQS", "RabbitMQ", "RocketMQ", "Google Pub/Sub"],
+        &["SQS", "RabbitMQ", "Google Pub/Sub"],
         "queue/celery",
         "{} is not here itself. The nearest is Celery: a task that is not acknowledged comes back.",
         "这里没有 {} 本身。最接近的是 Celery：没有确认的任务会重新投递。",
@@ -129,5 +136,24 @@ pub(super) const ALL: &[Known] = &[
         "cache/cache-aside",
         "The cache here is memcached, filled by the application.",
         "这里的缓存是 memcached，由应用负责填充。",
+    ),
+    known(
+        &["cache penetration", "Bloom filter", "缓存穿透", "布隆过滤器"],
+        "cache/stampede",
+        "Cache penetration, where reads ask for keys that exist nowhere, is not here. The nearest is a hot key that expires.",
+        "这里没有缓存穿透（查询根本不存在的键）。最接近的是缓存击穿：热点键过期。",
+    ),
+    known(
+        &["CAP"],
+        "agree/raft",
+        "The CAP theorem has no lesson of its own. Raft shows its choice: in a partition, the minority stays consistent \
+         and cannot serve.",
+        "CAP 定理没有单独的一课。Raft 体现了其中的取舍：网络分区时，少数派为保证一致性而无法提供服务。",
+    ),
+    known(
+        &["Byzantine", "PBFT", "拜占庭"],
+        "agree/raft",
+        "Byzantine faults are not here: nodes crash, pause and lose messages, but never lie.",
+        "这里没有拜占庭故障：节点会崩溃、暂停、丢消息，但不会说谎。",
     ),
 ];

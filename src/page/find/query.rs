@@ -77,6 +77,12 @@ impl Query {
         Query { text: Plain::of(&[typed]), words, is_unfinished: false }
     }
 
+    /// Reads what somebody has typed, with the lessons' names in place of other ones.
+    pub(super) fn typed(typed: &str) -> Query {
+        let rename = |text: String, (other, ours): &(&str, &str)| text.replace(other, ours);
+        Query::new(&synonyms::OTHER_NAMES.iter().fold(typed.to_lowercase(), rename))
+    }
+
     /// Returns the query's text, and the topics' words for what it says in others: "again" adds "twice".
     pub(super) fn with_synonyms(&self) -> Plain {
         let mut texts = vec![self.text.0.as_str()];

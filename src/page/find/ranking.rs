@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::sync::{Arc, LazyLock};
 
 use super::query::{Plain, Query};
-use super::topics;
+use super::{tables, topics};
 use crate::lessons::{self, Lesson, chapters};
 use crate::words::Lang;
 use crate::{catalog, sorted};
@@ -57,6 +57,7 @@ pub(super) fn lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
     let meaning = query.with_synonyms();
     let ranks = [
         by_text(&|lesson| lesson.titles.contains(&query.text)),
+        introductions(query),
         by_topic(&|name| Query::new(name).is_in(&meaning)),
         by_text(&|lesson| query.is_in(&lesson.heading)),
         by_text(&|lesson| query.is_in(&lesson.subject)),
@@ -77,13 +78,30 @@ pub(super) fn nearest_lessons(query: &Query) -> Vec<&'static Arc<Lesson>> {
         let ids = by_text(&|lesson| lesson.subject.has(&word) || lesson.teaser.has(&word));
         // A word that is on many covers tells nothing.
         if ids.len() <= INDEX.len() / 3 {
-            hits.extend(ids);
+            hits.extend(ids.into_iter().map(|id| (id, word.clone())));
         }
     }
-    let shared = |id: &str| hits.iter().filter(|hit| **hit == id).count();
-    let mut ids = by_text(&|lesson| shared(lesson.id) >= 2);
-    sorted::sort_by_key(&mut ids, |id| Reverse(shared(id)));
+    let shared = |id: &str| -> Vec<&str> {
+        hits.iter().filter(|(hit, _)| *hit == id).map(|(_, word)| word.as_str()).collect()
+    };
+    let mut ids = by_text(&|lesson| match shared(lesson.id)[..] {
+        [] | [_] => false,
+        // Two pairs of characters that overlap are one word, such as 一致性.
+        [one, next] => one.split_once(' ').is_none_or(|(_, last)| !next.starts_with(last)),
+        _ => true,
+    });
+    sorted::sort_by_key(&mut ids, |id| Reverse(shared(id).len()));
     ids.into_iter().take(OFFERED).filter_map(lessons::find).collect()
+}
+
+/// Lists the introduction to a query that is only a name, or those to the names that it compares.
+fn introductions(query: &Query) -> Vec<&'static str> {
+    let compares = !tables::asked_for(query).is_empty();
+    let is_asked_for =
+        |name: &str| Query::new(name).words == query.words || compares && query.mentions(name);
+    let named =
+        topics::INTRODUCTIONS.iter().filter(|(names, _)| names.split(", ").any(is_asked_for));
+    named.map(|(_, id)| *id).collect()
 }
 
 fn by_text(matches: &dyn Fn(&Indexed) -> bool) -> Vec<&'static str> {

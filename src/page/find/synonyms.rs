@@ -1,4 +1,4 @@
-//! The many ways to say the few words that symptoms are made of.
+//! The many ways to say the few words that symptoms are made of, and other names for things.
 
 /// A word of the topics' names, and the phrases that mean it, with commas between them.
 pub(super) const ALL: &[(&str, &str)] = &[
@@ -53,4 +53,16 @@ pub(super) const ALL: &[(&str, &str)] = &[
     ("order", "订单, 下单"),
     ("event", "事件"),
     ("shipped", "ship, shipment, 发货"),
+];
+
+/// Another name for a thing, in lower case, and the name that lessons, protocols and terms have for it.
+pub(super) const OTHER_NAMES: &[(&str, &str)] = &[
+    ("watcher", "watch"),
+    ("zk", "zookeeper"),
+    ("红锁", "redlock"),
+    ("文件锁", "锁文件"),
+    ("一致性算法", "共识"),
+    ("一致性协议", "共识"),
+    ("共识算法", "共识"),
+    ("共识协议", "共识"),
 ];

@@ -12,6 +12,19 @@ pub(crate) const SYMPTOMS: &[Text] = &[
     Text::new("two leaders", "脑裂"),
 ];
 
+/// Names with commas between them, and the lesson that introduces them.
+pub(super) const INTRODUCTIONS: &[(&str, &str)] = &[
+    ("Redis, distributed lock, 分布式锁", "how-a-redis-lock-works"),
+    ("ZooKeeper", "how-a-zookeeper-lock-works"),
+    (
+        "2PC, two-phase commit, distributed transaction, 两阶段提交, 二阶段提交, 分布式事务",
+        "how-two-phase-commit-works",
+    ),
+    ("TCC, saga", "how-sagas-and-tcc-work"),
+    ("Raft", "how-raft-works"),
+    ("Paxos", "how-paxos-works"),
+];
+
 /// Names with commas between them, and the lessons to begin with. A query may have a name's words in any order,
 /// or their [synonyms](super::synonyms).
 pub(super) const ALL: &[(&str, &[&str])] = &[
@@ -119,6 +132,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &[
             "the-backup-took-over-too-soon",
             "two-leaders-in-one-term",
+            "how-raft-heals",
             "three-phases-and-a-partition",
         ],
     ),
@@ -128,13 +142,13 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ),
     (
         "stale reads, linearizability, replication lag, stale replica, stale leader data, 旧读, 线性一致, \
-         主从延迟, 从库 stale",
+         主从延迟, 从库 stale, inconsistent read, 余额 不一致, 查询 不一致",
         &["the-balance-from-yesterday"],
     ),
     (
         "cache invalidation, cache consistency, stale cache, old balance, stale balance, \
          wrong balance, cache inconsistent, 缓存一致性, 缓存失效, 旧余额, 余额不对, 缓存 不一致, \
-         脏数据",
+         缓存 一致, 脏数据",
         &["the-balance-that-came-back"],
     ),
     (
@@ -172,8 +186,26 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["how-sagas-and-tcc-work", "the-event-nobody-published"],
     ),
     ("Sentinel, 哨兵", &["the-replica-did-not-know"]),
-    ("how Paxos work, what is Paxos, Paxos 原理", &["how-paxos-works"]),
-    ("how Raft work, what is Raft, Raft 原理", &["how-raft-works"]),
+    ("Paxos", &["how-paxos-works"]),
+    ("Raft", &["how-raft-works", "how-raft-replicates", "how-raft-heals"]),
+    (
+        "split vote, RequestVote, Raft term, Raft vote, 选举, 任期, 平票, 选票瓜分",
+        &["how-raft-works"],
+    ),
+    (
+        "log replication, replicated log, AppendEntries, commit index, heartbeat, Raft log, Raft commit, \
+         日志复制, 复制日志, 日志同步, 心跳, Raft 日志",
+        &["how-raft-replicates", "committed-almost"],
+    ),
+    (
+        "Raft partition, Raft network partition, log repair, pre-vote, PreVote, no-op, CAP, \
+         Raft 分区, Raft 网络分区, 日志修复, 日志冲突, 预投票, 空操作",
+        &["how-raft-heals"],
+    ),
+    (
+        "fault tolerance, fault tolerant, high availability, 容错, 高可用",
+        &["how-raft-works", "the-backup-took-over-too-soon", "how-raft-heals", "where-was-i"],
+    ),
     (
         "how 2PC work, how two phase commit work, 2PC 原理, 两阶段提交 原理",
         &["how-two-phase-commit-works"],
@@ -185,6 +217,8 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &[
             "how-raft-works",
             "how-paxos-works",
+            "how-raft-replicates",
+            "how-raft-heals",
             "two-leaders-in-one-term",
             "committed-almost",
             "the-hole-in-the-ledger",
@@ -253,5 +287,13 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     (
         "WAL, fsync, power failure, 断电, 刷盘",
         &["where-was-i", "the-forgotten-promise", "a-master-came-back-empty"],
+    ),
+    (
+        "job scheduler, job scheduling, 分布式任务, 任务调度",
+        &["the-task-that-died-with-its-worker", "slow-is-not-dead", "one-transaction"],
+    ),
+    (
+        "RocketMQ, transactional message, half message, 事务消息, 半消息",
+        &["the-event-nobody-published", "slow-is-not-dead"],
     ),
 ];

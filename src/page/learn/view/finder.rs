@@ -6,9 +6,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::list::row;
+use super::table::found_row;
 use crate::catalog::{self, Entry, Name};
-use crate::lessons::{Lesson, chapters};
-use crate::page::find::{Found, Known, SYMPTOMS, find};
+use crate::lessons::Lesson;
+use crate::lessons::chapters::{self, Chapter};
+use crate::page::find::{Found, Known, SYMPTOMS, find, find_tables};
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::place::Place;
@@ -37,14 +39,20 @@ const PROTOCOLS: Text = Text::new("In the Playground", "演练场里的协议");
 /// Draws the field, and below it what the query finds. Without a query, draws `otherwise` there.
 pub(crate) fn finder(state: &State, query: &str, otherwise: impl FnOnce() -> Html) -> Html {
     let found = (!query.trim().is_empty()).then(|| find(query, state.lang));
+    let tables = find_tables(query);
     let count =
         found.as_ref().map(|Found { known, lessons, recipes, protocols, terms, .. }| {
-            known.len() + lessons.len() + recipes.len() + protocols.len() + terms.len()
+            known.len()
+                + lessons.len()
+                + recipes.len()
+                + protocols.len()
+                + terms.len()
+                + tables.len()
         });
     html! {
         <>
             <Field place={Place::Learn} query={query.to_owned()} {count} meant={found.as_ref().and_then(|found| found.meant)} />
-            <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &found)) }</div>
+            <div class="map-body">{ found.map_or_else(otherwise, |found| results(state, &tables, &found)) }</div>
         </>
     }
 }
@@ -102,7 +110,7 @@ pub(crate) fn Field(FieldProps { place, query, count, meant }: &FieldProps) -> H
     }
 }
 
-fn results(state: &State, found: &Found) -> Html {
+fn results(state: &State, tables: &[&'static Chapter], found: &Found) -> Html {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let lesson = |lesson: &&'static Arc<Lesson>| {
         let more = chapters::position(lesson.id).map(|chapters::Position { chapter, .. }| {
@@ -111,6 +119,8 @@ fn results(state: &State, found: &Found) -> Html {
         });
         row(state, lesson, more.unwrap_or_default())
     };
+    let tables = tables.iter().map(|chapter| found_row(lang, chapter));
+    let lessons = found.lessons.iter().chain(&found.recipes).map(lesson);
     let protocol = |(entry, name): (&'static Entry, &Name), says: &str| {
         html! {
             <li>
@@ -132,7 +142,7 @@ fn results(state: &State, found: &Found) -> Html {
     };
     html! {
         <div class="map-found">
-            { group(ui.lessons, found.lessons.iter().chain(&found.recipes).map(lesson).collect()) }
+            { group(ui.lessons, tables.chain(lessons).collect()) }
             <div>
                 { group(PROTOCOLS.say(lang), found.known.iter().filter_map(nearest).chain(protocols).collect()) }
                 { group(ui.glossary, found.terms.iter().map(term).collect()) }

@@ -1,4 +1,4 @@
-//! A chapter's table of designs, and its row on the map.
+//! A chapter's table of designs, and its rows on the map and in the finder.
 
 use yew::prelude::*;
 
@@ -11,7 +11,8 @@ use crate::page::state::State;
 use crate::page::view::context::Link;
 use crate::page::view::crumb::way_back;
 use crate::page::view::sheet::SheetBlock;
-use crate::words::{Text, Ui};
+use crate::words::text::labelled;
+use crate::words::{Lang, Text, Ui};
 
 const SUBTITLE: Text = Text::new("The designs under four faults", "各方案在四种故障下的表现");
 const NEXT: Text = Text::new("Next chapter", "下一章");
@@ -43,5 +44,15 @@ pub(super) fn row(state: &State, chapter: &'static Chapter) -> Html {
         <Link to={Route::Table(chapter)} class="map-table">
             <b>{ TITLE.say(state.lang) }</b><small>{ SUBTITLE.say(state.lang) }</small>
         </Link>
+    }
+}
+
+pub(super) fn found_row(lang: Lang, chapter: &'static Chapter) -> Html {
+    html! {
+        <li>
+            <Link to={Route::Table(chapter)} class="map-row">
+                <b>{ labelled(lang, chapter.title.say(lang), TITLE.say(lang)) }</b><small>{ SUBTITLE.say(lang) }</small>
+            </Link>
+        </li>
     }
 }
