@@ -114,14 +114,18 @@ impl FixesReport {
 impl FixReport {
     fn of(lesson: &Script, fix_it: &FixIt, fix: &Fix, harder: bool, lang: Lang) -> FixReport {
         let (setup, title) = (fix.setup(&lesson.setup), fix.title.say(lang));
-        let ruling = finish(Trial::new(lesson, fix_it, &setup, harder), &fix.name, lang);
+        let ruling = finish(Trial::of_offered(lesson, fix_it, fix, harder), &fix.name, lang);
         let answer = ruling.grade().name();
         let expected = if harder { None } else { fix.expected.map(|answer| answer.name()) };
         let is_decided = ruling.grade() != Grade::Undecided;
         FixReport {
             name: fix.name.clone(),
             title: title.to_owned(),
-            diff: listings::diff(&lesson.setup, &setup).lines(lang),
+            diff: [
+                listings::diff(&lesson.setup, &setup).lines(lang),
+                Vec::from_iter(words::restart(lang, fix)),
+            ]
+            .concat(),
             answer,
             headline: words::headline(lang, &ruling),
             sentence: words::sentence(lang, &ruling),

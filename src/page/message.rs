@@ -7,7 +7,7 @@ use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
 use super::place::Place;
 use super::playground::choice::Choice;
-use super::route::{ATTACK, Route};
+use super::route::Route;
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 use crate::engine::interference::Interference;
@@ -87,11 +87,7 @@ impl State {
             Message::Review(message) => self.update_review(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
-                let (before, watches) = (self.route(), fragment.ends_with(ATTACK));
                 self.act(Act::Follow(fragment));
-                if self.route() == before && guise == DisplayMode::Whole && !self.screen.is_home {
-                    self.watch_attack(watches);
-                }
             }
             Message::GoToStep(step) => {
                 self.act(Act::Seek(step));
@@ -103,7 +99,9 @@ impl State {
             Message::View(view) => self.view = view,
         }
         self.leave_exercise(before != (self.route(), self.slides_turned));
+        self.end_hold();
         self.judge_next();
+        self.go_on_to_attack();
         self.note_review();
         self.ask_for_table();
         self.note_stop();

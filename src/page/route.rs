@@ -5,10 +5,10 @@
 //! | none | the first lesson's damage |
 //! | `learn`, `playground`, `code/sql`, `code/python`, `code/script`, `teach` | a place's home |
 //! | `learn/double-spend`, `learn/double-spend/PART` | a lesson; under `teach`, with the speaker's notes |
-//! | `learn/double-spend/fix`, `learn/double-spend/fix/attack` | its Fix it, and a run that breaks the chosen fix |
+//! | `learn/double-spend/fix` | its Fix it |
 //! | `learn/locks/table` | a chapter's table of designs |
 //! | `playground/agree/raft` | a run; other places have theirs too |
-//! | `lesson-double-spend-3`, `play-agree/raft` | the released forms, which are only read |
+//! | `lesson-double-spend-3`, `play-agree/raft`, `learn/double-spend/fix/attack` | the released forms, which are only read |
 //!
 //! A link that carries a run or a course is no route: it is opened once, and then gives way to one.
 
@@ -21,9 +21,6 @@ use super::run::Run;
 use crate::catalog::{self, Entry};
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::lessons::{self, LessonState};
-
-/// The part in the address bar while a run that breaks a fix is watched. It has an entry of its own in the history.
-pub(crate) const ATTACK: &str = "fix/attack";
 
 #[derive(Clone)]
 pub(crate) enum Route {
@@ -88,10 +85,20 @@ impl Route {
                 Some(Route::Run(place, entry))
             }
             [id, ref part @ ..] => {
-                let part = part.join("/").replace(ATTACK, lessons::FIX_IT);
-                Some(Route::Lesson { place, id: id.into(), part })
+                let part = part.join("/").replace("fix/attack", lessons::FIX_IT);
+                Some(Route::moved(place, id, &part).unwrap_or(Route::Lesson {
+                    place,
+                    id: id.into(),
+                    part,
+                }))
             }
         }
+    }
+
+    /// Finds the route to a part that has gone to another lesson.
+    fn moved(place: Place, id: &str, part: &str) -> Option<Route> {
+        let (id, part) = lessons::released::moved(id, part)?.elsewhere?;
+        Some(Route::Lesson { place, id: id.into(), part: part.into() })
     }
 
     fn parse_released(fragment: &str) -> Option<Route> {
@@ -99,6 +106,9 @@ impl Route {
             return Some(Route::Run(Place::Playground, playground::find(protocol)?));
         }
         let (id, number) = fragment.strip_prefix("lesson-")?.rsplit_once('-')?;
+        if let Some(route) = Route::moved(Place::Learn, id, number) {
+            return Some(route);
+        }
         let number = number.parse().ok()?;
         let part = lessons::find(id).map(|lesson| lesson.part_name(lesson.released_part(number)));
         Some(Route::Lesson { place: Place::Learn, id: id.into(), part: part.unwrap_or_default() })
@@ -113,9 +123,7 @@ impl Route {
 
     /// Leaves out a lesson's part: the parts share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
-        if let Route::Lesson { part, .. } = &mut self
-            && part != ATTACK
-        {
+        if let Route::Lesson { part, .. } = &mut self {
             part.clear();
         }
         self

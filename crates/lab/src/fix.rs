@@ -24,12 +24,14 @@ pub struct FixAsk {
     lesson: String,
     /// A script with the fix's setup.
     fix: String,
+    /// The fix's name, if the lesson offers it.
+    name: String,
     harder: bool,
 }
 
 impl FixAsk {
     /// Writes the request to judge `setup` as a fix for the script `lesson`. Its reports carry `number`.
-    pub fn judge(number: u32, lesson: &str, setup: &Setup, harder: bool) -> String {
+    pub fn judge(number: u32, lesson: &str, name: &str, setup: &Setup, harder: bool) -> String {
         let told = Script::parse(lesson).ok().map(|script| script.setup);
         let needs = |language| {
             told.iter().chain([setup]).any(|setup| setup.settings.program_in(language).is_some())
@@ -40,6 +42,7 @@ impl FixAsk {
             number,
             lesson: lesson.to_owned(),
             fix: Script::new(setup.clone(), Vec::new(), Vec::new()).to_string(),
+            name: name.to_owned(),
             harder,
         })
     }
@@ -51,7 +54,13 @@ impl FixAsk {
 
     fn trial(&self) -> Option<Trial> {
         let FixableScript { script, fix_it } = FixableScript::parse(&self.lesson).ok()?;
-        Some(Trial::new(&script, &fix_it?, &Script::parse(&self.fix).ok()?.setup, self.harder))
+        let fix_it = fix_it?;
+        Some(match fix_it.fixes.iter().find(|fix| fix.name == self.name) {
+            Some(fix) => Trial::of_offered(&script, &fix_it, fix, self.harder),
+            None => {
+                Trial::new(&script, &fix_it, &Script::parse(&self.fix).ok()?.setup, self.harder)
+            }
+        })
     }
 }
 
@@ -178,7 +187,7 @@ mod tests {
     fn ask_about(setting: &str, value: &str) -> String {
         let mut setup = Script::parse(lesson()).unwrap().setup;
         setup.settings.set(setting, value).unwrap();
-        FixAsk::judge(7, lesson(), &setup, false)
+        FixAsk::judge(7, lesson(), "", &setup, false)
     }
 
     fn grade(report: &str) -> Option<Grade> {

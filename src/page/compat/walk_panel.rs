@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use crate::lessons::{Side, walk};
-use crate::page::learn::view::lesson::{comparison, navigation};
+use crate::page::learn::view::ending::comparison;
+use crate::page::learn::view::lesson::navigation;
 use crate::page::say;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::view::icons::{Icon, icon};
@@ -60,7 +61,7 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
             if at == 0 { <p class="gloss">{ KEYS.say(lang) }</p> }
             if !standing.exact { <p class="lesson-aside">{ BETWEEN.say(lang) }</p> }
             if ends {
-                { comparison(lang, state.run().look().setup().entry.arena, &way.outcomes(lang), true) }
+                { comparison(lang, state.run().look().setup().entry.arena, &way.outcomes(lang), true, &[]) }
                 <div class="buttons-row">
                     <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ MORE.say(lang) }</button>
                     <button type="button" onclick={on_click(act, Act::Recipe(walk.id(), false))}>{ AGAIN.say(lang) }</button>

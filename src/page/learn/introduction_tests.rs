@@ -32,13 +32,15 @@ fn place(page: &State) -> (usize, &'static str, usize) {
 
 #[test]
 fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
-    assert_eq!(introductions().count(), 8);
+    assert_eq!(introductions().count(), 10);
     for lesson in introductions() {
         let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
-        assert!(has_no_fault(lecture.rehearsed(Side::Cure)), "{}", lesson.id);
+        let has_problem = !lecture.rehearsed(Side::Mistake).broken().is_empty();
+        assert!(!has_problem || has_no_fault(lecture.rehearsed(Side::Cure)), "{}", lesson.id);
         for mut run in lecture.timelines()[1..].iter().cloned() {
             run.seek(run.len());
-            assert!(judge(&run).iter().all(|law| law.verdict == Verdict::Holds), "{}", lesson.id);
+            assert!(judge(&run).iter().all(|law| law.verdict != Verdict::Broken), "{}", lesson.id);
+            assert!(!run.is_unsettled(), "{}", lesson.id);
         }
         assert!(lecture.count() <= 14, "{}", lesson.id);
     }

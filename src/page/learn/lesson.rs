@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::engine::script::Show;
 use crate::lessons::{self, Bookmark, LessonState};
 use crate::page::notice::Notice;
 use crate::page::place::Place;
@@ -43,7 +42,7 @@ impl State {
     }
 
     fn calls_timeline(&self) -> bool {
-        self.run().lecture().is_some_and(|lecture| lecture.show() == Show::Timeline)
+        self.run().lecture().is_some_and(|lecture| lecture.calls_timeline())
     }
 
     /// Whether nothing more is said in this lesson.
@@ -129,6 +128,11 @@ impl State {
             plays
         });
         (self.selected, self.to_beat, self.playing) = (None, true, plays == Some(true));
+        self.note_turn();
+    }
+
+    /// Follows the lesson to another part.
+    pub(super) fn note_turn(&mut self) {
         self.fit = self.calls_timeline() || self.fit && !self.tells_of_messages();
         self.note_done();
     }

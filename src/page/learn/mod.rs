@@ -7,6 +7,8 @@ pub(crate) mod fix;
 #[cfg(test)]
 mod introduction_tests;
 pub(crate) mod lesson;
+#[cfg(test)]
+mod move_tests;
 pub(crate) mod progress;
 #[cfg(test)]
 mod recipe_tests;
@@ -15,7 +17,7 @@ pub(crate) mod table;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
-mod your_turn;
+pub(crate) mod your_turn;
 
 use serde::{Deserialize, Serialize};
 
@@ -52,6 +54,11 @@ pub(crate) enum LearnMessage {
     RestartCourse,
     /// Add the progress in a file. `None`: the browser could not read it.
     OpenProgress(Option<Vec<u8>>),
+    Grip(your_turn::Grip),
+    /// Show the first run on a lesson's last screen, or the last run again.
+    ShowBefore(bool),
+    /// Open the lesson's closing challenge in the Playground.
+    TakeClosing,
 }
 
 impl State {
@@ -66,6 +73,12 @@ impl State {
             LearnMessage::LeaveCourse => self.plan.lessons.clear(),
             LearnMessage::RestartCourse => self.restart_course(),
             LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
+            LearnMessage::Grip(grip) => self.grip(grip),
+            LearnMessage::ShowBefore(is_shown) => {
+                self.runs[self.at].teach(|lecture| lecture.show_before(is_shown));
+                (self.playing, self.selected, self.fit) = (false, None, true);
+            }
+            LearnMessage::TakeClosing => self.take_closing(),
         }
     }
 }

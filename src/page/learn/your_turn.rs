@@ -1,4 +1,4 @@
-//! "Your turn": the scripted gesture leads on, and any other is played and judged.
+//! "Your turn": the scripted gesture leads on, and any other is played and judged. A fault may be held.
 
 use crate::engine::{Instruction, turns};
 use crate::kernel::{Action, Span};
@@ -6,13 +6,63 @@ use crate::lessons::LessonState;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
 
+/// A shorter hold is a plain press: the fault then lasts as long as the lesson's.
+const PRESS_MS: f64 = 400.0;
+
+/// An event of the button that holds a fault.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Grip {
+    Down,
+    Up,
+    /// A click, which a key makes without the other two.
+    Press,
+}
+
 impl State {
+    pub(super) fn grip(&mut self, grip: Grip) {
+        let (now, since) = (self.playback.now_ms, self.playback.gripped_ms.take());
+        let passed = self.leg().map_or(Span::ZERO, |leg| leg.passed(now));
+        match grip {
+            Grip::Press if self.still => self.act(Act::Lesson { onward: true }),
+            Grip::Down | Grip::Press
+                if !self.still
+                    && self.runs[self.at].teach(LessonState::begin_hold) == Some(true) =>
+            {
+                (self.playing, self.to_beat) = (true, true);
+                self.playback.gripped_ms = (grip == Grip::Down).then_some(now);
+            }
+            Grip::Up if since.is_some_and(|since| now - since >= PRESS_MS) => {
+                self.runs[self.at].teach(|lecture| lecture.let_go(passed));
+                self.playing = self.is_short_of_its_beat();
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) fn is_gripping(&self) -> bool {
+        self.playback.gripped_ms.is_some()
+    }
+
+    /// Ends a held fault when its run has stopped: at the next part, or wherever somebody has stopped it.
+    pub(crate) fn end_hold(&mut self) {
+        if !self.playing && self.run().lecture().is_some_and(|lecture| lecture.is_holding()) {
+            self.runs[self.at].teach(LessonState::end_hold);
+            self.playback.gripped_ms = None;
+            self.note_turn();
+        }
+    }
+
+    /// Judges an order of statements whose rest has run by itself.
+    pub(crate) fn end_order(&mut self) {
+        if self.run().lecture().is_some_and(|lecture| lecture.is_scheduling()) && self.has_ended() {
+            self.runs[self.at].teach(|lecture| lecture.try_own(&|_| Ok(())));
+        }
+    }
+
     /// Takes an act as the answer to a lesson's task. `false`: it is none, and is still to be carried out.
     pub(crate) fn answer_your_turn(&mut self, act: &Act) -> bool {
         let (gesture, lasts) = match act {
-            Act::Give(all, lasts) if !all.iter().all(Instruction::is_harmless) => {
-                (all.clone(), *lasts)
-            }
+            Act::Give(all, lasts) => (all.clone(), *lasts),
             Act::Play(PlayAct::Turn(node)) => {
                 (vec![Instruction::Do(Action::Fire { node: *node, timer: 0 })], None)
             }
@@ -22,6 +72,9 @@ impl State {
             self.come_back();
             self.act(Act::Lesson { onward: true });
             return true;
+        }
+        if gesture.iter().all(Instruction::is_harmless) {
+            return false;
         }
         let is_tried = self.runs[self.at].teach(|lecture| {
             lecture.try_own(&|run| match act {

@@ -1,6 +1,6 @@
 //! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
 
-use super::{Button, Guide, Press};
+use super::{Button, Guide, Press, Task};
 use crate::catalog::Entry;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Lapse, Timeline, cures, replay, turns};
@@ -86,9 +86,23 @@ impl State {
     }
 
     fn begin_again(&mut self) {
-        self.playback.streams = false;
-        let guide = Guide { task: None, ..self.guide() };
         let opening = super::begun_again(&self.run().look());
+        self.begin_with(opening, Guide { task: None, ..self.guide() });
+    }
+
+    /// Opens the lesson's closing challenge. Its run waits for the learner.
+    pub(crate) fn take_closing(&mut self) {
+        let mut guide = Guide { is_challenged: true, ..self.guide() };
+        let task = super::tasks(&self.run().look(), &guide).into_iter().next();
+        if let Some(task @ Task::Closing(.., attack)) = &task {
+            guide.task = Some(task.id().into());
+            (self.playing, self.playback.is_paused) = (false, false);
+            self.begin_with(attack.opening.clone(), guide);
+        }
+    }
+
+    fn begin_with(&mut self, opening: Timeline, guide: Guide) {
+        self.playback.streams = false;
         if self.is_free() {
             self.revise((opening, Vec::new()));
         } else {

@@ -15,7 +15,7 @@ use crate::engine::grid::all_at_once;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
-use crate::lessons::{self, Lesson};
+use crate::lessons::{self, Closing, Lesson};
 use crate::protocols::PLAYGROUNDS;
 use crate::protocols::playground::Playground;
 pub(crate) use requests::{Button, Press};
@@ -27,6 +27,9 @@ pub(crate) use tasks::{Attack, Task, tasks};
 pub(crate) struct Guide {
     /// The id of the lesson that it was opened from.
     pub(crate) lesson: Option<String>,
+    /// Whether it was opened from that lesson's closing challenge.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_challenged: bool,
     /// The [id](Task::id) of the chosen task.
     pub(crate) task: Option<String>,
     /// The names and values of the switches that the learner has flipped. No task sets them back.
@@ -41,6 +44,10 @@ impl Guide {
 
     pub(crate) fn follows(&self, task: &Task) -> bool {
         self.task.as_deref() == Some(task.id())
+    }
+
+    fn closing(&self) -> Option<Closing> {
+        lessons::find(self.lesson.as_ref().filter(|_| self.is_challenged)?)?.closing()
     }
 
     /// Finds the lesson whose mistake free play follows. An introduction leaves a healthy system.

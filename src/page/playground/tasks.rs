@@ -1,4 +1,4 @@
-//! The tasks of free play: the lesson's faults, a delay that does damage, and the arena's things to try.
+//! The tasks of free play: a lesson's closing challenge or its faults, a delay that does damage, and the arena's things to try.
 //!
 //! A task from a script begins as that script without its faults. The script's rules say when the learner can make each
 //! fault by hand.
@@ -7,8 +7,11 @@ use super::{Guide, tries};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
+use crate::ledger::Law;
+use crate::lessons::Closing;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::Text;
+use crate::words::text::Said;
 
 /// The most things to try, and the most tasks after a lesson.
 const OFFERED: usize = 3;
@@ -16,6 +19,8 @@ const OFFERED: usize = 3;
 const PATIENCE: usize = 150;
 
 pub(crate) enum Task {
+    /// A closing challenge. Any way to break its law solves it; the attack is there for hints.
+    Closing(Said, Law, Attack),
     /// The faults of the lesson that free play was opened from.
     Lesson(Attack),
     Delay(Text, Attack),
@@ -37,6 +42,9 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
         (name.clone(), run.setup().settings.get(name).map_or(value.clone(), |now| now.to_string()))
     };
     let flipped: Vec<_> = guide.flipped.iter().map(latest).collect();
+    if let Some(Closing { text, law, solution }) = guide.closing() {
+        return vec![Task::Closing(text, law, Attack::of(&solution, &flipped))];
+    }
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
     let delay = playground.delay.and_then(|(text, script)| {
         let attack = Attack::of(&Script::parse(script).ok()?, &flipped);
@@ -57,6 +65,7 @@ impl Task {
     /// Returns a name that stays the same while the list of tasks changes.
     pub(crate) fn id(&self) -> &'static str {
         match self {
+            Task::Closing(..) => "closing",
             Task::Lesson(_) => "lesson",
             Task::Delay(..) => "delay",
             Task::Try(to_try) => to_try.text.en,
@@ -65,7 +74,9 @@ impl Task {
 
     pub(crate) fn attack(&self) -> Option<&Attack> {
         match self {
-            Task::Lesson(attack) | Task::Delay(_, attack) => Some(attack),
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
+                Some(attack)
+            }
             Task::Try(_) => None,
         }
     }
@@ -78,10 +89,16 @@ impl Task {
         }
     }
 
+    /// Tells whether it is a closing challenge whose law the run has broken.
+    pub(crate) fn is_won(&self, run: &Timeline) -> bool {
+        matches!(self, Task::Closing(_, goal, _) if run.broken().iter().any(|(law, _)| law == goal))
+    }
+
     /// Tells whether all its faults were made by hand in this branch.
     pub(crate) fn is_done(&self, run: &Timeline) -> bool {
         match self {
-            Task::Lesson(attack) | Task::Delay(_, attack) => {
+            Task::Closing(..) if self.is_won(run) => true,
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
                 attack.fits(run) && attack.left(run).is_empty()
             }
             Task::Try(to_try) => tries::is_done(run, to_try),
@@ -91,7 +108,7 @@ impl Task {
     /// Returns the fault to make at the run's current step, if this is its moment. A request has its own button.
     pub(crate) fn fault(&self, run: &Timeline) -> Option<Interference> {
         match self {
-            Task::Lesson(attack) | Task::Delay(_, attack) => {
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
                 let is_next = |fault: &Interference| attack.fits(run) && is_due(run, fault);
                 let mut fault = attack.left(run).into_iter().find(is_next)?;
                 // By hand it begins with a step, a little early. It must end when the script's does.

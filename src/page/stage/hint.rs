@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::motion::{Frame, Picture};
 use super::touch::Target;
+use crate::engine::turns::has_turn;
 use crate::kernel::Action;
 use crate::page::run::Run;
 use crate::scene::digits::tenths;
@@ -19,16 +20,24 @@ pub(super) fn your_turn(run: &Run, layout: &Layout, picture: &Picture) -> Option
         let mut wires = layout.wires.iter();
         wires.position(|wire| wire.directions().contains(&(from, to))).map(Target::Wire)
     };
-    match run.lecture()?.solution()? {
+    let lecture = run.lecture()?;
+    match lecture.solution()? {
+        Action::Fire { node, .. } if has_turn(lecture.timeline().world(), node) => {
+            Some(Target::Turn(node))
+        }
+        Action::Command(_) => lecture.wanted_node().map(Target::Node),
         Action::Pause(node)
+        | Action::Resume(node)
+        | Action::Restart(node)
+        | Action::Heal(node, _)
+        | Action::Fire { node, .. }
         | Action::Cut(node, _)
         | Action::Jump(node, _)
         | Action::Skew(node, _)
         | Action::Crash { node, .. }
         | Action::CrashSending { node, .. } => Some(Target::Node(node)),
-        Action::Fire { node, .. } => Some(Target::Turn(node)),
         Action::Delay(at, _) if at.is_every() => wire(at.from, at.to),
-        Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _) => {
+        Action::Deliver(at) | Action::Drop(at) | Action::Duplicate(at) | Action::Delay(at, _) => {
             let envelope = picture
                 .envelopes
                 .iter()

@@ -7,10 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::hint;
 use super::lengths::{self, Timers};
 use super::motion::Motion;
 use super::touch::{Target, Touch};
 use crate::engine::partition::{Cut, Partition};
+use crate::engine::script::TryKind;
 use crate::engine::slow::Slow;
 use crate::engine::{Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Refusal, Span};
@@ -73,6 +75,17 @@ fn for_lesson(motion: &Motion, node: NodeId) -> Option<Choice> {
         _ => return None,
     };
     Some(choice(motion, Icon::CLOCK, gesture::of_clock(action), "", &[action]))
+}
+
+/// Offers the step that a lesson's button stands for on its machine or envelope too, unless the menu has it anyway.
+pub(super) fn for_move(motion: &Motion, target: Target) -> Option<Choice> {
+    let lecture = motion.run.lecture().filter(|lecture| lecture.try_kind() == TryKind::Next)?;
+    let is_offered = matches!(lecture.solution()?, Action::Resume(_) | Action::Restart(_));
+    let is_target = hint::your_turn(&motion.run, &motion.layout, &motion.now) == Some(target);
+    let text =
+        lecture.your_turn(motion.survey.lang)?.trim_end_matches(['.', '。']).replace('`', "");
+    let act = Act::Lesson { onward: true };
+    (is_target && !is_offered).then_some(Choice { icon: Icon::RESUME, text, act })
 }
 
 /// Returns the action that cuts these links, unless all are cut.
@@ -295,7 +308,7 @@ pub(super) fn menu(
     Some(html! {
         <Popover title={title.clone()} {at} {is_above} {dismiss}>
             <code>{ title }</code>
-            <div>{ for choices.into_iter().map(|it| button("", it)) }{ deposit }</div>
+            <div>{ for for_move(motion, target).into_iter().chain(choices).map(|it| button("", it)) }{ deposit }</div>
             if !waiting.is_empty() { { length_choice(touch, survey.lang, &Timers::of(run, &waiting), length) } }
             { more.map(|it| button("quiet", it)) }
             if let Some(remark) = remark { <small>{ remark }</small> }

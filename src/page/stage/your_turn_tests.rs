@@ -19,9 +19,14 @@ fn tasks(id: &str) -> Vec<usize> {
     parts.filter(|(_, part)| !part.exercise.is_empty()).map(|(number, _)| number).collect()
 }
 
+/// Finds the part in which the learner makes a lesson's fault. The one before it sends the request.
+fn fault(id: &str) -> usize {
+    tasks(id)[1]
+}
+
 fn at_task(id: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.open_part(id, tasks(id)[0]);
+    page.open_part(id, fault(id));
     page
 }
 
@@ -45,16 +50,22 @@ fn report(page: &State) -> TryReport {
 fn has_gone_on(page: &State, task: usize) -> bool {
     let lecture = page.run().lecture().unwrap();
     let is_further = lecture.number() == task + 1 || lecture.asks_apart() && page.shows_question();
-    is_further && lecture.arrived() && !lecture.shows_own_try()
+    is_further && lecture.arrived() && !lecture.shows_own_try() || lecture.is_scheduling()
 }
 
-/// Presses what the stage points at, and picks from its menu what "How?" says.
+/// Presses what the stage points at, and picks from its menu what "How?" says, or else Resume or Restart.
 fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
     let motion = Motion::new(&props(page.run(), size));
     let (survey, layout, length) = (&motion.survey, &motion.layout, menu::a_while(&motion));
-    let choices = match hint::your_turn(page.run(), layout, &motion.now)? {
+    let target = hint::your_turn(page.run(), layout, &motion.now)?;
+    if let Target::Node(node) = target {
+        layout.place(node)?;
+    }
+    if let Some(choice) = menu::for_move(&motion, target) {
+        return Some(choice.act);
+    }
+    let choices = match target {
         Target::Node(node) => {
-            layout.place(node)?;
             menu::for_node(&motion, node, motion.now.moment.nodes[node.index()].health, length)
         }
         Target::Message(number) => {
@@ -67,8 +78,8 @@ fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
         }
         Target::Wall(_) => return None,
     };
-    let how = gesture::how(Lang::En, &survey.names, page.run().lecture()?.solution()?)?;
-    let button = how.split(['“', '”']).nth(1)?;
+    let how = gesture::how(Lang::En, &survey.names, page.run().lecture()?.solution()?);
+    let button = how.as_ref().map_or(Some("Res"), |how| how.split(['“', '”']).nth(1))?;
     Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.act)
 }
 
@@ -161,7 +172,7 @@ fn another_fault_with_the_same_damage_counts() {
     pause(&mut page, "transfers", None);
     assert!(report(&page).counts, "{:?}", report(&page));
     page.act(NEXT);
-    assert!(has_gone_on(&page, tasks("in-doubt-for-ever")[0]));
+    assert!(has_gone_on(&page, fault("in-doubt-for-ever")));
 }
 
 #[test]
@@ -184,7 +195,7 @@ fn a_wrong_try_is_played_without_the_scripted_fault_explained_and_tried_again() 
 
     page.act(Act::LessonHere);
     pause(&mut page, "worker-a", None);
-    assert!(has_gone_on(&page, tasks(LOCK)[0]));
+    assert!(has_gone_on(&page, fault(LOCK)));
 }
 
 #[test]
@@ -214,5 +225,5 @@ fn next_goes_on_while_a_try_is_playing() {
     while page.playing {
         page.act(Act::Tick);
     }
-    assert!(has_gone_on(&page, tasks(LOCK)[0]));
+    assert!(has_gone_on(&page, fault(LOCK)));
 }

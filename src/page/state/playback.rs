@@ -38,6 +38,8 @@ pub(crate) struct Playback {
     pub(crate) is_paused: bool,
     /// Whether deposits come by themselves.
     pub(crate) streams: bool,
+    /// The time of day since which the button of a held fault is down.
+    pub(crate) gripped_ms: Option<f64>,
 }
 
 impl State {
@@ -55,6 +57,11 @@ impl State {
 
     pub(crate) fn leg(&self) -> Option<&Leg> {
         self.playback.leg.as_ref().filter(|(_, run)| run == self.run()).map(|(leg, _)| leg)
+    }
+
+    /// Counts the steps that the leg which is being shown will take.
+    pub(crate) fn steps_under_way(&self) -> usize {
+        self.leg().filter(|_| self.playing).map_or(0, |leg| leg.steps)
     }
 
     /// Returns the time since the current step at which a fault or a request comes now.
@@ -82,13 +89,12 @@ impl State {
     }
 
     fn mood(&self) -> Mood {
-        // An attack has no text, so it is watched step by step.
-        let part = self.run().lecture().filter(|_| self.to_beat && !self.watches_attack());
+        let part = self.run().lecture().filter(|_| self.to_beat);
+        // An attack is new to the learner, and has no text.
+        let most = if self.watches_attack() { 2.0 * TO_NEXT_PART_MS } else { TO_NEXT_PART_MS };
         match (self.beat(), part.map(|lecture| lecture.steps())) {
             (Some((_, steps, ms)), _) => Mood::Timed { steps, ms },
-            (_, Some(steps)) => {
-                Mood::Timed { steps, ms: TO_NEXT_PART_MS.min(STEP_OF_PART_MS * steps as f64) }
-            }
+            (_, Some(steps)) => Mood::Timed { steps, ms: most.min(STEP_OF_PART_MS * steps as f64) },
             _ if !self.is_endless() || self.waits_for_rule() => Mood::Watched,
             _ => Mood::Live(if self.playback.streams { BUSY_FLIGHT_MS } else { FLIGHT_MS }),
         }
@@ -146,7 +152,9 @@ impl State {
 
     /// Goes on after a fault or a request, unless that has broken a law.
     pub(in crate::page) fn react(&mut self) {
-        let may = !self.still && !self.playback.is_paused && self.is_alive();
+        let is_told = self.run().lecture().is_some_and(|lecture| lecture.review_task().is_none())
+            && !self.run().look().world().interleaves();
+        let may = !self.still && !self.playback.is_paused && (is_told || self.is_alive());
         self.to_beat = false;
         self.playing = may && !self.has_just_broken() && !self.has_ended();
     }

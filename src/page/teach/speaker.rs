@@ -17,7 +17,6 @@ const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案"
 const SO_FAR: Text = Text::new("Votes so far", "当前票数");
 const NEXT: Text = Text::new("Next", "接下来");
 const VOTES: Text = Text::new("Voting closes, and the votes show.", "结束投票，显示票数。");
-const ATTACK: Text = Text::new("The run that breaks this fix.", "攻破这个方案的那次运行。");
 const ALL_ANSWERS: Text = Text::new("All fixes with their answers.", "所有方案及其结论。");
 const SOLUTIONS: Text = Text::new("The solutions show their names.", "揭晓各组解法。");
 const SAMPLE: Text = Text::new("A sample solution plays.", "播放参考解法。");
@@ -117,7 +116,6 @@ fn next(state: &State, lecture: &LessonState) -> String {
         _ if state.teach.exercises.unplanned.is_some() => BEFORE.say(lang),
         Some(FixSlide::List(Phase::Answered)) => ALL_ANSWERS.say(lang),
         Some(FixSlide::List(_)) => VOTES.say(lang),
-        Some(FixSlide::Attack(_)) => ATTACK.say(lang),
         Some(FixSlide::Fix(name)) => {
             let fix = lecture
                 .fix_it()

@@ -32,9 +32,9 @@ pub(super) fn use_next(state: &State) {
         move || drop(listener)
     });
     let part = state.run().lecture().map(|lecture| (lecture.lesson().id, lecture.number()));
-    let has_tried = state.run().lecture().is_some_and(|lecture| lecture.shows_own_try())
-        && !state.is_under_way();
-    let phase = (has_tried, state.shows_question(), state.is_at_fix(), state.watches_attack());
+    let has_tried =
+        state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some());
+    let phase = (has_tried, state.shows_question(), state.is_at_fix());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || {
@@ -58,9 +58,9 @@ pub(crate) fn follow() {
     }
 }
 
-/// Finds the next thing to do. The stage comes first, unless a sheet of the laboratory hides the lesson.
+/// Finds the next thing to do. A move's button comes first, and then the stage, unless a sheet hides the lesson.
 fn next() -> Option<Element> {
-    [".page:not(.asks) .stage [data-next]", "[data-next]:not(g, :disabled)"]
+    [".move", ".page:not(.asks) .stage [data-next]", "[data-next]:not(g, :disabled)"]
         .into_iter()
         .find_map(|selector| document().query_selector(selector).ok()?)
 }

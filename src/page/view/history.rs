@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use super::{browser, memory};
 use crate::page::film::FILMS;
-use crate::page::route::{ATTACK, Route};
+use crate::page::route::Route;
 use crate::page::state::{DisplayMode, State};
 
 #[derive(Clone, PartialEq)]
@@ -35,13 +35,7 @@ thread_local! {
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
 /// So does the lesson that follows the first screen.
 pub(super) fn note(state: &State) {
-    let mut route = state.route();
-    if let Route::Lesson { part, .. } = &mut route
-        && state.watches_attack()
-        && state.guise == DisplayMode::Whole
-    {
-        *part = ATTACK.into();
-    }
+    let route = state.route();
     let title = if route.in_bar().is_empty() {
         "Faultline".into()
     } else {

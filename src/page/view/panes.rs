@@ -55,7 +55,8 @@ pub(super) fn use_panes(state: &State) -> Panes {
 
     let chosen = state.view.or(of_script);
     let lacks_timeline = lecture.is_some() && chosen.is_none_or(|view| view == View::Stage);
-    let is_called = lacks_timeline && show == Show::Timeline && *dismissed != part;
+    let calls = is_told && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
+    let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         true if is_called => Some(View::Timeline),
         // "Why?" and its like point at the timeline.

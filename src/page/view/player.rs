@@ -22,6 +22,7 @@ use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
 use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
+use crate::page::learn::view::ending::before_and_after;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
 use crate::page::playground::view::cluster::ClusterBar;
@@ -135,6 +136,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
+                    { before_and_after(state) }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
                     { stage_place(state, &act, &above, stage_size) }
                     { caption.clone() }

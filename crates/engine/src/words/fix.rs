@@ -44,17 +44,17 @@ pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
         Some(Expected::Fails) => Text::new("Fails on the same run. ", "同样的运行就出错。"),
         Some(Expected::Broken) => Text::new("The search breaks it. ", "注入故障后会出错。"),
         Some(Expected::Remains) if fix_it.goal.law.costs_only_time() => Text::new(
-            "Cures this, though some faults may still mean waiting. Another problem remains. ",
-            "本课的问题解决了，但有些故障下仍可能要等待，而且还有隐患。",
+            "Goal met, though some faults may still mean waiting. Another problem remains. ",
+            "目标达成，但有些故障下仍可能要等待，而且还有隐患。",
         ),
         Some(Expected::Holds) if fix_it.goal.law.costs_only_time() => Text::new(
-            "Cures this, though some faults may still mean waiting. ",
-            "本课的问题解决了，但有些故障下仍可能要等待。",
+            "Goal met, though some faults may still mean waiting. ",
+            "目标达成，但有些故障下仍可能要等待。",
         ),
         Some(Expected::Remains) => {
-            Text::new("Cures this, but a problem remains. ", "本课的问题解决了，但还有隐患。")
+            Text::new("Goal met. Another problem remains. ", "目标达成，但还有别的隐患。")
         }
-        Some(Expected::Holds) => Text::new("Stands the attack. ", "经受住了攻击。"),
+        Some(Expected::Holds) => Text::new("Goal met. ", "目标达成。"),
     };
     [answer.say(lang), fix.because.say(lang)].concat()
 }
@@ -82,8 +82,8 @@ pub fn attack(lang: Lang, fix_it: &FixIt, harder: bool) -> String {
     if fix_it.attack.blocking {
         said.push(say(
             lang,
-            "Nobody may wait for a crashed machine.",
-            "不能因为等待崩溃的机器而阻塞。",
+            "A crashed machine stays down, unless the fix restarts it.",
+            "崩溃的机器不会自己恢复，除非方案让它重启。",
             &[],
         ));
     }
@@ -172,7 +172,7 @@ pub fn progress(lang: Lang, states: u64) -> String {
     )
 }
 
-/// Gives the answer in a few words: `The search breaks it: order charged twice.`
+/// Gives the answer in one sentence: `The search breaks it: order charged twice.`
 pub fn headline(lang: Lang, ruling: &Ruling) -> String {
     let words = match ruling.conclusion {
         Conclusion::Fails(_) => Text::new("Fails on the same run: {}.", "同样的运行就出错：{}。"),
@@ -181,24 +181,21 @@ pub fn headline(lang: Lang, ruling: &Ruling) -> String {
         }
         Conclusion::PaysNobody => Text::new("Fails: nobody is paid.", "一笔付款都没有成功。"),
         Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "注入故障后出错：{}。"),
-        Conclusion::Remains { .. } if is_goal_spared(ruling) => Text::new(
-            "Cures this {}, but a problem remains.",
-            "{}时，本课的问题解决了，但还有隐患。",
-        ),
-        Conclusion::Holds if is_goal_spared(ruling) => {
-            Text::new("The money is safe. The goal holds {}.", "资金安全。{}时，目标成立。")
-        }
-        Conclusion::Remains { .. } => {
-            Text::new("Cures this, but a problem remains.", "本课的问题解决了，但还有隐患。")
-        }
-        Conclusion::Holds => Text::new("It holds.", "经受住了攻击。"),
+        Conclusion::Remains { .. } | Conclusion::Holds => Text::new("Goal met.", "目标达成。"),
         Conclusion::Undecided(_) => UNDECIDED,
     };
-    let detail = match ruling.breach().filter(|_| !ruling.grade().works()) {
-        Some(breach) => breach.law.breach.say(lang),
-        None => &settled_under(lang, ruling),
-    };
-    words.say(lang).replace("{}", detail)
+    words.say(lang).replace("{}", ruling.breach().map_or("", |breach| breach.law.breach.say(lang)))
+}
+
+/// Names a law that breaks although the goal is met: `What remains: two holders.`
+pub fn remains(lang: Lang, what: &str) -> String {
+    say(lang, "What remains: {}.", "仍有隐患：{}。", &[what])
+}
+
+/// Writes the line that stands for a fix's restart in its diff.
+pub fn restart(lang: Lang, fix: &Fix) -> Option<String> {
+    let after = span(lang, fix.restart()?);
+    Some(say(lang, "A crashed machine restarts after {}", "崩溃的机器在 {}后自动重启", &[&after]))
 }
 
 /// Says what broke and by which faults, or what holds under which.
@@ -230,21 +227,19 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
         ),
         Conclusion::Broken(breach) => say(
             lang,
-            "The lesson’s run passes. Another run breaks it: {}.",
-            "本课的运行能通过，但换一种运行就会出错：{}。",
+            "It survives the lesson’s run, but not this: {}.",
+            "本课的运行能通过，但扛不住这个：{}。",
             &[&cause(lang, breach)],
         ),
-        Conclusion::Remains { breach, .. } => say(
-            lang,
-            "Beyond this lesson’s goal or faults: {} ({}).",
-            "在本课的目标或故障范围之外，仍可能出现：{}（{}）。",
-            &[breach.law.breach.say(lang), &cause(lang, breach)],
-        ),
+        Conclusion::Remains { breach, .. } => {
+            let what = [breach.law.breach.say(lang), &cause(lang, breach)];
+            remains(lang, &say(lang, "{} ({})", "{}（{}）", &what))
+        }
         Conclusion::Holds if is_goal_spared(ruling) => say(
             lang,
-            "With more faults it may get stuck, but no money is lost.",
-            "故障更多时可能卡住，但钱不会出错。",
-            &[],
+            "It finishes {}; with more it may get stuck, but no money is lost.",
+            "{}时都能完成；故障更多时可能卡住，但钱不会出错。",
+            &[&settled_under(lang, ruling)],
         ),
         Conclusion::Holds => held(lang, ruling),
         Conclusion::Undecided(doubt) => undecided(lang, doubt),
@@ -262,20 +257,6 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
             "The old balance stays until it expires, so only the end of the run looks right.",
             "旧余额会一直留到缓存过期，所以只是运行结束时看起来正常。",
             &[],
-        ));
-    }
-    if ruling.grade().works() {
-        said.extend(ruling.assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
-    }
-    let is_searched = ruling.grade().works() || matches!(ruling.conclusion, Conclusion::Broken(_));
-    if is_searched && !ruling.workload.is_empty() {
-        let settings: Vec<String> =
-            ruling.workload.iter().map(|changed| quoted(lang, &setting(lang, changed))).collect();
-        said.push(say(
-            lang,
-            "The search also set {}.",
-            "搜索时另外设置了{}。",
-            &[&settings.join(sep(lang))],
         ));
     }
     joined(lang, &said)
@@ -419,6 +400,20 @@ pub fn bounds(lang: Lang, ruling: &Ruling) -> String {
         said.extend((ruling.opening > 0).then(|| opening(lang, ruling.opening)));
     } else if !matches!(ruling.conclusion, Conclusion::Broken(_)) {
         return String::new();
+    }
+    if ruling.grade().works() {
+        said.extend(ruling.assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
+    }
+    let is_searched = ruling.grade().works() || matches!(ruling.conclusion, Conclusion::Broken(_));
+    if is_searched && !ruling.workload.is_empty() {
+        let settings: Vec<String> =
+            ruling.workload.iter().map(|changed| quoted(lang, &setting(lang, changed))).collect();
+        said.push(say(
+            lang,
+            "The search also set {}.",
+            "搜索时另外设置了{}。",
+            &[&settings.join(sep(lang))],
+        ));
     }
     if ruling.misses_a_fault {
         said.push(say(

@@ -7,10 +7,10 @@ pub const TITLE: Text =
 pub const HINT: Text =
     Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
 pub const LEGEND: Text = Text::new(
-    "On the stage, a card shows a machine’s memory, and below it its disk. A ring is time that runs out. Amber is \
+    "On the stage, a card shows a machine’s memory, and below or beside it its disk. A ring is time that runs out. Amber is \
      a fault or a danger, red is a broken law. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \
      wires to cut them, or between machines to put a wall there.",
-    "拓扑图上，卡片上半部分是机器的内存，下半部分是磁盘。圆环表示剩余时间。琥珀色表示故障或隐患，红色表示不变量被违反。\
+    "拓扑图上，卡片上先是机器的内存，其下方或旁边是磁盘。圆环表示剩余时间。琥珀色表示故障或隐患，红色表示不变量被违反。\
      沿连线拖动信封可延迟消息，拖离连线则丢弃；划过连线可将其切断，在机器之间划一道则形成分区。",
 );
 pub const VIEW: Text = Text::new("Picture", "视图");

@@ -35,8 +35,10 @@ impl Lesson {
         let mut seconds = self.source.matches("\nfix").count() * pace.fix;
         seconds += usize::from(self.is_review()) * REVIEW;
         for part in &self.script.task.parts {
+            // Further paragraphs are for those who want more.
+            let first_paragraph = part.text.say(Lang::En).lines().next().unwrap_or_default();
             seconds += pace.part
-                + part.text.say(Lang::En).split(' ').count() / WORDS_A_SECOND
+                + first_paragraph.split(' ').count() / WORDS_A_SECOND
                 + usize::from(part.question.is_some()) * pace.question
                 + usize::from(!part.exercise.is_empty()) * pace.your_turn;
         }

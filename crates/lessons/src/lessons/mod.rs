@@ -16,6 +16,7 @@ mod changes;
 #[doc(hidden)]
 pub mod chapters;
 mod choices;
+mod closing;
 mod compat;
 mod cover;
 mod duration;
@@ -42,6 +43,8 @@ mod tests;
 mod truths;
 mod verdict;
 
+#[doc(hidden)]
+pub use closing::Closing;
 #[allow(deprecated, reason = "their released paths")]
 pub use compat::{after, next, walk};
 #[doc(hidden)]

@@ -40,7 +40,10 @@ impl Lesson {
             Err(_) if name == FIX_IT && self.fix_it().is_some() => {
                 Some(self.script.task.parts.iter().filter(|part| !part.cured).count())
             }
-            Err(_) => self.names().iter().position(|names| names.part == name).map(|at| at + 1),
+            Err(_) => {
+                let name = released::moved(self.id, name).map_or(name, |moved| moved.part);
+                self.names().iter().position(|names| names.part == name).map(|at| at + 1)
+            }
         }
     }
 
@@ -107,7 +110,9 @@ impl LessonState {
         self.mark_new_questions(bookmark);
         for (question, choice) in &bookmark.answers {
             if let Some(review) = &mut self.review {
-                review.restore(question, choice);
+                if review.restore(question, choice).is_none() && review.was_replaced() {
+                    self.changes.retired.push((question.clone(), choice.clone()));
+                }
             } else if self.restore_answer(question, choice).is_none() {
                 self.changes.retired.push((question.clone(), choice.clone()));
             }

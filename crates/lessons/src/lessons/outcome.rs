@@ -44,11 +44,41 @@ impl LessonState {
     /// How both runs end, side by side: the mistake and the cure. Only at the last page, or it would
     /// give away what the learner is asked to predict.
     pub fn outcomes(&self, lang: Lang) -> Option<[Outcome; 2]> {
-        // In a review, the cure is still to be chosen.
-        let is_due = self.number() == self.count() && self.review.is_none();
-        self.lesson().script.task.cure.as_ref().filter(|_| is_due)?;
+        self.is_cured_at_end().then(|| self.first_and_last(lang))
+    }
+
+    /// Tells whether this is the last part of a lesson with a cure. In a review, the cure is still to be chosen.
+    #[doc(hidden)]
+    pub fn is_cured_at_end(&self) -> bool {
+        let has_cure = self.lesson().script.task.cure.is_some();
+        has_cure && self.number() == self.count() && self.review.is_none()
+    }
+
+    fn first_and_last(&self, lang: Lang) -> [Outcome; 2] {
         let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
-        Some([outcome(&self.rehearsals[0]), outcome(&self.rehearsals[1])])
+        [0, self.rehearsals.len() - 1].map(|run| outcome(&self.rehearsals[run]))
+    }
+
+    /// Lists, at the last part, how the mistake ends and then each cure. An introduction needs a first run that breaks.
+    #[doc(hidden)]
+    pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
+        let has_problem = self.lesson().is_introduction()
+            && self.number() == self.count()
+            && !self.rehearsals[0].timeline().broken().is_empty();
+        (has_problem || self.is_cured_at_end())
+            .then(|| [self.first_and_last(lang).into(), self.other_outcomes(lang)].concat())
+    }
+
+    #[doc(hidden)]
+    pub fn shows_before(&self) -> bool {
+        self.shows_before
+    }
+
+    /// Shows the first run at the last part, or the last run again.
+    #[doc(hidden)]
+    pub fn show_before(&mut self, is_shown: bool) {
+        self.shows_before = is_shown && self.number() == self.count();
+        self.arrive();
     }
 
     /// Plays the lesson's other cures, and returns how they end.

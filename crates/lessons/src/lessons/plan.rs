@@ -113,6 +113,7 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
             "how-sagas-and-tcc-work",
             "bob-has-spent-it",
             "how-raft-works",
+            "how-raft-replicates",
             "the-balance-from-yesterday",
         ],
         AS_NEEDED,
@@ -202,7 +203,9 @@ impl Plan {
     }
 
     fn exercise_after(&self, id: &str) -> Option<Slide> {
-        let has_all = |lessons: &[&str]| lessons.iter().all(|id| self.lessons.contains(id));
+        // Links from before an introduction was split lack its later parts.
+        let has = |id: &&str| self.lessons.contains(id) || *id == "how-raft-replicates";
+        let has_all = |lessons: &[&str]| lessons.iter().all(has);
         let ready = BUILT_IN.iter().rposition(|(_, lessons, _)| has_all(lessons))?;
         let (_, kind) = EXERCISES[ready].iter().find(|(after, _)| *after == id)?;
         Some(Slide::Exercise(Exercise::at(find(id)?, *kind)))

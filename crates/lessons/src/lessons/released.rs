@@ -8,10 +8,29 @@
 //! - `how-raft-works/+ support` has a question that never had a number. With it, the table has all questions from
 //!   before bookmarks listed them.
 //! - `double-spend#fix mutex version …` lists the fixes, from before ballots named them.
+//!
+//! `moved.txt` has the parts that other parts have taken in. `double-spend/updates second-read` names the part that
+//! tells of that moment now. A third word, such as `how-raft-heals/no-op`, is a better place in another lesson.
 
 use super::Bookmark;
 
 const TABLE: &str = include_str!("released.txt");
+const MOVED: &str = include_str!("moved.txt");
+
+/// Today's place of a part that is gone.
+pub struct Moved {
+    pub part: &'static str,
+    /// A lesson and its part, where a link should lead instead.
+    pub elsewhere: Option<(&'static str, &'static str)>,
+}
+
+/// Looks up a part that is gone, by its name or its released number.
+pub fn moved(lesson: &str, name: &str) -> Option<Moved> {
+    let name = name.parse().ok().and_then(|number| part(lesson, number)).unwrap_or(name);
+    let key = format!("{lesson}/{name} ");
+    let mut words = MOVED.lines().find_map(|line| line.strip_prefix(&key))?.split(' ');
+    Some(Moved { part: words.next()?, elsewhere: words.next().and_then(|to| to.split_once('/')) })
+}
 
 fn names(key: &str) -> impl Iterator<Item = &'static str> + use<> {
     let line = TABLE.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(' '));

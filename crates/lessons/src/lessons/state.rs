@@ -10,6 +10,7 @@
 
 mod asking;
 mod fixing;
+mod holding;
 mod marks;
 mod order;
 mod own_try;
@@ -25,7 +26,7 @@ use super::changes::Changes;
 use super::rehearsal::Rehearsal;
 use super::terms::FirstUses;
 use super::{Lesson, Side, cover};
-use crate::engine::script::{FixIt, Halt, Part, PartNames, Show};
+use crate::engine::script::{FixIt, Halt, Part, PartNames, Show, TryKind};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
 pub use fixing::FIX_IT;
@@ -44,6 +45,7 @@ pub struct LessonState {
     pub(super) names: Vec<PartNames>,
     /// The script's `show` line of each part.
     shows: Vec<Option<Show>>,
+    try_kinds: Vec<TryKind>,
     pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
@@ -52,6 +54,9 @@ pub struct LessonState {
     cover: Option<usize>,
     /// Whether the page has gone on to its question, and so past the fault of "Your turn", or on to the cured run.
     is_at_question: bool,
+    is_holding: bool,
+    /// Whether the last screen looks back at the first run.
+    pub(super) shows_before: bool,
     /// By language, found when they are first drawn.
     first_uses: [OnceLock<FirstUses>; 2],
     fix_it: Option<FixIt>,
@@ -86,6 +91,7 @@ impl LessonState {
             cover: cover::telling_step(script, &rehearsals[0]),
             names: lesson.names(),
             shows: Show::of_script(&lesson.source, &script.task.parts),
+            try_kinds: TryKind::of_script(&lesson.source, &script.task.parts),
             changes: Changes::default(),
             first_uses: Default::default(),
             fix_it: lesson.fix_it(),
@@ -96,6 +102,8 @@ impl LessonState {
             at: 0,
             prologue: false,
             is_at_question: false,
+            is_holding: false,
+            shows_before: false,
             is_at_fix: false,
             tryout: None,
             review: None,
@@ -158,6 +166,9 @@ impl LessonState {
     /// Returns the number of the run that is shown, from 0.
     #[doc(hidden)]
     pub fn shown_run(&self) -> usize {
+        if self.shows_before {
+            return 0;
+        }
         self.told_run() + usize::from(self.is_at_question && self.asks_about_cure())
     }
 
@@ -242,6 +253,9 @@ impl LessonState {
         if let Some(tryout) = self.shown_tryout() {
             return tryout.end;
         }
+        if self.shows_before || self.is_holding {
+            return self.pages[if self.is_holding { self.at + 1 } else { self.climax() }].step;
+        }
         if self.shown_run() != self.told_run() {
             let answered = self.pages[self.at].judged.min(self.pages[self.at + 1].step);
             return self.rehearsals[self.shown_run()].premise(answered);
@@ -253,7 +267,7 @@ impl LessonState {
 
     /// How many steps lead here from the page before; at least one.
     pub fn steps(&self) -> usize {
-        let before = self.at.checked_sub(1).map(|before| &self.pages[before]);
+        let before = self.at.checked_sub(usize::from(!self.is_holding)).map(|at| &self.pages[at]);
         let before = before.filter(|page| page.run == self.shown_run() && !self.prologue);
         let before = before.filter(|_| self.shown_tryout().is_none());
         self.target().saturating_sub(before.map_or(0, |page| page.step)).max(1)
@@ -297,6 +311,7 @@ impl LessonState {
         let there_is = number <= self.count();
         if there_is {
             self.put_try_away();
+            (self.is_holding, self.shows_before) = (false, false);
             (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }

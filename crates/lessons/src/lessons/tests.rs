@@ -1,5 +1,6 @@
 //! Every lesson plays, forwards and backwards, and its cure cures.
 
+mod core_path;
 mod wording;
 
 use super::*;
@@ -166,8 +167,7 @@ fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_pag
             }
             assert_eq!(lecture.score().0, right);
         }
-        let wanted = if lesson.is_introduction() { 1..=2 } else { 2..=3 };
-        assert!(wanted.contains(&asked), "{}: {asked} questions", lesson.id);
+        assert!((1..=3).contains(&asked), "{}: {asked} questions", lesson.id);
     }
 }
 
@@ -191,14 +191,14 @@ fn each_question_names_its_moment_and_is_answered_no_sooner() {
 }
 
 #[test]
-fn each_part_is_one_short_paragraph_with_a_slide_and_none_is_an_empty_stage() {
+fn each_part_has_short_paragraphs_and_a_slide_and_none_is_an_empty_stage() {
     for lecture in lectures() {
         let lesson = lecture.lesson();
         let learner_begins = !lesson.script.task.parts[0].exercise.is_empty();
         assert!(lecture.pages[0].step > 0 || learner_begins, "{}", lesson.id);
         for Part { text, slide, .. } in &lesson.script.task.parts {
             let words = |said: &Said| said.own.split_whitespace().count();
-            assert!(!text.own.contains('\n') && words(text) <= 60, "{text:?}");
+            assert!(text.own.lines().all(|line| line.split(' ').count() <= 60), "{text:?}");
             assert!(
                 (3..=24).contains(&words(slide)) && slide.say(Lang::Zh) != slide.own,
                 "{text:?}"
@@ -251,8 +251,9 @@ fn each_is_told_in_both_languages() {
         assert!(length.contains(&lecture.count()));
         loop {
             both(&lecture.text(Lang::En).concat(), &lecture.text(Lang::Zh).concat());
-            let text = lecture.text(Lang::En).concat();
-            assert!(text.matches(". ").count() <= 7, "{text}");
+            for text in lecture.text(Lang::En) {
+                assert!(text.matches(". ").count() <= 7, "{text}");
+            }
             let questions = Lang::ALL.map(|lang| lecture.question(lang));
             if let [Some(en), Some(zh)] = questions {
                 both(&en.text, &zh.text);

@@ -5,7 +5,7 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::class::Ballot;
 use crate::catalog::Setup;
-use crate::engine::fix::{Grade, same_run};
+use crate::engine::fix::{Grade, same_run_up_to};
 use crate::engine::{Script, Timeline};
 use crate::lab::fix::FixAnswer;
 use crate::lessons::{Lesson, LessonState, released};
@@ -46,9 +46,6 @@ pub(crate) struct Attempts {
     pub(super) draft_in: Option<Editor>,
     #[serde(default)]
     pub(super) ballot: Ballot,
-    /// The fixes that the clicker has left without showing an attack. Going back shows none either.
-    #[serde(default)]
-    pub(super) passed: Vec<String>,
     /// The lesson's fixes, in the order of the ballot. Without them, those of [`released`] count.
     #[serde(default)]
     offered: Vec<String>,
@@ -119,7 +116,6 @@ impl Notebook {
                 watched: None,
                 draft_in: None,
                 ballot: Ballot::default(),
-                passed: Vec::new(),
                 offered: Vec::new(),
                 new: Vec::new(),
                 retired: Vec::new(),
@@ -168,7 +164,6 @@ impl Attempts {
     /// Puts a fix on the stage.
     pub(super) fn choose(&mut self, name: &str, program: Option<String>) {
         self.add(name, program);
-        self.passed.retain(|passed| passed != name);
         (self.chosen, self.watched, self.earlier_attack) = (Some(name.into()), None, None);
     }
 
@@ -248,13 +243,22 @@ impl Attempts {
         if self.watched.is_some() {
             return Some(Script::parse(self.watched_run()?).ok()?.play().timeline);
         }
-        let mut run = same_run(&lecture.lesson().script, &attempt.setup(lecture)?);
-        run.seek(run.len());
-        let goal = lecture.fix_it()?.goal.law;
-        if let Some((_, step)) = run.broken().into_iter().find(|(law, _)| *law == goal) {
-            run.seek(step as usize);
-        }
-        Some(run)
+        let (lesson, fix_it) = (&lecture.lesson().script, lecture.fix_it()?);
+        let offered = fix_it.fixes.iter().find(|fix| fix.name == attempt.name);
+        let terms = offered.map(|fix| fix.terms(lesson, fix_it).0);
+        Some(same_run_up_to(
+            fix_it.goal.law,
+            terms.as_ref().unwrap_or(lesson),
+            &attempt.setup(lecture)?,
+        ))
+    }
+
+    /// Finds the round whose breaking run has to follow the chosen fix's `same` run.
+    pub(super) fn attack_to_come(&self, same: &Timeline) -> Option<usize> {
+        let rounds = &self.on_stage()?.rounds;
+        let last = rounds.last()?.as_ref()?;
+        let is_to_come = last.run.is_some() && last.grade.needs_attack(same);
+        (is_to_come && self.watched != Some(rounds.len() - 1)).then(|| rounds.len() - 1)
     }
 }
 

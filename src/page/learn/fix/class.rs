@@ -1,4 +1,4 @@
-//! Fix it in front of a class: the vote, then each fix by its votes with the run that breaks it, then all answers.
+//! Fix it in front of a class: the vote, then each fix by its votes, then all answers.
 
 use serde::{Deserialize, Serialize};
 
@@ -59,10 +59,8 @@ impl Ballot {
 #[derive(Clone, PartialEq)]
 pub(crate) enum FixSlide {
     List(Phase),
-    /// The fix of this name under the lesson's faults.
+    /// The fix of this name under the lesson's faults, and then under the search's.
     Fix(String),
-    /// The run that breaks it.
-    Attack(String),
 }
 
 impl Attempts {
@@ -85,7 +83,6 @@ impl Attempts {
     fn slide(&self) -> FixSlide {
         match self.chosen.clone() {
             None => FixSlide::List(self.ballot.phase),
-            Some(name) if self.watched.is_some() => FixSlide::Attack(name),
             Some(name) => FixSlide::Fix(name),
         }
     }
@@ -101,14 +98,7 @@ impl Attempts {
         if self.ballot.voters() > 0 {
             slides.push(FixSlide::List(Phase::Counted));
         }
-        for (_, fix) in ranked {
-            slides.push(FixSlide::Fix(fix.name.clone()));
-            let attack = FixSlide::Attack(fix.name.clone());
-            let is_broken = self.answer(fix).is_some_and(|answer| answer.grade == Grade::Broken);
-            if attack == self.slide() || is_broken && !self.passed.contains(&fix.name) {
-                slides.push(attack);
-            }
-        }
+        slides.extend(ranked.into_iter().map(|(_, fix)| FixSlide::Fix(fix.name.clone())));
         slides.push(FixSlide::List(Phase::Answered));
         slides
     }
@@ -140,11 +130,6 @@ impl State {
             // Some clickers send two presses for one.
             self.notice = Some(Notice::Asking);
         } else {
-            self.change_attempts(&|attempts, _| {
-                if onward && let FixSlide::Fix(name) = attempts.slide() {
-                    attempts.passed.push(name);
-                }
-            });
             self.show_fix_slide(slide, onward);
         }
     }
@@ -158,10 +143,7 @@ impl State {
                 }
                 (attempts.ballot.phase, attempts.chosen, attempts.watched) = (*phase, None, None);
             }
-            FixSlide::Fix(name) | FixSlide::Attack(name) => {
-                attempts.choose(name, None);
-                attempts.watched = matches!(slide, FixSlide::Attack(_)).then_some(0);
-            }
+            FixSlide::Fix(name) => attempts.choose(name, None),
         });
         self.show_attempt(plays && !matches!(slide, FixSlide::List(_)));
     }
@@ -252,7 +234,8 @@ impl State {
                 (Phase::Open, _) => {
                     let diff = listings::diff(setup, &fix.setup(setup));
                     *choice = Both::of(|lang| {
-                        [choice.say(lang), &diff.lines(lang).join("\n")].join("\n")
+                        let lines = [diff.lines(lang), Vec::from_iter(words::restart(lang, fix))];
+                        [choice.say(lang), &lines.concat().join("\n")].join("\n")
                     });
                 }
                 (Phase::Answered, Some(answer)) => {

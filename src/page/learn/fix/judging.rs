@@ -68,7 +68,13 @@ impl State {
     fn request_for(&self, attempt: &Attempt, number: u32) -> Option<String> {
         let lecture = self.run().lecture()?;
         let is_harder = attempt.rounds.len() > 1;
-        Some(FixAsk::judge(number, &lecture.lesson().source, &attempt.setup(&lecture)?, is_harder))
+        Some(FixAsk::judge(
+            number,
+            &lecture.lesson().source,
+            &attempt.name,
+            &attempt.setup(&lecture)?,
+            is_harder,
+        ))
     }
 
     /// Takes a report of the worker. Its lesson may have been left meanwhile.

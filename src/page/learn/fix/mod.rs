@@ -1,4 +1,5 @@
 //! Fix it: the learner chooses a fix, the stage plays it under the lesson's faults, and the search attacks it.
+//! If the search wins, its run follows on the stage, so the last picture is always that of the verdict.
 //!
 //! The [`Attempts`] are all that is stored. The run on the stage and the request to the worker follow from them, so a
 //! reload goes on with a search that it has interrupted.
@@ -26,7 +27,7 @@ pub(crate) use judging::Judging;
 pub(crate) enum FixMessage {
     /// Try the fix at this place in the list. The learner's own comes last.
     Choose(usize),
-    /// Play the run that breaks the chosen fix in this round.
+    /// Play the run that the search has found in this round.
     Watch(usize),
     /// Go back to the list of fixes, and to the damage.
     Back,
@@ -55,7 +56,7 @@ impl State {
     }
 
     /// Tells whether one of the fixes tried in a lesson has stood its attack.
-    pub(super) fn has_fixed(&self, lesson: &Lesson) -> bool {
+    pub(crate) fn has_fixed(&self, lesson: &Lesson) -> bool {
         self.learn.fixes.has_fixed(&Subject::new(self.run().place, lesson))
     }
 
@@ -64,20 +65,18 @@ impl State {
         self.attempts().is_some_and(|attempts| attempts.watched.is_some())
     }
 
-    /// Follows Back and Forward between the chosen fix and the latest run that breaks it.
-    pub(crate) fn watch_attack(&mut self, watches: bool) {
-        let Some(lesson) = self.run().lecture().map(|lecture| lecture.lesson().clone()) else {
+    /// Goes on from a fix's run that has ended well into the run that breaks the fix.
+    pub(crate) fn go_on_to_attack(&mut self) {
+        let Some(attempts) = self.attempts().filter(|_| !self.playing) else { return };
+        let round = self.run().lecture().filter(|lecture| lecture.arrived());
+        let Some(round) = round.and_then(|lecture| attempts.attack_to_come(lecture.timeline()))
+        else {
             return;
         };
-        if self.is_at_fix()
-            && let Some(attempts) =
-                self.learn.fixes.get_mut(&Subject::new(self.screen.place, &lesson))
-            && attempts.watched.is_some() != watches
-            && let Some(chosen) = attempts.on_stage()
-        {
-            attempts.watched = (0..chosen.rounds.len())
-                .rfind(|round| watches && chosen.breaking_run(*round).is_some());
-            self.show_attempt(false);
+        let subject = attempts.subject.clone();
+        if let Some(attempts) = self.learn.fixes.get_mut(&subject) {
+            attempts.watched = Some(round);
+            self.show_attempt(true);
         }
     }
 

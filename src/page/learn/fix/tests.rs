@@ -1,6 +1,6 @@
 use std::cell::Cell;
 
-use super::FixMessage::{self, Attack, Bring, Choose, Stop, Watch, Write};
+use super::FixMessage::{self, Attack, Bring, Choose, Stop, Write};
 use crate::engine::Instruction;
 use crate::engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
 use crate::kernel::{Action, NodeId};
@@ -100,13 +100,12 @@ fn fix_it_lies_between_the_damage_and_the_cure_in_both_directions() {
 }
 
 #[test]
-fn a_longer_lease_survives_the_same_run_and_the_attack_is_watched_through_a_reload() {
+fn a_longer_lease_survives_the_same_run_and_its_attack_follows_and_lasts_through_a_reload() {
     let mut page = at_fix();
     assert!(page.charges_twice());
     page.fix(LEASE);
     assert!(!page.charges_twice());
     page.await_answer();
-    page.fix(Watch(0));
     assert!(page.charges_twice());
     page.act(Act::Seek(3));
 
@@ -124,7 +123,20 @@ fn a_fix_plays_from_the_start_and_next_does_not_wait_for_it() {
     page.fix(Choose(0));
     assert_eq!((page.playing, page.run().look().position()), (true, 0));
     page.act(NEXT);
-    assert!(page.is_asking());
+    assert_eq!(page.route().to_string(), "learn/the-lock-that-expired/cure");
+}
+
+#[test]
+fn an_early_answer_waits_until_the_same_run_has_played() {
+    let mut page = at_fix();
+    page.still = false;
+    page.fix(LEASE);
+    page.await_answer();
+    assert!(!page.watches_attack());
+    while page.playing {
+        page.act(Act::Tick);
+    }
+    assert!(page.watches_attack() && page.charges_twice());
 }
 
 #[test]
@@ -218,7 +230,6 @@ fn a_watched_attack_ends_when_the_changed_fix_stands_it() {
     let mut page = own_script_at_fix();
     page.fix(LEASE);
     page.await_answer();
-    page.fix(Watch(0));
     let mut page = after_an_edit(&page, "with set lease 60s", "with set key per-order");
     assert!(page.watches_attack() && page.charges_twice());
     page.await_answer();
@@ -288,14 +299,13 @@ fn the_search_attacks_the_winner_first_and_the_phones_hear_the_answers_last() {
     let on_stage = |page: &State| {
         (page.attempts().unwrap().chosen.clone().unwrap_or_default(), page.watches_attack())
     };
-    let slides =
-        [("", false), ("fencing", false), ("lease", false), ("lease", true), ("watchdog", false)];
+    let slides = [("", false), ("fencing", false), ("lease", true), ("watchdog", false)];
     for (fix, is_attack) in slides {
         page.act(NEXT);
-        assert_eq!(on_stage(&page), (fix.into(), is_attack));
         if page.grades().contains(&None) {
             page.await_answer();
         }
+        assert_eq!(on_stage(&page), (fix.into(), is_attack));
         assert!(page.shown().unwrap().truth.is_empty());
     }
     page.act(NEXT);
@@ -318,12 +328,8 @@ fn a_late_answer_adds_no_slide_to_the_way_back() {
     for fix in ["fencing", "watchdog", "lease"] {
         page.act(PREVIOUS);
         assert_eq!(page.attempts().unwrap().chosen.as_deref(), Some(fix));
-        assert!(!page.watches_attack());
+        assert_eq!(page.watches_attack(), fix == "lease");
     }
-    for act in [NEXT, NEXT, PREVIOUS] {
-        page.act(act);
-    }
-    assert!(page.watches_attack(), "once it is shown, the attack is on both ways");
 }
 
 #[test]

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use super::ending::ways_on;
 use super::words::{only_asks, open_task, words};
-use crate::lab::Command;
-use crate::lessons::{Lesson, LessonState, Outcome};
+use crate::lessons::{Lesson, LessonState};
 #[expect(deprecated)]
 pub use crate::page::compat::{LessonProps, lesson_panel};
 use crate::page::film::{FILMS, Film};
@@ -12,26 +12,22 @@ use crate::page::learn::fix::view::fix_it;
 use crate::page::learn::review::view as review;
 use crate::page::place::Place;
 use crate::page::route::Route;
-use crate::page::state::{Act, Dialog, PlayAct, State};
+use crate::page::state::{Act, PlayAct, State};
 use crate::page::teach::view::class::class_here;
-use crate::page::view::board::told;
 use crate::page::view::context::Link;
 use crate::page::view::crumb::{ALL_LESSONS, crumb};
-use crate::page::view::icons::{Icon, icon};
-use crate::page::view::laws::ask;
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
-use crate::protocols::Arena;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate};
 
-const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
+pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT: Text = Text::new("Next lesson", "下一课");
 const RESULTS: Text = Text::new("Your results", "查看成绩");
 const TASK: Text = Text::new("Your task", "任务");
 const FOR_ME: Text = Text::new("Show me", "替我操作");
 const ABOUT: Text = Text::new("How it works", "工作原理");
-const MESSAGES: Text = Text::new("messages", "消息");
+const SKIP: Text = Text::new("Skip", "跳过");
 const SCENARIO: Text = Text::new("Scenario", "场景");
 
 /// Draws what the run's script says of it. Without a task, `otherwise` is one press away.
@@ -56,6 +52,8 @@ pub(crate) fn task(state: &State, otherwise: &str) -> Html {
 }
 
 pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+    let next = next_lesson(state, lecture)
+        .map(|next| labelled(state.lang, NEXT.say(state.lang), next.title(state.lang)));
     let story = match fix_it(state, act) {
         // The key keeps the next text from opening as far down as the list was scrolled.
         Some(fixes) => {
@@ -65,7 +63,7 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
         None => html! {
             <div class="story" tabindex={(lecture.number() > 0).then_some("0")}>
                 { words(state, lecture, act) }
-                { ending(state, lecture, act) }
+                { ways_on(state, lecture, next, act) }
             </div>
         },
     };
@@ -94,31 +92,7 @@ pub(super) fn title(lang: Lang, lesson: &Lesson) -> &str {
     Some(lesson.title(lang)).filter(|title| !title.is_empty()).unwrap_or(TASK.say(lang))
 }
 
-/// Draws what the last screen adds: before and after, and where to go from here.
-fn ending(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
-    let (lang, ui, lesson) = (state.lang, Ui::of(state.lang), lecture.lesson());
-    let (next, outcomes) = (next_lesson(state, lecture), lecture.outcomes(lang));
-    let invites = is_last(state, lecture) && lesson.is_introduction();
-    (next.is_some() || outcomes.is_some() || invites).then(|| html! {
-        <div class="story-end">
-            if let Some(outcomes) = outcomes {
-                { comparison(lang, lecture.timeline().setup().entry.arena, &[&outcomes[..], &lecture.other_outcomes(lang)].concat(), state.run().untested(lang).is_empty()) }
-                <div class="buttons-row">
-                    <button type="button" class="link" onclick={on_click(act, ask(Command::Compare))}>{ ui.side_by_side }</button>
-                    { challenge(lang, lesson, act) }
-                    <button type="button" class="link" onclick={on_click(act, Act::Dialog(Some(Dialog::Lessons)))}>{ ui.more_lessons }</button>
-                </div>
-            } else if invites {
-                <div class="buttons-row">
-                    <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
-                </div>
-            }
-            if let Some(next) = next { <p class="gloss">{ labelled(lang, NEXT.say(lang), next.title(lang)) }</p> }
-        </div>
-    })
-}
-
-fn is_last(state: &State, lecture: &LessonState) -> bool {
+pub(super) fn is_last(state: &State, lecture: &LessonState) -> bool {
     lecture.ends() && state.fix_slide(true).is_none()
 }
 
@@ -154,11 +128,19 @@ fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
         (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
         _ if open_task(state, lecture).is_some() => (FOR_ME.say(lang), go_on),
+        _ if is_undone(state, lecture) => (SKIP.say(lang), go_on),
         _ => (review::next_label(lang, lecture), go_on),
     };
     html! {
         if lecture.count() > 1 || !ends { { navigation(ui, (lecture.number(), lecture.count()), stops, onward, act) } }
     }
+}
+
+/// Tells whether the screen's question has no answer, its Fix it no fix that works, or its order no end.
+fn is_undone(state: &State, lecture: &LessonState) -> bool {
+    state.is_asking()
+        || lecture.is_scheduling()
+        || lecture.is_at_fix() && !state.has_fixed(lecture.lesson())
 }
 
 /// Offers the two scenarios of the first screen beside each other, and the map.
@@ -171,33 +153,6 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
             }
             <Link to={Route::Home(Place::Learn)}>{ ALL_LESSONS.say(lang) }</Link>
         </div>
-    }
-}
-
-/// The results of the mistake and its cures. If the books agree, the costs differ.
-pub(crate) fn comparison(lang: Lang, arena: &Arena, sides: &[Outcome], is_tested: bool) -> Html {
-    let unharmed = if is_tested { Icon::Good } else { Icon::Open };
-    let cost = sides[0].books == sides[1].books;
-    let side = |side: &Outcome| {
-        let bad = side.is_bad;
-        html! {
-            <div class={classes!(bad.then_some("bad"))}>
-                <h4>{ &side.label }</h4>
-                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
-                <dl>
-                    { for side.accounts.iter().map(|(name, balance)| html! {
-                        <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div>
-                    }) }
-                    if cost { <div><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
-                </dl>
-            </div>
-        }
-    };
-    html! {
-        <>
-            <h3>{ Ui::of(lang).cure }</h3>
-            <div class="comparison">{ for sides.iter().map(side) }</div>
-        </>
     }
 }
 

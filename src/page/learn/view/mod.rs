@@ -5,6 +5,7 @@ pub(crate) mod appendix;
 pub mod challenge;
 mod course;
 mod cover;
+pub(crate) mod ending;
 pub(crate) mod finder;
 pub mod lesson;
 mod list;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::lesson::title;
 use super::question::{question, revealed};
 use super::terms::narrated;
-use super::your_turn::{own_try, your_turn};
+use super::your_turn::{aside, own_try, your_turn};
 use crate::lessons::{LessonState, ReviewTask};
 use crate::page::learn::review::view as review;
 use crate::page::message::Message;
@@ -21,12 +21,13 @@ use crate::page::view::on_click;
 use crate::page::view::prose::prose;
 use crate::page::view::steps::step_told;
 use crate::words::text::fill;
-use crate::words::{Lang, Text, Ui};
+use crate::words::{Lang, Text};
 
 const ABOUT_US: Text = Text::new(
     "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",
     "Faultline 运行真实的锁、提交与共识协议。点机器即可注入故障。",
 );
+const RULE: Text = Text::new("Done. The rule to remember:", "本课完成。记住这一条：");
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");
 const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
@@ -45,12 +46,14 @@ pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
 
 /// Returns the task that waits for the learner's hand.
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
-    let waits = lecture.arrived() && !only_asks(state, lecture) && !lecture.shows_own_try();
+    let waits = (lecture.arrived() || lecture.is_holding())
+        && !only_asks(state, lecture)
+        && !lecture.shows_own_try();
     lecture.your_turn(state.lang).filter(|_| waits)
 }
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let (is_cover, is_trying) = (lecture.number() == 0, lecture.shows_own_try());
     let presents = state.guise == DisplayMode::Presented;
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
@@ -64,10 +67,17 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
     let verdict = verdict.filter(|_| is_answered && !only_asks && tells);
+    let is_rule = lecture.ends()
+        && !lecture.lesson().is_own()
+        && lecture.review.is_none()
+        && !lecture.begins_a_run();
     let asked = lecture.question(lang).filter(|_| state.shows_question());
+    // A sentence comes when its event happens. Until then the one before it stays.
+    let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
+    let earlier = lecture.key_before(lang).filter(|_| is_coming);
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
-        <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing).then_some("outdated"))}>
+        <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
             if is_cover { <h2 id="lesson-title" class="lesson-title">{ title(lang, lecture.lesson()) }</h2> }
             if let Some(beat) = beat {
                 <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
@@ -78,17 +88,17 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
                 if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks) { <p class="lesson-change">{ prose(&change) }</p> }
-                if tells { { sentence(state, lecture, asked.is_some()) } }
-                if let Some(task) = open_task(state, lecture) { { your_turn(state, lecture, task) } }
+                if let Some(earlier) = earlier {
+                    <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), earlier) }</p>
+                } else if tells {
+                    if is_rule { <p class="lesson-change">{ RULE.say(lang) }</p> }
+                    { sentence(state, lecture, asked.is_some()) }
+                }
+                if let Some(task) = open_task(state, lecture) { { your_turn(state, lecture, task, act) } }
                 if is_trying { { own_try(state, lecture, act) } }
             </div>
             if state.film().is_some() { <p class="about-us">{ ABOUT_US.say(lang) }</p> }
-            if has_left && !is_cover && !is_trying {
-                <div class="lesson-aside">
-                    if !lecture.is_on_its_way() { <p>{ ui.lesson_left }</p> }
-                    <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
-                </div>
-            }
+            if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
             { review::task(lang, lecture) }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if !presents { { course(state, lecture) } }

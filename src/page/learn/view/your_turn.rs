@@ -1,31 +1,114 @@
-//! "Your turn": the task, the gesture that solves it, and what has come of another one.
+//! "Your turn": the task, the gesture or button that solves it, and what has come of another move.
 
+use web_sys::Element;
 use yew::prelude::*;
 
+use super::lesson::on_press;
 use super::terms::narrated;
+use crate::engine::script::TryKind;
 use crate::lessons::LessonState;
+use crate::page::learn::LearnMessage;
+use crate::page::learn::your_turn::Grip;
+use crate::page::message::Message;
 use crate::page::playground::view::saviour::Saviour;
 use crate::page::state::{Act, State};
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
-use crate::words::{Text, gesture};
+use crate::page::view::prose::prose;
+use crate::words::{Text, Ui, gesture};
 
 const YOUR_TURN: Text = Text::new("Your turn: ", "轮到你了：");
 const HOW: Text = Text::new("How?", "怎么操作？");
+const HOLD: Text = Text::new("Hold: ", "按住：");
+const HOLDING: Text = Text::new("Keep holding. To let go ends it.", "继续按住，松手即恢复。");
 const PLAYING: Text = Text::new("This run is your own try.", "这次运行是你自己的尝试。");
+const SCHEDULING: Text = Text::new("Who runs next? ", "下一条让谁执行？");
 const AGAIN: Text = Text::new("Try again", "再试一次");
-const ONWARD: Text =
-    Text::new("The lesson goes on with its own way to get there.", "接下来看本课的做法。");
+const ONWARD: Text = Text::new("Next shows the lesson’s own way.", "下一步是本课的做法。");
+const PLAY_OUT: Text = Text::new("See what comes of it", "看看后果");
 
-pub(super) fn your_turn(state: &State, lecture: &LessonState, task: &str) -> Html {
-    let lang = state.lang;
-    html! {
-        <div class="lesson-try">
-            <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lecture, lang, task) }{ " " }
-            if let Some(how) = how(state, lecture) {
-                <details><summary>{ HOW.say(lang) }</summary><p>{ how }</p></details>
+pub(super) fn your_turn(
+    state: &State,
+    lecture: &LessonState,
+    task: &str,
+    act: &Callback<Act>,
+) -> Html {
+    let (lang, label) = (state.lang, task.trim_end_matches(['.', '。']));
+    // Each part has a button of its own, so that the end of one press does not click the next.
+    let key = lecture.number();
+    match lecture.try_kind() {
+        TryKind::Next => html! {
+            <div class="lesson-try pressed" {key}>
+                <button type="button" class="move" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>
+                    { icon(Icon::Play) }<span>{ prose(label) }</span>
+                </button>
+            </div>
+        },
+        TryKind::Hold => {
+            let left =
+                lecture.target().saturating_sub(lecture.position() + state.steps_under_way());
+            let done = if lecture.is_holding() { lecture.steps().saturating_sub(left) } else { 0 };
+            html! {
+                <div class="lesson-try pressed" {key}>
+                    <HoldButton label={label.to_owned()} is_gripped={state.is_gripping()} can_hold={!state.still} {done} steps={lecture.steps()} />
+                </div>
             }
-        </div>
+        }
+        TryKind::Plain => html! {
+            <div class="lesson-try" {key}>
+                <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lecture, lang, task) }{ " " }
+                if let Some(how) = how(state, lecture) {
+                    <details><summary>{ HOW.say(lang) }</summary><p>{ how }</p></details>
+                }
+            </div>
+        },
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct HoldProps {
+    label: String,
+    is_gripped: bool,
+    /// Without motion no clock runs, and only a plain press is left.
+    can_hold: bool,
+    /// The steps that the fault has lasted, of so many.
+    done: usize,
+    steps: usize,
+}
+
+#[component]
+fn HoldButton(props: &HoldProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let sends = |grip| send.reform(move |()| Message::Learn(LearnMessage::Grip(grip)));
+    let (button, down, up) = (use_node_ref(), sends(Grip::Down), sends(Grip::Up));
+    let onpointerdown = {
+        let button = button.clone();
+        move |event: PointerEvent| {
+            if event.is_primary() && event.button() == 0 {
+                // It fails only for a pointer that is gone.
+                let _ = button
+                    .cast::<Element>()
+                    .map(|button| button.set_pointer_capture(event.pointer_id()));
+                down.emit(());
+            }
+        }
+    };
+    html! {
+        <button type="button" class="move held" data-next="" ref={button} {onpointerdown}
+            onpointerup={up.reform(|_| ())} onpointercancel={up.reform(|_| ())} onclick={sends(Grip::Press).reform(|_| ())}
+            oncontextmenu={|event: MouseEvent| event.prevent_default()}>
+            <progress aria-hidden="true" max={props.steps.to_string()} value={props.done.to_string()} />
+            { icon(Icon::Pause) }
+            <span>
+                if props.is_gripped {
+                    { HOLDING.say(lang) }
+                } else {
+                    { props.can_hold.then(|| HOLD.say(lang)) }{ prose(&props.label) }
+                }
+            </span>
+        </button>
     }
 }
 
@@ -36,9 +119,16 @@ fn how(state: &State, lecture: &LessonState) -> Option<String> {
 /// Draws the result of the learner's own try. It takes the place of the part's text, which tells of another run.
 pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, world) = (state.lang, lecture.timeline().world());
+    if let Some(task) = lecture.your_turn(lang).filter(|_| lecture.is_scheduling()) {
+        return html! { <div class="lesson-try"><b>{ SCHEDULING.say(lang) }</b>{ narrated(lecture, lang, task) }</div> };
+    }
     let report = lecture.try_report(lang);
     let counts = report.as_ref().is_some_and(|report| report.counts);
-    let advice = if counts { Some(ONWARD.say(lang).to_owned()) } else { how(state, lecture) };
+    let advice = match lecture.try_kind() {
+        _ if counts => Some(ONWARD.say(lang).to_owned()),
+        TryKind::Plain if !lecture.asks_for_order() => how(state, lecture),
+        _ => None,
+    };
     html! {
         <div class={classes!("lesson-try", "tried", counts.then_some("right"))}>
             <b>{ report.as_ref().map_or(PLAYING.say(lang), |report| report.verdict) }</b>
@@ -50,6 +140,25 @@ pub(super) fn own_try(state: &State, lecture: &LessonState, act: &Callback<Act>)
                 <button type="button" data-next={(!counts).then_some("")} onclick={on_click(act, Act::LessonHere)}>{ AGAIN.say(lang) }</button>
                 { advice.filter(|_| lecture.arrived()) }
             </p>
+        </div>
+    }
+}
+
+/// Draws the way back to the lesson's moment. After a fault that no task asked for, it first tells what that has done.
+pub(super) fn aside(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+    let (lang, ui, run) = (state.lang, Ui::of(state.lang), lecture.timeline());
+    let has_left = !lecture.is_on_its_way();
+    let story = (has_left && !state.playing).then(|| lecture.story_of_change(lang)).flatten();
+    let goes_on = has_left && !state.playing && story.is_none();
+    html! {
+        <div class="lesson-aside">
+            if let Some(story) = story {
+                <p class="own-story" role="status">{ coloured(run.world(), &story) }</p>
+            } else if has_left {
+                <p>{ ui.lesson_left }</p>
+            }
+            if goes_on { <button type="button" onclick={on_click(act, Act::ToEnd)}>{ PLAY_OUT.say(lang) }</button> }
+            <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
         </div>
     }
 }

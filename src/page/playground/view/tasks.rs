@@ -21,7 +21,7 @@ const AS_TAUGHT: Text = Text::new("As in the lesson: {}.", "照课上的做法�
 const SEVERAL: Text = Text::new("{} faults, one after the other", "依次制造 {} 个故障");
 const NO_FAULT: Text =
     Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
-const OWN_SETUP: Text = Text::new("This task sets: {}.", "此任务会设置：{}。");
+const OWN_SETUP: Text = Text::new("This task changes settings ({}).", "此任务会修改设置（{}）。");
 const AFRESH: Text = Text::new("This restarts the run.", "会从头开始运行。");
 const MORE: Text = Text::new("More to try", "再试试");
 const GO_THERE: Text = Text::new("Go to the moment for it", "跳到合适的时机");
@@ -31,6 +31,7 @@ const USED_UP: Text =
     Text::new("No further request is possible: begin again", "无法再发请求：重新开始");
 const WATCH_ON: Text = Text::new("Watch what that leads to", "看看后果");
 const WATCH: Text = Text::new("Watch what happens", "看看会发生什么");
+const SOLVED: Text = Text::new("Challenge solved.", "挑战成功。");
 const SKIP: Text = Text::new("Skip to the result", "直接看结果");
 
 #[derive(Properties, PartialEq)]
@@ -63,8 +64,10 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
         let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
         let next = next.clone().filter(|_| is_chosen);
         // The same fault at another moment may do nothing, so only its damage ticks an attack off.
-        let is_ticked =
-            done[nth] && (task.attack().is_none() || is_chosen && !now.broken().is_empty());
+        let is_ticked = match task {
+            Task::Closing(..) => task.is_won(&now),
+            _ => done[nth] && (task.attack().is_none() || is_chosen && !now.broken().is_empty()),
+        };
         let begins = !is_chosen && (is_damaged || is_touched && task.attack().is_some());
         let notes = begins.then(|| AFRESH.say(lang).to_owned()).into_iter();
         let notes: Vec<_> = notes.chain(setup_note(lang, run, task)).collect();
@@ -109,6 +112,7 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
 
 fn text(lang: Lang, task: &Task) -> String {
     let Attack { opening, faults } = match task {
+        Task::Closing(text, ..) => return text.say(lang).into(),
         Task::Lesson(attack) => attack,
         Task::Delay(text, _) => return text.say(lang).into(),
         Task::Try(to_try) => return to_try.text.say(lang).into(),
@@ -123,6 +127,10 @@ fn text(lang: Lang, task: &Task) -> String {
 
 /// Says how a task's setup differs from the run's. Once the run has it, from the one that free play began with.
 fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
+    // A challenge says that itself.
+    if let Task::Closing(..) = task {
+        return None;
+    }
     let (own, mut other) = (task.attack()?.opening.setup(), run.look().setup().clone());
     if *own == other {
         let taught = run.guide.lesson().map(|lesson| lesson.script.setup.clone());
@@ -152,6 +160,8 @@ fn next(
     let say = |text: Text| text.say(lang).to_owned();
     let (label, does) = if task.attack().is_some_and(|attack| !attack.fits(&run)) {
         return None;
+    } else if task.is_won(&run) {
+        return Some(html! { <p class="gloss" role="status">{ SOLVED.say(lang) }</p> });
     } else if is_done && props.is_playing {
         (say(SKIP), Act::ToEnd)
     } else if is_done {

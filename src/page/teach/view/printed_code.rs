@@ -44,7 +44,11 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
-        for line in diff(setup, &fix.setup(setup)).lines(lang) {
+        for line in diff(setup, &fix.setup(setup))
+            .lines(lang)
+            .into_iter()
+            .chain(crate::words::fix::restart(lang, fix))
+        {
             rows.push(code_row("printed-line", line));
         }
         rows.push(row("printed-note", words::foretold(lang, fix_it, fix)));

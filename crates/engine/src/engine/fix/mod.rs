@@ -17,9 +17,27 @@ pub use trial::Trial;
 
 use super::{Script, Timeline, interference, replay};
 use crate::catalog::Setup;
+use crate::ledger::Law;
 
 /// Plays the faults of a lesson under another setup, to the end. A run that has none is cut off.
 pub fn same_run(lesson: &Script, setup: &Setup) -> Timeline {
     let told = lesson.play().timeline;
     replay::played_out(&told, &interference::list(&told, told.len()), setup.clone()).0
+}
+
+/// Plays the same run, and leaves it where the goal breaks, or else at its end.
+pub fn same_run_up_to(goal: Law, lesson: &Script, setup: &Setup) -> Timeline {
+    let mut run = same_run(lesson, setup);
+    run.seek(run.len());
+    if let Some((_, step)) = run.broken().into_iter().find(|(law, _)| *law == goal) {
+        run.seek(step as usize);
+    }
+    run
+}
+
+impl Grade {
+    /// Tells whether it takes the breaking run to show this grade, since the `same` run does not.
+    pub fn needs_attack(self, same: &Timeline) -> bool {
+        self == Grade::Broken || self == Grade::Fails && same.broken().is_empty()
+    }
 }

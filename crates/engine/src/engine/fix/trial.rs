@@ -8,7 +8,7 @@ use crate::catalog::Setup;
 use crate::checker::Why;
 use crate::engine::explore::{Exploration, Found, Outcome, explore};
 use crate::engine::program::{cannot_begin, with_clock_for};
-use crate::engine::script::FixIt;
+use crate::engine::script::{Fix, FixIt};
 use crate::engine::{Script, Timeline};
 use crate::ledger::Law;
 use crate::protocols::program::Language;
@@ -34,6 +34,12 @@ impl Trial {
             trial.conclude(conclusion);
         }
         trial
+    }
+
+    /// Begins the trial of a fix that a lesson offers.
+    pub fn of_offered(lesson: &Script, fix_it: &FixIt, fix: &Fix, harder: bool) -> Trial {
+        let (lesson, fix_it) = fix.terms(lesson, fix_it);
+        Trial::new(&lesson, &fix_it, &fix.setup(&lesson.setup), harder)
     }
 
     /// Plans the attack, whatever becomes of the lesson's run.

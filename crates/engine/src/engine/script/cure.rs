@@ -76,7 +76,7 @@ impl Cure {
         changed(setup, &self.changes)
     }
 
-    fn rules(&self, setup: &Setup, rules: &[Rule]) -> Vec<Rule> {
+    pub(super) fn rules(&self, setup: &Setup, rules: &[Rule]) -> Vec<Rule> {
         let numbers = Renumbering::between(&setup.open(), &self.setup(setup).open());
         let mut rules: Vec<Rule> = rules.iter().filter_map(|rule| numbers.rule(rule)).collect();
         for change in &self.changes {

@@ -23,6 +23,7 @@ mod sequel;
 mod show;
 mod spelling;
 mod task;
+mod try_kind;
 mod view;
 mod vocabulary;
 mod words;
@@ -38,6 +39,8 @@ pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
 pub use show::Show;
 pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
+#[doc(hidden)]
+pub use try_kind::TryKind;
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
 

@@ -4,7 +4,7 @@ use super::cure::Cure;
 use super::error::{ErrorKind, Name, ScriptError, Want};
 use super::phrase::Phrase;
 use super::vocabulary::{Vocabulary, unknown};
-use super::{Lined, Script};
+use super::{Lined, Script, TryKind};
 use crate::engine::instruction::{Move, Until};
 use crate::ledger::{Claimed, Law};
 use crate::protocols::Role;
@@ -158,7 +158,10 @@ pub(super) fn tell(
             script.part(|it| it.question.is_none()).question = Some(question);
         }
         "slide" => script.part(|it| it.slide.is_empty()).slide = said,
-        "try" => script.part(|it| it.exercise.is_empty()).exercise = said,
+        "try" => {
+            TryKind::read(&phrase.words)?;
+            script.part(|it| it.exercise.is_empty()).exercise = said;
+        }
         _ => {
             let asked = script.task.parts.last_mut().and_then(|it| it.question.as_mut());
             let asked = asked.filter(|it| it.about.is_none() || OF_A_QUESTION.contains(&first));

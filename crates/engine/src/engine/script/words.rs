@@ -106,7 +106,10 @@ fn are_joined(end: char, start: char) -> bool {
 /// Reads the words and the name of a line that has one. The columns of its first word include the name.
 fn named(raw: &str) -> Option<(Vec<Spelled>, String)> {
     let (first, rest) = raw.split_once(['[', '［', '【'])?;
-    Kind::of(&first.trim_start().to_ascii_lowercase())?;
+    let word = first.trim_start().to_ascii_lowercase();
+    if word != "try" {
+        Kind::of(&word)?;
+    }
     let (name, rest) = rest.split_once([']', '］', '】'])?;
     let width = name.chars().count() + 2;
     let mut words = spelled(&[first, &" ".repeat(width), rest].concat());

@@ -297,7 +297,13 @@ pub static CHAPTERS: &[Chapter] = &[
                 "Split brain after a failover",
                 "主备切换后的脑裂",
             ),
-            core("how-raft-works", "Terms, election, log, commit", "任期、选举、日志、提交"),
+            core("how-raft-works", "Terms, votes, and a split vote", "任期、投票、选票瓜分"),
+            core("how-raft-replicates", "Log, commit, heartbeat", "日志复制、提交、心跳"),
+            core(
+                "how-raft-heals",
+                "A partition and its repair; pre-vote",
+                "网络分区与日志修复；预投票",
+            ),
             core(
                 "the-balance-from-yesterday",
                 "A stale read from a replaced Raft leader",

@@ -6,9 +6,9 @@ mod traps;
 use super::chapters::CHAPTERS;
 use crate::engine::Script;
 use crate::engine::explore::Mistake;
-use crate::engine::fix::{Grade, Ruling, Trial};
+use crate::engine::fix::{Grade, Ruling, Trial, same_run_up_to};
 use crate::engine::script::fix_it::Expected;
-use crate::engine::script::{FixIt, FixableScript};
+use crate::engine::script::{Fix, FixIt, FixableScript};
 use crate::scripts::{self, BUILT_IN};
 use crate::words::{Lang, fix as words, unspaced};
 
@@ -43,18 +43,37 @@ fn ends_at_its_damage(ruling: &Ruling) -> bool {
     played.error.is_none() && (breach.expires || played.timeline.broken().contains(&damage))
 }
 
+/// Tells whether the run on which the stage ends agrees with the verdict. An old balance that expires shows as unsettled.
+fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> bool {
+    let goal = fix_it.goal.law;
+    let same = same_run_up_to(goal, &fix.terms(lesson, fix_it).0, &fix.setup(&lesson.setup));
+    if ruling.grade().works() {
+        return !same.is_unsettled() && same.broken().iter().all(|(law, _)| *law != goal);
+    }
+    match ruling.breach().filter(|_| ruling.grade().needs_attack(&same)) {
+        Some(breach) => {
+            let attack = breach.script.play().timeline;
+            !attack.broken().is_empty() || breach.expires && attack.is_unsettled()
+        }
+        None => !same.broken().is_empty(),
+    }
+}
+
 #[test]
-fn every_fix_gets_the_answer_that_its_lesson_expects() {
+fn every_fix_gets_the_answer_that_its_lesson_expects_and_ends_on_a_picture_of_it() {
     let mut wrong = Vec::new();
     for (id, (script, fix_it)) in all() {
         for fix in &fix_it.fixes {
-            let ruling = Trial::new(&script, &fix_it, &fix.setup(&script.setup), false).finish();
+            let ruling = Trial::of_offered(&script, &fix_it, fix, false).finish();
             let mut note = |what: &str| wrong.push(format!("{id} {}: {what}", fix.name));
             if fix.expected.map(Expected::name) != Some(ruling.grade().name()) {
                 note(&said(Lang::En, &ruling));
             }
             if !ends_at_its_damage(&ruling) {
                 note("its run does not end at its damage");
+            }
+            if !is_pictured(&ruling, &script, &fix_it, fix) {
+                note("its last picture contradicts its verdict");
             }
             if let Some(glued) = unspaced(&said(Lang::Zh, &ruling)) {
                 note(&glued);

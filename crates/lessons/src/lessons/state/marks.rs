@@ -63,11 +63,11 @@ mod tests {
 
     #[test]
     fn a_mark_follows_its_line_when_the_listing_grows() {
-        let mut listings = listings("review-locks");
-        let blamed = listings.to_blame("review-locks").unwrap();
+        let mut listings = listings("review-queues");
+        let blamed = listings.to_blame("review-queues").unwrap();
         let stored = write(&listings, blamed);
         listings.roles[0].lines.insert(0, Default::default());
-        assert_eq!(read(&listings, "review-locks", &stored), listings.to_blame("review-locks"));
-        assert_eq!(read(&listings, "review-locks", "0.3 a_line_that_is_gone()"), None);
+        assert_eq!(read(&listings, "review-queues", &stored), listings.to_blame("review-queues"));
+        assert_eq!(read(&listings, "review-queues", "0.3 a_line_that_is_gone()"), None);
     }
 }

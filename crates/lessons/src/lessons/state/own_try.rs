@@ -1,10 +1,11 @@
 //! A gesture at a `try` that is not the script's. It is played in a run of its own, without the scripted fault, and
-//! judged by its damage. The lesson's run waits meanwhile.
+//! judged by its damage. The lesson's run waits meanwhile. A task to order statements stays open until the last one.
 
 use super::LessonState;
 use super::fixing::Tryout;
 use super::your_turn::does_harm;
-use crate::engine::{By, Timeline};
+use crate::engine::script::TryKind;
+use crate::engine::{By, Timeline, turns};
 use crate::kernel::Refusal;
 use crate::protocols::simulation::Event;
 use crate::words::text::fill;
@@ -24,10 +25,14 @@ const UNDECIDED: Text =
 const AT: Text = Text::new("At {}: {}", "{}时：{}");
 const NO_CHANGE: Text =
     Text::new("Everybody did their work as they would have anyway.", "各方照常完成了自己的工作。");
-const OTHER_ORDER: Text = Text::new(
-    "The rest ran by itself, and this order fails, too.",
-    "其余步骤自动执行，这个顺序同样会出错。",
+const FOUND: Text = Text::new("That order does the damage.", "这个顺序出错了，正是本课的问题。");
+const SAFE: Text = Text::new(
+    "That order is safe. Can you find one that is not?",
+    "这个顺序是安全的。能找到会出错的吗？",
 );
+const HOLDS: Text = Text::new("Nothing breaks.", "没有出问题。");
+const BREAKS: Text = Text::new("That breaks it.", "这样会出问题。");
+const CHANGE: Text = Text::new("Your change has done this:", "你的操作带来的后果：");
 const OTHER_FAULTS: Text =
     Text::new("The lesson’s later faults happened, too.", "本课后面的故障也照常发生了。");
 const MISSED: Text = Text::new("This step no longer happens: {}", "这一步不再发生：{}");
@@ -35,18 +40,56 @@ const RESULT: Text = Text::new("Result: {}.", "结果：{}。");
 
 pub(super) struct OwnTry {
     pub(super) tryout: Tryout,
-    verdict: Text,
-    /// The first things that would not have happened without the gesture, each with its step.
-    consequences: Vec<(u32, Event)>,
-    /// Without such things, the first that the gesture has prevented.
-    missed: Option<Event>,
+    /// `None` while statements are left to be ordered.
+    verdict: Option<Text>,
+    effects: Effects,
     remark: Option<Text>,
+}
+
+/// The difference that a gesture has made to a run.
+#[derive(Default)]
+struct Effects {
+    /// The first things that would not have happened without it, each with its step.
+    consequences: Vec<(u32, Event)>,
+    /// Without such things, the first that it has prevented.
+    missed: Option<Event>,
+}
+
+impl Effects {
+    /// Compares a run up to the step `end` with the one that nobody has touched.
+    fn of(run: &Timeline, end: usize, untouched: &Timeline) -> Effects {
+        let mut consequences = events_only_in(run, untouched);
+        let missed =
+            if consequences.is_empty() { events_only_in(untouched, run) } else { Vec::new() };
+        consequences.retain(|(step, _)| *step as usize <= end);
+        let is_news = |step: u32| run.index().news().iter().any(|(news, _)| *news == step);
+        if consequences.iter().any(|(step, _)| is_news(*step)) {
+            consequences.retain(|(step, _)| is_news(*step));
+        }
+        consequences.truncate(MOST_TOLD);
+        Effects { consequences, missed: missed.into_iter().next().map(|(_, event)| event) }
+    }
+
+    /// Tells them after an opening sentence, and then the run's result.
+    fn told(&self, lang: Lang, opening: Option<Text>, run: &Timeline) -> String {
+        let mut story = Vec::from_iter(opening.map(|opening| opening.say(lang).to_owned()));
+        let tell = |event| narrate::event_sentence(lang, &run.world().names(), event);
+        story.extend(self.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
+        for (step, event) in &self.consequences {
+            let time = narrate::span(lang, run.index().time(*step as usize));
+            story.push(fill(AT.say(lang), &[time, tell(event)]));
+        }
+        let broken = run.broken().into_iter().map(|(law, _)| law);
+        let (news, _) = narrate::news_of_run(lang, run, broken);
+        story.push(fill(RESULT.say(lang), &[news]));
+        story.join(Text::new(" ", "").say(lang))
+    }
 }
 
 /// The result of a learner's own try, in words.
 #[derive(Debug)]
 pub struct TryReport {
-    /// Whether it does the lesson's damage.
+    /// Whether it ends as the lesson's run does: with its damage, or with none.
     pub counts: bool,
     pub verdict: &'static str,
     pub story: String,
@@ -56,10 +99,13 @@ impl LessonState {
     /// Plays a gesture in place of the scripted fault. `false`: no task waits for one, or it is not possible.
     #[doc(hidden)]
     pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {
-        if !self.awaits_gesture() {
-            return false;
-        }
-        let mut run = self.without_wanted(self.position());
+        let mut run = match self.try_kind() {
+            _ if self.is_scheduling() => self.timeline().clone(),
+            TryKind::Plain | TryKind::Hold if self.awaits_gesture() => {
+                self.without_wanted(self.position())
+            }
+            _ => return false,
+        };
         let is_made = make(&mut run).is_ok();
         if is_made {
             self.show_own_try(run);
@@ -68,7 +114,7 @@ impl LessonState {
     }
 
     /// Plays the lesson's run up to a step, without the rules that the learner stands in for.
-    fn without_wanted(&self, step: usize) -> Timeline {
+    pub(super) fn without_wanted(&self, step: usize) -> Timeline {
         let (told, (_, wanted)) = (self.rehearsals[self.told_run()].timeline(), self.wanted());
         let mut rules = told.rules().to_vec();
         rules.retain(|rule| wanted.iter().all(|entry| entry.by != By::Rule(rule.line)));
@@ -89,50 +135,57 @@ impl LessonState {
         }
     }
 
-    /// Plays a try to its end, judges it, and shows it at its playhead.
-    fn show_own_try(&mut self, mut run: Timeline) {
+    /// Plays a try to its end, judges it, and shows it at its playhead. An order of statements waits for the next one.
+    pub(super) fn show_own_try(&mut self, mut run: Timeline) {
         if self.wanted().1.is_empty() {
+            return;
+        }
+        let is_order = self.asks_for_order();
+        if is_order && has_turns(&run) {
+            let (tryout, effects) = (Tryout::new(0, run), Effects::default());
+            self.own_try = Some(OwnTry { tryout, verdict: None, effects, remark: None });
             return;
         }
         let (told, stop) = (self.rehearsals[self.told_run()].timeline(), self.pages[self.at].step);
         let (here, steps) = (run.position(), told.len() + SPARE_STEPS);
+        let is_healthy = told.broken().is_empty() && self.told_run() > 0;
         let verdict = match run.play_out_within(steps) {
+            Some(_) if is_healthy => BREAKS,
+            Some(_) if has_damage_of(&run, told) && is_order => FOUND,
             Some(_) if has_damage_of(&run, told) => COUNTS,
             Some(_) => OTHER,
             None if run.is_unsettled() => UNDECIDED,
+            None if is_healthy => HOLDS,
+            None if is_order => SAFE,
             None if run.branch().log().get(stop).is_some_and(|made| self.is_too_short(made)) => {
                 TOO_SHORT
             }
             None => UNHARMED,
         };
         let end = Some(run.telling_step()).filter(|step| *step > stop).unwrap_or(run.len());
+        let end = if is_order { run.len() } else { end };
         let mut untouched = self.without_wanted(stop);
         untouched.play_out_within(steps);
-
-        let mut consequences = events_only_in(&run, &untouched);
-        let missed =
-            if consequences.is_empty() { events_only_in(&untouched, &run) } else { Vec::new() };
-        let missed = missed.into_iter().next().map(|(_, event)| event);
+        let effects =
+            if is_order { Effects::default() } else { Effects::of(&run, end, &untouched) };
         let mut later = run.branch().log()[..end].iter().skip(stop);
         let remark = if later.any(|entry| does_harm(entry) && matches!(entry.by, By::Rule(_))) {
             Some(OTHER_FAULTS)
-        } else if verdict == COUNTS && self.after_faults().is_none() {
-            Some(OTHER_ORDER)
         } else {
-            let is_same = consequences.is_empty() && missed.is_none();
+            let is_same = effects.consequences.is_empty() && effects.missed.is_none();
             (is_same && verdict == UNHARMED).then_some(NO_CHANGE)
         };
-        consequences.retain(|(step, _)| *step as usize <= end);
-        let is_news = |step: u32| run.index().news().iter().any(|(news, _)| *news == step);
-        if consequences.iter().any(|(step, _)| is_news(*step)) {
-            consequences.retain(|(step, _)| is_news(*step));
-        }
-        consequences.truncate(MOST_TOLD);
 
         run.seek(end);
         let mut tryout = Tryout::new(0, run);
         tryout.stage.seek(here);
-        self.own_try = Some(OwnTry { tryout, verdict, consequences, missed, remark });
+        self.own_try = Some(OwnTry { tryout, verdict: Some(verdict), effects, remark });
+    }
+
+    /// Tells whether the learner has begun to order statements, and some are left.
+    #[doc(hidden)]
+    pub fn is_scheduling(&self) -> bool {
+        self.own_try.as_ref().is_some_and(|own| own.verdict.is_none())
     }
 
     #[doc(hidden)]
@@ -163,26 +216,30 @@ impl LessonState {
     /// Tells what has come of the learner's try, once the stage shows it.
     #[doc(hidden)]
     pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
-        let (own, run) = (self.own_try.as_ref()?, self.timeline());
-        if !self.arrived() {
-            return None;
-        }
-        let mut story = Vec::from_iter(own.remark.map(|remark| remark.say(lang).to_owned()));
-        let tell = |event| narrate::event_sentence(lang, &run.world().names(), event);
-        story.extend(own.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
-        for (step, event) in &own.consequences {
-            let time = narrate::span(lang, run.index().time(*step as usize));
-            story.push(fill(AT.say(lang), &[time, tell(event)]));
-        }
-        let broken = run.broken().into_iter().map(|(law, _)| law);
-        let (news, _) = narrate::news_of_run(lang, run, broken);
-        story.push(fill(RESULT.say(lang), &[news]));
+        let own = self.own_try.as_ref().filter(|_| self.arrived())?;
         Some(TryReport {
-            counts: own.verdict == COUNTS,
-            verdict: own.verdict.say(lang),
-            story: story.join(Text::new(" ", "").say(lang)),
+            counts: [COUNTS, FOUND, HOLDS].contains(&own.verdict?),
+            verdict: own.verdict?.say(lang),
+            story: own.effects.told(lang, own.remark, self.timeline()),
         })
     }
+
+    /// Tells what the learner's change to the lesson's run has done, once that run has broken a law or ended.
+    #[doc(hidden)]
+    pub fn story_of_change(&self, lang: Lang) -> Option<String> {
+        let (run, told) = (self.timeline(), self.rehearsals[self.shown_run()].timeline());
+        let has_ended = run.position() == run.len() && run.is_quiet();
+        (has_ended || run.first_damage(run.position()).is_some()).then(|| {
+            let mut effects = Effects::of(run, run.position(), told);
+            effects.missed.take_if(|_| !has_ended);
+            effects.told(lang, Some(CHANGE), run)
+        })
+    }
+}
+
+/// Tells whether some node waits for the moment of its next statement.
+fn has_turns(run: &Timeline) -> bool {
+    run.world().world().node_ids().any(|node| turns::has_turn(run.world(), node))
 }
 
 /// Tells whether a run breaks the lesson's most serious law, and some payment ends as badly as one of the lesson's.

@@ -8,6 +8,9 @@ use crate::engine::Timeline;
 use crate::lessons::break_it::BreakIt;
 use crate::listings::{LineId, Listings};
 
+/// The reviews whose code is another than it was at first. Their progress is stored under other names.
+const REPLACED: [&str; 2] = ["review-locks", "review-consensus"];
+
 /// A part in which the learner works alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReviewTask {
@@ -53,15 +56,24 @@ impl Review {
         self.marks.iter().any(|line| self.is_right(*line))
     }
 
+    pub(in crate::lessons) fn was_replaced(&self) -> bool {
+        REPLACED.contains(&self.id)
+    }
+
+    /// Returns the ending of the names under which progress is stored.
+    fn edition(&self) -> &'static str {
+        if self.was_replaced() { "-2" } else { "" }
+    }
+
     /// Writes the progress as a bookmark's answers.
     pub(in crate::lessons) fn answers(&self) -> Vec<(String, String)> {
         let mut answers = Vec::new();
         for line in &self.marks {
-            answers.push(("line".into(), marks::write(&self.listings, *line)));
+            answers.push((["line", self.edition()].concat(), marks::write(&self.listings, *line)));
         }
         for (name, count) in [("hints", self.hints), ("broken", self.has_broken.into())] {
             if count > 0 {
-                answers.push((name.into(), count.to_string()));
+                answers.push(([name, self.edition()].concat(), count.to_string()));
             }
         }
         answers
@@ -69,7 +81,7 @@ impl Review {
 
     /// Takes one of those answers. `None`: it does not fit this release.
     pub(in crate::lessons) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
-        match name {
+        match name.strip_suffix(self.edition())? {
             "line" => self.mark(marks::read(&self.listings, self.id, value)?),
             "hints" => self.hints = value.parse().ok()?,
             "broken" => self.has_broken = true,

@@ -16,19 +16,26 @@ impl LessonState {
         let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
         let lines = Show::Code(String::new());
         match written {
+            _ if self.shows_before => lines,
             // A question and a task are about the stage.
             Some(Show::Timeline) if self.is_at_question => Show::Stage,
             Some(written) => written,
             None if self.review_task() == Some(ReviewTask::Break) => lines,
             None if self.is_at_question && self.asks_apart() => Show::Stage,
-            None if self.at > 0 && self.at + 1 == self.count() && !self.is_damage() => {
-                Show::Timeline
-            }
-            None if self.is_damage() || self.begins_cure() => lines,
+            None if self.is_damage() || self.begins_cure() || self.is_cured_at_end() => lines,
             // Where statements take turns, they are the story.
             None if self.timeline().world().interleaves() => lines,
             None => Show::Stage,
         }
+    }
+
+    /// Tells whether the timeline takes the stage's place. It does so at the end, beside the code of the rule.
+    #[doc(hidden)]
+    pub fn calls_timeline(&self) -> bool {
+        let is_last = self.at > 0 && self.at + 1 == self.count() && !self.is_damage();
+        let wants_stage = self.shows.get(self.at) == Some(&Some(Show::Stage));
+        let is_busy = self.prologue || self.is_at_fix || self.own_try.is_some();
+        self.show() == Show::Timeline || is_last && !wants_stage && !is_busy
     }
 
     /// Tells whether this is the last part about the mistake, which names the line to blame.
@@ -44,6 +51,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn told_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
+        let is_whole = is_whole || self.is_holding;
         let is_told = self.shown_tryout().is_none() && self.review_task().is_none();
         let is_own_run = self.shown_run() == self.told_run() && self.is_on_its_way();
         (!is_whole && is_told && is_own_run)
@@ -73,7 +81,7 @@ mod tests {
             for number in 1..=lecture.count() {
                 let part = lecture_at(&mut lecture, number);
                 blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
-                has_timeline |= part.show() == Show::Timeline;
+                has_timeline |= part.calls_timeline();
             }
             if !(has_culprit && blames && has_timeline) {
                 lacking.push((lesson.id, has_culprit, blames, has_timeline));

@@ -57,6 +57,13 @@ impl LessonState {
         }
     }
 
+    /// Returns the sentence of the part before, if that tells of the same run.
+    #[doc(hidden)]
+    pub fn key_before(&self, lang: Lang) -> Option<&str> {
+        let before = self.at.checked_sub(1).filter(|_| !self.prologue && !self.begins_a_run())?;
+        Some(slide(self.part(before)?, lang))
+    }
+
     /// Returns the projector's sentence for the next page.
     pub fn ahead(&self, lang: Lang) -> &str {
         self.part(self.number()).map_or("", |part| slide(part, lang))

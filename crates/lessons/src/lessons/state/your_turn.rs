@@ -1,9 +1,10 @@
-//! A page's `try`: the fault that the learner makes by hand.
+//! A page's `try`: the step that the learner makes by hand.
 
 use super::LessonState;
 use crate::engine::news::is_fault;
+use crate::engine::script::TryKind;
 use crate::engine::{By, Entry, Instruction};
-use crate::kernel::{Action, Span};
+use crate::kernel::{Action, NodeId, Span};
 use crate::words::Lang;
 
 /// Tells whether a step begins a fault.
@@ -23,9 +24,23 @@ impl LessonState {
         (!self.is_at_fix).then(|| part.exercise.say(lang))
     }
 
+    #[doc(hidden)]
+    pub fn try_kind(&self) -> TryKind {
+        self.try_kinds.get(self.at).copied().unwrap_or_default()
+    }
+
+    /// Tells whether the task is to choose who runs each statement, up to the last one.
+    #[doc(hidden)]
+    pub fn asks_for_order(&self) -> bool {
+        self.try_kind() == TryKind::Plain
+            && matches!(self.wanted_action(), Some(Action::Fire { .. }))
+            && self.timeline().world().interleaves()
+    }
+
     /// Tells whether the learner's next gesture is an answer to that task.
     pub(super) fn awaits_gesture(&self) -> bool {
         !self.is_at_question
+            && !self.is_holding
             && self.own_try.is_none()
             && !self.wanted().1.is_empty()
             && self.is_on_its_way()
@@ -43,14 +58,16 @@ impl LessonState {
                 let is_other_envelope = before == self.position()
                     && made.message().is_some()
                     && made.message() != asked.message();
-                asked.is_met_by(action)
+                (asked.is_met_by(action) || asked == *made)
                     && !is_other_envelope
                     && length(action, lasts) >= length(entry.step.action, self.lasts(entry))
             })
         };
         // A wall cuts many links, and may hit one of the script's by chance.
         let needed = if gesture.len() > 2 { wanted.len() } else { 1 };
-        self.awaits_gesture() && wanted.iter().filter(|entry| is_made(entry)).count() >= needed
+        self.awaits_gesture()
+            && !self.asks_for_order()
+            && wanted.iter().filter(|entry| is_made(entry)).count() >= needed
     }
 
     /// Tells whether a step is the fault that the task asks for, but ends sooner.
@@ -85,14 +102,20 @@ impl LessonState {
         self.wanted_action().filter(|_| self.arrived() && self.awaits_gesture())
     }
 
+    /// Returns the machine that takes the step which the task asks for.
+    #[doc(hidden)]
+    pub fn wanted_node(&self) -> Option<NodeId> {
+        self.rehearsals[self.told_run()].timeline().index().node(self.wanted().0 + 1)
+    }
+
     /// Finds the step at which the task's faults are made. A turn has none.
     pub(super) fn after_faults(&self) -> Option<usize> {
         let (before, wanted) = self.wanted();
         wanted.iter().any(does_harm).then_some(before + wanted.len())
     }
 
-    /// Returns the number of steps before those that the task asks for, and those: the first faults on the way to the
-    /// next page, all of one instant, or else the first turn.
+    /// Returns the number of steps before those that the task asks for, and those: the very next step if the script
+    /// says so, or else the first faults on the way to the next page, all of one instant, or else the first turn.
     pub(super) fn wanted(&self) -> (usize, &[Entry]) {
         let (run, here) = (self.told_run(), self.pages[self.at].step);
         let way = match self.pages.get(self.at + 1) {
@@ -105,6 +128,9 @@ impl LessonState {
                 .unwrap_or_default(),
             _ => &[],
         };
+        if self.try_kind() == TryKind::Next {
+            return (here, way.get(..1).unwrap_or_default());
+        }
         let turn = || way.iter().position(|entry| matches!(entry.step.action, Action::Fire { .. }));
         let Some(first) = way.iter().position(does_harm).or_else(turn) else { return (here, &[]) };
         let is_with_it = |entry: &&Entry| does_harm(entry) && entry.step.wait.is_zero();

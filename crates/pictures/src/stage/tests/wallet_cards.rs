@@ -10,13 +10,13 @@ fn race(setup: &str, lang: Lang, room: Point) -> Show {
 #[test]
 fn a_server_spends_a_balance_that_is_gone() {
     Show::lesson("double-spend").plays(&[
-        &["balance is 100, next: UPDATE", "row: accounts 1, free", "alice, 100.00, shops, 0.00"],
+        &["balance is 100, next: UPDATE", "row: accounts #1, free", "alice, 100.00, shops, 0.00"],
         &[
-            "I wait for accounts 1",
-            "row: accounts 1, app-a, app-b waits",
+            "I wait for accounts #1",
+            "row: accounts #1, app-a, app-b waits",
             "app-a, not committed, → 20.00",
         ],
-        &["balance is 100, but now it is 20", "row: accounts 1, app-b", "alice, 20.00"],
+        &["balance is 100, but now it is 20", "row: accounts #1, app-b", "alice, 20.00"],
         &[
             "I read balance = 100, committed",
             "but it became 20, committed",
@@ -59,7 +59,7 @@ fn a_snapshot_keeps_the_ledgers_old_sum() {
 fn the_lock_in_redis_moves_on_before_the_rows_lock() {
     Show::lesson("the-lock-that-was-released-before-the-commit").plays(&[
         &["lock, app-a", "waits for the lock"],
-        &["lock, app-b", "row: accounts 1, app-a", "next: COMMIT"],
+        &["lock, app-b", "row: accounts #1, app-a", "next: COMMIT"],
         &["alice, -50.00, paid out, 150.00"],
     ]);
 }

@@ -21,9 +21,9 @@ fn cells(row: &[Datum]) -> Vec<String> {
     row.iter().map(Datum::to_string).collect()
 }
 
-/// Names a row by its table and its first column: `accounts 1`.
+/// Names a row by its table and its first column: `accounts #1`.
 pub(super) fn name_of(table: &str, row: &[Datum]) -> String {
-    format!("{table} {}", row.first().map(Datum::to_string).unwrap_or_default())
+    format!("{table} #{}", row.first().map(Datum::to_string).unwrap_or_default())
 }
 
 pub(super) fn glance(memory: Option<&Memory>, disk: &Stored) -> Glance {

@@ -25,10 +25,13 @@ const LESSON: Text = Text::new("The lesson about that: ", "相关课程：");
 
 impl Screen<'_> {
     pub(super) fn answers(&self, attempt: &Attempt, because: &str, is_chosen: bool) -> Html {
-        let watched = self.props.attempts.watched;
-        let rounds = attempt.rounds.iter().enumerate();
-        let shown = rounds.filter(|(round, _)| watched.is_none_or(|watched| watched == *round));
+        // A verdict waits for the run that shows it.
+        let to_come =
+            self.props.attempts.attack_to_come(&self.props.run.look()).filter(|_| is_chosen);
         let draw = |(round, answer): (usize, &Option<FixAnswer>)| {
+            let is_broken = |answer: &&FixAnswer| answer.grade == Grade::Broken;
+            let answer =
+                answer.as_ref().filter(|answer| to_come != Some(round) || !is_broken(answer));
             let (sign, headline) = match answer {
                 Some(answer) => (sign(answer.grade), answer.headline(self.lang)),
                 None if self.props.states.is_none() => (Icon::Help, NO_WORKER.say(self.lang)),
@@ -43,14 +46,14 @@ impl Screen<'_> {
                 None => self.progress(),
             });
             html! {
-                <div class="fix-answer" data-grade={answer.as_ref().map(|answer| answer.grade.name())}>
+                <div class="fix-answer" data-grade={answer.map(|answer| answer.grade.name())}>
                     if round > 0 { <small>{ HARDER_ROUND.say(self.lang) }</small> }
                     <p class="fix-verdict">{ icon(sign) }{ headline }</p>
                     { details }
                 </div>
             }
         };
-        shown.map(draw).collect()
+        attempt.rounds.iter().enumerate().map(draw).collect()
     }
 
     fn progress(&self) -> Html {
@@ -68,10 +71,17 @@ impl Screen<'_> {
 
     fn details(&self, answer: &FixAnswer, because: &str, buttons: Html) -> Html {
         let (lang, place) = (self.lang, self.props.run.place);
+        let has_reason = answer.grade != Grade::Undecided && !because.is_empty();
+        let is_small_print = has_reason && answer.grade == Grade::Holds;
+        // The same run may break a law that is neither the goal nor about money.
+        let is_same_run = answer.grade.works() && self.props.attempts.watched.is_none();
+        let beside_goal =
+            self.props.run.look().broken().first().map(|(law, _)| *law).filter(|_| is_same_run);
         html! {
             <>
-                <p>{ answer.sentence(lang) }</p>
-                if answer.grade != Grade::Undecided && !because.is_empty() { <p class="fix-because">{ self.explained(because) }</p> }
+                if has_reason { <p class="fix-because">{ self.explained(because) }</p> }
+                if !is_small_print { <p>{ answer.sentence(lang) }</p> }
+                if let Some(law) = beside_goal { <p>{ words::remains(lang, law.breach.say(lang)) }</p> }
                 if let Some(lesson) = answer.lesson.as_deref().and_then(lessons::find) {
                     <p>
                         { LESSON.say(lang) }
@@ -81,7 +91,7 @@ impl Screen<'_> {
                 <div class="fix-buttons">
                     { buttons }
                     if !answer.bounds(lang).is_empty() {
-                        <details><summary>{ BOUNDS.say(lang) }</summary>{ answer.bounds(lang) }</details>
+                        <details><summary>{ BOUNDS.say(lang) }</summary>{ is_small_print.then(|| [answer.sentence(lang), " "].concat()) }{ answer.bounds(lang) }</details>
                     }
                 </div>
             </>
@@ -89,13 +99,11 @@ impl Screen<'_> {
     }
 
     fn buttons(&self, attempt: &Attempt, round: usize) -> Html {
-        if self.props.attempts.watched.is_some() {
-            return self.button(Icon::Play, WATCH_AGAIN, FixMessage::Watch(round));
-        }
+        let watch = if self.props.attempts.watched == Some(round) { WATCH_AGAIN } else { WATCH };
         let is_last = round + 1 == attempt.rounds.len();
         let attack = if attempt.next_round() == Some(round) { AGAIN } else { HARDER };
         let buttons = [
-            (attempt.breaking_run(round).is_some(), Icon::Play, WATCH, FixMessage::Watch(round)),
+            (attempt.breaking_run(round).is_some(), Icon::Play, watch, FixMessage::Watch(round)),
             (is_last && attempt.next_round().is_some(), Icon::Bolt, attack, FixMessage::Attack),
             (is_last && attempt.name == OWN, Icon::Script, EDIT, FixMessage::Write),
         ];
@@ -112,8 +120,7 @@ const fn sign(grade: Grade) -> Icon {
     match grade {
         Grade::Fails => Icon::Close,
         Grade::Broken => Icon::Bolt,
-        Grade::Remains => Icon::Bad,
-        Grade::Holds => Icon::Good,
+        Grade::Remains | Grade::Holds => Icon::Good,
         Grade::Undecided => Icon::Help,
     }
 }

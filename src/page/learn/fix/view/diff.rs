@@ -12,10 +12,13 @@ use crate::words::narrate::{phrase, protocol_title, setting};
 pub(crate) struct DiffProps {
     /// The setups before and after.
     pub(crate) change: (Setup, Setup),
+    /// One more added line.
+    #[prop_or_default]
+    pub(crate) besides: Option<String>,
 }
 
 #[component]
-pub(crate) fn CodeDiff(DiffProps { change: (old, new) }: &DiffProps) -> Html {
+pub(crate) fn CodeDiff(DiffProps { change: (old, new), besides }: &DiffProps) -> Html {
     let (lang, diff) = (use_lang(), diff(old, new));
     let heading = |title: &str| html! { <small>{ title }</small> };
     // Above changed lines, the protocol's name would only repeat the fix's title.
@@ -33,6 +36,7 @@ pub(crate) fn CodeDiff(DiffProps { change: (old, new) }: &DiffProps) -> Html {
         }
         rows.push(lines(role.rows.iter().map(|(edit, line)| (*edit, line.text(lang))).collect()));
     }
+    rows.extend(besides.clone().map(|line| lines(vec![(Edit::Added, line)])));
     html! { <div class="diff">{ for rows }</div> }
 }
 

@@ -20,15 +20,14 @@ use crate::page::run::Run;
 use crate::page::state::{Act, State};
 use crate::page::teach::class::Phase;
 use crate::page::view::context::{use_lang, use_send};
-use crate::words::text::fill;
 use crate::words::{Lang, Text, fix as words};
 pub(crate) use diff::CodeDiff;
 
 pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");
 pub(super) const GOAL: Text = Text::new("Goal: ", "目标：");
 const CHOOSE: Text = Text::new(
-    "Pick one of {} fixes. Faultline then tries to break it. ",
-    "从 {} 个方案里选一个，系统会自动注入故障来检验。",
+    "Pick a fix. Faultline then tries to break it.",
+    "选一个方案，系统会自动注入故障来检验。",
 );
 const FIRST: Text = Text::new("first pick", "最先选的");
 const NEW: Text = Text::new("new", "新方案");
@@ -52,12 +51,12 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
     )
 }
 
-/// Names the run on the stage. Its ledger may be fine while the card tells of another run that is not.
+/// Names the run on the stage.
 pub(crate) fn run_label(state: &State) -> Option<Html> {
     let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
     let label = match attempts.watched {
         _ if !lecture.is_on_its_way() => Text::new("A run that you have changed", "你改动过的运行"),
-        Some(_) => Text::new("With the fix: the run that breaks it", "修改后：攻破它的那次运行"),
+        Some(_) => Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击"),
         None if attempts.chosen.is_some() => {
             Text::new("With the fix: the lesson’s run again", "修改后：重放本课的运行")
         }
@@ -85,6 +84,8 @@ struct Card<'a> {
     because: &'a str,
     /// The setups before and after the fix.
     change: (Setup, Setup),
+    /// A change that is no part of a setup.
+    besides: Option<String>,
 }
 
 /// The context that all cards share.
@@ -115,6 +116,7 @@ fn Fixes(props: &FixesProps) -> Html {
         title: fix.title.say(lang),
         because: fix.because.say(lang),
         change: (setup.clone(), fix.setup(&setup)),
+        besides: words::restart(lang, fix),
     });
     let program = attempts.named(OWN).and_then(|own| own.program.as_ref());
     let own = Option::as_ref(&twin).zip(program).map(|(twin, program)| Card {
@@ -122,21 +124,22 @@ fn Fixes(props: &FixesProps) -> Html {
         title: YOURS.say(lang),
         because: "",
         change: (twin.clone(), with_program(twin.clone(), program)),
+        besides: None,
     });
-    let (has_chosen, watches) = (attempts.chosen.is_some(), attempts.watched.is_some());
+    let has_chosen = attempts.chosen.is_some();
     let titles: Vec<&str> = fix_it.fixes.iter().map(|fix| fix.title.say(lang)).collect();
     // The list takes the focus as a whole, so that one Enter too many picks nothing.
     html! {
-        <div class={classes!("fix-it", has_chosen.then_some("trying"), watches.then_some("watching"))}
+        <div class={classes!("fix-it", has_chosen.then_some("trying"))}
             data-phase={props.phase.map(Phase::name)}
             role="group" aria-labelledby="lesson-title fix-goal" tabindex="-1" data-next={(!has_chosen).then_some("")}>
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ screen.explained(&words::goal(lang, fix_it)) }</b></p>
-                <p class="gloss">{ (props.phase != Some(Phase::Answered)).then(|| fill(CHOOSE.say(lang), &[fix_it.fixes.len().to_string()])) }{ words::attack(lang, fix_it, false) }</p>
+                <details class="gloss"><summary>{ CHOOSE.say(lang) }</summary>{ words::attack(lang, fix_it, false) }</details>
                 if !attempts.retired.is_empty() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             </div>
-            <button type="button" class="fix-back" data-next={watches.then_some("")} onclick={screen.sends(FixMessage::Back)}>
+            <button type="button" class="fix-back" onclick={screen.sends(FixMessage::Back)}>
                 { BACK.say(lang) }
             </button>
             <ol class="fixes">{ for offered.chain(own).enumerate().map(|(nth, card)| screen.card(nth, card)) }</ol>
@@ -183,7 +186,7 @@ impl Screen<'_> {
                             <small class="changed">{ NEW.say(self.lang) }</small>
                         }
                     </button>
-                    <CodeDiff change={card.change} />
+                    <CodeDiff change={card.change} besides={card.besides} />
                 </div>
                 { self.votes(nth, card.title) }
                 <div aria-live="polite">{ attempt.map(|attempt| self.answers(attempt, card.because, is_chosen)) }</div>

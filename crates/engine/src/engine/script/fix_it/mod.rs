@@ -12,9 +12,11 @@ pub(super) use flaw::BESIDE_SEQUELS;
 pub(super) use read::Lines;
 
 use super::cure::changed;
-use super::{Change, Script, ScriptErrors};
+use super::{Change, Cure, Script, ScriptErrors};
 use crate::catalog::Setup;
 use crate::engine::explore::Fault;
+use crate::engine::instruction::{Move, Until};
+use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::text::Said;
 
@@ -82,7 +84,7 @@ pub struct Fix {
     /// The `key` of `fix[key]`, or else the fix's number, from 1.
     pub name: String,
     pub title: Said,
-    /// One or more of [`Change::Set`] and [`Change::Run`].
+    /// One or more of [`Change::Set`], [`Change::Run`] and [`Change::Restart`].
     pub(crate) changes: Vec<Change>,
     pub expected: Option<Expected>,
     /// The reason for its answer, and its cost; may be empty.
@@ -108,6 +110,24 @@ impl Fix {
     /// Applies the fix to a lesson's setup.
     pub fn setup(&self, setup: &Setup) -> Setup {
         changed(setup, &self.changes)
+    }
+
+    /// Returns the time after which the fix restarts a crashed machine.
+    pub fn restart(&self) -> Option<Span> {
+        self.changes.iter().find_map(|change| match change {
+            Change::Restart(after) => Some(*after),
+            _ => None,
+        })
+    }
+
+    /// Returns the lesson and the terms on which the fix is judged. With a restart, no crash lasts for ever.
+    pub fn terms(&self, lesson: &Script, fix_it: &FixIt) -> (Script, FixIt) {
+        let Some(after) = self.restart() else { return (lesson.clone(), fix_it.clone()) };
+        let cure = Cure { changes: vec![Change::Restart(after)], moves: Vec::new() };
+        let (rules, moves) =
+            (cure.rules(&lesson.setup, &lesson.rules), vec![Move::Play(Until::Quiet)]);
+        let attack = Attack { blocking: false, ..fix_it.attack.clone() };
+        (Script::new(lesson.setup.clone(), rules, moves), FixIt { attack, ..fix_it.clone() })
     }
 }
 

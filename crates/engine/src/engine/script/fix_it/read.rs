@@ -199,7 +199,11 @@ fn is_setting(line: &Words<'_>) -> bool {
 
 /// Names the thing that a change sets.
 fn subject(change: &Change) -> &str {
-    if let Change::Set { name, .. } = change { name } else { "run" }
+    match change {
+        Change::Set { name, .. } => name,
+        Change::Restart(_) => "restart",
+        _ => "run",
+    }
 }
 
 /// Skips words that only make a line read better. Tells whether the line goes on.
@@ -256,11 +260,11 @@ fn remains_line(mut phrase: Phrase<'_, '_>) -> Read<Remains> {
     Ok(Remains { lesson, law, faults })
 }
 
-/// Reads `with set lease 60s` or `with run lock/etcd`.
+/// Reads `with set lease 60s`, `with run lock/etcd` or `with restart 12s`.
 fn with_line(mut phrase: Phrase<'_, '_>, setup: &Setup) -> Read<Change> {
     phrase.words.take();
     let mut words = phrase.words.clone();
-    if !words.take_if("set") && !words.take_if("run") {
+    if !["set", "run", "restart"].into_iter().any(|word| words.take_if(word)) {
         return Err(words.fail(flaw::NO_CHANGE));
     }
     match change(phrase, setup)? {

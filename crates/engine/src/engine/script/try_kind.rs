@@ -1,0 +1,66 @@
+//! The word in `try[next]` and `try[hold]`: which step a lesson's task stands for, and how the learner makes it.
+
+use super::error::{Name, ScriptError};
+use super::vocabulary::unknown;
+use super::words::{Line, Words};
+use super::{Part, sequel};
+
+/// The kind of move that a `try` asks for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TryKind {
+    /// The next fault, or else the order of all statements that are left.
+    #[default]
+    Plain,
+    /// The run's very next step, such as a request or the end of a pause.
+    Next,
+    /// The next fault, which lasts for as long as a button is held.
+    Hold,
+}
+
+impl TryKind {
+    /// Finds the kind for each of the `parts` that were read from `text`. A [`Part`] cannot gain a field.
+    pub fn of_script(text: &str, parts: &[Part]) -> Vec<TryKind> {
+        let runs = sequel::split(text);
+        let lines = runs.iter().flat_map(|run| &run.lines).map(Line::words);
+        let mut tries = lines.filter(|line| line.peek_text() == "try");
+        let kind = |part: &Part| {
+            if part.exercise.is_empty() { None } else { TryKind::read(&tries.next()?).ok() }
+        };
+        parts.iter().map(kind).map(Option::unwrap_or_default).collect()
+    }
+
+    pub(super) fn read(line: &Words<'_>) -> Result<TryKind, ScriptError> {
+        match line.name() {
+            None => Ok(TryKind::Plain),
+            Some("next") => Ok(TryKind::Next),
+            Some("hold") => Ok(TryKind::Hold),
+            Some(other) => {
+                let known = ["try", "try[next]", "try[hold]"].map(str::to_owned);
+                Err(line.fail(unknown(
+                    Name::Instruction,
+                    &format!("try[{other}]"),
+                    known.into_iter(),
+                )))
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::engine::Script;
+
+    #[test]
+    fn a_kind_belongs_to_its_part_and_an_unknown_one_is_refused() {
+        let text = "run lock/none\nsay One.\nTry【Next】Send it.\nsay Two.\nsay Three.\ntry[hold] Freeze it.";
+        let parts = Script::parse(text).unwrap().task.parts;
+        assert_eq!(parts[0].exercise.own, "Send it.");
+        assert_eq!(
+            TryKind::of_script(text, &parts),
+            [TryKind::Next, TryKind::Plain, TryKind::Hold]
+        );
+        let refusal = Script::parse(&text.replace("hold", "hodl")).unwrap_err().to_string();
+        assert!(refusal.contains("try[hold]"), "{refusal}");
+    }
+}

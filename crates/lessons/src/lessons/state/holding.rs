@@ -1,0 +1,52 @@
+//! `try[hold]`: a fault that goes on while the learner holds a button. The lesson's own run plays meanwhile, towards
+//! the next part. To let go before that ends the fault, in a try of one's own.
+
+use super::LessonState;
+use crate::engine::Instruction;
+use crate::engine::script::TryKind;
+use crate::kernel::Span;
+
+impl LessonState {
+    /// Tells whether a fault is being held.
+    #[doc(hidden)]
+    pub fn is_holding(&self) -> bool {
+        self.is_holding
+    }
+
+    /// Begins the fault. `false`: no such task waits.
+    #[doc(hidden)]
+    pub fn begin_hold(&mut self) -> bool {
+        let begins = self.try_kind() == TryKind::Hold && self.solution().is_some();
+        self.is_holding |= begins;
+        begins
+    }
+
+    /// Goes on to the next part if the run has come there, and else leaves the run where it is.
+    #[doc(hidden)]
+    pub fn end_hold(&mut self) {
+        if self.is_holding && self.arrived() {
+            self.turn_to(self.number() + 1);
+        }
+        self.is_holding = false;
+    }
+
+    /// Ends the fault so long after the current step, and shows what comes of that.
+    #[doc(hidden)]
+    pub fn let_go(&mut self, passed: Span) {
+        if !std::mem::take(&mut self.is_holding) {
+            return;
+        }
+        let (now, (before, faults)) = (self.timeline().now() + passed, self.wanted());
+        let began = self.rehearsals[self.told_run()].timeline().index().time(before + 1);
+        let lasts = Span::ms(now.minus(began).as_ms().max(1));
+        let mut run = self.without_wanted(before);
+        for fault in faults {
+            // The lesson's run has taken this very step.
+            let _ = run.give(fault.step.wait, &Instruction::Do(fault.step.action), Some(lasts));
+        }
+        while run.next_in().is_some_and(|wait| run.now() + wait < began + lasts)
+            && run.step().is_ok()
+        {}
+        self.show_own_try(run);
+    }
+}

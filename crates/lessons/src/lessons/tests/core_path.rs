@@ -1,0 +1,110 @@
+//! The core lessons: short, in the learner's hands, fair, and with an end.
+
+use super::super::*;
+use crate::engine::script::{Show, TryKind};
+
+fn core() -> impl Iterator<Item = &'static Arc<Lesson>> {
+    chapters::all().filter(|listed| listed.is_core).map(|listed| find(listed.id).unwrap())
+}
+
+/// Counts the cover, the parts, the questions and Fix it.
+fn screens(lesson: &Lesson) -> usize {
+    let parts = &lesson.script.task.parts;
+    let questions = parts.iter().filter(|part| part.question.is_some()).count();
+    usize::from(lesson.has_cover())
+        + parts.len()
+        + questions
+        + usize::from(lesson.fix_it().is_some())
+}
+
+#[test]
+fn the_learner_moves_on_one_screen_in_three_of_at_most_twelve() {
+    assert_eq!(core().count(), 28);
+    for lesson in core() {
+        let (mut lecture, mut moves) = (LessonState::new(Arc::clone(lesson)).unwrap(), 0);
+        loop {
+            moves += usize::from(lecture.solution().is_some());
+            let has_task = lecture.your_turn(Lang::En).is_some();
+            assert_eq!(
+                has_task,
+                lecture.solution().is_some(),
+                "{}: {}",
+                lesson.id,
+                lecture.part_name()
+            );
+            // Its question would come between the press and what that causes.
+            assert!(lecture.try_kind() == TryKind::Plain || !lecture.asks_apart(), "{}", lesson.id);
+            if !lecture.next_page() {
+                break;
+            }
+        }
+        let screens = screens(lesson);
+        println!("{}: {screens} screens, {moves} moves", lesson.id);
+        assert!(screens <= 12 && 3 * moves >= screens, "{}", lesson.id);
+    }
+}
+
+#[test]
+fn no_question_comes_after_fix_it_has_shown_its_answer() {
+    for lesson in with_cures().filter(|lesson| lesson.fix_it().is_some()) {
+        let parts = &lesson.script.task.parts;
+        let damage = parts.iter().rposition(|part| !part.cured).unwrap();
+        assert!(parts[damage..].iter().all(|part| part.question.is_none()), "{}", lesson.id);
+    }
+}
+
+#[test]
+fn a_fix_has_a_short_title_and_needs_no_protocol_of_a_lesson_that_was_not_taken() {
+    let protocols = |lesson: &Lesson| {
+        let later = lesson.later_runs().into_iter().map(|run| run.setup.entry);
+        later
+            .chain([lesson.script.setup.entry])
+            .map(|entry| (entry.arena.id, entry.id))
+            .collect::<Vec<_>>()
+    };
+    let mut untaught: Vec<_> = LESSONS.iter().flat_map(|lesson| protocols(lesson)).collect();
+    for lesson in core() {
+        untaught.retain(|protocol| !protocols(lesson).contains(protocol));
+        for fix in lesson.fix_it().into_iter().flat_map(|fix_it| fix_it.fixes) {
+            let entry = fix.setup(&lesson.script.setup).entry;
+            assert!(!untaught.contains(&(entry.arena.id, entry.id)), "{}: {}", lesson.id, fix.name);
+            assert!(fix.title.own.len() <= 40, "{}", fix.title.own);
+        }
+    }
+}
+
+#[test]
+fn each_ends_with_the_code_of_its_rule() {
+    for lesson in core() {
+        let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
+        lecture.turn_to(lecture.count());
+        assert!(matches!(lecture.show(), Show::Code(line) if !line.is_empty()), "{}", lesson.id);
+    }
+}
+
+#[test]
+fn each_and_every_introduction_has_a_closing_challenge_that_can_be_won() {
+    for lesson in core().chain(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
+        let Closing { text, law, solution } = lesson.closing().expect(lesson.id);
+        let played = solution.play();
+        assert!(
+            played.error.is_none()
+                && played.timeline.broken().iter().any(|(broken, _)| *broken == law),
+            "{}",
+            lesson.id
+        );
+        assert_ne!(text.say(Lang::Zh), text.own, "{}", lesson.id);
+        assert_eq!(crate::words::unspaced(text.say(Lang::Zh)), None);
+    }
+}
+
+#[test]
+fn every_part_that_is_gone_leads_to_one_that_is_there() {
+    for line in include_str!("../moved.txt").lines() {
+        let (id, name) = line.split(' ').next().unwrap().split_once('/').unwrap();
+        assert!(find(id).unwrap().part_named(name).is_some(), "{line}");
+        if let Some((id, part)) = released::moved(id, name).unwrap().elsewhere {
+            assert!(find(id).unwrap().part_named(part).is_some(), "{line}");
+        }
+    }
+}

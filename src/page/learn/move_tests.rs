@@ -1,0 +1,189 @@
+//! The learner's own moves: a held fault, an order of statements, a fault that no task asks for, and the challenge.
+
+use super::LearnMessage::{self, ShowBefore, TakeClosing};
+use super::your_turn::Grip;
+use crate::engine::Instruction;
+use crate::engine::turns::has_turn;
+use crate::kernel::{Action, NodeId};
+use crate::lessons::{LESSONS, TryReport};
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::saved::{restore, save};
+use crate::page::state::{Act, PlayAct, State};
+use crate::words::Lang;
+
+struct Learner(State);
+
+impl Learner {
+    fn at(address: &str, still: bool) -> Learner {
+        let mut learner = Learner(State::new(Lang::En, still));
+        learner.acts(Act::Follow(format!("learn/{address}")));
+        learner
+    }
+
+    fn acts(&mut self, act: Act) {
+        self.0.update(Message::Act(act));
+    }
+
+    fn sends(&mut self, message: LearnMessage) {
+        self.0.update(Message::Learn(message));
+    }
+
+    /// Lets the run play for so many legs at most.
+    fn watches(&mut self, legs: usize) {
+        for _ in 0..legs {
+            if self.0.playing {
+                self.0.playback.now_ms += f64::from(self.0.pause_ms());
+                self.acts(Act::Tick);
+            }
+        }
+    }
+
+    fn node(&self, name: &str) -> NodeId {
+        NodeId(self.0.run().look().world().names().iter().position(|known| known == name).unwrap()
+            as u8)
+    }
+
+    /// Runs each server's statements for as long as it has any, in this order, and counts the presses.
+    fn runs(&mut self, servers: &[&str]) -> usize {
+        let mut presses = 0;
+        for node in servers.iter().map(|name| self.node(name)).collect::<Vec<_>>() {
+            while has_turn(self.0.run().look().world(), node) {
+                assert!(self.report().is_none(), "the verdict waits for the last statement");
+                self.acts(Act::Play(PlayAct::Turn(node)));
+                presses += 1;
+            }
+        }
+        presses
+    }
+
+    fn part(&self) -> String {
+        self.0.run().lecture().unwrap().part_name()
+    }
+
+    fn report(&self) -> Option<TryReport> {
+        self.0.run().lecture().unwrap().try_report(Lang::En)
+    }
+}
+
+const LEASE: &str = "the-lock-that-expired/lease";
+
+#[test]
+fn a_pause_that_is_held_until_the_lease_runs_out_leads_on() {
+    let mut learner = Learner::at(LEASE, false);
+    learner.sends(LearnMessage::Grip(Grip::Down));
+    learner.watches(2);
+    assert_eq!((learner.part().as_str(), learner.0.is_gripping()), ("lease", true));
+    learner.watches(99);
+    learner.sends(LearnMessage::Grip(Grip::Up));
+    assert_eq!(learner.part(), "expiry");
+    assert!(!learner.0.is_short_of_its_beat() && learner.report().is_none());
+}
+
+#[test]
+fn to_let_go_early_wakes_the_worker_and_does_no_harm() {
+    let mut learner = Learner::at(LEASE, false);
+    learner.sends(LearnMessage::Grip(Grip::Down));
+    learner.watches(2);
+    learner.0.playback.now_ms += 500.0;
+    learner.sends(LearnMessage::Grip(Grip::Up));
+    learner.watches(999);
+    let TryReport { verdict, story, .. } = learner.report().unwrap();
+    assert_eq!(verdict, "The right fault, but too short.");
+    assert!(story.ends_with("charged once."), "{story}");
+}
+
+#[test]
+fn a_plain_press_makes_the_whole_fault_with_and_without_motion() {
+    for (still, events) in [
+        (false, &[Grip::Down, Grip::Up, Grip::Press][..]),
+        (false, &[Grip::Press]),
+        (true, &[Grip::Down, Grip::Up, Grip::Press]),
+    ] {
+        let mut learner = Learner::at(LEASE, still);
+        events.iter().for_each(|event| learner.sends(LearnMessage::Grip(*event)));
+        learner.watches(99);
+        assert_eq!(learner.part(), "expiry");
+    }
+}
+
+#[test]
+fn next_finishes_a_held_fault_and_a_step_takes_over_from_it() {
+    for (act, part) in [(Act::Lesson { onward: true }, "expiry"), (Act::Step, "lease")] {
+        let mut learner = Learner::at(LEASE, false);
+        learner.sends(LearnMessage::Grip(Grip::Down));
+        learner.acts(act);
+        assert_eq!((learner.part().as_str(), learner.0.is_gripping()), (part, false));
+    }
+}
+
+#[test]
+fn each_press_sends_one_statement_so_both_orders_are_possible() {
+    let mut learner = Learner::at("double-spend/first-read", true);
+    assert!(learner.runs(&["app-a", "app-b"]) >= 4);
+    assert!(learner.report().unwrap().verdict.starts_with("That order is safe."));
+
+    learner.acts(Act::LessonHere);
+    learner.acts(Act::Play(PlayAct::Turn(learner.node("app-b"))));
+    let mut learner = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
+    learner.runs(&["app-a", "app-b"]);
+    assert!(learner.report().unwrap().counts && !learner.0.run().look().broken().is_empty());
+}
+
+#[test]
+fn no_order_breaks_the_cure_and_the_rest_may_run_by_itself() {
+    let mut learner = Learner::at("double-spend/cure", true);
+    learner.acts(Act::Play(PlayAct::Turn(learner.node("app-b"))));
+    learner.acts(Act::ToEnd);
+    assert_eq!(learner.report().unwrap().verdict, "Nothing breaks.");
+}
+
+#[test]
+fn a_fault_that_no_task_asks_for_plays_on_and_is_told() {
+    let mut learner = Learner::at("the-lock-that-expired/expiry", false);
+    let crash = Action::Crash { node: learner.node("worker-a"), keep: 0 };
+    learner.acts(Act::Give(vec![Instruction::Do(crash)], None));
+    learner.watches(999);
+    let story = learner.0.run().lecture().unwrap().story_of_change(Lang::En).unwrap();
+    assert!(story.starts_with("Your change") && story.ends_with("charged once."), "{story}");
+}
+
+#[test]
+fn the_last_screen_shows_the_run_before_the_cure_and_the_one_after() {
+    let mut learner = Learner::at("the-lock-that-expired/advice", true);
+    for is_before in [true, false] {
+        learner.sends(ShowBefore(is_before));
+        assert!(learner.0.is_at_end());
+        assert_eq!(learner.0.run().look().broken().is_empty(), !is_before);
+    }
+}
+
+#[test]
+fn every_closing_challenge_goes_to_the_playground_and_its_hints_tick_it_off() {
+    let mut unsolved = Vec::new();
+    for lesson in LESSONS.iter().filter(|lesson| lesson.closing().is_some()) {
+        let last = lesson.part_name(lesson.script.task.parts.len());
+        let mut learner = Learner::at(&format!("{}/{last}", lesson.id), true);
+        learner.sends(TakeClosing);
+        let mut learner = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
+        assert_eq!(learner.0.screen.place, Place::Playground);
+        let task = learner.0.run().tasks().remove(0);
+        assert!(task.id() == "closing" && !task.is_won(&learner.0.run().look()), "{}", lesson.id);
+        for _ in &task.attack().unwrap().faults {
+            learner.acts(Act::Play(PlayAct::Approach(0)));
+            let fault = task.fault(&learner.0.run().look());
+            fault
+                .into_iter()
+                .for_each(|fault| learner.acts(Act::Give(fault.instructions, fault.lasts)));
+        }
+        (0..3).for_each(|_| learner.acts(Act::ToEnd));
+        unsolved.extend((!task.is_won(&learner.0.run().look())).then_some(lesson.id));
+    }
+    assert_eq!(unsolved, [""; 0]);
+}
+
+#[test]
+fn a_released_part_of_the_raft_lesson_opens_in_the_lesson_that_has_it_now() {
+    let learner = Learner::at("how-raft-works/committed", true);
+    assert_eq!(learner.0.route().to_string(), "learn/how-raft-replicates/committed");
+}
