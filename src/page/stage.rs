@@ -87,8 +87,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
         marked(target.button(card.class, card.spoken, layers.collect()), next == Some(target))
     });
-    let wires =
-        layout.wires.iter().enumerate().map(|(nth, line)| wire(nth, line, survey, &frame, next));
+    // Where wires cross, a touch meets the last one.
+    let mut wires: Vec<_> = layout.wires.iter().enumerate().collect();
+    if let Some(Target::Wire(asked)) = next {
+        wires[asked..].rotate_left(1);
+    }
+    let wires = wires.into_iter().map(|(nth, line)| wire(nth, line, survey, &frame, next));
     let cuts = moment.lone_cuts();
     let scissors: Vec<_> = layout.wires.iter().flat_map(|it| it.scissors(&cuts)).collect();
     let walls = frame.picture.walls.iter().enumerate().map(|(nth, wall)| {

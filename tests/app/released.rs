@@ -6,7 +6,7 @@ mod runs;
 use faultline::catalog::Setup;
 use faultline::engine::{Script, link};
 use faultline::fields::Reader;
-use faultline::lessons::{AS_PUBLISHED, Lecture};
+use faultline::lessons::{AS_PUBLISHED, Lecture, released};
 use faultline::page::notice::{Notice, Part};
 use faultline::page::run::Run;
 use faultline::page::saved::{restore, save};
@@ -27,7 +27,7 @@ const SESSIONS: &str = include_str!("../data/released/sessions.jsonl");
 const SESSIONS_3: &str = include_str!("../data/released/c487f02.jsonl");
 
 /// The released choices of the one built-in question that sessions of version 2 have answered.
-const BELIEVERS: [&str; 4] = ["nobody", "worker-a", "worker-b", "worker-a and worker-b"];
+const BELIEVERS: [&str; 4] = ["nobody", "worker-a", "worker-b", "worker-a+worker-b"];
 
 /// Sessions whose moves no longer fit, because their model was corrected.
 const CORRECTED: [&str; 1] = ["the-orphan-in-the-queue"];
@@ -137,6 +137,13 @@ fn assert_keeps_session(page: &State, mut then: Value, name: &str) {
         {
             then.clone_from(now);
         }
+        // A part that is gone leads to the one that has taken it in.
+        let lesson = record["run"][1]["lesson"]["id"].as_str().unwrap_or_default().to_owned();
+        if let Some(part) = record.pointer_mut("/run/1/lesson/bookmark/part")
+            && let Some(moved) = part.as_str().and_then(|name| released::moved(&lesson, name))
+        {
+            *part = moved.part.into();
+        }
         // A review's mark follows its line through today's listing.
         let answers = "/run/1/lesson/bookmark/answers";
         if let Some((Value::Array(then), now)) =
@@ -151,6 +158,8 @@ fn assert_keeps_session(page: &State, mut then: Value, name: &str) {
         let fixes = record.pointer_mut("/workspace/fixes").and_then(Value::as_array_mut);
         for attempts in fixes.into_iter().flatten() {
             attempts["subject"].as_object_mut().expect("a subject").remove("edition");
+            // An attack follows its fix by itself, so no slide can be passed.
+            attempts.as_object_mut().expect("attempts").remove("passed");
             for attempt in attempts["tried"].as_array_mut().expect("picks") {
                 attempt.as_object_mut().expect("a pick").remove("rounds");
             }
@@ -248,9 +257,7 @@ fn a_learner_is_told_that_an_answered_question_was_replaced_and_which_is_new() {
     page.act(Act::Predict(1));
     assert!(save(&page).contains(r#"["3","1"]"#), "the answer “One” stays beside the new one");
 
-    page.act(Act::Follow("learn/shipped-twice/cure".to_owned()));
-    page.act(Act::Lesson { onward: true });
-    assert!(html(&page).contains("class=\"question\"") && !html(&page).contains(NEW));
+    assert!(!html(&page).contains(NEW), "once it is answered");
 }
 
 fn html(page: &State) -> String {
@@ -360,7 +367,7 @@ impl Fields<'_> {
         self.is(now.map(|it| format!("={}", it.to_string())).unwrap_or_default())
     }
 
-    /// Compares the part and the predictions. A lesson may have more parts by now, and its choices another order.
+    /// Compares the part and the predictions. A lesson may have other parts by now, and a question may be retired.
     fn is_lesson(&mut self, run: &Run) -> Option<()> {
         let Some(lecture) = run.lecture() else {
             self.is(1)?;
@@ -373,13 +380,15 @@ impl Fields<'_> {
         };
         assert_eq!(lecture.number(), today(self.0.number()?));
         for part in 1..=self.0.number()? {
-            let page = today(part) - 1;
-            let mut choice = lecture.predictions().nth(page).flatten();
-            if let Some(place) = choice.filter(|_| !lecture.lesson().is_own()) {
-                let mut outline = Lecture::new(lecture.lesson().clone()).ok()?.outline(Lang::En);
-                let said = &outline.swap_remove(page).asked?.choices[place];
-                choice = BELIEVERS.iter().position(|released| released == said);
-            }
+            let choice = if lecture.lesson().is_own() {
+                lecture.predictions().nth(part - 1).flatten()
+            } else {
+                // These sessions have answers only at the fourth part of the first lesson.
+                let answers = lecture.bookmark().answers;
+                let said =
+                    answers.iter().find(|(question, _)| question == "believers" && part == 4);
+                said.and_then(|(_, said)| BELIEVERS.iter().position(|released| released == said))
+            };
             self.is_option(choice)?;
         }
         Some(())

@@ -40,16 +40,13 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     await assertAccessible(page, "the fixes");
 
     await press(title(page, LEASE));
-    await headlineIs(page, ONCE);
     await answerIs(page, LEASE, "broken");
     await expect(card(page, LEASE).locator(".diff")).toHaveText(/30[^]*60/, { useInnerText: true });
-    for (const part of [page.locator(".fix-verdict"), button(page, "Watch that run")]) await comesIntoSight(part);
-    await press(button(page, "Watch that run"));
+    await comesIntoSight(page.locator(".fix-verdict"));
     await headlineIs(page, TWICE);
     await page.locator(".fix-answer", { hasText: "pause" }).waitFor();
-    await comesIntoSight(back);
     await assertAccessible(page, "the attack");
-    await press(back);
+    if (screen.touch) await press(back);
 
     await press(title(page, KEY));
     await answerIs(page, KEY, "holds");
@@ -64,15 +61,15 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
   });
 }
 
-test("keys pick, watch and return, and the answer outlasts another place and language", async () => {
+test("keys pick, watch again and return, and the answer outlasts another place and language", async () => {
   const { page, close } = await open(`${LESSON}/damage`);
   await page.keyboard.press("n");
   await focusIs(page.locator(".fix-it"));
   await page.keyboard.press(await title(page, LEASE).getAttribute("aria-keyshortcuts"));
   await answerIs(page, LEASE, "broken");
-  await tabTo(page, button(page, "Watch that run"), 1);
+  await tabTo(page, button(page, "Play it again"), 1);
   await page.keyboard.press("Enter");
-  await focusIs(button(page, "Back to the fixes"));
+  await headlineIs(page, TWICE);
   await page.keyboard.press("Escape");
   await focusIs(page.locator(".fix-it"));
 
@@ -102,15 +99,12 @@ test("a fix of one's own is written in the editor, and meets the same attack", a
   await close();
 });
 
-test("Back leads from a watched attack to the fixes, and Forward to the attack", async () => {
-  const path = "#learn/the-lock-that-expired/fix";
-  const { page, close } = await site.open({ path, first: true, reducedMotion: "reduce" });
-  await page.getByText("Make the lease longer").click();
-  await page.getByRole("button", { name: "Watch that run" }).click();
-  await page.waitForURL(/fix\/attack$/);
-  await page.goBack();
-  await page.getByText("Send a fencing token").waitFor();
-  await page.goForward();
-  await page.getByRole("button", { name: "Play it again" }).waitFor();
+test("with motion, a broken fix plays on into its attack, and its verdict waits for that", async () => {
+  const { page, close } = await open(`${LESSON}/fix/attack`, { ...LAPTOP, reducedMotion: "no-preference" });
+  await title(page, LEASE).click();
+  await page.locator(".fix-run", { hasText: "the lesson’s run again" }).waitFor();
+  await answerIs(page, LEASE, "broken");
+  await expect(page.locator(".fix-run")).toContainText("attack");
+  await page.locator(".board .headline", { hasText: TWICE }).waitFor();
   await close();
 });

@@ -170,7 +170,6 @@ async function open(page, hands, { title }) {
 
 async function takeLesson(page, hands, story) {
   await beatIs(page, 1);
-  await expect(headline(page)).not.toHaveText("Nothing has happened yet", { useInnerText: true });
   const count = Number((await beat(page)).split(" ").at(-1));
 
   // Forwards: every question is answered, and every answer is seen.
@@ -199,12 +198,12 @@ async function takeLesson(page, hands, story) {
     }
     headlines.push(await headline(page).innerText());
   }
-  assert(asked >= 2, `${asked} questions`);
+  assert(asked >= 1, `${asked} questions`);
 
   // The mistake was made on the way, and the cure has cured it: both ledgers stand side by side.
   assert(headlines.some((one) => one.startsWith(story.mistake)), headlines.join("\n"));
   assert.equal(headlines.at(-1), story.cured ?? ONCE);
-  const sides = page.locator(".lesson .comparison > div");
+  const sides = page.locator(".comparison > div");
   await expect(sides).toHaveCount(2);
   for (const [nth, side] of story.sides.entries()) await expect(sides.nth(nth)).toHaveText(side, { useInnerText: true });
   await page.getByRole("button", { name: "Next lesson" }).or(page.getByRole("button", { name: "Next", exact: true, disabled: true })).waitFor();
@@ -278,5 +277,37 @@ test("a lesson waits while its reader goes elsewhere", async () => {
   await page.locator(".lesson-aside button").click();
   await page.getByText(there.split("\n")[0]).first().waitFor();
   await beatIs(page, 2);
+  await close();
+});
+
+test("a held button keeps the worker paused while its lease drains, and to let go early wakes it", async () => {
+  const { page, close } = await site.open({ path: "#learn/the-lock-that-expired/lease", first: true });
+  const hold = async () => {
+    await page.locator(".move.held").hover();
+    await page.mouse.down();
+    await page.getByText("Keep holding").waitFor();
+  };
+  await hold();
+  await page.waitForFunction(() => document.querySelector(".move progress").value >= 2);
+  await page.mouse.up();
+  await page.getByText("The right fault, but too short.").waitFor();
+  await page.getByRole("button", { name: "Try again" }).click();
+  await hold();
+  await page.waitForURL(/expiry$/);
+  await page.mouse.up();
+  await page.getByText("The lease runs out.").waitFor();
+  await close();
+});
+
+test("a lesson ends with before and after, and its challenge ticks itself off in the Playground", async () => {
+  const { page, close } = await site.open({ path: "#learn/how-two-phase-commit-works/summary", first: true, reducedMotion: "reduce" });
+  const press = (name) => page.getByRole("button", { name }).click();
+  await press("Before");
+  await page.locator(".board.bad").waitFor();
+  await assertAccessible(page, "a lesson’s end");
+  await press(/^Challenge: Keep both accounts locked/);
+  for (const name of ["Go to the moment for it", /^Now: /]) await press(name);
+  await page.keyboard.press("End");
+  await page.locator(".tries .done", { hasText: "Keep both accounts locked" }).waitFor();
   await close();
 });

@@ -11,14 +11,14 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   const { page, close } = await site.open({ ...phone, first: true, reducedMotion: "reduce", path: "#learn" });
   const tap = (name) => page.getByRole("button", { name, exact: true }).tap();
   const says = (hasText) => page.locator(".review-task p", { hasText }).waitFor();
-  const row = page.locator(".map-row", { hasText: "Review: a lock in a table" });
+  const row = page.locator(".map-row", { hasText: "Review: a lock on two rows" });
   await row.tap();
 
-  await page.locator(".code-line", { hasText: "prepare(order)" }).tap();
-  await says("Not that line. Work may always take long.");
+  await page.locator(".code-line", { hasText: "bank.is_paid(" }).tap();
+  await says("Not that line. The answer may get old");
   await expect(page.locator(".blamed")).toHaveCount(0);
   await assertAccessible(page, "marking a line");
-  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("ArrowUp");
   await page.keyboard.press("Enter");
   await says("Yes, that line");
   await tap("Next");
@@ -37,7 +37,7 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   await says("You broke it.");
 
   await page.getByRole("link", { name: "3 Fix it" }).tap();
-  await tap(/version to the bank/);
+  await tap(/token from a sequence/);
   await page.getByRole("link", { name: "✓ Fix it" }).waitFor();
   await page.locator(".lesson-nav .primary").tap();
   await page.waitForURL(/#learn\/locks\/table$/);

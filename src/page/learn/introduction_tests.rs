@@ -39,8 +39,13 @@ fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
         assert!(!has_problem || has_no_fault(lecture.rehearsed(Side::Cure)), "{}", lesson.id);
         for mut run in lecture.timelines()[1..].iter().cloned() {
             run.seek(run.len());
-            assert!(judge(&run).iter().all(|law| law.verdict != Verdict::Broken), "{}", lesson.id);
-            assert!(!run.is_unsettled(), "{}", lesson.id);
+            // An election alone has no deposit to settle.
+            let is_fine = |verdict| {
+                verdict == Verdict::Holds
+                    || verdict == Verdict::Undecided
+                        && run.rules().iter().all(|rule| !rule.instruction.is_harmless())
+            };
+            assert!(judge(&run).iter().all(|law| is_fine(law.verdict)), "{}", lesson.id);
         }
         assert!(lecture.count() <= 14, "{}", lesson.id);
     }

@@ -22,6 +22,7 @@ pub(crate) mod your_turn;
 use serde::{Deserialize, Serialize};
 
 use super::state::State;
+use crate::kernel::Span;
 use crate::lessons::Bookmark;
 
 #[derive(Clone, Default, PartialEq)]
@@ -55,6 +56,7 @@ pub(crate) enum LearnMessage {
     /// Add the progress in a file. `None`: the browser could not read it.
     OpenProgress(Option<Vec<u8>>),
     Grip(your_turn::Grip),
+    DragLease(Span),
     /// Show the first run on a lesson's last screen, or the last run again.
     ShowBefore(bool),
     /// Open the lesson's closing challenge in the Playground.
@@ -74,6 +76,10 @@ impl State {
             LearnMessage::RestartCourse => self.restart_course(),
             LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
             LearnMessage::Grip(grip) => self.grip(grip),
+            LearnMessage::DragLease(lease) => {
+                self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
+                (self.playing, self.selected, self.fit) = (false, None, true);
+            }
             LearnMessage::ShowBefore(is_shown) => {
                 self.runs[self.at].teach(|lecture| lecture.show_before(is_shown));
                 (self.playing, self.selected, self.fit) = (false, None, true);

@@ -4,7 +4,7 @@ use super::LearnMessage::{self, ShowBefore, TakeClosing};
 use super::your_turn::Grip;
 use crate::engine::Instruction;
 use crate::engine::turns::has_turn;
-use crate::kernel::{Action, NodeId};
+use crate::kernel::{Action, NodeId, Span};
 use crate::lessons::{LESSONS, TryReport};
 use crate::page::message::Message;
 use crate::page::place::Place;
@@ -67,6 +67,23 @@ impl Learner {
 }
 
 const LEASE: &str = "the-lock-that-expired/lease";
+
+#[test]
+fn a_lease_that_is_dragged_below_the_gateways_patience_charges_twice() {
+    let mut learner = Learner::at("how-a-redis-lock-works/too-short", false);
+    let slider = |page: &State| page.run().lecture().unwrap().lease_slider();
+    assert_eq!(slider(&learner.0).unwrap().breaks, None);
+    for (seconds, breaks) in [(40, false), (8, true), (13, false), (1, true)] {
+        learner.sends(LearnMessage::DragLease(Span::s(seconds)));
+        let shown = slider(&learner.0).unwrap();
+        assert_eq!((shown.lease, shown.breaks), (Span::s(seconds), Some(breaks)));
+    }
+    let reloaded = restore(&save(&learner.0), State::new(Lang::En, false)).unwrap();
+    assert_eq!(slider(&reloaded), slider(&learner.0));
+
+    learner.acts(Act::Lesson { onward: true });
+    assert_eq!((learner.part().as_str(), slider(&learner.0)), ("summary", None));
+}
 
 #[test]
 fn a_pause_that_is_held_until_the_lease_runs_out_leads_on() {

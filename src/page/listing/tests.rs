@@ -41,7 +41,7 @@ impl Reader {
 #[test]
 fn a_paused_worker_keeps_its_line_and_its_lock_becomes_untrue() {
     let mut reader = Reader::of("the-lock-that-expired");
-    reader.turn_to(4);
+    reader.turn_to(3);
     let badges = reader.row("is_paid").badges;
     assert_eq!((badges[0].name.as_str(), badges[0].health), ("worker-a", Health::Paused));
     assert!(reader.row("redis.set").readings[0].1.is_stale);
@@ -55,7 +55,7 @@ fn the_charge_is_blamed_at_the_damage_and_changed_by_the_cure() {
     let mut reader = Reader::of("the-lock-that-expired");
     reader.turn_to(5);
     assert!(!reader.row("charge").is_to_blame);
-    reader.turn_to(7);
+    reader.turn_to(6);
     assert!(reader.row("charge").is_to_blame && reader.row("charge").change.is_none());
     reader.turn_to(9);
     assert!(!reader.row("charge").is_to_blame && reader.row("charge").change == Some(Change::Cure));

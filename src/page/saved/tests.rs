@@ -180,7 +180,7 @@ fn a_reload_comes_back_to_the_damage_and_the_lesson_still_begins() {
         (Some(0), page.run().look().position())
     );
     again.act(Act::Lesson { onward: true });
-    assert_eq!((number(&again), again.run().look().position()), (Some(1), 1));
+    assert_eq!((number(&again), again.run().look().position()), (Some(1), 0));
 }
 
 fn fresh() -> State {

@@ -25,6 +25,7 @@ pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &Moment) -> Vec<No
         named.iter().any(|part| matches!(part, Part::Name(nth, _) if *nth == node.index()))
             || steps.clone().any(|step| lecture.timeline().index().node(step) == Some(node))
             || !moment.is_uneventful(node)
+            || lecture.solution().is_some() && lecture.wanted_node() == Some(node)
     };
     (0..needs.names.len() as u8).map(NodeId).filter(|node| !matters(*node)).collect()
 }
@@ -47,7 +48,7 @@ mod tests {
             quiet.map(|node| needs.name(node).to_owned()).collect::<Vec<_>>()
         };
         assert!(quiet_at(0).is_empty());
-        assert_eq!(quiet_at(2), ["gateway", "worker-b"]);
+        assert_eq!(quiet_at(2), ["worker-b"]);
         assert!(!quiet_at(4).contains(&"worker-a".into()), "it is paused");
     }
 }

@@ -133,6 +133,9 @@ fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
             Instruction::Do(Action::Pause(node) | Action::Crash { node, .. }) => {
                 menu::for_node(&motion, node, moment.nodes[node.index()].health, length)
             }
+            Instruction::Do(Action::Cut(from, to)) => {
+                menu::for_wire(&motion, motion.layout.wire(from, to).unwrap(), length)
+            }
             Instruction::Do(_) => (motion.now.envelopes.iter())
                 .filter(|envelope| envelope.is_under_way())
                 .flat_map(|envelope| menu::for_envelope(&motion, envelope, length))

@@ -147,13 +147,11 @@ mod tests {
     #[test]
     fn the_speaker_knows_the_answer_before_the_class() {
         let mut page = State::new(Lang::En, true);
-        for _ in 0..4 {
+        for _ in 0..5 {
             page.act(Act::Lesson { onward: true });
         }
         let told = prompt(&page).join("\n");
-        for part in
-            ["The lock that expired", "Part 4 of 10", "The run will answer\nworker-a and worker-b"]
-        {
+        for part in ["The lock that expired", "Part 5 of 9", "Yes, if the pause ends before it"] {
             assert!(told.contains(part), "{part} is not in {told}");
         }
     }

@@ -69,7 +69,7 @@ fn each_of_four_places_is_as_it_was_left() {
 fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
     let page = judged(opened("fix-it-two-picks"));
     assert_shows(&page, &["Make the lease longer", "first pick", "The search breaks it"]);
-    assert_shows(&page, &["Use one idempotency key for each order", "It holds."]);
+    assert_shows(&page, &["One idempotency key per order", "Goal met."]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
 }
 
@@ -78,7 +78,7 @@ fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
     let page = opened("fix-it-two-picks");
     assert_eq!(page.notice, None);
     assert_shows(&page, &["Make the lease longer", "first pick", "Trying to break it"]);
-    assert_shows(&page, &["Use one idempotency key for each order", "Trying to break it"]);
+    assert_shows(&page, &["One idempotency key per order", "Trying to break it"]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
 }
 
@@ -120,7 +120,11 @@ fn a_ballot_stays_and_its_class_is_not_counted_again() {
     page.class = Some(Class::default());
     let before = saved(&page, "results");
     let page = judged(followed(page, "teach/in-doubt-for-ever/fix"));
-    assert_eq!(saved(&page, "workspace")["fixes"][2]["ballot"]["phones"], json!([1, 1, 0]));
+    assert_eq!(
+        saved(&page, "workspace")["fixes"][2]["ballot"]["phones"],
+        json!([1, 0, 0]),
+        "one fix has stayed"
+    );
     assert_eq!(saved(&page, "results"), before);
 }
 
@@ -137,10 +141,11 @@ fn progress_own_lessons_and_results_come_with_a_warning_and_a_file() {
 }
 
 #[test]
-fn a_review_keeps_its_tick_and_its_hints() {
+fn a_replaced_review_keeps_its_progress_apart_and_says_so() {
     let page = opened("review-half-done");
     assert_eq!(address(&page), "learn/review-locks/break");
-    assert_shows(&page, &["✓ Mark the line", "Think of a long pause.", "Watch worker-a."]);
+    assert_shows(&page, &["1 Mark the line", "has been replaced", "Give me a hint"]);
+    assert!(save(&page).contains(r#"["hints","2"]"#));
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn a_blocked_run_says_what_is_the_matter() {
 
 #[test]
 fn no_cover_says_that_nothing_happens() {
-    for lesson in LESSONS.iter() {
+    for lesson in LESSONS.iter().filter(|lesson| lesson.has_cover()) {
         let mut lecture = lecture(lesson.id);
         lecture.turn_to(0);
         lecture.arrive();

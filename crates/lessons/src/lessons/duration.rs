@@ -14,7 +14,7 @@ struct Pace {
 
 const ALONE: Pace = Pace { part: 10, question: 45, your_turn: 30, fix: 40 };
 /// A class votes on each question, and discusses the answer.
-const IN_CLASS: Pace = Pace { part: 20, question: 120, your_turn: 60, fix: 75 };
+const IN_CLASS: Pace = Pace { part: 20, question: 120, your_turn: 50, fix: 75 };
 /// The speed of a speaker, and of a reader who thinks along.
 const WORDS_A_SECOND: usize = 2;
 /// The seconds for a review's own tasks: marking the line, and breaking the system.

@@ -56,10 +56,10 @@ pub use state::FIX_IT;
 /// The released name of [`LessonState`].
 pub use state::LessonState as Lecture;
 #[doc(hidden)]
-pub use state::TryReport;
-#[doc(hidden)]
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
+#[doc(hidden)]
+pub use state::{LeaseSlider, TryReport};
 #[doc(hidden)]
 pub use verdict::Responses;
 pub use verdict::{Revealed, Votes};

@@ -103,13 +103,15 @@ mod tests {
     const LOCK: &str = "the-lock-that-expired";
 
     fn today() -> LessonState {
-        LessonState::new(Arc::clone(find(LOCK).unwrap())).unwrap()
+        edited(str::to_owned)
     }
 
-    /// Opens the first lesson after a change to its text.
+    /// Opens the first lesson after a change to its text. It has its two released computed questions back.
     fn edited(edit: impl Fn(&str) -> String) -> LessonState {
-        LessonState::new(Arc::new(Lesson::new(LOCK, edit(&find(LOCK).unwrap().source)).unwrap()))
-            .unwrap()
+        let source = (find(LOCK).unwrap().source)
+            .replace("\nplay until gateway acknowledges\nsay[first-charge]", "ask[believers] believers\njudged when worker-b acquires\nplay until gateway acknowledges\nsay[first-charge]")
+            .replace("\nplay until quiet\n\ngoal", "ask[cured-balance] balance alice\njudged when bank refuses\nplay until quiet\ngoal");
+        LessonState::new(Arc::new(Lesson::new(LOCK, edit(&source)).unwrap())).unwrap()
     }
 
     /// Opens the first lesson with a new first part, and with one choice moved to the front.
@@ -140,7 +142,7 @@ mod tests {
         let number = grown.lesson().released_part(4);
         assert_eq!((name.as_str(), grown.lesson().part_named(&name)), ("expiry", Some(number)));
         grown.turn_to(number);
-        assert!(grown.key(Lang::En, false).starts_with("The lease has run out."));
+        assert!(grown.key(Lang::En, false).starts_with("The lease runs out."));
         #[allow(deprecated, reason = "it has to write the released number")]
         let link = grown.link();
         assert_eq!(link.unwrap(), "lesson-the-lock-that-expired-4");
@@ -155,7 +157,10 @@ mod tests {
             let mut grown = grown();
             grown.open_at(&saved);
             assert_eq!(grown.text(Lang::En), today.text(Lang::En));
-            assert_eq!(answers(&grown), ["worker-a and worker-b", "This time, but not always"]);
+            assert_eq!(
+                answers(&grown),
+                ["worker-a and worker-b", "Yes, if the pause ends before it"]
+            );
             assert_eq!(grown.score(), (2, 2));
         }
     }
@@ -174,7 +179,7 @@ mod tests {
         let old = question_id("the-lock-that-expired/6.1");
         assert_eq!(old.as_deref(), Some("the-lock-that-expired/lease-check"));
         for lecture in [today(), grown()] {
-            assert_eq!(lecture.question_id(lecture.lesson().released_part(6)), old);
+            assert_eq!(lecture.question_id(lecture.lesson().part_named("wakes").unwrap()), old);
         }
     }
 

@@ -9,6 +9,7 @@
 //! is crowded, the current part gets more of it.
 
 mod asking;
+mod dragging;
 mod fixing;
 mod holding;
 mod marks;
@@ -29,6 +30,7 @@ use super::{Lesson, Side, cover};
 use crate::engine::script::{FixIt, Halt, Part, PartNames, Show, TryKind};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
+pub use dragging::LeaseSlider;
 pub use fixing::FIX_IT;
 use fixing::Tryout;
 use own_try::OwnTry;

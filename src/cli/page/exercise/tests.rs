@@ -71,7 +71,7 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
     for (bad, refusal) in [
         (healthy.to_owned(), "422"),
         (good.replace("40s", "1ms"), "422"),
-        (good.replace("lock/row", "lock/none"), "422"),
+        (good.replace("lock/pessimistic", "lock/none"), "422"),
         (good.replace("worker-a", "<b>nobody</b>"), "422"),
         (hinted("review-queues"), "422"),
         (format!("title Look at me\n{good}"), "422"),

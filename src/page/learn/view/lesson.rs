@@ -127,7 +127,9 @@ fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let onward = match (next, closing) {
         (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
-        _ if open_task(state, lecture).is_some() => (FOR_ME.say(lang), go_on),
+        _ if open_task(state, lecture).is_some() && lecture.lease_slider().is_none() => {
+            (FOR_ME.say(lang), go_on)
+        }
         _ if is_undone(state, lecture) => (SKIP.say(lang), go_on),
         _ => (review::next_label(lang, lecture), go_on),
     };
@@ -136,10 +138,11 @@ fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Tells whether the screen's question has no answer, its Fix it no fix that works, or its order no end.
+/// Tells whether the screen's question has no answer, its Fix it no fix that works, or its task no result.
 fn is_undone(state: &State, lecture: &LessonState) -> bool {
     state.is_asking()
         || lecture.is_scheduling()
+        || lecture.lease_slider().is_some_and(|slider| slider.breaks.is_none())
         || lecture.is_at_fix() && !state.has_fixed(lecture.lesson())
 }
 

@@ -44,17 +44,22 @@ pub(super) fn only_asks(state: &State, lecture: &LessonState) -> bool {
     state.shows_question() && lecture.asks_apart()
 }
 
+/// Tells whether a try's result has the place of the part's text. Beside a slider nothing may move.
+fn tells_of_own_try(lecture: &LessonState) -> bool {
+    lecture.shows_own_try() && lecture.lease_slider().is_none()
+}
+
 /// Returns the task that waits for the learner's hand.
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
-        && !lecture.shows_own_try();
+        && !tells_of_own_try(lecture);
     lecture.your_turn(state.lang).filter(|_| waits)
 }
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let lang = state.lang;
-    let (is_cover, is_trying) = (lecture.number() == 0, lecture.shows_own_try());
+    let (is_cover, is_trying) = (lecture.number() == 0, tells_of_own_try(lecture));
     let presents = state.guise == DisplayMode::Presented;
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
     let has_left = !state.is_under_way() && !lecture.arrived() && beat.is_none();

@@ -1,12 +1,13 @@
 //! "Your turn": the task, the gesture or button that solves it, and what has come of another move.
 
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::lesson::on_press;
 use super::terms::narrated;
 use crate::engine::script::TryKind;
-use crate::lessons::LessonState;
+use crate::kernel::Span;
+use crate::lessons::{LeaseSlider, LessonState};
 use crate::page::learn::LearnMessage;
 use crate::page::learn::your_turn::Grip;
 use crate::page::message::Message;
@@ -17,12 +18,14 @@ use crate::page::view::icons::{Icon, icon};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
-use crate::words::{Text, Ui, gesture};
+use crate::words::{Text, Ui, gesture, narrate};
 
 const YOUR_TURN: Text = Text::new("Your turn: ", "轮到你了：");
 const HOW: Text = Text::new("How?", "怎么操作？");
 const HOLD: Text = Text::new("Hold: ", "按住：");
 const HOLDING: Text = Text::new("Keep holding. To let go ends it.", "继续按住，松手即恢复。");
+const BREAKS: Text = Text::new("It breaks", "出问题了");
+const HOLDS: Text = Text::new("No damage", "没有问题");
 const PLAYING: Text = Text::new("This run is your own try.", "这次运行是你自己的尝试。");
 const SCHEDULING: Text = Text::new("Who runs next? ", "下一条让谁执行？");
 const AGAIN: Text = Text::new("Try again", "再试一次");
@@ -56,6 +59,9 @@ pub(super) fn your_turn(
                 </div>
             }
         }
+        TryKind::Lease => html! {
+            if let Some(slider) = lecture.lease_slider() { <Slider label={label.to_owned()} {slider} {key} /> }
+        },
         TryKind::Plain => html! {
             <div class="lesson-try" {key}>
                 <b>{ YOUR_TURN.say(lang) }</b>{ narrated(lecture, lang, task) }{ " " }
@@ -109,6 +115,31 @@ fn HoldButton(props: &HoldProps) -> Html {
                 }
             </span>
         </button>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SliderProps {
+    label: String,
+    slider: LeaseSlider,
+}
+
+#[component]
+fn Slider(SliderProps { label, slider }: &SliderProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let oninput = send.reform(|event: InputEvent| {
+        let seconds = event.target_unchecked_into::<HtmlInputElement>().value().parse();
+        Message::Learn(LearnMessage::DragLease(Span::s(seconds.unwrap_or(1))))
+    });
+    let [value, max] =
+        [slider.lease, slider.most].map(|span| span.as_ms().div_ceil(1000).to_string());
+    let (length, breaks) = (narrate::span(lang, slider.lease), slider.breaks == Some(true));
+    html! {
+        <label class={classes!("lesson-try", "slider", slider.breaks.map(|_| "right"), breaks.then_some("breaks"))}>
+            <b>{ prose(label) }</b>
+            <input type="range" min="1" {max} {value} aria-valuetext={length.clone()} {oninput} />
+            <span>{ length }{ " " }<b>{ slider.breaks.map(|_| if breaks { BREAKS } else { HOLDS }.say(lang)) }</b></span>
+        </label>
     }
 }
 

@@ -94,7 +94,7 @@ fn a_lesson_outside_a_course_can_be_returned_to() {
 #[test]
 fn stepping_through_the_run_skips_no_question() {
     let mut page = presenting(Plan::default().toggle("did-the-charge-go-through"));
-    for act in [Act::CountHands, ON, ON, Act::Step, ON] {
+    for act in [Act::CountHands, ON, ON, ON, Act::Step, ON] {
         page.act(act);
     }
     assert_eq!(page.phase(), Some(Phase::Open));

@@ -159,7 +159,7 @@ pub(super) fn tell(
         }
         "slide" => script.part(|it| it.slide.is_empty()).slide = said,
         "try" => {
-            TryKind::read(&phrase.words)?;
+            TryKind::check(&phrase.words, &script.setup)?;
             script.part(|it| it.exercise.is_empty()).exercise = said;
         }
         _ => {

@@ -1,9 +1,10 @@
-//! The word in `try[next]` and `try[hold]`: which step a lesson's task stands for, and how the learner makes it.
+//! The word in `try[next]`, `try[hold]` and `try[lease]`: which step a lesson's task stands for, and how the learner makes it.
 
 use super::error::{Name, ScriptError};
 use super::vocabulary::unknown;
 use super::words::{Line, Words};
 use super::{Part, sequel};
+use crate::catalog::Setup;
 
 /// The kind of move that a `try` asks for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -15,9 +16,14 @@ pub enum TryKind {
     Next,
     /// The next fault, which lasts for as long as a button is held.
     Hold,
+    /// No step: the learner drags the lease, and sees how the run then ends.
+    Lease,
 }
 
 impl TryKind {
+    /// The name of the setting that [`TryKind::Lease`] changes.
+    pub const LEASE: &str = "lease";
+
     /// Finds the kind for each of the `parts` that were read from `text`. A [`Part`] cannot gain a field.
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<TryKind> {
         let runs = sequel::split(text);
@@ -29,13 +35,23 @@ impl TryKind {
         parts.iter().map(kind).map(Option::unwrap_or_default).collect()
     }
 
-    pub(super) fn read(line: &Words<'_>) -> Result<TryKind, ScriptError> {
+    /// Refuses a kind that is unknown, and a lease that the protocol does not have.
+    pub(super) fn check(line: &Words<'_>, setup: &Setup) -> Result<(), ScriptError> {
+        if TryKind::read(line)? == TryKind::Lease && !setup.settings.offers(TryKind::LEASE) {
+            let known = setup.settings.iter().map(|setting| setting.name.to_owned());
+            return Err(line.fail(unknown(Name::Setting, TryKind::LEASE, known)));
+        }
+        Ok(())
+    }
+
+    fn read(line: &Words<'_>) -> Result<TryKind, ScriptError> {
         match line.name() {
             None => Ok(TryKind::Plain),
             Some("next") => Ok(TryKind::Next),
             Some("hold") => Ok(TryKind::Hold),
+            Some(TryKind::LEASE) => Ok(TryKind::Lease),
             Some(other) => {
-                let known = ["try", "try[next]", "try[hold]"].map(str::to_owned);
+                let known = ["try", "try[next]", "try[hold]", "try[lease]"].map(str::to_owned);
                 Err(line.fail(unknown(
                     Name::Instruction,
                     &format!("try[{other}]"),
@@ -62,5 +78,13 @@ mod tests {
         );
         let refusal = Script::parse(&text.replace("hold", "hodl")).unwrap_err().to_string();
         assert!(refusal.contains("try[hold]"), "{refusal}");
+    }
+
+    #[test]
+    fn only_a_protocol_with_a_lease_lets_one_be_dragged() {
+        let parse = |run: &str| Script::parse(&format!("run {run}\nsay One.\ntry[lease] Drag it."));
+        assert!(parse("lock/redis").is_ok());
+        let refusal = parse("commit/two-phase").unwrap_err().to_string();
+        assert!(refusal.contains("lease"), "{refusal}");
     }
 }

@@ -43,7 +43,7 @@ fn ends_at_its_damage(ruling: &Ruling) -> bool {
     played.error.is_none() && (breach.expires || played.timeline.broken().contains(&damage))
 }
 
-/// Tells whether the run on which the stage ends agrees with the verdict. An old balance that expires shows as unsettled.
+/// Tells whether the run on which the stage ends agrees with the verdict. A stale balance counts before it expires.
 fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> bool {
     let goal = fix_it.goal.law;
     let same = same_run_up_to(goal, &fix.terms(lesson, fix_it).0, &fix.setup(&lesson.setup));
@@ -53,7 +53,8 @@ fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> b
     match ruling.breach().filter(|_| ruling.grade().needs_attack(&same)) {
         Some(breach) => {
             let attack = breach.script.play().timeline;
-            !attack.broken().is_empty() || breach.expires && attack.is_unsettled()
+            !attack.broken().is_empty()
+                || breach.law.is_broken(&attack.world().score(), || attack.is_over())
         }
         None => !same.broken().is_empty(),
     }

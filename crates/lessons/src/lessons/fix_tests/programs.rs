@@ -44,7 +44,7 @@ fn checking_the_lock_again_is_broken_and_a_key_holds() {
     if client.get('lock') != me: return False
     bank.charge(order)";
     assert_says(&python(checks_again), &["The search breaks it: order charged twice"]);
-    assert_says(&python("bank.charge(order, key=str(order))"), &["It holds"]);
+    assert_says(&python("bank.charge(order, key=str(order))"), &["Goal met"]);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn what_is_not_simulated_is_not_decided() {
 #[test]
 fn sql_is_judged_by_the_lessons_test() {
     assert_says(&sql("BEGIN;", "BEGIN;"), &["Fails"]);
-    assert_says(&sql("WHERE id = 1;", "WHERE id = 1 FOR UPDATE;"), &["It holds"]);
+    assert_says(&sql("WHERE id = 1;", "WHERE id = 1 FOR UPDATE;"), &["Goal met"]);
     for (old, easier) in [("balance < 0", "balance < -100"), ("-- run: withdraw(2, 70)", "")] {
         assert_says(&sql(old, easier), &["Not decided", "Keep the lesson’s"]);
     }

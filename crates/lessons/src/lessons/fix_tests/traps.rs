@@ -24,7 +24,7 @@ fn judge(id: &str, terms: &str, changes: &[&str]) -> Ruling {
 fn a_cure_is_not_blamed_for_the_next_lessons_problem() {
     let terms = "goal every_order_is_settled\nattack 1\nremains the-lock-that-expired an_order_is_charged_once";
     let ruling = judge("setnx-then-the-lights-went-out", terms, &["set acquire set-nx-px"]);
-    assert_says(&ruling, &["Cures this", "order charged twice"]);
+    assert_says(&ruling, &["Goal met. What remains", "order charged twice"]);
     assert!(!said(Lang::En, &ruling).contains("No law on money"));
     assert_eq!(ruling.lesson(), Some(LOCK));
 }
@@ -45,7 +45,7 @@ fn a_fix_that_ships_once_but_loses_the_order_is_broken() {
 #[test]
 fn the_same_run_does_not_wait_for_the_damage_that_the_lesson_narrates() {
     let terms = "goal an_order_is_shipped_once\nattack 1 drop";
-    assert_says(&judge("shipped-twice", terms, &["set duplicates unique-id"]), &["It holds"]);
+    assert_says(&judge("shipped-twice", terms, &["set duplicates unique-id"]), &["Goal met"]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_gateway_that_gives_up_first_does_not_save_a_long_lease() {
 fn the_attacks_settings_do_not_undo_the_fix() {
     let ruling =
         judge(LOCK, &format!("{PAYS_ONCE}\nattack set key per-attempt"), &["set key per-order"]);
-    assert_says(&ruling, &["It holds"]);
+    assert_says(&ruling, &["Goal met"]);
 }
 
 #[test]
@@ -85,12 +85,9 @@ fn a_goal_that_stands_only_a_part_of_the_attack_says_why() {
     let terms = "goal every_order_is_settled\nattack 1 crash pause of worker-a";
     let says = |terms: &str| said(Lang::En, &judge(LOCK, terms, &["set key per-order"]));
     let answer = says(terms);
-    assert!(answer.starts_with("The money is safe. The goal holds with up to 1 fault"), "{answer}");
-    assert!(
-        answer.contains("1 fault (crash of worker-a). With more faults it may get stuck"),
-        "{answer}"
-    );
-    assert!(!says(&terms.replace(" pause", "")).contains("With more faults"));
+    assert!(answer.starts_with("Goal met. It finishes with up to 1 fault"), "{answer}");
+    assert!(answer.contains("1 fault (crash of worker-a); with more it may get stuck"), "{answer}");
+    assert!(!says(&terms.replace(" pause", "")).contains("with more"));
 }
 
 #[test]
@@ -105,7 +102,7 @@ fn blocking_fails_only_where_the_lesson_says_so() {
     let terms = "goal money_is_conserved\nattack 1 crash of transfers";
     let judge = |terms: &str| judge("the-event-nobody-published", terms, &["run commit/two-phase"]);
     let blocking = format!("{terms}\nattack blocking");
-    assert_says(&judge(terms), &["It holds"]);
+    assert_says(&judge(terms), &["Goal met"]);
     assert_says(&judge(&blocking), &["The search breaks it: transfer never settled"]);
 }
 
@@ -123,14 +120,14 @@ fn an_expiry_does_not_tie_with_leases() {
         judge("the-balance-that-came-back", "goal the_cache_catches_up\nattack 1 pause", changes)
     };
     assert_says(&judge(&["set exptime 60"]), &["Fails", "old balance", "stays until it expires"]);
-    assert_says(&judge(&["run cache/leases", "set exptime 60"]), &["It holds"]);
+    assert_says(&judge(&["run cache/leases", "set exptime 60"]), &["Goal met"]);
 }
 
 #[test]
 fn a_harder_attack_fells_fencing_in_redis_and_the_key_stands() {
     let harder = |change| trial(LOCK, PAYS_ONCE, &[change], true).finish();
     assert_says(&harder("set fencing on"), &["order charged twice", "to worker-a; crash redis"]);
-    assert_says(&harder("set key per-order"), &["It holds", "2 faults", "wrong clocks"]);
+    assert_says(&harder("set key per-order"), &["Goal met", "2 faults", "wrong clocks"]);
 }
 
 #[test]
@@ -157,12 +154,12 @@ fn a_fault_that_never_happens_is_told_and_the_search_decides() {
         terms,
         &["run wallet/guarded-update"],
     );
-    assert_says(&ruling, &["It holds", "fault never comes"]);
+    assert_says(&ruling, &["Goal met", "fault never comes"]);
 }
 
 #[test]
 fn a_search_after_an_opening_says_so_and_may_prolong_its_fault() {
     let terms = "goal an_order_is_charged_once\nattack 0\nattack after 8";
     assert_says(&judge(LOCK, terms, &["set lease 60s"]), &["The search breaks it"]);
-    assert_says(&judge(LOCK, terms, &["set key per-order"]), &["It holds", "after step 8"]);
+    assert_says(&judge(LOCK, terms, &["set key per-order"]), &["Goal met", "after step 8"]);
 }

@@ -40,7 +40,7 @@ const RESULT: Text = Text::new("Result: {}.", "结果：{}。");
 
 pub(super) struct OwnTry {
     pub(super) tryout: Tryout,
-    /// `None` while statements are left to be ordered.
+    /// `None` while statements are left to be ordered, and for a lease, whose slider tells the result.
     verdict: Option<Text>,
     effects: Effects,
     remark: Option<Text>,
@@ -137,11 +137,14 @@ impl LessonState {
 
     /// Plays a try to its end, judges it, and shows it at its playhead. An order of statements waits for the next one.
     pub(super) fn show_own_try(&mut self, mut run: Timeline) {
-        if self.wanted().1.is_empty() {
+        let (is_order, is_lease) = (self.asks_for_order(), self.try_kind() == TryKind::Lease);
+        if is_lease {
+            run.play_out_within(self.rehearsals[self.told_run()].timeline().len() + SPARE_STEPS);
+            run.seek(run.len());
+        } else if self.wanted().1.is_empty() {
             return;
         }
-        let is_order = self.asks_for_order();
-        if is_order && has_turns(&run) {
+        if is_lease || is_order && has_turns(&run) {
             let (tryout, effects) = (Tryout::new(0, run), Effects::default());
             self.own_try = Some(OwnTry { tryout, verdict: None, effects, remark: None });
             return;
@@ -185,7 +188,7 @@ impl LessonState {
     /// Tells whether the learner has begun to order statements, and some are left.
     #[doc(hidden)]
     pub fn is_scheduling(&self) -> bool {
-        self.own_try.as_ref().is_some_and(|own| own.verdict.is_none())
+        self.own_try.as_ref().is_some_and(|own| own.verdict.is_none()) && self.asks_for_order()
     }
 
     #[doc(hidden)]

@@ -128,8 +128,10 @@ impl LessonState {
                 .unwrap_or_default(),
             _ => &[],
         };
-        if self.try_kind() == TryKind::Next {
-            return (here, way.get(..1).unwrap_or_default());
+        match self.try_kind() {
+            TryKind::Next => return (here, way.get(..1).unwrap_or_default()),
+            TryKind::Lease => return (here, &[]),
+            TryKind::Plain | TryKind::Hold => {}
         }
         let turn = || way.iter().position(|entry| matches!(entry.step.action, Action::Fire { .. }));
         let Some(first) = way.iter().position(does_harm).or_else(turn) else { return (here, &[]) };

@@ -23,15 +23,10 @@ fn the_learner_moves_on_one_screen_in_three_of_at_most_twelve() {
     for lesson in core() {
         let (mut lecture, mut moves) = (LessonState::new(Arc::clone(lesson)).unwrap(), 0);
         loop {
-            moves += usize::from(lecture.solution().is_some());
+            let can_move = lecture.solution().is_some() || lecture.lease_slider().is_some();
+            moves += usize::from(can_move);
             let has_task = lecture.your_turn(Lang::En).is_some();
-            assert_eq!(
-                has_task,
-                lecture.solution().is_some(),
-                "{}: {}",
-                lesson.id,
-                lecture.part_name()
-            );
+            assert_eq!(has_task, can_move, "{}: {}", lesson.id, lecture.part_name());
             // Its question would come between the press and what that causes.
             assert!(lecture.try_kind() == TryKind::Plain || !lecture.asks_apart(), "{}", lesson.id);
             if !lecture.next_page() {

@@ -98,7 +98,7 @@ fn one_mistake_gives_one_error_with_its_line_and_its_remedy() {
         ("the-replica-did-not-know", "", 11, "name it before the law"),
         ("Make the lease longer", "", 12, "add its text"),
         ("with set lease 60s", "", 12, "write 'with set"),
-        ("with set lease 60s", "with restart 5s", 14, "write 'with set"),
+        ("with set lease 60s", "with at 5s crash redis", 14, "write 'with set"),
         ("with set lease 60s", "with run commit/tcc", 14, "another problem"),
         ("answer broken", "answer good", 15, "write fails, broken"),
         ("answer broken", "with set lease 9s", 15, "line 14 already sets 'lease'"),

@@ -1,0 +1,47 @@
+//! `try[lease]`: the learner drags the lease, and the part's run is played again with each length.
+
+use super::LessonState;
+use crate::engine::Timeline;
+use crate::engine::script::TryKind;
+use crate::kernel::Span;
+use crate::protocols::settings::Value;
+
+/// The slider of a lease.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct LeaseSlider {
+    pub lease: Span,
+    /// Twice the lesson's own lease.
+    pub most: Span,
+    /// Whether the run breaks a law. `None`: the slider has not been moved.
+    pub breaks: Option<bool>,
+}
+
+impl LessonState {
+    /// Returns the slider, if the task has one.
+    #[doc(hidden)]
+    pub fn lease_slider(&self) -> Option<LeaseSlider> {
+        let lease_of = |run: &Timeline| match run.setup().settings.get(TryKind::LEASE)? {
+            Value::Time(lease) if self.try_kind() == TryKind::Lease => Some(lease),
+            _ => None,
+        };
+        let (shown, told) =
+            (self.timeline(), lease_of(self.rehearsals[self.told_run()].timeline())?);
+        let breaks = self.shows_own_try().then(|| !shown.broken().is_empty());
+        Some(LeaseSlider { lease: lease_of(shown)?, most: told + told, breaks })
+    }
+
+    /// Shows how the part's run ends with another lease. A length that the protocol refuses changes nothing.
+    #[doc(hidden)]
+    pub fn drag_lease(&mut self, lease: Span) {
+        let told = self.rehearsals[self.told_run()].timeline();
+        let mut setup = told.setup().clone();
+        if self.lease_slider().is_some()
+            && setup.settings.set(TryKind::LEASE, &lease.to_string()).is_ok()
+        {
+            let run = Timeline::new(setup, told.rules().to_vec());
+            self.put_try_away();
+            self.show_own_try(run);
+        }
+    }
+}
