@@ -99,11 +99,11 @@ const views = {
     await page.locator(".toast").waitFor();
   },
   "a question of the lesson": async (page) => {
-    await press(page, "n", 4);
+    await press(page, "n", 5);
     await page.locator(".question").waitFor();
   },
   "an answer of the lesson": async (page) => {
-    await press(page, "n", 4);
+    await press(page, "n", 5);
     await page.locator(".question button").first().click();
     await page.locator(".revealed").waitFor();
   },

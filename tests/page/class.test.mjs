@@ -10,7 +10,7 @@ before(async () => (site = await start()));
 after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
-const beatIs = (page, number) => expect(page.locator(`.dots[aria-label="${number} of 10"]`)).toBeAttached();
+const beatIs = (page, number) => expect(page.locator(`.dots[aria-label="${number} of 9"]`)).toBeAttached();
 
 /** Whether a lane's whole name is within the diagram's place. */
 const lanesInSight = (page) =>
@@ -53,7 +53,7 @@ test("one key leaves picture and sentence, with no text around them below 24 pix
 });
 
 test("machines stay where they are when a slide asks its question", async () => {
-  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#lesson-did-the-charge-go-through-1", first: true });
+  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#learn/did-the-charge-go-through/charge", first: true });
   const places = () => page.locator(".s-card .s-shadow").evaluateAll((cards) => cards.map((card) => card.getBoundingClientRect().toJSON()));
   await page.locator(".s-card").first().waitFor();
   const before = await places();
@@ -74,22 +74,22 @@ test("presenting is in the link, and at 1280 × 720 all lanes are in sight", asy
 
 test("a slide clicker walks through the lesson to a question, and back to it from its answer", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
-  for (let beat = 1; beat <= 4; beat++) {
+  for (let beat = 1; beat <= 5; beat++) {
     await page.keyboard.press("PageDown");
     await beatIs(page, beat);
   }
   const question = page.locator(".question");
-  await page.getByText("The lease has run out.").waitFor();
+  await page.getByText("worker-a wakes, and reads").waitFor();
   await page.keyboard.press("PageDown");
   await question.waitFor();
-  await page.getByText("worker-a is still paused. Its lease is over").first().waitFor();
-  await question.getByRole("button", { name: "worker-a and worker-b" }).click();
-  await beatIs(page, 5);
+  await page.getByText("take the lock, ask the bank, charge if unpaid").first().waitFor();
+  await question.getByRole("button", { name: "Yes, if the pause ends before it" }).click();
+  await beatIs(page, 6);
   await page.keyboard.press("PageUp");
-  await beatIs(page, 4);
+  await beatIs(page, 5);
   await question.waitFor();
   await page.keyboard.press("PageDown");
-  await beatIs(page, 5);
+  await beatIs(page, 6);
   await close();
 });
 
@@ -101,6 +101,8 @@ test("the usual keys, a click and a swipe turn the slides, while machines stay c
   await key("ArrowRight")();
   await page.getByRole("heading", { name: "Did the charge go through?" }).waitFor();
   await expect(page.locator(".headline"), "the damage would answer the questions").toBeHidden();
+  await key("ArrowRight")();
+  await page.locator(".move").waitFor();
   await key("ArrowRight")();
 
   const screen = await page.context().newCDPSession(page);
@@ -180,8 +182,8 @@ test("steps that are still to come are not listed", async () => {
 
 test("a link to a part of a lesson opens it there, with its title and text", async () => {
   const first = await site.open(still);
-  for (let beat = 2; beat <= 4; beat++) await first.page.keyboard.press("n");
-  await beatIs(first.page, 4);
+  for (let beat = 2; beat <= 3; beat++) await first.page.keyboard.press("n");
+  await beatIs(first.page, 3);
   const dialog = await sheet(first.page, "Share");
   const link = await dialog.getByLabel("Link to this part of the lesson", { exact: true }).inputValue();
   await dialog.getByRole("img", { name: "The link as a QR code" }).waitFor();
@@ -189,9 +191,9 @@ test("a link to a part of a lesson opens it there, with its title and text", asy
   await first.close();
 
   const { page, close } = await site.open({ ...still, path: `#${link.split("#")[1]}`, first: true });
-  await beatIs(page, 4);
+  await beatIs(page, 3);
   await page.getByRole("heading", { name: "The lock that expired" }).waitFor();
-  await page.locator(".lesson-key").getByText(/^The lease has run out/).waitFor();
+  await page.locator(".lesson-key").getByText(/^The lease runs out/).waitFor();
   assert.equal(new URL(page.url()).hash, "#learn/the-lock-that-expired/expiry");
   await close();
 });
@@ -329,7 +331,7 @@ test("embedded there are no menus, and it fits 960 × 540", async () => {
   await showLanes(page);
   await expect.poll(() => lanesInSight(page)).toStrictEqual([true, true, true, true, true]);
   await page.getByRole("button", { name: "How could that happen?" }).click();
-  await stepIs(page, 1);
+  await stepIs(page, 0);
   await close();
 });
 

@@ -56,8 +56,7 @@ test("a course with a lesson of one's own, from its file to the results", async 
   // Each choice belongs to one question, because a phone may still show the question before.
   const ballots = [
     [/^A query/, /the same id$/],
-    [/^Remember the webhook’s id in Redis/, /^Answer 200 at once, then ship/],
-    [/^200, and/, /^An error/],
+    [/^Remember the id in Redis/, /^Answer 200 at once, then ship/],
     [/^One$/, /^Two$/],
   ];
   const slides = [];
@@ -73,8 +72,8 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await assertAccessible(trainer, "the results");
   assert.match(await saved(trainer, "Save as CSV"), /^"'=Our checkout","How many parcels leave\?","One","2","50","One","1","Two","1"/m);
 
-  await phones[0].getByText("Your score: 2 of 4 right.").waitFor();
-  await phones[1].getByText("Your score: 1 of 4 right.").waitFor();
+  await phones[0].getByText("Your score: 1 of 3 right.").waitFor();
+  await phones[1].getByText("Your score: 1 of 3 right.").waitFor();
   await phones[0].getByRole("link", { name: "Open the whole course" }).click();
   await phones[0].getByText("Your course: lesson 1 of 2").waitFor();
 });

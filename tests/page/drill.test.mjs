@@ -38,11 +38,11 @@ test("a student breaks it while the server is away, the projector plays the run,
   await trainer.locator(".slide-jumps").getByRole("button", { name: "Exercise: fix it" }).click();
   await sees(student, "Exercise: fix it"); // until then, the phone may still link to the first exercise
   await follow(student, "Do it in the simulator");
-  await student.getByRole("button", { name: /version to the bank/ }).click();
+  await student.getByRole("button", { name: /token from a sequence/ }).click();
   await sees(student, "Your solution counts.");
   await sees(trainer, "1 begun · 1 solved");
 
   await trainer.keyboard.press("Escape");
   await trainer.getByRole("row", { name: /Exercise: break it pause worker-a 1 100/ }).waitFor();
-  await trainer.getByRole("row", { name: /Exercise: fix it .*version to the bank.* 1 100/ }).waitFor();
+  await trainer.getByRole("row", { name: /Exercise: fix it .*token from a sequence.* 1 100/ }).waitFor();
 });

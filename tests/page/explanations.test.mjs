@@ -48,11 +48,11 @@ test("after a harmless delay, slowing the whole wire charges twice", async () =>
 });
 
 test("the question about the cure stands over the cured run, also after a reload", async () => {
-  const { page, close } = await visit("#learn/the-lock-that-expired/fix");
+  const { page, close } = await visit("#learn/the-sleeping-client/damage");
   await headlineIs(page, "Order 42 charged twice");
   await button(page, "Next").click();
   const seePremise = async () => {
-    await page.getByText("The same pause again, from 500.00.").waitFor();
+    await page.getByText("Again from 500.00, with the same pause.").waitFor();
     await expect(page.locator(".board .accounts")).toHaveText(/alice\s+500\.00/, { useInnerText: true });
     await expect(headline(page)).not.toHaveText(/twice/, { useInnerText: true });
   };

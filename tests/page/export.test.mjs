@@ -108,7 +108,7 @@ test("a course prints as slides, one a page, with stage and code", async () => {
   assert.deepEqual(await slides(":has(.stage-drawing):has(.code-line)"), parts);
   assert(parts.at(-1).includes("Both <u>calls</u>") && parts.at(-1).includes(MEMO));
   const questions = await slides(":has(.deck-choice)");
-  assert(questions.length > 1);
+  assert.equal(questions.length, 1);
   assert.equal((await slides(":has(.deck-choice) + :has(.deck-truth)")).length, questions.length);
   const count = (await slides("section")).length;
   const pdf = await page.pdf({ preferCSSPageSize: true });

@@ -129,7 +129,7 @@ test("a button that is pressed before the program is there is obeyed when it is"
   const { page, release, close } = await held({});
   await page.getByRole("button", { name: "How could that happen?" }).click();
   release();
-  await page.getByRole("button", { name: "Next", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Send Alice’s order" }).waitFor();
   await close();
 });
 

@@ -299,6 +299,22 @@ test("a held button keeps the worker paused while its lease drains, and to let g
   await close();
 });
 
+test("a lease is dragged until Alice pays twice, and its slider stays under the pointer", async () => {
+  const { page, close } = await site.open({ path: "#learn/how-a-redis-lock-works/too-short", first: true });
+  const slider = page.getByRole("slider", { name: /^Drag the lease/ });
+  const place = await slider.boundingBox();
+  await slider.hover();
+  await page.mouse.down();
+  await page.mouse.move(place.x + place.width / 10, place.y + place.height / 2, { steps: 8 });
+  await page.mouse.up();
+  await headlineIs(page, TWICE);
+  assert.deepEqual(await slider.boundingBox(), place);
+  await assertAccessible(page, "a dragged lease");
+  await page.keyboard.press("End");
+  await headlineIs(page, ONCE);
+  await close();
+});
+
 test("a lesson ends with before and after, and its challenge ticks itself off in the Playground", async () => {
   const { page, close } = await site.open({ path: "#learn/how-two-phase-commit-works/summary", first: true, reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name }).click();

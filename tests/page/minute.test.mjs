@@ -57,9 +57,9 @@ for (const { width, height, touch } of screens) {
       await page.clock.runFor(2000);
       await expect.poll(() => place(page)).toStrictEqual(end);
       await how(page).click();
-      await stepIs(page, 1);
+      await stepIs(page, 0);
       await page.clock.runFor(2000);
-      await stepIs(page, 1);
+      await stepIs(page, 0);
       await close();
     });
   }
@@ -71,7 +71,7 @@ for (const { width, height, touch } of screens) {
       const buttons = [next(page), page.locator(".lesson-nav > button").first()];
       const places = async () => Promise.all(buttons.map(async (it) => (await seen(it)).at));
       const first = await places();
-      for (let beat = 1; beat < 10; beat++) {
+      for (let beat = 1; beat < 9; beat++) {
         await expect.poll(places, `beat ${beat}`).toStrictEqual(first);
         await expect.poll(async () => (await seen(next(page))).inside, `Next is in sight at beat ${beat}`).toBe(true);
         for (const part of [".lesson-key", ".stage-place"]) {
@@ -91,7 +91,7 @@ for (const { width, height, touch } of screens) {
 
 test("a double click on a button of the lesson counts once", async () => {
   const { page, close } = await site.open({ ...still, first: true });
-  const beatIs = (number) => expect(page.locator(`.lesson .dots[aria-label="${number} of 10"]`)).toBeVisible();
+  const beatIs = (number) => expect(page.locator(`.lesson .dots[aria-label="${number} of 9"]`)).toBeVisible();
   await how(page).dblclick();
   await beatIs(1);
   await next(page).dblclick();
@@ -182,14 +182,12 @@ test("when the cure begins, the text says at once what is different", async () =
   const { page, close } = await site.open();
   await page.getByLabel("Speed").selectOption("8×");
   await how(page).click();
-  for (let beat = 2; beat <= 7; beat++) {
+  for (let beat = 2; beat <= 6; beat++) {
     await turnTo(page, beat);
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
-  for (const screen of [".fix-it", ".question"]) {
-    await page.keyboard.press("n");
-    await page.locator(screen).waitFor();
-  }
+  await page.keyboard.press("n");
+  await page.locator(".fix-it").waitFor();
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();
   await page.locator(".lesson-change").getByText("The same faults again, now with the cure.").waitFor();

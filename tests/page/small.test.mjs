@@ -98,32 +98,32 @@ test("Enter and a digit lead through a lesson", async () => {
   const { page, close } = await open(LAPTOP);
   await expect(page.locator(":focus"), "the first screen takes no focus").toHaveCount(0);
   await button(page, "How could that happen?").press("Enter");
-  await focusIs(button(page, "Next"));
+  await focusIs(button(page, "Send Alice’s order"));
   await page.keyboard.press("2");
   await page.keyboard.press("Enter");
-  await page.getByRole("img", { name: "2 of 10" }).waitFor();
+  await page.getByRole("img", { name: "2 of 9" }).waitFor();
 
-  await follow(page, "lesson-the-lock-that-expired-4");
-  await page.getByRole("img", { name: "4 of 10" }).waitFor();
+  await follow(page, "learn/the-lock-that-expired/wakes");
+  await page.getByRole("img", { name: "5 of 9" }).waitFor();
   await page.keyboard.press("Enter");
   await focusIs(page.locator(".question"));
   await assertAccessible(page, "a question");
   const first = await page.locator(".choices button").first().innerText();
   // Neither a further Enter nor a digit without an answer chooses one.
   for (const key of ["Enter", "9", "1"]) await page.keyboard.press(key);
-  await page.getByText(first === "worker-a and worker-b" ? "Right:" : `You said: ${first}`).waitFor();
-  await page.getByRole("img", { name: "5 of 10" }).waitFor();
+  await page.getByText(first === "Yes, if the pause ends before it" ? "Right:" : `You said: ${first}`).waitFor();
+  await page.getByRole("img", { name: "6 of 9" }).waitFor();
   await focusIs(button(page, "Next"));
   await close();
 });
 
-for (const [lesson, part, target, tool, reducedMotion = "reduce"] of [
-  ["the-lock-that-expired", 2, /^worker-a/, /^Pause/, "no-preference"],
-  ["did-the-charge-go-through", 1, /^Envelope.*charged/, "Lose"],
-  ["double-spend", 1, /^Let app-b run/],
+for (const [lesson, partBefore, target, tool, reducedMotion = "reduce"] of [
+  ["setnx-then-the-lights-went-out", "two-commands", /^worker-a/, /^Crash/, "no-preference"],
+  ["did-the-charge-go-through", "order", /^Envelope.*charged/, "Lose"],
+  ["double-spend", "payments", /^Let app-b run/],
 ]) {
   test(`"Your turn" puts the focus on what it names, and then back on the lesson: ${lesson}`, async () => {
-    const { page, close } = await open({ ...LAPTOP, reducedMotion, path: `#lesson-${lesson}-${part - 1}` });
+    const { page, close } = await open({ ...LAPTOP, reducedMotion, path: `#learn/${lesson}/${partBefore}` });
     await page.locator(".lesson-nav .primary").press("Enter");
     await focusIs(onStage(page, target));
     await page.keyboard.press("Enter");
@@ -134,10 +134,8 @@ for (const [lesson, part, target, tool, reducedMotion = "reduce"] of [
 }
 
 test("on a phone, a wrong try is explained and can be made again, also by keyboard", async () => {
-  const { page, close } = await open({ ...PHONE, path: "#lesson-the-lock-that-expired-2" });
+  const { page, close } = await open({ ...PHONE, path: "#learn/the-lock-that-expired/lease" });
   const tool = (name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
-  await page.getByText("How?", { exact: true }).tap();
-  await page.getByText("Press the card of worker-a, and choose “Pause”.").waitFor();
   await onStage(page, /^worker-a/).tap();
   await tool("Crash").tap();
   await page.locator(".tried", { hasText: /does not cause this lesson’s problem.*deletes the lock.*charged once/ }).waitFor();
@@ -152,10 +150,17 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
   await close();
 });
 
+test("“How?” tells the gesture that a task asks for", async () => {
+  const { page, close } = await open({ ...PHONE, path: "#learn/setnx-then-the-lights-went-out/crash" });
+  await page.getByText("How?", { exact: true }).tap();
+  await page.getByText("Press the card of worker-a, and choose “Crash”.").waitFor();
+  await close();
+});
+
 test("Space still plays after the page has moved the focus for a mouse", async () => {
   const { page, close } = await open({ ...LAPTOP, prepare: installClock });
   await button(page, "How could that happen?").click();
-  await focusIs(button(page, "Next"));
+  await focusIs(button(page, "Send Alice’s order"));
   await page.keyboard.press("Space");
   await button(page, "Stop playing").waitFor();
   await close();
@@ -176,7 +181,7 @@ test("on a phone, How it works opens with its title, and ends in the Playground"
   const { page, close } = await open({ ...PHONE, path: "#learn/how-sagas-and-tcc-work" });
   await assertInSight(page.getByRole("heading", { name: "How sagas and TCC work" }));
   await follow(page, "learn/how-sagas-and-tcc-work/summary");
-  await button(page, "Break it yourself").tap();
+  await page.getByRole("button", { name: /^Challenge: / }).tap();
   await page.locator(".playground").getByRole("heading", { name: /TCC|Try.*Confirm/ }).waitFor();
   await close();
 });

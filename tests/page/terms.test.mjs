@@ -17,7 +17,8 @@ async function open(how, word) {
 }
 
 test("a term opens by mouse and keyboard, and closes when the lesson goes on", async () => {
-  const { page, card, term, close } = await open({ path: "#learn/did-the-charge-go-through/retry" }, /^law$/);
+  const { page, card, term, close } = await open({ path: "#learn/did-the-charge-go-through/damage" }, /^law$/);
+  await page.locator(".lesson-key [name=more]").click();
   await term.click();
   await expect(card).toHaveText(/must always be true.*Also called: invariant/s, { useInnerText: true });
   await assertAccessible(page, "an open term");

@@ -97,7 +97,7 @@ for (const [what, screen] of [["the axis", still], ["a phone’s axis", phone], 
 }
 
 test("on a phone, a question leaves most of the diagram in sight", async () => {
-  const { page, close } = await site.open({ ...phone, path: "#lesson-the-lock-that-expired-4", first: true });
+  const { page, close } = await site.open({ ...phone, path: "#learn/the-lock-that-expired/wakes", first: true });
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await page.locator(".question").waitFor();
   await showLanes(page);
