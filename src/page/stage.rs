@@ -129,8 +129,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for walls }</g>
                 <g>{ for cards }</g>
-                <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
                 <g>{ for envelopes }</g>
+                <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
                 <g>{ for turns }</g>
                 if let Some([from, to]) = touch.stroke() {
                     <line class="s-stroke" x1={tenths(from.0)} y1={tenths(from.1)} x2={tenths(to.0)} y2={tenths(to.1)} />

@@ -391,8 +391,8 @@ fn a_fault_that_never_happens_comes_with_its_reason_and_what_would_work() {
         ),
         ("when bank charges #9 crash bank", "“bank charges” occurred only once"),
         ("when worker-b acquires crash bank", "“worker-b acquires” did not occur"),
-        ("at 200ms submit order 42", "order 42 can be submitted only once"),
-        ("play 1s\nsubmit order 42", "order 42 can be submitted only once"),
+        (&"at 200ms submit order 42\n".repeat(4), "its limit of further requests"),
+        (&"play 1s\nsubmit order 42\n".repeat(4), "its limit of further requests"),
     ] {
         let said = complaint(&format!("{rule}\nplay until quiet"));
         assert!(said.contains(reason), "{said}");

@@ -17,6 +17,8 @@ const LIMITS: &[(&str, &[Limit])] = &[
     ("none", &[Limit::Law(CHARGED_ONCE), Limit::Law(ONE_HOLDER)]),
     ("python", &[Limit::Law(CHARGED_ONCE)]),
     ("redlock", &[Limit::Law(CHARGED_ONCE)]),
+    // A server that is held up for longer than the lock lasts runs the tick again.
+    ("scheduled", &[Limit::Law(CHARGED_ONCE)]),
     ("optimistic", &[Limit::Law(ONE_HOLDER)]),
     // A server that restarts has forgotten its locks.
     ("redis", &[Limit::Node("redis")]),

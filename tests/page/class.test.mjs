@@ -83,7 +83,7 @@ test("a slide clicker walks through the lesson to a question, and back to it fro
   await page.keyboard.press("PageDown");
   await question.waitFor();
   await page.getByText("take the lock, ask the bank, charge if unpaid").first().waitFor();
-  await question.getByRole("button", { name: "Yes, if the pause ends before it" }).click();
+  await question.getByRole("button", { name: "One right after the check" }).click();
   await beatIs(page, 6);
   await page.keyboard.press("PageUp");
   await beatIs(page, 5);

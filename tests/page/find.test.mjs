@@ -16,8 +16,8 @@ const lesson = (page, title) => page.locator(".map-row", { hasText: title });
 test("the map has every lesson with the core in sight, and the Playground every protocol", async () => {
   const { page, close } = await site.open({ first: true });
   const map = await goTo(page, "learn");
-  await expect(map.locator(".map-chapter .map-row")).toHaveCount(67);
-  await expect(map.locator(".map-row:visible")).toHaveCount(35);
+  await expect(map.locator(".map-chapter .map-row")).toHaveCount(70);
+  await expect(map.locator(".map-row:visible")).toHaveCount(37);
   await expect(map.locator(".map-recipes .map-row")).toHaveCount(8);
   const playground = await goTo(page, "playground");
   const protocols = await playground.locator('a[href^="#playground/"]').evaluateAll((links) => links.map((link) => link.hash));

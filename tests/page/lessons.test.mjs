@@ -11,11 +11,11 @@ after(() => site?.stop());
 const ONCE = "Order 42 charged once";
 const TWICE = "Order 42 charged twice";
 const CREDITED = "Top-up 1 credited; Top-up 2 credited; Top-up 3 credited";
-const paid = /Order 42 charged once[^]*alice\s+400\.00/;
-const chargedTwice = { mistake: TWICE, sides: [/Order 42 charged twice[^]*alice\s+300\.00/, paid] };
+const paid = /Order 42 charged once[^]*alice\s*400\.00/;
+const chargedTwice = { mistake: TWICE, sides: [/Order 42 charged twice[^]*alice\s*300\.00/, paid] };
 const notPaid = {
   mistake: "Order 42 not charged yet",
-  sides: [/Order 42 given up, not charged[^]*alice\s+500\.00/, paid],
+  sides: [/Order 42 given up, not charged[^]*alice\s*500\.00/, paid],
 };
 
 // What is said of the money when the mistake is made, and how both runs end: the cured one with an order
@@ -30,7 +30,7 @@ const further = [
   {
     title: "Two locks, opposite order",
     mistake: ONCE,
-    sides: [/Order 42 given up, yet charged[^]*alice\s+400\.00/, paid],
+    sides: [/Order 42 given up, yet charged[^]*alice\s*400\.00/, paid],
   },
   { title: "The ephemeral node and the sleeping client", ...chargedTwice },
   { title: "The herd", mistake: ONCE, sides: [/charged once[^]*messages\s+170/, /charged once[^]*messages\s+114/] },
@@ -38,61 +38,61 @@ const further = [
     title: "The coordinator who never came back",
     mistake: "Transfer 7 blocked: banks in doubt",
     cured: "Transfer 7 done",
-    sides: [/blocked[^]*alice\s+1000\.00/, /Transfer 7 done[^]*alice\s+900\.00/],
+    sides: [/blocked[^]*alice\s*1000\.00/, /Transfer 7 done[^]*alice\s*900\.00/],
   },
   {
     title: "Forget nothing you promised",
     mistake: "Transfer 7 half done; 100.00 vanished",
     cured: "Transfer 7 done",
-    sides: [/100\.00 vanished[^]*bob\s+0\.00/, /Transfer 7 done[^]*bob\s+100\.00/],
+    sides: [/100\.00 vanished[^]*bob\s*0\.00/, /Transfer 7 done[^]*bob\s*100\.00/],
   },
   {
     title: "Undoing a payment",
     mistake: "Transfer 7 half done so far",
     cured: "Transfer 7 not done",
-    sides: [/not done[^]*bob\s+-100\.00/, /not done[^]*bob\s+0\.00/],
+    sides: [/not done[^]*bob\s*-100\.00/, /not done[^]*bob\s*0\.00/],
   },
   {
     title: "Did the charge go through?",
     mistake: "Transfer 7 debited twice; 100.00 vanished",
     cured: "Transfer 7 done",
-    sides: [/debited twice[^]*alice\s+800\.00/, /Transfer 7 done[^]*alice\s+900\.00/],
+    sides: [/debited twice[^]*alice\s*800\.00/, /Transfer 7 done[^]*alice\s*900\.00/],
   },
   {
     title: "The Try that came late",
     mistake: "Transfer 7 not done, but a bank still waits",
     cured: "Transfer 7 aborted",
-    sides: [/a bank still waits[^]*alice\s+1000\.00/, /aborted[^]*alice\s+1000\.00/],
+    sides: [/a bank still waits[^]*alice\s*1000\.00/, /aborted[^]*alice\s*1000\.00/],
   },
   {
     title: "Nobody waits: Paxos Commit",
     mistake: "Transfer 7 blocked: banks in doubt",
     cured: "Transfer 7 done",
-    sides: [/blocked[^]*bob\s+0\.00/, /Transfer 7 done[^]*bob\s+100\.00/],
+    sides: [/blocked[^]*bob\s*0\.00/, /Transfer 7 done[^]*bob\s*100\.00/],
   },
   {
     title: "The task that died with its worker",
     mistake: "Top-up 1 in nobody’s hands; Top-up 2 credited; Top-up 3 credited",
     cured: CREDITED,
-    sides: [/nobody’s hands[^]*alice\s+0\.00/, /credited[^]*alice\s+100\.00/],
+    sides: [/nobody’s hands[^]*alice\s*0\.00/, /credited[^]*alice\s*100\.00/],
   },
   {
     title: "Slow is not dead",
     mistake: "Top-up 1 credited twice; Top-up 2 credited; Top-up 3 credited",
     cured: CREDITED,
-    sides: [/credited twice[^]*alice\s+200\.00/, /credited[^]*alice\s+100\.00/],
+    sides: [/credited twice[^]*alice\s*200\.00/, /credited[^]*alice\s*100\.00/],
   },
   {
     title: "An hour ahead",
     mistake: "Top-up 1 credited twice",
     cured: "Top-up 1 credited",
-    sides: [/credited twice[^]*alice\s+200\.00/, /credited[^]*alice\s+100\.00/],
+    sides: [/credited twice[^]*alice\s*200\.00/, /credited[^]*alice\s*100\.00/],
   },
   {
     title: "The job and the money in one transaction",
     mistake: "Top-up 1 credited; Top-up 2 credited twice; Top-up 3 credited",
     cured: CREDITED,
-    sides: [/credited twice[^]*bob\s+200\.00/, /credited[^]*bob\s+100\.00/],
+    sides: [/credited twice[^]*bob\s*200\.00/, /credited[^]*bob\s*100\.00/],
   },
 ];
 
@@ -205,7 +205,7 @@ async function takeLesson(page, hands, story) {
   assert.equal(headlines.at(-1), story.cured ?? ONCE);
   const sides = page.locator(".comparison > div");
   await expect(sides).toHaveCount(2);
-  for (const [nth, side] of story.sides.entries()) await expect(sides.nth(nth)).toHaveText(side, { useInnerText: true });
+  for (const [nth, side] of story.sides.entries()) await expect(sides.nth(nth)).toHaveText(side, { useInnerText: page.viewportSize().width >= 700 });
   await page.getByRole("button", { name: "Next lesson" }).or(page.getByRole("button", { name: "Next", exact: true, disabled: true })).waitFor();
   return headlines;
 }

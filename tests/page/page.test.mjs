@@ -20,7 +20,7 @@ test("with motion unwanted the page opens still", async () => {
   await page.getByRole("button", { name: "Play again", exact: true }).waitFor();
   await stepIs(page, 27);
   await page.getByRole("button", { name: "How could that happen?" }).click();
-  await stepIs(page, 1);
+  await stepIs(page, 0);
   await close();
 });
 
@@ -108,9 +108,9 @@ test("every key does what the ? sheet says", async () => {
   await page.keyboard.press(" ");
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   await page.keyboard.press("n");
-  await page.locator('.lesson .dots[aria-label="2 of 10"]').waitFor();
+  await page.locator('.lesson .dots[aria-label="2 of 9"]').waitFor();
   await page.keyboard.press("p");
-  await page.locator('.lesson .dots[aria-label="1 of 10"]').waitFor();
+  await page.locator('.lesson .dots[aria-label="1 of 9"]').waitFor();
   const here = await place(page);
   assert.equal(here.of, of, "the run is still as long");
 

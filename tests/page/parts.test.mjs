@@ -41,8 +41,6 @@ const isAtStep = (step) => document.querySelector(".scrubber input")?.value === 
 async function begin(browser) {
   await browser.click(".lesson-nav .primary");
   await browser.sees(".lesson-nav .dots", "1 of");
-  await browser.sees(".transport button", "Play"); // the part has played to its end
-  await browser.click(".transport [title='One step back']");
   await browser.until(isAtStep, 0);
   for (const step of [1, 2]) {
     await browser.click(".transport [title='One step']");

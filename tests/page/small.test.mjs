@@ -111,7 +111,7 @@ test("Enter and a digit lead through a lesson", async () => {
   const first = await page.locator(".choices button").first().innerText();
   // Neither a further Enter nor a digit without an answer chooses one.
   for (const key of ["Enter", "9", "1"]) await page.keyboard.press(key);
-  await page.getByText(first === "Yes, if the pause ends before it" ? "Right:" : `You said: ${first}`).waitFor();
+  await page.getByText(first === "One right after the check" ? "Right:" : `You said: ${first}`).waitFor();
   await page.getByRole("img", { name: "6 of 9" }).waitFor();
   await focusIs(button(page, "Next"));
   await close();
@@ -143,9 +143,8 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
   await assertAccessible(page, "a wrong try");
   await focusIs(button(page, "Try again"));
   await page.keyboard.press("Enter");
-  await focusIs(onStage(page, /^worker-a/));
+  await focusIs(page.locator(".move.held"));
   await page.keyboard.press("Enter");
-  await tool("Pause").press("Enter");
   await page.getByRole("img", { name: /^3 of / }).waitFor();
   await close();
 });
@@ -182,6 +181,6 @@ test("on a phone, How it works opens with its title, and ends in the Playground"
   await assertInSight(page.getByRole("heading", { name: "How sagas and TCC work" }));
   await follow(page, "learn/how-sagas-and-tcc-work/summary");
   await page.getByRole("button", { name: /^Challenge: / }).tap();
-  await page.locator(".playground").getByRole("heading", { name: /TCC|Try.*Confirm/ }).waitFor();
+  await page.locator(".playground").getByRole("heading", { name: "Saga" }).waitFor();
   await close();
 });

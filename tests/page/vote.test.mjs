@@ -20,6 +20,8 @@ async function open(address, { locale = "en-US", prepare = () => {}, ...more } =
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const deny = () => Object.defineProperty(window, "localStorage", { get: () => { throw new Error("denied"); } });
 
+const [BEFORE, AFTER] = ["One right before the check", "One right after the check"];
+
 test("the class votes, the votes stand there, the run answers", async () => {
   let served = await begin();
   try {
@@ -37,7 +39,7 @@ test("the class votes, the votes stand there, the run answers", async () => {
     const press = (key) => trainer.keyboard.press(key);
     await press("PageDown"); // the invitation closes
     await trainer.getByRole("dialog").waitFor({ state: "detached" });
-    for (let screen = 1; screen <= 5; screen++) await press("PageDown");
+    for (let screen = 1; screen <= 6; screen++) await press("PageDown");
     await trainer.getByText("Votes: 0. Phones: 3.").waitFor();
 
     const choose = async (page, choice) => {
@@ -45,10 +47,10 @@ test("the class votes, the votes stand there, the run answers", async () => {
       await page.getByRole("button", { name: choice, exact: true }).click();
       await counted;
     };
-    await choose(phones[0], "worker-a");
-    await choose(phones[0], "worker-a and worker-b"); // the last one counts
-    await choose(phones[1], "worker-a 和 worker-b");
-    await choose(phones[2], "worker-b");
+    await choose(phones[0], BEFORE);
+    await choose(phones[0], AFTER); // the last one counts
+    await choose(phones[1], "紧接在检查之后的");
+    await choose(phones[2], BEFORE);
     await trainer.getByText("Votes: 3. Phones: 3.").waitFor();
     await catchUp(phones[1], trainer);
     await expect(phones[1].locator("progress"), "nobody sees what the others say").toHaveCount(0);
@@ -59,7 +61,7 @@ test("the class votes, the votes stand there, the run answers", async () => {
     await asleep.send("Page.setWebLifecycleState", { state: "frozen" });
     await phones[2].context().setOffline(true); // a frozen page of a headless browser still asks
     await phones[0].reload();
-    await phones[0].locator("[aria-pressed=true]", { hasText: "worker-a and worker-b" }).waitFor();
+    await phones[0].locator("[aria-pressed=true]", { hasText: AFTER }).waitFor();
     await served.stop();
     served = await begin(served.port, "--new-class");
     await trainer.getByText("The server has started a new class").waitFor();
@@ -72,17 +74,17 @@ test("the class votes, the votes stand there, the run answers", async () => {
 
     await press("PageDown");
     await trainer.locator(".choices progress").first().waitFor();
-    await phones[0].getByText("You said: worker-a and worker-b").waitFor();
+    await phones[0].getByText(`You said: ${AFTER}`).waitFor();
     await catchUp(phones[0], trainer);
     await expect(phones[0].locator(".right"), "the run has not answered yet").toHaveCount(0);
     await press("PageUp"); // opened again
-    await choose(phones[2], "worker-a and worker-b");
+    await choose(phones[2], AFTER);
     await trainer.getByText("Votes: 3. Phones: 3.").waitFor();
     await press("PageDown");
     await press("PageDown");
     await trainer.getByText("3 of 3 were right. The answer:").waitFor();
-    await phones[0].getByText("Right: worker-a and worker-b").waitFor();
-    await phones[1].getByText("答对了：worker-a 和 worker-b").waitFor();
+    await phones[0].getByText(`Right: ${AFTER}`).waitFor();
+    await phones[1].getByText("答对了：紧接在检查之后的").waitFor();
     for (const page of [trainer, ...phones]) await assertAccessible(page, "the answer");
   } finally {
     await served.stop();
@@ -93,10 +95,10 @@ test("without phones, hands are counted, and the run answers them, too", async (
   const served = await begin();
   try {
     const trainer = await open(`${new URL(served.trainer).origin}/?present`, { viewport: { width: 1280, height: 720 } });
-    for (let screen = 1; screen <= 5; screen++) await trainer.keyboard.press("PageDown");
+    for (let screen = 1; screen <= 6; screen++) await trainer.keyboard.press("PageDown");
     await trainer.keyboard.press("h");
-    await trainer.getByLabel("Hands: worker-a and worker-b").fill("7");
-    await trainer.getByLabel("Hands: worker-b", { exact: true }).fill("10");
+    await trainer.getByLabel(`Hands: ${AFTER}`).fill("7");
+    await trainer.getByLabel(`Hands: ${BEFORE}`, { exact: true }).fill("10");
     await assertAccessible(trainer, "counting hands");
     await trainer.keyboard.press("PageDown"); // also from a number field
     await trainer.locator(".choices b", { hasText: "10" }).waitFor();
@@ -113,12 +115,12 @@ test("the speaker has the notes and the answer in a window of their own, whose k
     const trainer = await open(`${new URL(served.trainer).origin}/?present`, { viewport: { width: 1920, height: 1080 } });
     const [notes] = await Promise.all([trainer.context().waitForEvent("page"), trainer.keyboard.press("v")]);
     await notes.getByRole("heading", { name: "The opening" }).waitFor();
-    for (let part = 1; part <= 4; part++) {
+    for (let part = 1; part <= 5; part++) {
       await notes.keyboard.press("ArrowRight");
-      await notes.getByRole("heading", { name: `Part ${part} of 10` }).waitFor();
+      await notes.getByRole("heading", { name: `Part ${part} of 9` }).waitFor();
     }
     await notes.getByRole("heading", { name: "The run will answer" }).waitFor();
-    await notes.getByText("worker-a and worker-b", { exact: true }).waitFor();
+    await notes.getByText(AFTER, { exact: true }).waitFor();
     await notes.keyboard.press("PageDown");
     await trainer.locator(".question").waitFor();
     await expect(trainer.getByText("The run will answer")).toHaveCount(0);
@@ -128,7 +130,7 @@ test("the speaker has the notes and the answer in a window of their own, whose k
     await notes.getByRole("button", { name: "Previous" }).click();
     await trainer.locator(".question").waitFor({ state: "detached" });
     await notes.getByRole("button", { name: "Previous" }).click();
-    await notes.getByRole("heading", { name: "Part 3 of 10" }).waitFor();
+    await notes.getByRole("heading", { name: "Part 4 of 9" }).waitFor();
   } finally {
     await served.stop();
   }
@@ -150,9 +152,9 @@ test("who tries the run alone is called back to vote, and no phone comes in when
     await expect(student.locator(".strip")).toBeHidden();
     const late = await open(served.students, phone);
     await late.getByText("This class has no room for another phone").waitFor();
-    for (let screen = 2; screen <= 5; screen++) await trainer.keyboard.press("PageDown");
+    for (let screen = 2; screen <= 6; screen++) await trainer.keyboard.press("PageDown");
     await student.getByRole("link", { name: "The class is voting" }).click();
-    await student.getByRole("button", { name: "worker-b", exact: true }).click();
+    await student.getByRole("button", { name: BEFORE, exact: true }).click();
     await trainer.getByText("Votes: 1. Phones: 1.").waitFor();
   } finally {
     await served.stop();
@@ -205,8 +207,6 @@ test("hands and phones vote on the fixes, the search attacks the winner, and the
 
     await press("PageDown");
     await trainer.locator(".fix.chosen", { hasText: "lease longer" }).getByText("The search breaks it").waitFor();
-    await notes.getByText("The run that breaks this fix.").waitFor();
-    await press("PageDown");
     await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
     await catchUp(wrong, trainer);
     await expect(wrong.locator(".right"), "the other fixes are still to come").toHaveCount(0);

@@ -103,7 +103,7 @@ const PAUSE: [&str; 2] =
     ["pauses for longer than its lease can still charge twice", "暂停超过租约，仍可能重复扣款"];
 
 /// The lessons whose cure one fault still breaks: the law, and the words in which each language says so.
-const REMAINS: [(&str, &str, [&str; 2]); 13] = [
+const REMAINS: [(&str, &str, [&str; 2]); 14] = [
     (
         "whose-lock-did-you-delete",
         "an_order_is_charged_once",
@@ -124,6 +124,7 @@ const REMAINS: [(&str, &str, [&str; 2]); 13] = [
         "no_wallet_is_overdrawn",
         ["expire or be lost", "到期或丢失"],
     ),
+    ("the-job-that-ran-twice", "a_tick_runs", ["when a tick has not finished", "某次调度没有完成"]),
     ("an-hour-ahead", "a_top_up_is_credited_once", ["is credited twice again", "又会入账两次"]),
     (
         "two-payments-one-balance",

@@ -11,5 +11,6 @@ mod late_replies;
 mod maekawa;
 mod raft_membership;
 mod redis_locks;
+mod twice;
 mod two_phase;
 mod zookeeper_locks;

@@ -30,7 +30,9 @@ pub fn entries() -> impl Iterator<Item = (&'static Entry, &'static Name)> {
 
 /// Laws of one name are one law, in whatever arenas.
 pub fn law(name: &str) -> Option<Law> {
-    ARENAS.iter().flat_map(|arena| arena.laws).copied().find(|law| law.name == name)
+    // A protocol may have a copy of its arena with laws of its own.
+    let arenas = ARENAS.iter().copied().chain(all().map(|entry| entry.arena));
+    arenas.flat_map(|arena| arena.laws).copied().find(|law| law.name == name)
 }
 
 /// A run's starting point: protocol, settings, seed. The same setup and the same actions give the

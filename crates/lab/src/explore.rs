@@ -115,7 +115,7 @@ impl Search {
             at_the_start(run.setup(), bounds.way)
         };
         let chosen = Chosen { laws: true, faults: true, start, ..Chosen::default() };
-        let survey = survey(from, bounds, &[law], &chosen).with_outages();
+        let survey = survey(form::clicking(filled, from), bounds, &[law], &chosen).with_outages();
         Some(Search::new(survey, Command::Form(if prove { Goal::Prove } else { Goal::Break })))
     }
 
@@ -247,7 +247,8 @@ impl Search {
 
 fn survey(from: Timeline, bounds: Bounds, laws: &[Law], chosen: &Chosen) -> SearchPlan {
     let is_timed = matches!(bounds.way, Way::Timed { .. });
-    let any_time = is_timed && !chosen.start && tries_any_time(&from);
+    let any_time =
+        is_timed && (!chosen.start || from.awaits_second_click()) && tries_any_time(&from);
     let bounds = Bounds { within: Bounds::outlasting(from.setup()), any_time, ..bounds };
     SearchPlan::new(from, question(bounds, laws), chosen)
 }

@@ -126,6 +126,7 @@ impl Explore {
             ("--asynchronous", self.asynchronous),
             ("--from", self.from.is_some()),
             ("--law", !self.law.is_empty()),
+            ("--second-click", self.second_click),
             ("--depth", self.depth.is_some()),
         ];
         if let Some((name, _)) = others.iter().find(|it| it.1) {

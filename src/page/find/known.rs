@@ -21,10 +21,10 @@ const fn known(
 
 pub(super) const ALL: &[Known] = &[
     known(
-        &["ShedLock", "Quartz"],
-        "lock/row",
-        "ShedLock and Quartz are not here themselves. The nearest is a lock in a database row, with a lease.",
-        "这里没有 ShedLock 和 Quartz 本身。最接近的是数据库行锁，带租约。",
+        &["Quartz", "XXL-JOB", "PowerJob"],
+        "lock/scheduled",
+        "{} is not here itself. The nearest is a scheduled job with ShedLock.",
+        "这里没有 {} 本身。最接近的是使用 ShedLock 的定时任务。",
     ),
     known(
         &["Curator", "InterProcessMutex"],

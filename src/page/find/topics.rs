@@ -47,7 +47,12 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
          charged twice, paid twice, pays twice, debited twice, billed twice, duplicate charge, \
          retry, 重复扣款, 重复支付, 幂等, 扣了两次, 扣款两次, 扣两次, 付了两次, 重复扣费, 多扣, \
          重试",
-        &["did-the-charge-go-through", "the-lock-that-expired", "slow-is-not-dead"],
+        &[
+            "did-the-charge-go-through",
+            "one-click-too-many",
+            "the-lock-that-expired",
+            "slow-is-not-dead",
+        ],
     ),
     (
         "lock expiry, lock expiration, lock timeout, lease expiry, TTL, GC pause, fencing token, \
@@ -171,8 +176,23 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ),
     (
         "duplicate order, order twice, 订单 重复, 重复下单, 重复提交",
-        &["did-the-charge-go-through", "shipped-twice"],
+        &["one-click-too-many", "did-the-charge-go-through", "shipped-twice"],
     ),
+    (
+        "double click, second click, clicked twice, second attempt, two payments, PaymentIntent, out_trade_no, \
+         paid order expired, 重复点击, 点了两次, 连点, 再次支付, 换单号",
+        &["one-click-too-many"],
+    ),
+    (
+        "cron, scheduler, job scheduling, scheduled job, scheduled task, ShedLock, Quartz, \
+         定时任务, 任务调度, 分布式任务, 分布式调度",
+        &["the-job-that-ran-twice", "the-task-that-died-with-its-worker", "slow-is-not-dead"],
+    ),
+    (
+        "saga timeout, saga deadline, barrier, DTM, empty compensation, late step, Saga 超时, 子事务屏障, 空补偿",
+        &["the-saga-that-gave-up", "the-try-that-came-late"],
+    ),
+    ("inbox, slow webhook, 收件箱, 回调 异步处理", &["shipped-twice"]),
     (
         "optimistic lock, pessimistic lock, row lock, for update, 乐观锁, 悲观锁, 行锁",
         &["how-transactions-work", "double-spend", "two-rows-opposite-order"],
@@ -251,7 +271,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
          task twice, ran twice, processed twice, consumed twice, credited twice, \
          duplicate job, duplicate task, duplicate message, 重复执行, 重复消费, 重复入账, \
          重复到账, 执行了两次, 跑了两次",
-        &["slow-is-not-dead", "one-transaction", "an-hour-ahead"],
+        &["slow-is-not-dead", "the-job-that-ran-twice", "one-transaction", "an-hour-ahead"],
     ),
     (
         "lost job, lost task, missing job, job disappeared, job never ran, 任务 丢, 任务没执行, \
@@ -287,10 +307,6 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     (
         "WAL, fsync, power failure, 断电, 刷盘",
         &["where-was-i", "the-forgotten-promise", "a-master-came-back-empty"],
-    ),
-    (
-        "job scheduler, job scheduling, 分布式任务, 任务调度",
-        &["the-task-that-died-with-its-worker", "slow-is-not-dead", "one-transaction"],
     ),
     (
         "RocketMQ, transactional message, half message, 事务消息, 半消息",

@@ -138,7 +138,7 @@ fn next_finishes_a_held_fault_and_a_step_takes_over_from_it() {
 fn each_press_sends_one_statement_so_both_orders_are_possible() {
     let mut learner = Learner::at("double-spend/first-read", true);
     assert!(learner.runs(&["app-a", "app-b"]) >= 4);
-    assert!(learner.report().unwrap().verdict.starts_with("That order is safe."));
+    assert!(learner.report().unwrap().verdict.starts_with("That sequence is safe."));
 
     learner.acts(Act::LessonHere);
     learner.acts(Act::Play(PlayAct::Turn(learner.node("app-b"))));

@@ -3,9 +3,8 @@
 use super::cluster;
 use crate::catalog::Setup;
 use crate::engine::{Instruction, Timeline};
-use crate::kernel::{Action, NodeId, Protocol, Rng, Step};
+use crate::kernel::{Action, NodeId, Protocol};
 use crate::protocols::Role;
-use crate::protocols::gateway::asks_again;
 use crate::protocols::playground::{Further, Request};
 use crate::protocols::settings::{Range, Settings};
 use crate::protocols::simulation::{CommandView, Health};
@@ -15,11 +14,8 @@ use crate::words::Text;
 const USED: Text = Text::new("{} sent, limit {} per run", "已发起 {} 次，上限 {} 次");
 const USED_UP: Text = Text::new("Limit: {} per run", "已达上限：{} 次");
 const NOT_RUNNING: Text = Text::new("{} is not running", "{} 未在运行");
-const RETRIES: Text =
-    Text::new("Repeats the request until it is answered", "收到响应之前，可重发同一请求");
-const NOTHING_OPEN: Text =
-    Text::new("No request is waiting for an answer", "没有等待响应的请求，无法重发");
-const NO_RETRIES: Text = Text::new("The customer has no retries left", "重试次数已用完");
+const REPEATS: Text =
+    Text::new("The same request again, like a second click", "重发同一请求，相当于再点一次");
 
 #[derive(Clone, Debug)]
 pub(crate) struct Button {
@@ -42,6 +38,9 @@ impl Button {
     pub(crate) fn all(setup: &Setup) -> Vec<Button> {
         let (world, mut buttons) = (setup.open(), Vec::new());
         for request @ &Request { label, further, .. } in requests(setup) {
+            if matches!(further, Further::Retry) && !world.world().protocol().may_repeat(0) {
+                continue;
+            }
             let own = commands(&largest(setup, further), request);
             let commands = own.map(|command| command.text).collect();
             let button = Button { label: label.into(), commands, further };
@@ -59,7 +58,7 @@ impl Button {
     /// States the button's limit, and how much of it a run has used.
     pub(crate) fn limit(&self, run: &Timeline) -> Phrase {
         match self.further {
-            Further::Retry => RETRIES.into(),
+            Further::Retry => REPEATS.into(),
             Further::Added { .. } => {
                 let (world, used) = (run.world().world(), self.used(run).len());
                 let most = world.protocol().most_further_commands();
@@ -75,7 +74,7 @@ impl Button {
 
     /// Tells whether an obstacle lasts until the run begins again.
     pub(crate) fn is_limit(obstacle: &Phrase) -> bool {
-        matches!(obstacle, Phrase::Words(text, _) if [USED_UP, NO_RETRIES].contains(text))
+        matches!(obstacle, Phrase::Words(text, _) if *text == USED_UP)
     }
 
     /// Decides what a press does now.
@@ -110,7 +109,7 @@ impl Button {
             }
         }
         match self.further {
-            Further::Retry => self.retry(run),
+            Further::Retry => self.repeat(run),
             _ => Err(obstacle.unwrap_or_else(|| USED_UP.with([self.commands.len().into()]))),
         }
     }
@@ -154,19 +153,15 @@ impl Button {
         (0..self.commands.len()).filter(is_used).collect()
     }
 
-    /// Ends the customer's wait for an answer, unless the customer would then give up.
-    fn retry(&self, run: &Timeline) -> Result<Press, Phrase> {
+    /// Gives the request again, before or after its answer.
+    fn repeat(&self, run: &Timeline) -> Result<Press, Phrase> {
         let world = run.world();
+        let most = || USED_UP.with([(1 + world.world().protocol().most_further_commands()).into()]);
         let command = world.commands().into_iter().find(|known| known.text == self.commands[0]);
-        let node = command.ok_or(NOTHING_OPEN)?.node;
+        let CommandView { nth, node, .. } = command.ok_or_else(most)?;
         check_running(run, &world.names()[node.index()])?;
-        let timer = world.timers(node).into_iter().find(|timer| asks_again(&timer.name));
-        let timer = timer.ok_or(NOTHING_OPEN)?;
-        let tried = world.clone().apply(&Step::now(timer.fire), &mut Rng::Least);
-        if tried.is_ok_and(|record| record.sent.is_empty()) {
-            return Err(NO_RETRIES.into());
-        }
-        Ok(Press::Give(Instruction::Fire { node, timer: timer.name }))
+        world.world().may(&Action::Command(nth)).map_err(|_| most())?;
+        Ok(Press::Give(Instruction::Do(Action::Command(nth))))
     }
 }
 

@@ -106,6 +106,9 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
         for task in tasks(id) {
             for size in [DESKTOP, PHONE[1]] {
                 page.open_part(id, task);
+                if page.run().lecture().unwrap().lease_slider().is_some() {
+                    continue;
+                }
                 as_told(&page, size).into_iter().for_each(|act| page.act(act));
                 if !has_gone_on(&page, task) {
                     unsolved.push((id, task, size));

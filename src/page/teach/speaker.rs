@@ -151,7 +151,7 @@ mod tests {
             page.act(Act::Lesson { onward: true });
         }
         let told = prompt(&page).join("\n");
-        for part in ["The lock that expired", "Part 5 of 9", "Yes, if the pause ends before it"] {
+        for part in ["The lock that expired", "Part 5 of 9", "One right after the check"] {
             assert!(told.contains(part), "{part} is not in {told}");
         }
     }

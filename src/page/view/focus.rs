@@ -67,7 +67,12 @@ fn next() -> Option<Element> {
 
 fn focus_next() {
     // Behind a dialog nothing takes the focus, and it stays where it is.
-    let _ = next().map(|next| focus_without_scrolling(&next));
+    let Some(next) = next() else { return };
+    let _ = focus_without_scrolling(&next);
+    // An element that had the focus already gets no event.
+    if document().active_element().as_ref() == Some(&next) {
+        FOCUSED.set(Some((next, true)));
+    }
 }
 
 /// Focuses an element of HTML or SVG, which share no type with that method.

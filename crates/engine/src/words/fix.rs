@@ -41,7 +41,7 @@ pub fn goal(lang: Lang, fix_it: &FixIt) -> String {
 pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
     let answer = match fix.expected {
         None => Text::new("", ""),
-        Some(Expected::Fails) => Text::new("Fails on the same run. ", "同样的运行就出错。"),
+        Some(Expected::Fails) => Text::new("Fails on the same run. ", "重放本课仍然出错。"),
         Some(Expected::Broken) => Text::new("The search breaks it. ", "注入故障后会出错。"),
         Some(Expected::Remains) if fix_it.goal.law.costs_only_time() => Text::new(
             "Goal met, though some faults may still mean waiting. Another problem remains. ",
@@ -175,7 +175,7 @@ pub fn progress(lang: Lang, states: u64) -> String {
 /// Gives the answer in one sentence: `The search breaks it: order charged twice.`
 pub fn headline(lang: Lang, ruling: &Ruling) -> String {
     let words = match ruling.conclusion {
-        Conclusion::Fails(_) => Text::new("Fails on the same run: {}.", "同样的运行就出错：{}。"),
+        Conclusion::Fails(_) => Text::new("Fails on the same run: {}.", "重放本课仍然出错：{}。"),
         Conclusion::NeverEnds => {
             Text::new("Fails: the same run never ends.", "同样的运行停不下来。")
         }
@@ -205,7 +205,7 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
             say(lang, "No fault is needed.", "不需要任何故障。", &[])
         }
         Conclusion::Fails(_) => {
-            say(lang, "The lesson’s fault is enough.", "本课的故障就足以触发。", &[])
+            say(lang, "The same fault does it again.", "本课的故障就足以触发。", &[])
         }
         Conclusion::NeverEnds => say(
             lang,
@@ -228,7 +228,7 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
         Conclusion::Broken(breach) => say(
             lang,
             "It survives the lesson’s run, but not this: {}.",
-            "本课的运行能通过，但扛不住这个：{}。",
+            "本课的故障扛住了，但换一种就不行：{}。",
             &[&cause(lang, breach)],
         ),
         Conclusion::Remains { breach, .. } => {

@@ -9,6 +9,7 @@ pub mod network;
 pub mod node;
 pub mod outcome;
 pub mod protocol;
+mod rare;
 pub mod rng;
 mod size;
 pub mod time;
@@ -20,6 +21,8 @@ pub use network::{Delivery, Flight, InFlight, Link, Network};
 pub use node::{Clock, Disk, Life, Node, NodeId};
 pub use outcome::{Fate, Outcome, Sent};
 pub use protocol::{Context, Input, Protocol, Rule, TimerChange};
+#[doc(hidden)]
+pub use rare::Rare;
 pub use rng::{Rng, Seed};
 pub use size::Shared;
 #[doc(hidden)]

@@ -103,6 +103,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
         &[]
     }
 
+    /// Tells whether a command of the workload can be given again, like a second click. That counts as a further one.
+    #[doc(hidden)]
+    fn may_repeat(&self, _nth: u16) -> bool {
+        false
+    }
+
     /// Returns how many further commands a run takes in all.
     #[doc(hidden)]
     fn most_further_commands(&self) -> usize {

@@ -147,6 +147,12 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Makes a command open again, so that a search gives it once more. The nodes remember the first time.
+    #[doc(hidden)]
+    pub fn reopen(&mut self, nth: u16) {
+        self.state.given[usize::from(nth)] = false;
+    }
+
     /// Counts the further commands that were given.
     #[doc(hidden)]
     pub fn further_given(&self) -> usize {
@@ -255,9 +261,10 @@ impl<P: Protocol> World<P> {
             Action::Fire { node, timer } => return self.fire(node, timer, rng),
             Action::Command(nth) => {
                 let Some((node, command)) = self.command(nth) else { return outcome };
-                match action.further() {
-                    Some(_) => self.state.given.push(true),
-                    None => self.state.given[usize::from(nth)] = true,
+                if action.further().is_some() || self.was_given(nth) {
+                    self.state.given.push(true);
+                } else {
+                    self.state.given[usize::from(nth)] = true;
                 }
                 return self.handle(node, Input::Command(command), rng);
             }

@@ -5,7 +5,9 @@ use super::super::runner::{Job, Working};
 use super::super::sheet::{Block, Button, Field, Kind, Sheet, Tone};
 use crate::catalog;
 use crate::engine::Timeline;
-use crate::engine::explore::{Bounds, Fault, Team, leaves_others};
+use crate::engine::explore::{
+    Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
+};
 use crate::ledger::Law;
 use crate::words::explore as say;
 use crate::words::{Lang, Text, Ui};
@@ -13,18 +15,20 @@ use crate::{Command, Goal};
 
 const MOST_FAULTS: u32 = 4;
 const MOST_TIMERS: u32 = 12;
+const SECOND_CLICK: &str = "second-click";
 
 pub struct Form {
     laws: &'static [Law],
     /// The first law that the run breaks, or else the first of all.
     first: Option<Law>,
     prove: bool,
+    can_click_twice: bool,
 }
 
 impl Form {
     pub fn of(run: &Timeline, prove: bool) -> Form {
         let laws = run.world().laws();
-        Form { laws, first: first_law(run), prove }
+        Form { laws, first: first_law(run), prove, can_click_twice: can_click_twice(run) }
     }
 
     /// The fields that are the same for every law.
@@ -56,6 +60,10 @@ impl Form {
         }
         let most = Text::new("Maximum faults", "最多故障数");
         fields.push(field("faults", most, Kind::Number(MOST_FAULTS), "1"));
+        if self.can_click_twice {
+            let click = Text::new("The customer clicks twice", "用户点两次");
+            fields.push(field(SECOND_CLICK, click, Kind::Check, ""));
+        }
         if self.prove {
             let timers = Text::new(
                 "Maximum timers (for events in any order)",
@@ -113,6 +121,12 @@ pub(super) fn first_law(run: &Timeline) -> Option<Law> {
     let laws = run.world().laws();
     let broken = laws.iter().find(|law| run.index().broken_at(**law).is_some());
     broken.or(laws.first()).copied()
+}
+
+/// Adds the second click to the start of a search, if the form asks for it and the run can take it.
+pub(super) fn clicking(filled: &Filled, from: Timeline) -> Timeline {
+    let is_asked = filled.value(SECOND_CLICK) == Some("on");
+    is_asked.then(|| with_second_click(from.clone())).flatten().unwrap_or(from)
 }
 
 /// The selected law, or the default.

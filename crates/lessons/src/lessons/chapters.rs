@@ -147,7 +147,7 @@ mod tests {
     fn core_and_further_lessons_are_counted_apart() {
         let place =
             |id| position(id).map(|at| (at.chapter.number(), at.number, at.count, at.is_core));
-        assert_eq!(place("the-lock-that-expired"), Some((3, 4, 6, true)));
+        assert_eq!(place("the-lock-that-expired"), Some((3, 4, 7, true)));
         assert_eq!(place("an-hour-ahead"), Some((4, 2, 2, false)));
         assert_eq!(place("the-owner-died"), None);
     }

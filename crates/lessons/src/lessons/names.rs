@@ -94,8 +94,9 @@ impl LessonState {
             Some((names.question.clone(), self.choice_names(page).into_iter().nth(choice)?))
         });
         let mut answers = self.review.as_ref().map_or_else(|| answers.collect(), Review::answers);
+        let current = answers.len();
         for retired in &self.changes.retired {
-            if answers.iter().all(|(question, _)| *question != retired.0) {
+            if answers[..current].iter().all(|(question, _)| *question != retired.0) {
                 answers.push(retired.clone());
             }
         }

@@ -157,10 +157,7 @@ mod tests {
             let mut grown = grown();
             grown.open_at(&saved);
             assert_eq!(grown.text(Lang::En), today.text(Lang::En));
-            assert_eq!(
-                answers(&grown),
-                ["worker-a and worker-b", "Yes, if the pause ends before it"]
-            );
+            assert_eq!(answers(&grown), ["worker-a and worker-b", "One right after the check"]);
             assert_eq!(grown.score(), (2, 2));
         }
     }

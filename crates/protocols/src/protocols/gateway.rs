@@ -5,7 +5,7 @@ use super::call::Call;
 use super::card::{Card, Slip, Stamp};
 use super::event::Verb;
 use super::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, ask_again, phrase};
-use super::{Glance, Row};
+use super::{Glance, Role, Row};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Cents, PaymentId, Score, Settlement};
 use crate::rule;
@@ -113,7 +113,11 @@ impl Actor for Gateway {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        self.receive(self, asked, message, cx)
+        if message.get::<Submit>().is_some() && *cx.disk() != Settlement::NotSubmitted {
+            rule!(self.on_second_click(asked, cx))
+        } else {
+            self.receive(self, asked, message, cx)
+        }
     }
 
     fn on_timer(&self, asked: &mut Asked, _: AskAgain, cx: &mut Context) -> Rule {
@@ -210,6 +214,21 @@ impl Gateway {
         self.ask(asked, 0, cx);
     }
 
+    /// Passes a repeated request on: to the next worker, or else where the first one went. An answer that the customer
+    /// already has stays as it is.
+    fn on_second_click(&self, asked: &mut Asked, cx: &mut Context) {
+        let has_workers = cx.nodes(Role::Worker).next().is_some();
+        let times = if has_workers { asked.unwrap_or(1) } else { 0 };
+        match cx.disk() {
+            Settlement::Open if has_workers => self.ask(asked, times, cx),
+            Settlement::GivenUp => {
+                cx.save(Settlement::Open);
+                self.ask(asked, times, cx);
+            }
+            _ => self.request(times, cx),
+        }
+    }
+
     /// Nobody has answered: asks the next one, or gives up.
     pub(super) fn on_ask_again<A: Host>(&self, host: &A, asked: &mut Asked, cx: &mut Cx<A>) {
         match *asked {
@@ -246,9 +265,14 @@ impl Gateway {
 
     fn ask<A: Host>(&self, asked: &mut Asked, times: u8, cx: &mut Cx<A>) {
         *asked = Some(times + 1);
+        self.request(times, cx);
+        cx.set_timer(AskAgain(self.payment), self.patience);
+    }
+
+    /// Sends one request, after so many others.
+    pub(crate) fn request<A: Actor>(&self, times: u8, cx: &mut Cx<A>) {
         let next = self.asks[usize::from(times) % self.asks.len()];
         cx.send_message(next, (self.errand.request)(self.payment));
-        cx.set_timer(AskAgain(self.payment), self.patience);
         cx.happens(self.errand.asks.of([self.payment.into(), next.into()]));
     }
 }

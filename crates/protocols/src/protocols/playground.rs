@@ -54,7 +54,7 @@ pub struct Request {
 #[derive(Clone, Copy, Debug)]
 pub enum Further {
     None,
-    /// The customer repeats the request while it is open.
+    /// The customer repeats the request, before or after its answer.
     Retry,
     /// A setting counts the requests.
     Counted(&'static Quantity),

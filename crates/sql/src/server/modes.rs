@@ -1,29 +1,9 @@
 //! `READ ONLY` transactions, and a session's own limit on its waits for locks.
 
-use std::hash::{Hash, Hasher};
-
 use super::answer::Fault;
 use super::run::{Attempt, Run, fail};
 use super::{Server, Session};
 use crate::tree::{Action, Engine, Expr, Select, Strength};
-
-/// A value that is hashed only once it is set. Scripts that never set it keep their fingerprints.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Rare<T>(pub T);
-
-impl<T: Copy> Rare<T> {
-    pub(super) fn update(&mut self, given: Option<T>) {
-        self.0 = given.unwrap_or(self.0);
-    }
-}
-
-impl<T: Default + PartialEq + Hash> Hash for Rare<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 != T::default() {
-            self.0.hash(state);
-        }
-    }
-}
 
 /// The `lock_timeout` that a transaction of PostgreSQL has set, in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

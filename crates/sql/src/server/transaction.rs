@@ -3,7 +3,7 @@
 use litemap::LiteMap;
 
 use super::answer::{Answer, Fault};
-use super::modes::{Rare, Timeouts};
+use super::modes::Timeouts;
 use super::postgres::{Deferred, Overtaken};
 use super::rows::{Rows, Spot};
 use super::run::{Attempt, Memo, Run, Stop, fail};
@@ -12,6 +12,7 @@ use super::writers::Writers;
 use super::{Server, Unhashed};
 use crate::Session;
 use crate::tree::{Action, Engine, Level, Refusal, Sql, Strength};
+use faultline_kernel::kernel::Rare;
 
 /// The state of a session that outlasts its transactions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -263,6 +263,11 @@ impl Attempts {
 }
 
 impl Attempt {
+    /// Tells whether the lesson's own run breaks the fix.
+    pub(crate) fn fails(&self) -> bool {
+        matches!(&self.rounds[..], [Some(first), ..] if first.grade == Grade::Fails)
+    }
+
     /// Tells whether the fix has stood the lesson's attack.
     pub(crate) fn works(&self) -> bool {
         matches!(&self.rounds[..], [Some(first), ..] if first.grade.works())

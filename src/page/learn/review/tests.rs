@@ -103,6 +103,8 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
         "the-lock-that-was-released-before-the-commit",
         "the-sum-that-was-checked-twice",
         "bob-has-spent-it",
+        "one-click-too-many",
+        "the-job-that-ran-twice",
     ];
     for lesson in lessons::LESSONS.iter() {
         let Some(fix_it) = lesson.fix_it() else { continue };

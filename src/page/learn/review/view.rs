@@ -37,6 +37,10 @@ const HOW: Text = Text::new(
     "Step through the run. At the right moment, tap a machine, an envelope or a wire. Then play on.",
     "单步运行，看准时机点击机器、信封或连线，然后继续播放。",
 );
+const HOW_IN_SQL: Text = Text::new(
+    "Each server has a button for its next statement. Find an order of them that does the damage.",
+    "每台服务器都有一个按钮，用来执行它的下一条语句。找出会出错的执行顺序。",
+);
 const HELD: Text = Text::new(
     "This run does not do that damage. Step back or start again. If a machine is stopped, bring it back.",
     "这次运行没有造成这个后果。可以回退或重新开始；如果有机器停着，也可以恢复它。",
@@ -92,7 +96,8 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState) -> Option<Html> {
         if lecture.timeline().is_quiet() {
             said.push(("missed", HELD.say(lang).into()));
         } else if given.is_empty() {
-            said.push(("", HOW.say(lang).into()));
+            let how = if lecture.timeline().world().interleaves() { HOW_IN_SQL } else { HOW };
+            said.push(("", how.say(lang).into()));
         }
         buttons.extend((given.len() < hints.len()).then_some((HINT, ReviewMessage::Hint)));
         let knows_moment = given.len() >= BreakIt::MOMENT_HINT;

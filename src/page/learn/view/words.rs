@@ -72,10 +72,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
     let verdict = verdict.filter(|_| is_answered && !only_asks && tells);
-    let is_rule = lecture.ends()
-        && !lecture.lesson().is_own()
-        && lecture.review.is_none()
-        && !lecture.begins_a_run();
+    let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
     let asked = lecture.question(lang).filter(|_| state.shows_question());
     // A sentence comes when its event happens. Until then the one before it stays.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
@@ -92,7 +89,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             { step_told(&facts, is_stepping) }
             <div aria-live="polite">
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
-                if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks) { <p class="lesson-change">{ prose(&change) }</p> }
+                if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
                     <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), earlier) }</p>
                 } else if tells {

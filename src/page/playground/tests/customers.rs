@@ -82,10 +82,9 @@ fn a_disabled_button_says_why() {
     page.give(Action::Pause(page.node("gateway")), None);
     assert_eq!(page.note(), Err("gateway is not running".into()));
     page.play(PlayAct::Undo);
-    (0..11).for_each(|_| page.press("Pay again"));
-    assert_eq!(page.note(), Err("The customer has no retries left".into()));
     page.0.act(Act::ToEnd);
-    assert_eq!(page.note(), Err("No request is waiting for an answer".into()));
+    (0..3).for_each(|_| page.press("Pay again"));
+    assert_eq!(page.note(), Err("Limit: 4 per run".into()), "also after the answer");
 }
 
 #[test]

@@ -35,7 +35,7 @@ impl AnyOrder {
         question.laws.retain(|law| !law.rests_on_clocks);
         let [near, all] = [Turn::Near, Turn::All].map(|turn| {
             let (bounds, laws) = (question.bounds.clone(), question.laws.clone());
-            let model = Adversary::new(from.world().world(), bounds, laws);
+            let model = Adversary::new(&from.world_to_search(), bounds, laws);
             begin(model.counting(from.setup().entry.arena.verbs), &question, turn)
         });
         let is_enough = question.sleep_sets || question.limits.depth < u32::MAX;

@@ -45,7 +45,8 @@ impl Team {
 /// statements interleave, it adds nothing.
 pub fn tries_any_time(run: &Timeline) -> bool {
     let world = run.world();
-    world.commands().len() > 1 && world.nodes_as(Role::Replica).is_empty() && !world.interleaves()
+    let are_several = world.commands().len() > 1 || run.awaits_second_click();
+    are_several && world.nodes_as(Role::Replica).is_empty() && !world.interleaves()
 }
 
 pub fn leaves_others(fault: Fault) -> bool {

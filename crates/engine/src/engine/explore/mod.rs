@@ -42,6 +42,7 @@ mod refinement;
 mod rounds;
 mod route;
 mod run;
+mod second_click;
 mod seen;
 mod sweep;
 pub mod timed;
@@ -61,6 +62,8 @@ pub(crate) use plan::Part;
 pub use plan::{Chosen, Finding, OutageHarm, Purpose, SearchPlan};
 pub use random::RandomRuns;
 pub use run::{after_script, at_the_start};
+#[doc(hidden)]
+pub use second_click::{can_click_twice, with_second_click};
 #[doc(hidden)]
 pub use workloads::Mistake;
 
@@ -186,7 +189,7 @@ struct Task {
 impl Task {
     fn new(from: &Timeline, Question { bounds, laws, .. }: &Question) -> Task {
         debug_assert_eq!(from.setup().seed, Seed::Least, "what is found could not be played");
-        let start = Moment { world: from.world().world().clone(), budget: bounds.budget() };
+        let start = Moment { world: from.world_to_search(), budget: bounds.budget() };
         let verbs = from.setup().entry.arena.verbs;
         Task { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
     }

@@ -76,7 +76,8 @@ impl Moment {
     /// Adds what customers can still ask for.
     pub(super) fn requests(&self, turns: &mut Vec<Turn>) {
         let count = self.world.protocol().commands.len();
-        let all = (0..u16::try_from(count).unwrap_or(u16::MAX)).map(Action::Command);
+        let all = 0..u16::try_from(count).unwrap_or(u16::MAX);
+        let all = all.filter(|nth| !self.world.was_given(*nth)).map(Action::Command);
         turns.extend(all.filter(|command| self.may(command).is_ok()).map(Turn::free));
     }
 

@@ -6,7 +6,7 @@ use super::{faults, laws, same_run};
 use crate::catalog::Setup;
 use crate::engine::explore::{
     Bounds, Fault, Faults, Question, Team, Timeouts, Way, after_script, at_the_start, for_good,
-    tries_any_time,
+    tries_any_time, with_second_click,
 };
 use crate::engine::script::fix_it::{AllowedFaults, FixIt, Remains};
 use crate::engine::{Script, Timeline};
@@ -188,7 +188,10 @@ fn start(lesson: &Script, fix_it: &FixIt, setup: &Setup) -> Rc<Timeline> {
         run.seek(steps as usize);
         after_script(&Script::of(&run, ""), way).ok()
     });
-    Rc::new(opened.unwrap_or_else(|| at_the_start(setup, way)))
+    let from = opened.unwrap_or_else(|| at_the_start(setup, way));
+    // A lesson's second click comes at any moment of the attack.
+    let clicks = lesson.play().timeline.has_second_click() && !from.has_second_click();
+    Rc::new(clicks.then(|| with_second_click(from.clone())).flatten().unwrap_or(from))
 }
 
 /// Makes the bounds of a search that begins at `from`. Only nodes that the lesson's run has, too, can be spared.

@@ -39,7 +39,8 @@ pub fn candidates(arena: &'static Arena) -> Vec<Candidate> {
         let sets = [Vec::new()].into_iter().chain((!bare.is_empty()).then(|| bare.clone()));
         sets.chain(alone.collect::<Vec<_>>()).map(move |set| Candidate { entry, set })
     };
-    let of_arena = catalog::all().filter(|entry| entry.arena == arena);
+    let of_arena =
+        catalog::all().filter(|entry| entry.arena == arena && !entry.arena.trials.all.is_empty());
     // A program is no protocol: there is nothing to recommend.
     of_arena.filter(|entry| !entry.knobs.run_programs()).flat_map(of).collect()
 }

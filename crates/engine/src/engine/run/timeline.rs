@@ -31,6 +31,8 @@ pub struct Timeline {
     position: usize,
     world: Simulation,
     most_steps: usize,
+    /// Whether a search from here repeats the first request.
+    pub(in crate::engine) awaits_second_click: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +49,16 @@ impl Timeline {
         let world = setup.open();
         let trunk = Branch::new(setup.seed, &world, Director::new(&rules));
         let (branches, current) = (vec![trunk], BranchId(0));
-        Timeline { setup, rules, branches, current, position: 0, world, most_steps: MOST_STEPS }
+        Timeline {
+            setup,
+            rules,
+            branches,
+            current,
+            position: 0,
+            world,
+            most_steps: MOST_STEPS,
+            awaits_second_click: false,
+        }
     }
 
     /// A run that goes on from the moment after `step`, with other latencies and without further faults.
@@ -67,6 +78,7 @@ impl Timeline {
         director.slow = slow;
         let trunk = Branch::new(seed, &world, director);
         Timeline {
+            awaits_second_click: false,
             setup: Setup { seed, ..self.setup.clone() },
             rules: Vec::new(),
             branches: vec![trunk],

@@ -75,12 +75,12 @@ const SQL: [&str; 13] = [
     "NULL",
 ];
 
-/// Numbers, a sum, a key of Redis, a file with its tokens, a row of a table, a node or a session of
+/// Numbers, a time of day, a sum, a key of Redis, a file with its tokens, a row of a table, a node or a session of
 /// ZooKeeper, or the mark of an attempt, which are the same in every language.
 fn is_data(text: &str) -> bool {
     let mark = text.get(1..).is_some_and(|number| number.parse::<u32>().is_ok());
     let file = text.starts_with("order-42") || text.chars().all(|c| c == '.');
-    text.split(' ').all(|number| number.parse::<f64>().is_ok())
+    text.split([' ', ':']).all(|number| number.parse::<f64>().is_ok())
         || mark
         || file
         || SQL.iter().any(|start| text.starts_with(start))

@@ -48,6 +48,9 @@ pub fn why_refused(
             let text = Text::new("{} can be submitted only once", "同一个请求只能提交一次");
             fill(text.say(lang), &[command.trim_start_matches("submit ")])
         }
+        Refusal::NoSuchCommand(_) if lang == Lang::En => {
+            "the run has reached its limit of further requests".into()
+        }
         Refusal::NotInFlight(at) => {
             said + &sent_later(lang, run, step, instruction, at).unwrap_or_default()
         }

@@ -10,6 +10,11 @@ use crate::words::narrate::span;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
+const CLICKS_TWICE: Text = Text::new(
+    "The customer clicks twice. The second click is the last request.",
+    "用户点了两次，第二次点击就是最后一个请求。",
+);
+
 pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     if survey.answer().is_none() {
         return Vec::new();
@@ -30,6 +35,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
     let held =
         held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)));
     notes.extend(cut_off(lang, held.map(|it| it.cut_off).collect()));
+    notes.extend(survey.from.awaits_second_click().then(|| CLICKS_TWICE.say(lang).to_owned()));
     notes.extend(faults(lang, bounds));
     if survey
         .findings

@@ -27,10 +27,13 @@ impl<P: Protocol> World<P> {
                 _ => Err(Refusal::NotUp(node)),
             },
             Action::Command(nth) => {
-                let is_open = match action.further() {
-                    Some(_) => self.further_given() < self.protocol.most_further_commands(),
-                    None => !self.was_given(nth),
-                };
+                let repeats = self.was_given(nth) && self.protocol.may_repeat(nth);
+                if (repeats || action.further().is_some())
+                    && self.further_given() >= self.protocol.most_further_commands()
+                {
+                    return Err(Refusal::NoSuchCommand(nth.max(Action::FIRST_FURTHER)));
+                }
+                let is_open = repeats || action.further().is_some() || !self.was_given(nth);
                 let command = is_open.then(|| self.command(nth)).flatten();
                 let (node, _) = command.ok_or(Refusal::NoSuchCommand(nth))?;
                 if self.existing(node)?.life.is_up() { Ok(()) } else { Err(Refusal::NotUp(node)) }

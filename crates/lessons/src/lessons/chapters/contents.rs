@@ -39,6 +39,11 @@ pub static CHAPTERS: &[Chapter] = &[
             ),
             core("shipped-twice", "A webhook is delivered twice", "支付回调重复送达"),
             core(
+                "one-click-too-many",
+                "A second click makes a second payment",
+                "重复点击，产生第二笔交易",
+            ),
+            core(
                 "found-the-next-morning",
                 "No webhook arrives; queries and reconciliation",
                 "回调丢失；主动查单与对账",
@@ -135,6 +140,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "the-replica-did-not-know",
                 "A Redis failover loses the lock",
                 "Redis 主从切换导致锁丢失",
+            ),
+            core(
+                "the-job-that-ran-twice",
+                "A scheduled job on several servers; ShedLock",
+                "多台服务器上的定时任务；ShedLock",
             ),
             further(
                 "the-lock-that-was-taken-twice",
@@ -256,6 +266,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "the-try-that-came-late",
                 "TCC: a Try arrives after its Cancel, and hangs",
                 "TCC 的悬挂：Try 比 Cancel 晚到",
+            ),
+            further(
+                "the-saga-that-gave-up",
+                "A step arrives after its compensation; the barrier",
+                "步骤比补偿晚到；子事务屏障",
             ),
             further(
                 "the-cancel-that-made-money",

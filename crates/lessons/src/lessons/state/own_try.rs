@@ -25,9 +25,9 @@ const UNDECIDED: Text =
 const AT: Text = Text::new("At {}: {}", "{}时：{}");
 const NO_CHANGE: Text =
     Text::new("Everybody did their work as they would have anyway.", "各方照常完成了自己的工作。");
-const FOUND: Text = Text::new("That order does the damage.", "这个顺序出错了，正是本课的问题。");
+const FOUND: Text = Text::new("That sequence does the damage.", "这个顺序出错了，正是本课的问题。");
 const SAFE: Text = Text::new(
-    "That order is safe. Can you find one that is not?",
+    "That sequence is safe. Can you find one that is not?",
     "这个顺序是安全的。能找到会出错的吗？",
 );
 const HOLDS: Text = Text::new("Nothing breaks.", "没有出问题。");

@@ -10,6 +10,7 @@ use crate::kernel::{Clock, Context, Input, Link, NodeId, NodeOf, Protocol, Rule}
 use crate::ledger::{Cents, Law, Score};
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::Happening;
+use crate::protocols::gateway::Submit;
 use crate::protocols::settings::Settings;
 use crate::protocols::{Glance, Role};
 
@@ -29,6 +30,9 @@ impl Member {
     }
 }
 
+/// The repeated clicks that a run takes in all.
+const MOST_REPEATS: usize = 3;
+
 #[derive(Clone)]
 pub struct System {
     /// What all the rest was made from.
@@ -47,6 +51,7 @@ pub struct System {
     pub(crate) calls: Vec<String>,
     further: Vec<(NodeId, Message)>,
     most_further: usize,
+    repeats: bool,
 }
 
 impl System {
@@ -70,12 +75,18 @@ impl System {
             calls: Vec::new(),
             further: Vec::new(),
             most_further: 0,
+            repeats: false,
         }
     }
 
     /// Offers [further commands](Protocol::further_commands), of which a run takes `most` in all.
     pub(crate) fn taking(self, further: Vec<(NodeId, Message)>, most: usize) -> System {
         System { further, most_further: most, ..self }
+    }
+
+    /// Lets customers [submit again](Protocol::may_repeat) what they have submitted.
+    pub(crate) fn repeating(self) -> System {
+        System { repeats: true, most_further: MOST_REPEATS, ..self }
     }
 
     /// Makes the order of timers that are due together a free choice: of a search, or of a person who schedules.
@@ -136,6 +147,11 @@ impl Protocol for System {
 
     fn further_commands(&self) -> &[(NodeId, Message)] {
         &self.further
+    }
+
+    fn may_repeat(&self, nth: u16) -> bool {
+        let command = self.commands.get(usize::from(nth)).filter(|_| self.repeats);
+        command.is_some_and(|(_, message)| message.get::<Submit>().is_some())
     }
 
     fn most_further_commands(&self) -> usize {

@@ -1,9 +1,12 @@
 //! The customer: orders at the shop, pays at the provider, and may come back to the shop.
+//!
+//! A second click is a second request, with an answer of its own. If that leads to another payment, there are two pages.
 
 use super::database::ORDER_42;
+use super::order::TradeNo;
 use super::wire::Http;
 use super::{ORDER, PRICE, PROVIDER, SHOPS, event};
-use crate::kernel::{NodeId, Rule, Span};
+use crate::kernel::{NodeId, Rare, Rule, Span};
 use crate::ledger::{Score, Settlement};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Machine, Slip, Stamp};
@@ -21,12 +24,27 @@ pub(super) struct Customer {
     /// The time between getting the provider's link and paying.
     pub(super) pays_after: Span,
     pub(super) returns: bool,
+    /// Whether of two payment pages only the later one is paid.
+    pub(super) abandons: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Browser {
     has_link: bool,
     tries: u8,
+    pages: Rare<Pages>,
+}
+
+/// The provider's pages that are open.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+struct Pages {
+    /// The payment that is being paid, if the browser has a link.
+    shown: TradeNo,
+    /// Whether a second click has had no answer yet.
+    awaits_link: bool,
+    /// The payment that comes next.
+    behind: Option<TradeNo>,
+    has_paid: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -75,10 +93,18 @@ impl Actor for Customer {
         cx: &mut Context,
     ) -> Rule {
         match message.get() {
-            None if message.get::<Submit>().is_some() => rule!(on_submit(browser, cx)),
+            None if message.get::<Submit>().is_some() => match cx.disk() {
+                Settlement::NotSubmitted => rule!(on_submit(browser, cx)),
+                _ => rule!(on_second_click(browser, cx)),
+            },
             _ if *cx.disk() != Settlement::Open => Rule("ignore"),
-            Some(Http::Link) if !browser.has_link => rule!(self.on_link(browser, cx)),
-            Some(Http::Receipt(is_paid)) => rule!(self.on_receipt(browser, *is_paid, cx)),
+            Some(Http::Link(no)) if !browser.has_link => rule!(self.on_link(browser, *no, cx)),
+            Some(Http::Link(no)) if browser.pages.0.awaits_link => {
+                rule!(self.on_second_link(browser, *no, cx))
+            }
+            Some(Http::Receipt(is_paid, no)) if *no == browser.pages.0.shown => {
+                rule!(self.on_receipt(browser, *is_paid, cx))
+            }
             _ => Rule("ignore"),
         }
     }
@@ -125,6 +151,18 @@ fn on_submit(browser: &mut Browser, cx: &mut Context) {
     try_next(browser, cx);
 }
 
+/// Sends the order again, to the other server.
+fn on_second_click(browser: &mut Browser, cx: &mut Context) {
+    cx.happens(event::CLICKS.of([]));
+    if *cx.disk() == Settlement::Open {
+        browser.pages.0.awaits_link = true;
+        return cx.send(SHOPS[1], Http::Order);
+    }
+    (browser.pages.0.has_paid, browser.tries) = (*cx.disk() == Settlement::Acknowledged, 1);
+    cx.save(Settlement::Open);
+    try_next(browser, cx);
+}
+
 /// Tries to order or to pay, or gives up.
 fn try_next(browser: &mut Browser, cx: &mut Context) {
     if browser.tries == MOST_TRIES {
@@ -133,7 +171,7 @@ fn try_next(browser: &mut Browser, cx: &mut Context) {
     }
     if browser.has_link {
         cx.happens(event::PAYS.of([]));
-        cx.send(PROVIDER, Http::Pay);
+        cx.send(PROVIDER, Http::Pay(browser.pages.0.shown));
     } else {
         cx.send(SHOPS[usize::from(browser.tries) % SHOPS.len()], Http::Order);
     }
@@ -142,23 +180,44 @@ fn try_next(browser: &mut Browser, cx: &mut Context) {
 }
 
 fn end(browser: &mut Browser, settlement: Settlement, cx: &mut Context) {
-    *browser = Browser::default();
+    let has_paid = std::mem::take(browser).pages.0.has_paid;
     cx.cancel_timer(Timer::Pay);
     cx.cancel_timer(Timer::AskAgain);
-    cx.save(settlement);
+    cx.save(if has_paid { Settlement::Acknowledged } else { settlement });
 }
 
 impl Customer {
     /// Opens the provider's page.
-    fn on_link(&self, browser: &mut Browser, cx: &mut Context) {
-        *browser = Browser { has_link: true, tries: 0 };
+    fn on_link(&self, browser: &mut Browser, shown: TradeNo, cx: &mut Context) {
+        let pages = Rare(Pages { shown, ..browser.pages.0 });
+        *browser = Browser { has_link: true, tries: 0, pages };
         cx.cancel_timer(Timer::AskAgain);
         cx.set_timer(Timer::Pay, self.pays_after);
     }
 
+    /// Opens the page of a second click, unless it is the same payment.
+    fn on_second_link(&self, browser: &mut Browser, no: TradeNo, cx: &mut Context) {
+        let pages = &mut browser.pages.0;
+        pages.awaits_link = false;
+        if no != pages.shown && self.abandons {
+            self.on_link(browser, no, cx);
+        } else if no != pages.shown {
+            pages.behind = Some(no);
+        }
+    }
+
     /// Sees the result, and follows the provider's redirect to the shop unless the tab is closed.
     fn on_receipt(&self, browser: &mut Browser, is_paid: bool, cx: &mut Context) {
-        end(browser, if is_paid { Settlement::Acknowledged } else { Settlement::Declined }, cx);
+        let Pages { awaits_link, behind, has_paid, .. } = browser.pages.0;
+        if awaits_link || behind.is_some() {
+            let pages = Pages { awaits_link, has_paid: has_paid || is_paid, ..Pages::default() };
+            *browser = Browser { pages: Rare(pages), ..Browser::default() };
+            cx.cancel_timer(Timer::Pay);
+            cx.set_timer(Timer::AskAgain, PATIENCE);
+            behind.into_iter().for_each(|no| self.on_link(browser, no, cx));
+        } else {
+            end(browser, if is_paid { Settlement::Acknowledged } else { Settlement::Declined }, cx);
+        }
         if is_paid && self.returns {
             cx.happens(event::RETURNS.of([]));
             cx.send(SHOPS[0], Http::Return);

@@ -1,10 +1,14 @@
 //! The shop's PostgreSQL as a node, with the tables `orders`, `events` and `parcels`. A row of `parcels` is a parcel that has left.
+//!
+//! A shop with an `inbox` reads it every minute. To leave out the readings that find nothing, the database wakes the servers in turn.
+
+use std::hash::{Hash, Hasher};
 
 use litemap::LiteMap;
 
 use super::order::Status;
-use super::wire::{Query, Response, Transaction};
-use super::{ORDER, PRICE, event, laws};
+use super::wire::{Query, Response, Transaction, Unread};
+use super::{ORDER, PRICE, SHOPS, event, laws};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::{Booked, Booking, Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
@@ -21,9 +25,15 @@ use crate::text::Text;
 /// `idle_in_transaction_session_timeout`
 const IDLE: Span = Span::s(10);
 
-pub(super) const ORDER_42: Text = Text::new("order 42", "订单 42");
+/// The time between two readings of the inbox.
+const POLL: Span = Span::s(60);
 
-pub(super) struct ShopDatabase;
+pub(super) const ORDER_42: Text = Text::new("order 42", "订单 42");
+const INBOX: Text = Text::new("inbox", "收件箱");
+
+pub(super) struct ShopDatabase {
+    pub(super) has_inbox: bool,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
@@ -66,13 +76,34 @@ impl Stored {
     }
 }
 
-/// A session has been idle in its transaction for too long.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Idle(Session);
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Timer {
+    /// A session has been idle in its transaction for too long.
+    Idle(Session),
+    /// It is this server's turn to read the inbox.
+    Poll(NodeId),
+}
 
-impl Timed for Idle {
+/// Leaves out the tag of `Idle`, for the released fingerprints.
+impl Hash for Timer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self {
+            Timer::Idle(session) => session.hash(state),
+            Timer::Poll(shop) => ("poll", shop).hash(state),
+        }
+    }
+}
+
+impl Timed for Timer {
     fn words(&self) -> TimerWords {
-        idle_in_transaction(self.0.0)
+        match self {
+            Timer::Idle(session) => idle_in_transaction(session.0),
+            Timer::Poll(_) => TimerWords::new(
+                "poll",
+                Text::new("inbox is read", "轮询收件箱"),
+                Text::new("The inbox at {it} is still not empty", "{it}的收件箱里还有回调"),
+            ),
+        }
     }
 }
 
@@ -90,18 +121,20 @@ type Context<'a, 'w> = Cx<'a, 'w, ShopDatabase>;
 impl Actor for ShopDatabase {
     type Memory = Memory;
     type Disk = Stored;
-    type Timer = Idle;
+    type Timer = Timer;
 
     fn new_disk(&self) -> Stored {
-        let tables = vec![
+        let mut tables = vec![
             Table::new("orders", &["id", "status"], &["id"]),
             Table::new("events", &["id"], &["id"]),
             Table::new("parcels", &["order_id"], &[]),
         ];
+        tables.extend(self.has_inbox.then(|| Table::new("inbox", &["id"], &["id"])));
         Stored { database: Database::new(tables, &[]), gone_back_from: None }
     }
 
     fn boot(&self, cx: &mut Context) -> Memory {
+        time_poll(cx);
         Memory { database: cx.disk().database.clone(), asked: LiteMap::new() }
     }
 
@@ -116,24 +149,31 @@ impl Actor for ShopDatabase {
         rule!(execute(memory, Session(from.0.into()), ticket, query, cx))
     }
 
-    fn on_timer(&self, memory: &mut Memory, Idle(session): Idle, cx: &mut Context) -> Rule {
-        rule!(close_idle(memory, session, cx))
+    fn on_timer(&self, memory: &mut Memory, timer: Timer, cx: &mut Context) -> Rule {
+        match timer {
+            Timer::Idle(session) => rule!(close_idle(memory, session, cx)),
+            Timer::Poll(shop) => rule!(wake(shop, cx)),
+        }
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let seen =
             |row: &[Value]| Row::new(Text::new("event", "回调记录"), format!("({})", row[0]));
         let slips = node.disk.slips().into_iter().map(|it| Row::new(it.label, it.value));
-        Glance::of([], slips.chain(node.disk.rows("events").map(seen)))
+        let stored = node.disk.rows("inbox").map(|row| Row::new(INBOX, format!("({})", row[0])));
+        Glance::of([], slips.chain(node.disk.rows("events").map(seen)).chain(stored))
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
         let mut items: Vec<Item> = node.disk.slips().into_iter().map(Item::Slip).collect();
         // Room for the damage, so that the card does not tell how the run ends.
         items.resize(items.len().max(3), Item::Space);
-        let ids: Vec<(Phrase, _)> = (node.disk.rows("events"))
-            .map(|row| (row[0].to_string().trim_matches('\'').into(), None))
-            .collect();
+        let ids_in = |table| -> Vec<(Phrase, _)> {
+            let id = |row: &[Value]| (row[0].to_string().trim_matches('\'').into(), None);
+            node.disk.rows(table).map(id).collect()
+        };
+        let ids = ids_in("events");
+        items.extend(self.has_inbox.then(|| Item::Queue(INBOX.into(), ids_in("inbox"))));
         items.extend((!ids.is_empty()).then(|| Item::Queue(phrase!("ids", "已处理"), ids)));
         Card::of([], items)
     }
@@ -148,6 +188,7 @@ impl Actor for ShopDatabase {
         let bookings = &mut score.books.payment(ORDER, PRICE).bookings;
         bookings.extend(node.disk.rows("parcels").map(|_| booking(Booked::Done)));
         bookings.extend(is_cancelled.then(|| booking(Booked::Refused)));
+        score.under_way |= node.disk.rows("inbox").next().is_some();
         score.claims.extend(node.disk.gone_back_from.map(|_| laws::GONE_BACK));
     }
 }
@@ -161,7 +202,7 @@ fn execute(
     cx: &mut Context,
 ) {
     let Memory { database, asked } = memory;
-    cx.cancel_timer(Idle(session));
+    cx.cancel_timer(Timer::Idle(session));
     asked.insert(session, ticket);
     let mut replies = Replies::new();
     if query.transaction != Transaction::Continues {
@@ -190,7 +231,7 @@ fn reply(memory: &mut Memory, replies: Replies, cx: &mut Context) {
     save(memory.database.durable(), cx);
     for (session, reply) in replies {
         if memory.database.is_idle_in_transaction(session) {
-            cx.set_timer(Idle(session), IDLE);
+            cx.set_timer(Timer::Idle(session), IDLE);
         }
         if let Some(ticket) = memory.asked.remove(&session) {
             connection::send(NodeId(session.0 as u8), ticket, Response::Sql(reply), cx);
@@ -219,5 +260,23 @@ fn save(database: Database, cx: &mut Context) {
     }
     if new != old {
         cx.save(new);
+        time_poll(cx);
     }
+}
+
+/// Lets the timer for the inbox run while that has rows.
+fn time_poll(cx: &mut Context) {
+    let timers = SHOPS.map(Timer::Poll);
+    if cx.disk().rows("inbox").next().is_none() {
+        let running = timers.into_iter().find(|timer| cx.is_set(timer.clone()));
+        running.into_iter().for_each(|timer| cx.cancel_timer(timer));
+    } else if !timers.into_iter().any(|timer| cx.is_set(timer)) {
+        cx.set_timer(Timer::Poll(SHOPS[0]), POLL);
+    }
+}
+
+/// Has a server read the inbox. The other one is next.
+fn wake(shop: NodeId, cx: &mut Context) {
+    cx.send(shop, Unread);
+    cx.set_timer(Timer::Poll(SHOPS[usize::from(shop == SHOPS[0])]), POLL);
 }

@@ -6,6 +6,8 @@ use crate::text::Text;
 verbs! {
     SUBMITS "submits" "orders" "下单" []
         "{who} begins the checkout" "{who}开始结账";
+    CLICKS "clicks-again" "clicks again" "再点一次" []
+        "{who} sends the same order once more" "{who}把同一个订单又提交了一次";
     PAYS "pays" "pays" "付款" []
         "{who} begins to pay 100.00" "{who}发起 100.00 的支付";
     RETURNS "returns" "returns" "返回商户" []
@@ -14,6 +16,10 @@ verbs! {
         "{who} gives up, and leaves" "{who}放弃了，就此离开";
     CHARGES "charges" "takes 100.00" "收款 100.00" []
         "{who} takes the money for order 42" "{who}收到了订单 42 的款项";
+    CHARGES_AGAIN "charges-again" "takes 100.00 again" "再次收款 100.00" []
+        "{who} takes the money for order 42 a second time" "{who}第二次收到了订单 42 的款项";
+    EXPIRES "expires" "payment expires" "交易过期" []
+        "{who} ends a payment that nobody has paid" "{who}结束了一笔无人支付的交易";
     NOTIFIES "notifies" "notifies" "发出回调" ["attempt"]
         "{who} notifies the shop (attempt {attempt} of 16)" "{who}回调商户（第 {attempt} 次，最多 16 次）";
     IGNORES "ignores" "200 too late" "应答超时" ["attempt"]

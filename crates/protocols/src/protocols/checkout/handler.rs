@@ -4,8 +4,9 @@
 
 use super::ORDER;
 use super::notification::{Attempt, Notification};
-use super::order::{Status, Trade};
+use super::order::{Status, Trade, TradeNo};
 use super::wire::Api;
+use crate::kernel::Rare;
 use crate::sql::{Change, Condition, Locking, Statement};
 
 /// A shop's choices between mistakes and cures.
@@ -20,6 +21,11 @@ pub(super) struct Shop {
     pub(super) early: Early,
     /// Whether it answers 200 before the work.
     pub(super) answers_first: bool,
+    /// Whether it only stores a notification before the 200, and works from the table.
+    pub(super) has_inbox: bool,
+    pub(super) attempts: Attempts,
+    /// Whether “expired” cancels an order whatever its status.
+    pub(super) expiry_cancels: bool,
     /// Whether it closes the payment before it cancels the order.
     pub(super) closes: bool,
     /// Whether it refunds a payment for a cancelled order at once.
@@ -27,6 +33,15 @@ pub(super) struct Shop {
     /// Whether it asks the provider about open orders.
     pub(super) asks: bool,
     pub(super) reconciles: bool,
+}
+
+/// The payment for an order that is submitted again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Attempts {
+    OnePayment,
+    /// A new one, once the old one is closed.
+    CloseOld,
+    NewPayment,
 }
 
 /// The way to make an order paid.
@@ -67,6 +82,7 @@ pub(super) enum Task {
     Ask,
     Expire,
     Reconcile,
+    Inbox,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -88,6 +104,12 @@ pub(super) enum Step {
     Fail,
     /// Stores the notification's id in Redis, outside any transaction.
     SetId(Notification),
+    /// Adds the notification to the inbox.
+    Store(Notification),
+    /// Reads the inbox.
+    Look,
+    /// Deletes a handled notification from the inbox.
+    Forget(Notification),
 }
 
 /// The step after a transaction.
@@ -96,6 +118,7 @@ pub(super) enum Then {
     Call(Api),
     Done,
     Fail,
+    Look,
 }
 
 /// The result of a step.
@@ -105,6 +128,8 @@ pub(super) enum Heard {
     Changed(bool),
     Order(Option<Status>),
     Payment(Trade),
+    /// The first notification in the inbox.
+    Stored(Option<Notification>),
 }
 
 /// A task in progress.
@@ -115,9 +140,21 @@ pub(super) struct Work {
     /// The provider's last word on the payment.
     pub(super) trade: Trade,
     pub(super) in_transaction: bool,
+    /// The notification that it has taken from the inbox.
+    pub(super) taken: Rare<Option<Notification>>,
 }
 
 impl Work {
+    /// Returns the notification that it handles.
+    pub(super) fn notification(self) -> Option<Notification> {
+        if let Task::Notification(attempt) = self.task { Some(attempt.of) } else { self.taken.0 }
+    }
+
+    /// Returns the payment that it is about.
+    fn no(self) -> TradeNo {
+        self.notification().map_or(TradeNo::First, |of| of.no)
+    }
+
     /// Commits, if there is anything to commit.
     fn done(self) -> Step {
         if self.in_transaction { Step::Commit(Then::Done) } else { Step::Done }
@@ -135,6 +172,7 @@ impl From<Then> for Step {
             Then::Call(api) => Step::Call(api),
             Then::Done => Step::Done,
             Then::Fail => Step::Fail,
+            Then::Look => Step::Look,
         }
     }
 }
@@ -143,27 +181,58 @@ impl Shop {
     pub(super) fn begin(self, task: Task) -> Work {
         let (step, trade) = match task {
             Task::Order => (Step::AddOrder, Trade::Unknown),
-            Task::Notification(Attempt { of, .. }) if self.remembers.is_some() => {
-                (Step::Remember, of.trade)
-            }
-            Task::Notification(Attempt { of, .. }) if self.uses_redis => {
-                (Step::SetId(of), of.trade)
-            }
-            Task::Notification(Attempt { of, .. }) => (self.believe(of.trade), of.trade),
-            Task::Return => (Step::Call(Api::Query), Trade::Unknown),
+            Task::Notification(Attempt { of, .. }) if self.has_inbox => (Step::Store(of), of.trade),
+            Task::Notification(Attempt { of, .. }) => (self.handle(of), of.trade),
+            Task::Inbox => (Step::Look, Trade::Unknown),
+            Task::Return => (Step::Call(Api::Query(TradeNo::First)), Trade::Unknown),
             Task::Ask | Task::Expire => (Step::Read(Locking::No), Trade::Unknown),
             Task::Reconcile => (Step::Call(Api::Statement), Trade::Unknown),
         };
-        Work { task, step, trade, in_transaction: false }
+        Work { task, step, trade, in_transaction: false, taken: Rare(None) }
     }
 
-    /// Returns the step after the one that has just ended.
-    pub(super) fn next(self, work: Work, heard: Heard) -> Step {
-        let commits_first = self.early == Early::CommitFirst;
+    /// Returns the first step of the work for a notification.
+    fn handle(self, of: Notification) -> Step {
+        match self.remembers {
+            Some(_) => Step::Remember,
+            None if self.uses_redis => Step::SetId(of),
+            None => self.believe(of.trade),
+        }
+    }
+
+    /// Goes on after the step that has just ended. A notification leaves the inbox only when its work is done.
+    pub(super) fn after(self, work: Work, heard: Heard) -> Work {
+        let step = match (work.step, heard) {
+            (Step::Store(_), Heard::Changed(true)) => Step::Commit(Then::Done),
+            (Step::Store(_), _) => work.undo(Then::Done),
+            (Step::Look, Heard::Stored(Some(of))) => {
+                return Work {
+                    step: self.handle(of),
+                    trade: of.trade,
+                    taken: Rare(Some(of)),
+                    ..work
+                };
+            }
+            (Step::Forget(_), _) => Step::Commit(Then::Look),
+            _ => self.next(work, heard),
+        };
+        match (step, work.taken.0) {
+            (Step::Done, Some(of)) => Work { step: Step::Forget(of), ..self.begin(Task::Inbox) },
+            _ => Work { step, ..work },
+        }
+    }
+
+    fn next(self, work: Work, heard: Heard) -> Step {
+        let (commits_first, create) =
+            (self.early == Early::CommitFirst, Api::Create(TradeNo::First));
         match (work.step, heard) {
-            (Step::AddOrder, Heard::Changed(false)) => work.undo(Then::Call(Api::Create)),
-            (Step::AddOrder, _) if commits_first => Step::Commit(Then::Call(Api::Create)),
-            (Step::AddOrder, _) => Step::Call(Api::Create),
+            (Step::AddOrder, Heard::Changed(false)) => work.undo(Then::Call(match self.attempts {
+                Attempts::OnePayment => create,
+                Attempts::CloseOld => Api::Close(TradeNo::First),
+                Attempts::NewPayment => Api::Create(TradeNo::Second),
+            })),
+            (Step::AddOrder, _) if commits_first => Step::Commit(Then::Call(create)),
+            (Step::AddOrder, _) => Step::Call(create),
             (Step::Remember | Step::SetId(_), Heard::Changed(false)) => work.undo(Then::Done),
             (Step::Remember | Step::SetId(_), _) => self.believe(work.trade),
             (Step::Pack, _) => Step::Set(Status::Paid),
@@ -184,6 +253,7 @@ impl Shop {
         match trade {
             Trade::Paid if self.completion == Completion::CheckFirst => Step::Read(Locking::No),
             Trade::Paid => Step::Set(Status::Paid),
+            Trade::Expired => Step::Set(Status::Cancelled),
             _ if self.older == Older::AskProvider => Step::Read(Locking::ForUpdate),
             _ => Step::Set(Status::Processing),
         }
@@ -191,7 +261,7 @@ impl Shop {
 
     /// Decides about an order that the provider has the money for.
     fn on_paid_order(self, work: Work, status: Option<Status>) -> Step {
-        let refund = work.undo(Then::Call(Api::Refund));
+        let refund = work.undo(Then::Call(Api::Refund(work.no())));
         match status {
             Some(Status::Open | Status::Processing)
                 if self.completion == Completion::CheckFirst =>
@@ -208,27 +278,39 @@ impl Shop {
 
     /// Decides about an order that is not known to be paid.
     fn on_order(self, work: Work, status: Status) -> Step {
+        let query = Step::Call(Api::Query(work.no()));
         match (work.task, status) {
             (_, Status::Cancelled | Status::Refunded) => work.done(),
-            (Task::Notification(_), _) => Step::Call(Api::Query),
-            (Task::Expire, Status::Open) if self.closes => Step::Call(Api::Close),
+            _ if work.notification().is_some() => query,
+            (Task::Expire, Status::Open) if self.closes => Step::Call(Api::Close(TradeNo::First)),
             (Task::Expire, Status::Open) => Step::Set(Status::Cancelled),
-            (_, Status::Open | Status::Processing) if self.asks => Step::Call(Api::Query),
+            (_, Status::Open | Status::Processing) if self.asks => query,
             _ => work.done(),
         }
     }
 
     fn on_payment(self, work: Work, api: Api, trade: Trade) -> Step {
-        let is_notified = matches!(work.task, Task::Notification(_));
+        let is_notified = work.notification().is_some();
         match (api, trade) {
-            (Api::Create, _) if work.in_transaction => Step::Finish,
-            (Api::Close, Trade::Closed | Trade::Unknown) => Step::Set(Status::Cancelled),
-            (Api::Close, Trade::Paid) if self.asks => self.believe(trade),
-            (Api::Query, Trade::Processing) if is_notified => Step::Set(Status::Processing),
+            (Api::Create(_), _) if work.in_transaction => Step::Finish,
+            (Api::Close(_), Trade::Closed | Trade::Expired) if work.task == Task::Order => {
+                Step::Call(Api::Create(TradeNo::Second))
+            }
+            // The old payment is paid, or the first request has yet to create it.
+            (Api::Close(old), _) if work.task == Task::Order => Step::Call(Api::Create(old)),
+            (Api::Close(no), Trade::Closed | Trade::Expired | Trade::Unknown) => {
+                if no == TradeNo::First && self.attempts != Attempts::OnePayment {
+                    Step::Call(Api::Close(TradeNo::Second))
+                } else {
+                    Step::Set(Status::Cancelled)
+                }
+            }
+            (Api::Close(_), Trade::Paid) if self.asks => self.believe(trade),
+            (Api::Query(_), Trade::Processing) if is_notified => Step::Set(Status::Processing),
             // After a notification that is out of date, “paid” has its own.
-            (Api::Query, Trade::Paid) if !is_notified => self.believe(trade),
+            (Api::Query(_), Trade::Paid) if !is_notified => self.believe(trade),
             (Api::Statement, Trade::Paid) => Step::Read(Locking::No),
-            (Api::Refund, _) => Step::Set(Status::Refunded),
+            (Api::Refund(_), _) => Step::Set(Status::Refunded),
             _ => work.done(),
         }
     }
@@ -240,12 +322,18 @@ impl Shop {
         Some(match work.step {
             Step::AddOrder => Statement::Insert("orders", vec![id.into(), Status::Open.value()]),
             Step::Remember => {
-                let Task::Notification(attempt) = work.task else { return None };
-                Statement::Insert("events", vec![self.remembers?(attempt.of).as_str().into()])
+                let key = self.remembers?(work.notification()?);
+                Statement::Insert("events", vec![key.as_str().into()])
+            }
+            Step::Store(of) => Statement::Insert("inbox", vec![of.id().as_str().into()]),
+            Step::Look => Statement::Select("inbox", Vec::new(), Locking::No),
+            Step::Forget(of) => {
+                Statement::Delete("inbox", vec![Condition::Is("id", of.id().as_str().into())])
             }
             Step::Read(locking) => Statement::Select("orders", order, locking),
             Step::Set(status) => {
-                order.extend(self.guard(status));
+                let is_expiry = work.notification().is_some_and(|of| of.trade == Trade::Expired);
+                order.extend(self.guard(status).filter(|_| !(is_expiry && self.expiry_cancels)));
                 Statement::Update("orders", vec![Change::To("status", status.value())], order)
             }
             Step::Ship => Statement::Insert("parcels", vec![id.into()]),

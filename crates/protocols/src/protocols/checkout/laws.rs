@@ -11,6 +11,10 @@ pub const LAWS: [Law; 4] = [
     Law::A_STATUS_NEVER_GOES_BACK,
 ];
 
+/// The arena's laws. The length of [`LAWS`] is a part of its released type.
+pub(super) const ALL_LAWS: [Law; 5] =
+    [LAWS[0], LAWS[1], LAWS[2], LAWS[3], Law::A_PURCHASE_IS_PAID_ONCE];
+
 pub(super) const GONE_BACK: Claim =
     Claim { lane: DATABASE, kind: Claimed::Breaks(3), whose: DATABASE };
 
@@ -65,6 +69,24 @@ impl Law {
         },
     };
 
+    #[doc(hidden)]
+    pub const A_PURCHASE_IS_PAID_ONCE: Law = Law {
+        name: "a_purchase_is_paid_once",
+        title: Text::new("A purchase is paid once", "一次购买只付一次款"),
+        sentence: Text::new(
+            "A purchase is paid once, or the surplus is refunded.",
+            "一次购买只付一次款，多付的必须退回。",
+        ),
+        breach: Text::new("paid twice", "重复支付"),
+        rests_on_clocks: false,
+        is_of_the_end: false,
+        facts: |score, over| {
+            // A refund can come for as long as somebody means to send anything.
+            let is_final = over || !score.under_way;
+            each(score, |it| Fact::new(it.id, times_paid(it), times_paid(it) > 1 && is_final))
+        },
+    };
+
     pub const A_STATUS_NEVER_GOES_BACK: Law = Law {
         name: "a_status_never_goes_back",
         title: Text::new("An order’s status never goes back", "订单状态不会倒退"),
@@ -85,7 +107,11 @@ impl Law {
 }
 
 pub(super) fn is_paid(order: &Payment) -> bool {
-    order.booked(Booked::Done).any(|it| it.at == PROVIDER)
+    times_paid(order) > 0
+}
+
+pub(super) fn times_paid(order: &Payment) -> u32 {
+    order.booked(Booked::Done).filter(|it| it.at == PROVIDER).count() as u32
 }
 
 pub(super) fn parcels(order: &Payment) -> u32 {

@@ -5,7 +5,7 @@
 //! it stays unpaid. `handler` has the shop's code with all its mistakes, and `provider` the sources of the provider's rules.
 //!
 //! # What is not modelled
-//! Signatures, amounts, a payment that fails after it has begun, and a second payment or order for one purchase. The job's times
+//! Signatures, amounts, a payment that fails after it has begun, a third payment, and a second order for one purchase. The job's times
 //! count from its own start. It asks the provider once and reads one statement, where a real one would repeat both.
 
 mod customer;
@@ -37,7 +37,8 @@ use crate::text::Text;
 
 use customer::Customer;
 use database::ShopDatabase;
-use handler::{Shop, Task};
+use handler::{Attempts, Shop, Task};
+use laws::ALL_LAWS;
 pub use laws::LAWS;
 use provider::Provider;
 use server::Server;
@@ -52,7 +53,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[shops::DESCRIPTORS];
 pub static ARENA: Arena = Arena {
     id: "checkout",
     title: Text::new("Checkout: the provider’s notification of a payment", "收银台：支付回调"),
-    laws: &LAWS,
+    laws: &ALL_LAWS,
     verbs: &event::VERBS,
     payment: Text::new("Order {id}", "订单 {id}"),
     account: Text::new("{owner}", "{owner}"),
@@ -87,6 +88,7 @@ const RECONCILE_AFTER: Span = Span::s(25 * 3600);
 fn outcome(order: &Payment) -> Outcome {
     let has_ended_at = |place| order.booked(Booked::Refused).any(|it| it.at == place);
     let (text, is_bad) = match (laws::is_paid(order), laws::parcels(order)) {
+        _ if laws::times_paid(order) > 1 => (Text::new("paid twice", "支付了两次"), true),
         (_, 2) => (Text::new("shipped twice", "发货两次"), true),
         (_, 3..) => (Text::new("shipped {times} times", "发货 {times} 次"), true),
         (true, 1) => (Text::new("paid and shipped", "已支付，已发货"), false),
@@ -110,26 +112,32 @@ fn open(settings: &Settings, shop: Shop, returns: bool) -> Simulation {
         shop.reconciles.then_some((Task::Reconcile, RECONCILE_AFTER)),
     ];
     let server = |rounds| Server { shop, rounds };
-    let customer = Customer { pays_after: settings.time_of(&words::PAYS_AFTER), returns };
+    let customer = Customer {
+        pays_after: settings.time_of(&words::PAYS_AFTER),
+        returns,
+        abandons: settings.is_at(&words::TWO_PAGES, "pays-the-later"),
+    };
     let provider = Provider {
         takes_two_steps: settings.is_at(&words::PAYMENT, "in-two-steps"),
         makes_two_events: settings.is_at(&words::EVENTS, "two"),
+        expires: shop.attempts != Attempts::OnePayment,
     };
     let mut members = vec![
         Member::new("phone", Role::Gateway, customer),
         Member::new("provider", Role::Bank, provider),
         Member::new("shop-a", Role::Worker, server(Vec::new())),
         Member::new("shop-b", Role::Worker, server(Vec::new())),
-        Member::new("database", Role::Bank, ShopDatabase),
+        Member::new("database", Role::Bank, ShopDatabase { has_inbox: shop.has_inbox }),
         Member::new("job", Role::Server, server(rounds.into_iter().flatten().collect())),
     ];
     members.extend(shop.uses_redis.then(|| Member::new("redis", Role::Server, redis::Redis)));
     let commands = vec![(CUSTOMER, Message::new(Submit(Text::new("order", "订单"), ORDER)))];
-    Simulation::new(System::new(settings, &LAWS, members, commands, |from, to| {
+    let system = System::new(settings, &ALL_LAWS, members, commands, |from, to| {
         if [from, to].iter().any(|end| end.name == "database" || end.name == "redis") {
             Link { delivery: Delivery::Fifo, latency: (Span::ms(1), Span::ms(2)) }
         } else {
             Link { delivery: Delivery::Unordered, latency: (Span::ms(20), Span::ms(40)) }
         }
-    }))
+    });
+    Simulation::new(system.repeating())
 }

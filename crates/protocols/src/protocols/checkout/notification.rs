@@ -1,8 +1,8 @@
 //! The provider's notification of a change, and the attempts to deliver it.
 
-use super::ORDER;
-use super::order::Trade;
+use super::order::{Trade, TradeNo};
 use crate::protocols::wording::{Phrase, phrase};
+use crate::sql::Value;
 
 /// The news that a payment has a new state. Stripe calls it an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -10,6 +10,7 @@ pub(super) struct Notification {
     pub(super) trade: Trade,
     /// Whether it tells of the same change as another one, under an id of its own.
     pub(super) is_second: bool,
+    pub(super) no: TradeNo,
 }
 
 /// One HTTP request with a notification. Its answer comes on the same connection, and so counts for no other attempt.
@@ -21,9 +22,22 @@ pub(super) struct Attempt {
 }
 
 impl Notification {
-    /// Returns its name in scripts: `paid`, or `paid_2`.
+    /// Returns its name in scripts: `paid`, or `paid_2`. Those of a second attempt end with `-2`.
     pub(super) fn name(self) -> String {
-        format!("{}{}", self.trade.word().en, if self.is_second { "_2" } else { "" })
+        let event = if self.is_second { "_2" } else { "" };
+        format!("{}{event}{}", self.trade.word().en, self.no.suffix())
+    }
+
+    /// Finds the notification that has this id in a table.
+    pub(super) fn stored_as(id: &Value) -> Option<Notification> {
+        let kinds = [
+            (Trade::Processing, false),
+            (Trade::Paid, false),
+            (Trade::Paid, true),
+            (Trade::Expired, false),
+        ];
+        let of = |no| kinds.map(|(trade, is_second)| Notification { trade, is_second, no });
+        TradeNo::ALL.into_iter().flat_map(of).find(|it| Value::from(it.id().as_str()) == *id)
     }
 
     /// Returns its id, which every attempt repeats.
@@ -33,15 +47,19 @@ impl Notification {
 
     /// Returns the payment and its new state, which all notifications of one change share.
     pub(super) fn object_and_type(self) -> String {
-        format!("{ORDER}_{}", self.trade.word().en)
+        format!("{}_{}", self.no, self.trade.word().en)
     }
 
     pub(super) fn label(self) -> Phrase {
         let state = Phrase::from(self.trade.word());
-        if self.is_second {
+        let label = if self.is_second {
             phrase!("“{}” #2", "通知“{}”#2", state)
         } else {
             phrase!("“{}”", "通知“{}”", state)
+        };
+        match self.no {
+            TradeNo::First => label,
+            no => phrase!("{} of {}", "{}（{}）", label, no.to_string()),
         }
     }
 }

@@ -1,5 +1,9 @@
 //! An order's status at the shop, and its payment's state at the provider.
 
+use std::fmt;
+use std::hash::{Hash, Hasher};
+
+use crate::kernel::Rare;
 use crate::protocols::card::Stamp;
 use crate::sql::Value;
 use crate::text::Text;
@@ -55,6 +59,35 @@ impl Status {
     }
 }
 
+/// The shop's number for a payment, WeChat Pay's `out_trade_no`. A second attempt at an order has one of its own.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum TradeNo {
+    #[default]
+    First,
+    Second,
+}
+
+impl TradeNo {
+    pub(super) const ALL: [TradeNo; 2] = [TradeNo::First, TradeNo::Second];
+
+    /// Returns what it adds to the order's number, and to other names.
+    pub(super) fn suffix(self) -> &'static str {
+        if self == TradeNo::First { "" } else { "-2" }
+    }
+}
+
+impl Hash for TradeNo {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        Rare(self.suffix()).hash(state);
+    }
+}
+
+impl fmt::Display for TradeNo {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", super::ORDER, self.suffix())
+    }
+}
+
 /// The state of a payment at the provider.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Trade {
@@ -67,6 +100,8 @@ pub(super) enum Trade {
     Paid,
     Closed,
     Refunded,
+    /// Nobody has paid it in time.
+    Expired,
 }
 
 impl Trade {
@@ -78,6 +113,7 @@ impl Trade {
             Trade::Paid => Text::new("paid", "已支付"),
             Trade::Closed => Text::new("closed", "已关闭"),
             Trade::Refunded => Text::new("refunded", "已退款"),
+            Trade::Expired => Text::new("expired", "已过期"),
         }
     }
 
@@ -85,7 +121,7 @@ impl Trade {
         match self {
             Trade::Unknown | Trade::Unpaid | Trade::Processing => Stamp::Open,
             Trade::Paid => Stamp::Done,
-            Trade::Closed | Trade::Refunded => Stamp::Refused,
+            Trade::Closed | Trade::Refunded | Trade::Expired => Stamp::Refused,
         }
     }
 }

@@ -5,6 +5,7 @@
 //! - One change can make two notifications with different ids. Only their object and type are the same.
 //! - Only a 2xx ends its attempts.
 //! - A payment may be `processing` before it succeeds, and each state has its notification.
+//! - A Checkout Session that nobody pays stays payable for [`PAYABLE`]. Then it expires, with a notification.
 //!
 //! From WeChat Pay's documentation, 支付回调和查单实现指引, 支付成功回调通知 and 关闭订单:
 //! - The waits between attempts, [`WAITS`], after which it gives up. Stripe tries for three days, at times that it does not name.
@@ -16,10 +17,10 @@
 //! paid again, and a second full refund refused. Unlike both, this provider refunds at once, and sends no notification of it.
 
 use super::notification::{Attempt, Notification};
-use super::order::Trade;
+use super::order::{Trade, TradeNo};
 use super::wire::{Api, Http, Response};
 use super::{CUSTOMER, ORDER, PRICE, SHOPS, event};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use crate::kernel::{Dated, NodeId, Rare, Rule, Span};
 use crate::ledger::{Account, Booked, Booking, Cents, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Item, Slip, Stamp};
@@ -39,6 +40,9 @@ const DEADLINE: Span = Span::s(5);
 /// The time for which a payment is processing.
 const PROCESSING: Span = Span::s(2);
 
+/// The time for which an unpaid payment can be paid.
+const PAYABLE: Span = Span::s(24 * 3600);
+
 const FUNDS: Cents = Cents::whole(500);
 
 pub(super) struct Provider {
@@ -46,6 +50,8 @@ pub(super) struct Provider {
     pub(super) takes_two_steps: bool,
     /// Whether “paid” comes as two notifications with different ids.
     pub(super) makes_two_events: bool,
+    /// Whether an unpaid payment expires. That matters only where an order can have two.
+    pub(super) expires: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -53,6 +59,7 @@ pub(super) struct Records {
     trade: Trade,
     /// Each notification, and what has become of it.
     notifications: Vec<(Notification, Delivery)>,
+    second: Rare<Trade>,
 }
 
 impl Dated for Records {}
@@ -66,15 +73,24 @@ enum Delivery {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Timer {
-    Processed,
+    Processed(TradeNo),
     NotifyAgain(Notification),
+    Expiry(TradeNo),
 }
 
 impl Timed for Timer {
     fn words(&self) -> TimerWords {
         match self {
-            Timer::Processed => TimerWords::new(
-                "processed",
+            Timer::Expiry(no) => TimerWords::new(
+                &format!("expiry{}", no.suffix()),
+                Text::new("payment expires", "交易过期"),
+                Text::new(
+                    "A payment at {it} has been unpaid for a day",
+                    "{it}的一笔交易一整天都没有支付",
+                ),
+            ),
+            Timer::Processed(no) => TimerWords::new(
+                &format!("processed{}", no.suffix()),
                 Text::new("money arrives", "款项到账"),
                 Text::new("The money arrives at {it}", "款项到达 {it}"),
             ),
@@ -106,8 +122,11 @@ impl Actor for Provider {
     }
 
     fn boot(&self, cx: &mut Context) -> Interrupted {
-        if cx.disk().trade == Trade::Processing {
-            cx.set_timer(Timer::Processed, PROCESSING);
+        for no in TradeNo::ALL {
+            if cx.disk().trade(no) == Trade::Processing {
+                cx.set_timer(Timer::Processed(no), PROCESSING);
+            }
+            self.time_expiry(no, cx);
         }
         let mut interrupted = Vec::new();
         for (of, delivery) in cx.disk().notifications.clone() {
@@ -127,16 +146,17 @@ impl Actor for Provider {
         cx: &mut Context,
     ) -> Rule {
         match (message.get(), connection::read(message)) {
-            (Some(Http::Pay), _) => rule!(self.on_pay(cx)),
+            (Some(Http::Pay(no)), _) => rule!(self.on_pay(*no, cx)),
             (Some(Http::Answer(attempt, true)), _) => rule!(on_answer(interrupted, *attempt, cx)),
-            (_, Some((ticket, api))) => rule!(serve(from, ticket, *api, cx)),
+            (_, Some((ticket, api))) => rule!(self.serve(from, ticket, *api, cx)),
             _ => Rule("ignore"),
         }
     }
 
     fn on_timer(&self, interrupted: &mut Interrupted, timer: Timer, cx: &mut Context) -> Rule {
         match timer {
-            Timer::Processed => rule!(self.take_money(cx)),
+            Timer::Processed(no) => rule!(self.take_money(no, cx)),
+            Timer::Expiry(no) => rule!(self.expire(no, cx)),
             Timer::NotifyAgain(of) => {
                 interrupted.retain(|other| *other != of);
                 rule!(notify(of, cx))
@@ -153,28 +173,52 @@ impl Actor for Provider {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        let (taken, state) = match node.disk.trade {
-            Trade::Paid => (PRICE, Some(Booked::Done)),
-            Trade::Refunded => (Cents(0), Some(Booked::Refused)),
-            _ => (Cents(0), None),
-        };
+        let taken = Cents(PRICE.0 * node.disk.times_paid() as i64);
+        let states = TradeNo::ALL.into_iter().filter_map(|no| match node.disk.trade(no) {
+            Trade::Paid => Some(Booked::Done),
+            Trade::Refunded => Some(Booked::Refused),
+            _ => None,
+        });
         score.under_way |=
             node.disk.notifications.iter().any(|it| matches!(it.1, Delivery::Attempts(_)));
         score.books.opening = FUNDS;
         score.books.accounts.push(Account { owner: "alice", balance: Cents(FUNDS.0 - taken.0) });
         score.books.accounts.push(Account { owner: "shop", balance: taken });
-        let booking = state.map(|state| Booking { at: node.id, amount: PRICE, state });
-        score.books.payment(ORDER, PRICE).bookings.extend(booking);
+        let bookings = states.map(|state| Booking { at: node.id, amount: PRICE, state });
+        score.books.payment(ORDER, PRICE).bookings.extend(bookings);
     }
 }
 
 impl Records {
+    fn trade(&self, no: TradeNo) -> Trade {
+        if no == TradeNo::First { self.trade } else { self.second.0 }
+    }
+
+    fn with(&self, no: TradeNo, trade: Trade) -> Records {
+        match no {
+            TradeNo::First => Records { trade, ..self.clone() },
+            TradeNo::Second => Records { second: Rare(trade), ..self.clone() },
+        }
+    }
+
+    fn times_paid(&self) -> usize {
+        TradeNo::ALL.into_iter().filter(|no| self.trade(*no) == Trade::Paid).count()
+    }
+
     fn delivery(&self, of: Notification) -> Option<Delivery> {
         self.notifications.iter().find(|it| it.0 == of).map(|it| it.1)
     }
 
     fn slips(&self) -> impl Iterator<Item = Slip> {
-        let payment = Slip::new(super::database::ORDER_42, self.trade.word(), self.trade.stamp());
+        let payment = |no: TradeNo| {
+            let trade = Some(self.trade(no)).filter(|trade| *trade != Trade::Unknown)?;
+            let (label, is_surplus) = match no {
+                TradeNo::First => (super::database::ORDER_42, false),
+                TradeNo::Second => (Text::new("order 42-2", "订单 42-2"), self.times_paid() > 1),
+            };
+            let stamp = if is_surplus { Stamp::Wrong } else { trade.stamp() };
+            Some(Slip::new(label, trade.word(), stamp).about(ORDER))
+        };
         let notification = |(of, delivery): &(Notification, Delivery)| {
             let (value, stamp) = match delivery {
                 Delivery::Attempts(made) => (phrase!("attempt {}", "第 {} 次", made), Stamp::Open),
@@ -183,54 +227,95 @@ impl Records {
             };
             Slip::new(of.label(), value, stamp)
         };
-        let payment = (self.trade != Trade::Unknown).then_some(payment.about(ORDER));
-        payment.into_iter().chain(self.notifications.iter().map(notification))
+        let payments = TradeNo::ALL.into_iter().filter_map(payment);
+        payments.chain(self.notifications.iter().map(notification))
     }
 }
 
 impl Provider {
     /// Lets the customer pay, once, unless the payment is closed.
-    fn on_pay(&self, cx: &mut Context) {
-        match cx.disk().trade {
+    fn on_pay(&self, no: TradeNo, cx: &mut Context) {
+        match cx.disk().trade(no) {
             Trade::Unpaid if self.takes_two_steps => {
-                let due = self.enter_with_news(Trade::Processing, cx);
-                cx.set_timer(Timer::Processed, PROCESSING);
+                let due = self.enter_with_news(no, Trade::Processing, cx);
+                cx.set_timer(Timer::Processed(no), PROCESSING);
                 due.into_iter().for_each(|of| notify(of, cx));
             }
-            Trade::Unpaid => self.take_money(cx),
+            Trade::Unpaid => self.take_money(no, cx),
             Trade::Processing => {}
-            Trade::Paid | Trade::Refunded => cx.send(CUSTOMER, Http::Receipt(true)),
-            Trade::Unknown | Trade::Closed => {
+            Trade::Paid | Trade::Refunded => cx.send(CUSTOMER, Http::Receipt(true, no)),
+            Trade::Unknown | Trade::Closed | Trade::Expired => {
                 cx.happens(event::DECLINES.of([]));
-                cx.send(CUSTOMER, Http::Receipt(false));
+                cx.send(CUSTOMER, Http::Receipt(false, no));
             }
         }
     }
 
     /// Books the payment, and tells the customer and the shop.
-    fn take_money(&self, cx: &mut Context) {
-        let due = self.enter_with_news(Trade::Paid, cx);
-        cx.happens(event::CHARGES.of([]));
+    fn take_money(&self, no: TradeNo, cx: &mut Context) {
+        let due = self.enter_with_news(no, Trade::Paid, cx);
+        let is_surplus = cx.disk().times_paid() > 1;
+        cx.happens(if is_surplus { &event::CHARGES_AGAIN } else { &event::CHARGES }.of([]));
         due.into_iter().for_each(|of| notify(of, cx));
-        cx.send(CUSTOMER, Http::Receipt(true));
+        cx.send(CUSTOMER, Http::Receipt(true, no));
+    }
+
+    /// Ends a payment that nobody has paid, and tells the shop.
+    fn expire(&self, no: TradeNo, cx: &mut Context) {
+        let due = self.enter_with_news(no, Trade::Expired, cx);
+        cx.happens(event::EXPIRES.of([]));
+        due.into_iter().for_each(|of| notify(of, cx));
     }
 
     /// Saves a new state, together with the duty to notify of it. Returns the new notifications.
-    fn enter_with_news(&self, trade: Trade, cx: &mut Context) -> Vec<Notification> {
-        let mut due = vec![Notification { trade, is_second: false }];
+    fn enter_with_news(&self, no: TradeNo, trade: Trade, cx: &mut Context) -> Vec<Notification> {
+        let mut due = vec![Notification { trade, is_second: false, no }];
         if self.makes_two_events && trade == Trade::Paid {
-            due.push(Notification { trade, is_second: true });
+            due.push(Notification { trade, is_second: true, no });
         }
-        let mut notifications = cx.disk().notifications.clone();
-        notifications.extend(due.iter().map(|of| (*of, Delivery::Attempts(0))));
-        cx.save(Records { trade, notifications });
+        let mut records = cx.disk().with(no, trade);
+        records.notifications.extend(due.iter().map(|of| (*of, Delivery::Attempts(0))));
+        cx.save(records);
+        self.time_expiry(no, cx);
         due
     }
-}
 
-/// Saves a new state of which nobody is notified.
-fn enter(trade: Trade, cx: &mut Context) {
-    cx.save(Records { trade, ..cx.disk().clone() });
+    /// Saves a new state of which nobody is notified.
+    fn enter(&self, no: TradeNo, trade: Trade, cx: &mut Context) {
+        cx.save(cx.disk().with(no, trade));
+        self.time_expiry(no, cx);
+    }
+
+    /// Lets a payment's timer run while it is unpaid.
+    fn time_expiry(&self, no: TradeNo, cx: &mut Context) {
+        match cx.disk().trade(no) {
+            _ if !self.expires => {}
+            Trade::Unpaid => cx.set_timer(Timer::Expiry(no), PAYABLE),
+            _ => cx.cancel_timer(Timer::Expiry(no)),
+        }
+    }
+
+    /// Serves a request of the shop, and answers with the payment's state. Only an unpaid payment can be closed.
+    fn serve(&self, shop: NodeId, ticket: Option<Ticket>, api: Api, cx: &mut Context) {
+        let no = match api {
+            Api::Create(no) | Api::Query(no) | Api::Close(no) | Api::Refund(no) => no,
+            Api::Statement => TradeNo::First,
+        };
+        match (api, cx.disk().trade(no)) {
+            (Api::Create(_), Trade::Unknown) => self.enter(no, Trade::Unpaid, cx),
+            (Api::Close(_), Trade::Unpaid) => {
+                self.enter(no, Trade::Closed, cx);
+                cx.happens(event::CLOSES.of([]));
+            }
+            (Api::Refund(_), Trade::Paid) => {
+                self.enter(no, Trade::Refunded, cx);
+                cx.happens(event::REFUNDS.of([]));
+            }
+            (Api::Refund(_), Trade::Refunded) => cx.happens(event::REPEATS.of([])),
+            _ => {}
+        }
+        connection::send(shop, ticket, Response::Payment(cx.disk().trade(no), no), cx);
+    }
 }
 
 /// Makes the next attempt, or gives up. The shop's load balancer gives the attempts to its servers in turn.
@@ -274,22 +359,4 @@ fn note(of: Notification, delivery: Delivery, cx: &mut Context) {
     let mut records = cx.disk().clone();
     records.notifications.iter_mut().filter(|it| it.0 == of).for_each(|it| it.1 = delivery);
     cx.save(records);
-}
-
-/// Serves a request of the shop, and answers with the payment's state. Only an unpaid payment can be closed.
-fn serve(shop: NodeId, ticket: Option<Ticket>, api: Api, cx: &mut Context) {
-    match (api, cx.disk().trade) {
-        (Api::Create, Trade::Unknown) => enter(Trade::Unpaid, cx),
-        (Api::Close, Trade::Unpaid) => {
-            enter(Trade::Closed, cx);
-            cx.happens(event::CLOSES.of([]));
-        }
-        (Api::Refund, Trade::Paid) => {
-            enter(Trade::Refunded, cx);
-            cx.happens(event::REFUNDS.of([]));
-        }
-        (Api::Refund, Trade::Refunded) => cx.happens(event::REPEATS.of([])),
-        _ => {}
-    }
-    connection::send(shop, ticket, Response::Payment(cx.disk().trade), cx);
 }

@@ -1,9 +1,9 @@
 //! A process that runs the shop's code, one task at a time: a shop server for requests, or the job for its rounds.
 
 use super::handler::{Heard, Shop, Step, Task, Work};
-use super::notification::Attempt;
+use super::notification::{Attempt, Notification};
 use super::order::{Status, Trade};
-use super::wire::{Api, Http, Query, Response, SetId, Transaction};
+use super::wire::{Api, Http, Query, Response, SetId, Transaction, Unread};
 use super::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::Score;
@@ -76,13 +76,19 @@ fn title(task: Task) -> Text {
     match task {
         Task::Order => Text::new("new order", "下单"),
         Task::Return => Text::new("customer’s return", "用户返回"),
-        Task::Notification(attempt) if attempt.of.trade == Trade::Paid => {
-            Text::new("notification “paid”", "“已支付”回调")
-        }
-        Task::Notification(_) => Text::new("notification “processing”", "“支付中”回调"),
+        Task::Notification(attempt) => handling(attempt.of),
+        Task::Inbox => Text::new("inbox", "处理收件箱"),
         Task::Ask => Text::new("open orders", "主动查单"),
         Task::Expire => Text::new("unpaid orders", "超时取消"),
         Task::Reconcile => Text::new("reconciliation", "对账"),
+    }
+}
+
+fn handling(of: Notification) -> Text {
+    match of.trade {
+        Trade::Paid => Text::new("notification “paid”", "“已支付”回调"),
+        Trade::Expired => Text::new("notification “expired”", "“已过期”回调"),
+        _ => Text::new("notification “processing”", "“支付中”回调"),
     }
 }
 
@@ -122,7 +128,9 @@ impl Actor for Server {
             (Some(Http::Order), _) => rule!(self.take_on(memory, Task::Order, cx)),
             (Some(Http::Return), _) => rule!(self.take_on(memory, Task::Return, cx)),
             (Some(Http::Notify(attempt)), _) => rule!(self.on_notification(memory, *attempt, cx)),
-            (_, Some((Some(ticket), Response::Payment(trade)))) if memory.calls.accept(ticket) => {
+            (_, Some((Some(ticket), Response::Payment(trade, _))))
+                if memory.calls.accept(ticket) =>
+            {
                 rule!(self.on_provider(memory, *trade, cx))
             }
             (_, Some((Some(ticket), Response::Sql(reply)))) if memory.database.accept(ticket) => {
@@ -131,6 +139,7 @@ impl Actor for Server {
             (_, Some((Some(ticket), Response::IsNew(is_new)))) if memory.calls.accept(ticket) => {
                 rule!(self.on_redis(memory, *is_new, cx))
             }
+            _ if message.get::<Unread>().is_some() => rule!(self.take_on(memory, Task::Inbox, cx)),
             _ => Rule("ignore"),
         }
     }
@@ -149,7 +158,13 @@ impl Actor for Server {
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let waiting = node.memory.into_iter().flat_map(|it| &it.waiting);
         let waiting = waiting.map(|task| Row::new(title(*task), Text::new("waits", "排队中")));
-        Glance::of(waiting, []).busy_with(node.memory.and_then(|it| Some(title(it.work?.task))))
+        let doing = node.memory.and_then(|it| it.work).map(|work| match work.task {
+            Task::Notification(_) if self.shop.has_inbox => {
+                Text::new("storing a notification", "保存回调")
+            }
+            task => work.taken.0.map_or(title(task), handling),
+        });
+        Glance::of(waiting, []).busy_with(doing)
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
@@ -202,8 +217,8 @@ impl Server {
         let Some(work) = &mut memory.work else { return };
         work.trade = trade;
         match work.step {
-            Step::Call(Api::Create) => cx.send(CUSTOMER, Http::Link),
-            Step::Call(Api::Close) if !self.shop.asks => {}
+            Step::Call(Api::Create(no)) => cx.send(CUSTOMER, Http::Link(no)),
+            Step::Call(Api::Close(_)) if !self.shop.asks => {}
             _ if trade == Trade::Paid => cx.happens(event::LEARNS.of([])),
             _ => {}
         }
@@ -214,6 +229,9 @@ impl Server {
     fn on_database(&self, memory: &mut Memory, reply: &Reply, cx: &mut Context) {
         let heard = match reply {
             Reply::Done(_, rows) => Heard::Changed(*rows != Some(0)),
+            Reply::Rows(rows) if memory.work.is_some_and(|it| it.step == Step::Look) => {
+                Heard::Stored(rows.first().and_then(|row| Notification::stored_as(&row[0])))
+            }
             Reply::Rows(rows) => Heard::Order(rows.first().and_then(|row| Status::of(&row[1]))),
             Reply::Error(SqlError::UniqueViolation(_)) => Heard::Changed(false),
             Reply::Error(_) => return self.end(memory, false, cx),
@@ -222,7 +240,10 @@ impl Server {
             (Some((Step::Remember, _)), Heard::Changed(false)) => {
                 cx.happens(event::RECOGNISES.of([]))
             }
-            (Some((Step::Set(Status::Processing), _)), Heard::Changed(false)) => {
+            (
+                Some((Step::Set(Status::Processing), _) | (Step::Set(_), Trade::Expired)),
+                Heard::Changed(false),
+            ) => {
                 cx.happens(event::SKIPS.of([]));
             }
             (Some((_, Trade::Paid)), Heard::Order(status)) => {
@@ -248,7 +269,7 @@ impl Server {
     fn go_on(&self, memory: &mut Memory, heard: Heard, cx: &mut Context) {
         let Some(work) = memory.work else { return };
         cx.cancel_timer(Timer::ReplyTimeout);
-        self.perform(memory, Work { step: self.shop.next(work, heard), ..work }, cx);
+        self.perform(memory, self.shop.after(work, heard), cx);
     }
 
     fn perform(&self, memory: &mut Memory, mut work: Work, cx: &mut Context) {
@@ -257,7 +278,7 @@ impl Server {
             (step, Some(statement)) => {
                 let transaction = match step {
                     _ if work.in_transaction => Transaction::Continues,
-                    Step::Read(Locking::No) => Transaction::None,
+                    Step::Read(Locking::No) | Step::Look => Transaction::None,
                     _ => Transaction::Begins,
                 };
                 let ends = matches!(step, Step::Commit(_) | Step::Rollback(_));
@@ -290,8 +311,13 @@ impl Server {
             }
         }
         match task {
-            Task::Notification(attempt) if !self.shop.answers_first => answer(attempt, is_done, cx),
-            Task::Order | Task::Return | Task::Notification(_) => {}
+            Task::Notification(attempt) if !self.shop.answers_first => {
+                answer(attempt, is_done, cx);
+                if self.shop.has_inbox && is_done && !memory.waiting.contains(&Task::Inbox) {
+                    memory.waiting.push(Task::Inbox);
+                }
+            }
+            Task::Order | Task::Return | Task::Notification(_) | Task::Inbox => {}
             _ if is_done || memory.failures == MOST_REPEATS => memory.failures = 0,
             round => {
                 memory.failures += 1;

@@ -1,11 +1,11 @@
 //! Two shops with the same code. The first has nothing but notifications, so each of its mistakes does damage at once. In the
 //! second, one cure often covers for the lack of another.
 
-use super::handler::{Completion, Early, Older, Shop};
+use super::handler::{Attempts, Completion, Early, Older, Shop};
 use super::notification::Notification;
 use super::words::{
-    ANSWER, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EVENTS, EXPIRY, OLDER,
-    ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY,
+    ANSWER, ATTEMPTS, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EVENTS, EXPIRED, EXPIRY,
+    OLDER, ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY, TWO_PAGES,
 };
 use super::{ARENA, open};
 use crate::ledger::Law;
@@ -26,7 +26,10 @@ pub(super) static ENTRIES: &[Entry] = &[
             "只要回调说“已支付”，商户就发货。它从不主动查单，回调没说的事就不知道。",
         ),
         knobs: Knobs {
-            switches: &[DUPLICATES, PAID_ORDER, OLDER, EARLY, ANSWER, CANCEL, PAYMENT, EVENTS],
+            switches: &[
+                DUPLICATES, PAID_ORDER, OLDER, EARLY, ANSWER, CANCEL, PAYMENT, EVENTS, ATTEMPTS,
+                EXPIRED, TWO_PAGES,
+            ],
             quantities: &[PAYS_AFTER, EXPIRY],
         },
         sources: &["handler.rs", "server.rs"],
@@ -63,11 +66,14 @@ pub(super) static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("webhooks").assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[shows(
-        "cancel shop-only",
-        Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED,
-    )
-    .with(&["pays-after 30m"])]),
+    Descriptor::of("webhooks").assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[
+        shows("cancel shop-only", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["pays-after 30m"]),
+        shows("attempts new-payment", Law::A_PURCHASE_IS_PAID_ONCE).after(TWO_CLICKS),
+        shows("expired cancels", Law::A_STATUS_NEVER_GOES_BACK)
+            .with(&["attempts new-payment", "two-pages pays-the-later"])
+            .after(TWO_CLICKS),
+    ]),
     // Its cures cover for each other, so a mistake shows only once the others are off.
     Descriptor::of("ask-and-reconcile").workloads(&[
         shows("duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)
@@ -94,6 +100,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     ]),
 ];
 
+const TWO_CLICKS: &str = "at 0s submit order 42\nat 200ms submit order 42\nplay until 1s";
+
 fn shop(settings: &Settings) -> Shop {
     Shop {
         remembers: match settings.choice_of(&DUPLICATES) {
@@ -117,6 +125,13 @@ fn shop(settings: &Settings) -> Shop {
             _ => Early::CommitFirst,
         },
         answers_first: settings.is_at(&ANSWER, "first"),
+        has_inbox: settings.is_at(&ANSWER, "inbox"),
+        attempts: match settings.choice_of(&ATTEMPTS) {
+            "close-old" => Attempts::CloseOld,
+            "new-payment" => Attempts::NewPayment,
+            _ => Attempts::OnePayment,
+        },
+        expiry_cancels: settings.is_at(&EXPIRED, "cancels"),
         closes: settings.is_at(&CANCEL, "close-first"),
         refunds: !settings.is_at(&CANCEL, "shop-only"),
         asks: settings.is_at(&RECOVERY, "ask"),

@@ -1,6 +1,6 @@
 //! The faults that every shop is put to.
 
-use super::LAWS;
+use super::ALL_LAWS;
 use crate::protocols::trial::{Trial, Trials};
 use crate::text::Text;
 
@@ -12,7 +12,7 @@ pub(super) static TRIALS: Trials = Trials {
         "表中是订单的结果。每一格都是一次运行，点开就能看到经过。每种实现先列全部修复后的设置，再列各种错误。",
     ),
     script: "at 0s submit order 42\n",
-    laws: &LAWS,
+    laws: &ALL_LAWS,
     hides: None,
     all: &[
         Trial {
@@ -44,6 +44,11 @@ pub(super) static TRIALS: Trials = Trials {
             name: "pays-late",
             title: Text::new("customer pays too late", "用户超时后才付款"),
             rules: "at 2s pause phone 30m",
+        },
+        Trial {
+            name: "second-click",
+            title: Text::new("customer clicks twice", "用户点了两次"),
+            rules: "at 200ms submit order 42",
         },
         Trial {
             name: "unreachable",

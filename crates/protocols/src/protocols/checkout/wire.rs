@@ -1,7 +1,7 @@
 //! What customer, shop, provider and database say to each other.
 
 use super::notification::{Attempt, Notification};
-use super::order::{Status, Trade};
+use super::order::{Status, Trade, TradeNo};
 use crate::kernel::Dated;
 use crate::protocols::wording::{MessageWords, Phrase, Worded, phrase, says};
 use crate::sql::{Change, Reply, SqlError, Statement};
@@ -12,10 +12,10 @@ use crate::text::Text;
 pub(super) enum Http {
     Order,
     /// The address of the provider's page.
-    Link,
-    Pay,
+    Link(TradeNo),
+    Pay(TradeNo),
     /// Whether the customer has paid.
-    Receipt(bool),
+    Receipt(bool, TradeNo),
     Return,
     Notify(Attempt),
     /// The shop's answer to this attempt: 200 or 500.
@@ -25,11 +25,11 @@ pub(super) enum Http {
 /// A request of the shop to the provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Api {
-    Create,
-    Query,
-    Close,
-    /// A refund under a key that is made from the order, so every server and every retry sends the same.
-    Refund,
+    Create(TradeNo),
+    Query(TradeNo),
+    Close(TradeNo),
+    /// A refund under a key that is made from the payment, so every server and every retry sends the same.
+    Refund(TradeNo),
     Statement,
 }
 
@@ -51,10 +51,14 @@ pub(super) enum Transaction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct SetId(pub(super) Notification);
 
+/// The database's word to a shop server that the inbox has rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Unread;
+
 /// The answer to an [`Api`] request, a [`Query`] or a [`SetId`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Response {
-    Payment(Trade),
+    Payment(Trade, TradeNo),
     Sql(Reply),
     IsNew(bool),
 }
@@ -63,18 +67,26 @@ impl Dated for Http {}
 impl Dated for Api {}
 impl Dated for Query {}
 impl Dated for SetId {}
+impl Dated for Unread {}
 impl Dated for Response {}
 
 impl Worded for Http {
     fn words(&self) -> MessageWords {
         match *self {
             Http::Order => says!("POST /orders 42", "places order 42 at {}", "向 {} 提交订单 42"),
-            Http::Link => {
+            Http::Link(TradeNo::First) => {
                 says!("303 to the provider", "sends {} to the provider", "让 {} 跳转到支付页面")
             }
-            Http::Pay => says!("pay 100.00 for 42", "confirms the payment at {}", "在 {} 确认支付"),
-            Http::Receipt(true) => says!("paid", "shows {} the receipt", "向 {} 显示支付成功"),
-            Http::Receipt(false) => {
+            Http::Link(no) => says!(
+                "303 to the provider, payment {no}",
+                "sends {} to a second payment page",
+                "让 {} 跳转到第二个支付页面"
+            ),
+            Http::Pay(no) => {
+                says!("pay 100.00 for {no}", "confirms the payment at {}", "在 {} 确认支付")
+            }
+            Http::Receipt(true, _) => says!("paid", "shows {} the receipt", "向 {} 显示支付成功"),
+            Http::Receipt(false, _) => {
                 says!("closed", "tells {} that it is too late", "告诉 {} 交易已关闭")
             }
             Http::Return => says!("GET /orders/42/thanks", "comes back to {}", "跳转回 {}"),
@@ -84,6 +96,10 @@ impl Worded for Http {
                     Trade::Paid => {
                         Text::new("notifies {} that order 42 is paid", "通知 {} 订单 42 已支付")
                     }
+                    Trade::Expired => Text::new(
+                        "notifies {} that a payment has expired",
+                        "通知 {} 一笔交易已过期",
+                    ),
                     _ => Text::new(
                         "notifies {} that the payment is processing",
                         "通知 {} 订单正在支付中",
@@ -102,10 +118,11 @@ impl Worded for Http {
     fn short(&self) -> Phrase {
         match *self {
             Http::Order => phrase!("order", "下单"),
-            Http::Link => phrase!("pay here", "去支付"),
-            Http::Pay => phrase!("pay", "支付"),
-            Http::Receipt(true) => phrase!("receipt", "支付成功"),
-            Http::Receipt(false) => Trade::Closed.word().into(),
+            Http::Link(TradeNo::First) => phrase!("pay here", "去支付"),
+            Http::Link(no) => phrase!("pay {}", "去支付 {}", no.to_string()),
+            Http::Pay(_) => phrase!("pay", "支付"),
+            Http::Receipt(true, _) => phrase!("receipt", "支付成功"),
+            Http::Receipt(false, _) => Trade::Closed.word().into(),
             Http::Return => phrase!("I am back", "返回商户"),
             Http::Notify(attempt) => attempt.of.label(),
             Http::Answer(_, is_taken) => if is_taken { 200 } else { 500 }.into(),
@@ -116,16 +133,18 @@ impl Worded for Http {
 impl Worded for Api {
     fn words(&self) -> MessageWords {
         match self {
-            Api::Create => {
-                says!("POST /payments order=42", "creates the payment at {}", "在 {} 创建交易")
+            Api::Create(no) => {
+                says!("POST /payments order={no}", "creates the payment at {}", "在 {} 创建交易")
             }
-            Api::Query => says!("GET /payments/42", "asks {} about the payment", "向 {} 查单"),
-            Api::Close => {
-                says!("POST /payments/42/close", "asks {} to close the payment", "请 {} 关单")
+            Api::Query(no) => {
+                says!("GET /payments/{no}", "asks {} about the payment", "向 {} 查单")
             }
-            Api::Refund => {
+            Api::Close(no) => {
+                says!("POST /payments/{no}/close", "asks {} to close the payment", "请 {} 关单")
+            }
+            Api::Refund(no) => {
                 says!(
-                    "POST /payments/42/refund key=refund-42",
+                    "POST /payments/{no}/refund key=refund-{no}",
                     "asks {} for a refund",
                     "向 {} 申请退款"
                 )
@@ -138,10 +157,11 @@ impl Worded for Api {
 
     fn short(&self) -> Phrase {
         match self {
-            Api::Create => phrase!("create", "创建交易"),
-            Api::Query => phrase!("paid?", "查单"),
-            Api::Close => phrase!("close", "关单"),
-            Api::Refund => phrase!("refund", "退款"),
+            Api::Create(TradeNo::First) => phrase!("create", "创建交易"),
+            Api::Create(no) => phrase!("create {}", "创建交易 {}", no.to_string()),
+            Api::Query(_) => phrase!("paid?", "查单"),
+            Api::Close(_) => phrase!("close", "关单"),
+            Api::Refund(_) => phrase!("refund", "退款"),
             Api::Statement => phrase!("statement?", "下载账单"),
         }
     }
@@ -158,6 +178,18 @@ impl Query {
             Statement::Insert("events", _) => (
                 phrase!("add id", "记录回调"),
                 Text::new("records the notification at {}", "向 {} 写入回调记录"),
+            ),
+            Statement::Insert("inbox", _) => (
+                phrase!("to inbox", "存入收件箱"),
+                Text::new("stores the notification at {}", "把回调存入 {} 的收件箱"),
+            ),
+            Statement::Select("inbox", ..) => (
+                phrase!("inbox?", "查收件箱"),
+                Text::new("asks {} for stored notifications", "向 {} 查询待处理的回调"),
+            ),
+            Statement::Delete(..) => (
+                phrase!("handled", "已处理"),
+                Text::new("deletes the handled notification at {}", "从 {} 删除已处理的回调"),
             ),
             Statement::Insert(..) => (
                 phrase!("add parcel", "写入包裹"),
@@ -210,11 +242,21 @@ impl Worded for SetId {
     }
 }
 
+impl Worded for Unread {
+    fn words(&self) -> MessageWords {
+        says!("NOTIFY inbox", "tells {} that the inbox has work", "告诉 {} 收件箱里还有回调")
+    }
+
+    fn short(&self) -> Phrase {
+        phrase!("inbox", "收件箱")
+    }
+}
+
 impl Worded for Response {
     fn words(&self) -> MessageWords {
         match self {
-            Response::Payment(trade) => MessageWords::new(
-                format!("payment 42 is {}", trade.word().en),
+            Response::Payment(trade, no) => MessageWords::new(
+                format!("payment {no} is {}", trade.word().en),
                 Text::new("tells {} the payment’s state", "把交易状态告诉 {}"),
             ),
             Response::Sql(reply) => reply.to_string().into(),
@@ -229,10 +271,12 @@ impl Worded for Response {
 
     fn short(&self) -> Phrase {
         match self {
-            Response::Payment(trade) => trade.word().into(),
+            Response::Payment(trade, _) => trade.word().into(),
             Response::Sql(Reply::Rows(rows)) => {
-                let status = rows.first().and_then(|row| Status::of(&row[1]));
-                status.map_or(Text::new("no row", "没有这一行"), Status::word).into()
+                let stored = rows.first().and_then(|row| Notification::stored_as(&row[0]));
+                let status = rows.first().and_then(|row| Status::of(row.get(1)?));
+                let status = status.map_or(Text::new("no row", "没有这一行"), Status::word);
+                stored.map_or(status.into(), Notification::label)
             }
             Response::Sql(Reply::Done(_, Some(0))) => phrase!("no match", "没有匹配"),
             Response::Sql(Reply::Done(..)) | Response::IsNew(true) => "OK".into(),

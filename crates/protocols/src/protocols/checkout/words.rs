@@ -197,6 +197,97 @@ pub(super) const ANSWER: Switch = Switch {
                 "两步之间一旦崩溃，回调就丢了。",
             ),
         ),
+        choice(
+            "inbox",
+            Text::new("Store in an inbox, answer, then work", "存入收件箱，应答后再处理"),
+            Text::new(
+                "The 200 is quick, and a crash loses nothing. A stored notification may be handled twice, so still check for duplicates.",
+                "应答很快，崩溃也不会丢回调。收件箱里的回调可能处理两次，所以仍要去重。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const ATTEMPTS: Switch = Switch {
+    name: "attempts",
+    title: Text::new("An order that is submitted again", "重复提交的订单"),
+    gloss: Text::new(
+        "The customer clicks twice, or goes back to pay in another way.",
+        "用户点了两次，或者退回去换一种支付方式。",
+    ),
+    values: &[
+        choice(
+            "one-payment",
+            Text::new("The same payment", "沿用同一笔交易"),
+            Text::new(
+                "The payment’s key is the order’s number, and a payment is paid at most once.",
+                "交易以订单号为幂等键，而一笔交易最多支付一次。",
+            ),
+        ),
+        choice(
+            "close-old",
+            Text::new("Close the old one, then a new one", "先关旧交易，再建新交易"),
+            Text::new(
+                "A new attempt has a key of its own, but only once the provider has closed the old one.",
+                "新的尝试用新的键，但要等支付平台关掉旧交易之后。",
+            ),
+        ),
+        mistake(
+            "new-payment",
+            Text::new("A new payment", "再建一笔交易"),
+            Text::new(
+                "Both can be paid. The old one stays open for a day.",
+                "两笔都能支付。旧交易一整天都有效。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const EXPIRED: Switch = Switch {
+    name: "expired",
+    title: Text::new("A payment that expires", "交易过期"),
+    gloss: Text::new(
+        "If an order has two payments, “expired” for one can come after “paid” for the other.",
+        "一个订单有两笔交易时，一笔的“已过期”可能晚于另一笔的“已支付”。",
+    ),
+    values: &[
+        choice(
+            "if-open",
+            Text::new("Cancel only an open order", "只取消待支付的订单"),
+            Text::new("The UPDATE leaves a paid order alone.", "UPDATE 不会改动已支付的订单。"),
+        ),
+        mistake(
+            "cancels",
+            Text::new("Cancel the order", "直接取消订单"),
+            Text::new(
+                "An abandoned attempt cancels an order that is paid and shipped.",
+                "一次被放弃的尝试，会取消已支付、已发货的订单。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const TWO_PAGES: Switch = Switch {
+    name: "two-pages",
+    title: Text::new("A customer with two payment pages", "用户面对两个支付页面"),
+    gloss: Text::new(
+        "A second click can lead to a second payment.",
+        "第二次点击可能带来第二笔交易。",
+    ),
+    values: &[
+        choice(
+            "pays-both",
+            Text::new("Pays both", "两个都付"),
+            Text::new(
+                "The second page still asks for money, as if the first payment had failed.",
+                "第二个页面还在要求付款，看起来像是第一次没付成功。",
+            ),
+        ),
+        choice(
+            "pays-the-later",
+            Text::new("Abandons the first", "放弃第一个"),
+            Text::new("The first payment expires after a day.", "第一笔交易一天后过期。"),
+        ),
     ],
 };
 

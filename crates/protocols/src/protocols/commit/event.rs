@@ -27,6 +27,38 @@ pub static VERBS: [&Verb; 21] = [
     &TOTALS,
 ];
 
+/// The arena's verbs. The length of [`VERBS`] is a part of its released type.
+pub(super) static ALL: [&Verb; 23] = {
+    let mut all = [&BARS; 23];
+    all.split_at_mut(VERBS.len()).0.copy_from_slice(&VERBS);
+    all[VERBS.len()] = &FINDS_NOTHING;
+    all
+};
+
+pub(super) static FINDS_NOTHING: Verb = Verb {
+    name: "finds-nothing",
+    label: Text::new("nothing to undo", "空补偿"),
+    numbers: &["transfer"],
+    says: |_| {
+        Text::new(
+            "{who} has nothing of transfer {transfer} to undo",
+            "{who}没有执行过转账 #{transfer}，无需撤销（空补偿）",
+        )
+    },
+};
+
+pub(super) static BARS: Verb = Verb {
+    name: "bars",
+    label: Text::new("bars the step", "屏障拦截"),
+    numbers: &["transfer"],
+    says: |_| {
+        Text::new(
+            "{who} finds transfer {transfer} compensated already, and books nothing",
+            "{who}发现转账 #{transfer} 已经补偿过，于是不记账",
+        )
+    },
+};
+
 pub static SUBMITS: Verb = Verb {
     name: "submits",
     label: Text::new("submits", "提交"),

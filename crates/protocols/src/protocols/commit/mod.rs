@@ -81,7 +81,7 @@ pub static ARENA: Arena = Arena {
     id: "commit",
     title: Text::new("Commit: one transfer, several banks", "提交：一笔转账，多家银行"),
     laws: &ALL_LAWS,
-    verbs: &event::VERBS,
+    verbs: &event::ALL,
     payment: Text::new("Transfer {id}", "转账 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
@@ -310,8 +310,8 @@ impl Nodes {
         commands.insert(1, (auditor, Message::new(audit::Begin)));
         let near = (Span::ms(1), Span::ms(4));
         let delivery = self.delivery;
-        Simulation::new(System::new(settings, laws, members, commands, |from, to| {
-            match (from.role, to.role) {
+        let system =
+            System::new(settings, laws, members, commands, |from, to| match (from.role, to.role) {
                 (Role::Gateway, Role::Server | Role::Acceptor)
                 | (Role::Server | Role::Acceptor, Role::Gateway) => {
                     Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) }
@@ -320,8 +320,8 @@ impl Nodes {
                     Link { delivery: Delivery::Fifo, latency: near }
                 }
                 _ => Link { delivery, latency: near },
-            }
-        }))
+            });
+        Simulation::new(system.repeating())
     }
 }
 

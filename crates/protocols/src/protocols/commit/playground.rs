@@ -22,6 +22,11 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             command: "audit",
             further: Further::None,
         },
+        Request {
+            label: Text::new("Click again", "再点一次"),
+            command: "submit transfer 7",
+            further: Further::Retry,
+        },
     ],
     tries: &[
         Try {

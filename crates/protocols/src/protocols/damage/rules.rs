@@ -41,6 +41,8 @@ pub(super) fn of(law: Law) -> Option<Rule> {
         "the_cache_catches_up" => stale_copy,
         "an_order_is_shipped_once" => shipped_again,
         "only_a_paid_order_is_shipped" | "a_paid_order_is_shipped_or_refunded" => money_or_parcel,
+        "a_purchase_is_paid_once" => paid_again,
+        "a_tick_runs" => never_ran,
         "no_wallet_is_overdrawn" => wallet_overdrawn,
         "a_status_never_goes_back"
         | "no_update_is_lost"
@@ -96,6 +98,11 @@ fn topped_up_again(case: &Case, mark: Marker) {
 /// Finds the account that a top-up is for. The customers' accounts follow the clearing account.
 fn topped_up_account(case: &Case) -> Option<(NodeId, &'static str)> {
     case.account(case.id().0 as usize)
+}
+
+fn paid_again(case: &Case, mark: Marker) {
+    let Some((provider, payer)) = case.account(0) else { return };
+    mark(provider, Subject::Account(payer), phrase!("paid twice", "支付了两次"));
 }
 
 fn shipped_again(case: &Case, mark: Marker) {
@@ -235,6 +242,11 @@ fn declined_but_booked(case: &Case, mark: Marker) {
 fn not_credited(case: &Case, mark: Marker) {
     let Some((bank, owner)) = topped_up_account(case) else { return };
     mark(bank, Subject::Account(owner), phrase!("{} not credited", "{} 未到账", owner));
+}
+
+fn never_ran(case: &Case, mark: Marker) {
+    let Some((bank, payer)) = case.account(0) else { return };
+    mark(bank, Subject::Account(payer), phrase!("never charged", "始终没有扣款"));
 }
 
 fn order_blocked(case: &Case, mark: Marker) {

@@ -30,6 +30,7 @@ pub mod redis_failover;
 pub mod redis_server;
 pub mod redisson;
 pub mod redlock;
+mod scheduled;
 mod short;
 pub mod sql;
 mod timers;
@@ -82,6 +83,7 @@ protocols! {
         ("lamport", "Lamport’s queue", "Lamport 队列"),
         ("maekawa", "Maekawa’s quorums", "Maekawa 法定人数");
     etcd = ("etcd", "etcd lease", "etcd 租约锁");
+    scheduled = ("scheduled", "Scheduled job (ShedLock)", "定时任务（ShedLock）");
 }
 
 pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
@@ -93,6 +95,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
     file::DESCRIPTORS,
     sql::DESCRIPTORS,
     etcd::DESCRIPTORS,
+    scheduled::DESCRIPTORS,
 ];
 
 /// The arena in which several workers race to charge one order.
@@ -182,10 +185,10 @@ pub fn open(
     members.push(Member::new("bank", Role::Bank, Bank { keeps_key }));
 
     let commands = vec![(NodeId(0), Message::new(Submit(ERRAND.noun, ORDER)))];
-    Simulation::new(System::new(settings, laws, members, commands, |from, to| {
-        match (from.role, to.role) {
+    let system =
+        System::new(settings, laws, members, commands, |from, to| match (from.role, to.role) {
             (Role::Server, _) | (_, Role::Server) | (Role::Worker, Role::Worker) => link,
             _ => Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) },
-        }
-    }))
+        });
+    Simulation::new(system.repeating())
 }

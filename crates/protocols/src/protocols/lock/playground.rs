@@ -143,4 +143,9 @@ const GUARANTEES: &[Guarantee] = &[
         "A dead holder’s lock ends with its lease. With fencing, no double charge.",
         "持锁者崩溃后，锁随租约到期释放；有栅栏令牌就不会重复扣款。",
     ),
+    Guarantee::of(
+        "scheduled",
+        "A tick runs at most once, unless a server fires after the lock has ended.",
+        "每次调度最多执行一次，除非有服务器在锁到期之后才触发。",
+    ),
 ];

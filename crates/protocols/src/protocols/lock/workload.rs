@@ -74,7 +74,7 @@ pub(super) const WORKERS: Quantity = Quantity {
     range: Range::Count { default: 2, least: 2, most: 6 },
 };
 
-const WORK: Quantity = Quantity {
+pub(super) const WORK: Quantity = Quantity {
     name: "work",
     title: Text::new("Work", "处理时长"),
     gloss: Text::new(

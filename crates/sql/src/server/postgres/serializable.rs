@@ -5,10 +5,10 @@
 
 use crate::Session;
 use crate::server::answer::Fault;
-use crate::server::modes::Rare;
 use crate::server::plan::Plan;
 use crate::server::rows::{Row, Spot, add};
 use crate::server::run::{Attempt, Run, fail};
+use faultline_kernel::kernel::Rare;
 
 /// A predicate lock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

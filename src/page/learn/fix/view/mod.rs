@@ -54,7 +54,8 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
 /// Names the run on the stage.
 pub(crate) fn run_label(state: &State) -> Option<Html> {
     let (attempts, lecture) = (state.attempts()?, state.run().lecture()?);
-    let label = match attempts.watched {
+    let label = match attempts.watched.filter(|_| !attempts.on_stage().is_some_and(Attempt::fails))
+    {
         _ if !lecture.is_on_its_way() => Text::new("A run that you have changed", "你改动过的运行"),
         Some(_) => Text::new("With the fix: the search’s attack", "修改后：搜索找到的攻击"),
         None if attempts.chosen.is_some() => {

@@ -11,7 +11,14 @@
 //!
 //! A saga promises no isolation. Between two steps everybody sees half of the transfer: send the auditor.
 //!
+//! # Giving up
+//! With a `deadline`, counted from its creation, a saga compensates every step that has begun, also the one that has not
+//! answered (DTM, `trans_type_saga.go`, `prepareToCompensate`). DTM does so in reverse, so a bank that stays down holds
+//! up the others. `compensation: in-parallel` is the option of Temporal's `Saga`. Each request then has a connection of
+//! its own, so one can overtake another.
+//!
 //! # The mistakes
+//! - `barrier: off`. A step that arrives after its compensation is booked, and nobody undoes it.
 //! - `order: credit-first`. Bob gets the money before alice has paid. If she cannot pay, it is taken back from
 //!   bob, who may have spent it.
 //! - `saga-log: in-memory`. After a crash the service knows nothing. The customer asks again, and the transfer
@@ -20,19 +27,27 @@
 //!
 //! # What is not modelled
 //! Nested and parallel sagas, and save-points to roll back to. Events go straight to who has subscribed,
-//! without a broker. No deadline compensates a saga whose step never answers.
+//! without a broker. A choreographed saga has no deadline.
 
+mod barrier;
 pub mod choreographed;
 pub mod orchestrated;
 mod words;
 
 use super::local::LocalBank;
 use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
-use crate::kernel::NodeId;
+use crate::kernel::{Delivery, NodeId};
 use crate::ledger::{Account, Law};
 use crate::protocols::Entry;
 use crate::protocols::descriptor::{Descriptor, shows};
-use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::fault::Fault;
+use crate::protocols::settings::{Knobs, Quantity, Settings};
+
+const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
+    let mut all = [words::DEADLINE; WORKLOAD.len() + 1];
+    all.split_at_mut(WORKLOAD.len()).0.copy_from_slice(&WORKLOAD);
+    all
+};
 
 pub static ENTRIES: &[Entry] = &[
     Entry {
@@ -40,14 +55,27 @@ pub static ENTRIES: &[Entry] = &[
         id: "saga",
         gloss: words::ORCHESTRATED,
         knobs: Knobs {
-            switches: &[words::ORDER, words::SAGA_LOG, words::BOB],
-            quantities: &WORKLOAD,
+            switches: &[
+                words::ORDER,
+                words::SAGA_LOG,
+                words::BOB,
+                words::BARRIER,
+                words::COMPENSATION,
+            ],
+            quantities: &WITH_DEADLINE,
         },
-        sources: &["saga/orchestrated.rs", "local.rs"],
+        sources: &["saga/orchestrated.rs", "local.rs", "saga/barrier.rs"],
         open: |settings| {
             let service = |transfer| orchestrated::Saga::of(settings, transfer);
             let bank = |customer| local_bank(settings, customer);
-            Nodes::new(Workload::of(settings), service, bank).open(settings, &LAWS)
+            let (workload, has_barrier) =
+                (Workload::of(settings), settings.is_at(&words::BARRIER, "on"));
+            if settings.time_of(&words::DEADLINE).is_zero() {
+                return Nodes::new(workload, service, bank).open(settings, &LAWS);
+            }
+            let bank = |customer| barrier::Bank { local: bank(customer), has_barrier };
+            let nodes = Nodes::new(workload, service, bank);
+            Nodes { delivery: Delivery::Unordered, ..nodes }.open(settings, &LAWS)
         },
     },
     Entry {
@@ -75,9 +103,12 @@ pub static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("saga")
-        .workloads(&[shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN)
-            .with(&["bob spends", "funds 50"])]),
+    Descriptor::of("saga").workloads(&[
+        shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"]),
+        shows("barrier off", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
+            .with(&["deadline 1s"])
+            .under(&[Fault::Delay]),
+    ]),
     Descriptor::of("saga-choreographed").workloads(&[shows(
         "order credit-first",
         Law::NO_ACCOUNT_IS_OVERDRAWN,

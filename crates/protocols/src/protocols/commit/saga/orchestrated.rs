@@ -1,13 +1,15 @@
 //! The orchestrated saga: the transfer service runs the steps, and logs how far it has come.
 
-use super::words::{SAGA, SAGA_LOG};
-use crate::kernel::{Dated, NodeId, Rule, Span};
+use std::hash::{Hash, Hasher};
+
+use super::words::{COMPENSATION, DEADLINE, SAGA, SAGA_LOG};
+use crate::kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span};
 use crate::ledger::{Booked, Booking, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::card::{Card, Machine, Slip, Stamp};
 use crate::protocols::commit::local::{Key, Request};
 use crate::protocols::commit::wire::Request as Customer;
-use crate::protocols::commit::{AMOUNT, Workload, back_off};
+use crate::protocols::commit::{AMOUNT, Workload, back_off, event};
 use crate::protocols::settings::Settings;
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
@@ -24,6 +26,10 @@ pub(super) struct Saga {
     /// The banks in the order of the steps.
     steps: Vec<NodeId>,
     has_log: bool,
+    /// The time after which a saga gives up. Zero: never.
+    deadline: Span,
+    /// Whether a saga that gives up compensates all its steps at once.
+    is_parallel: bool,
 }
 
 /// How far a saga has come: what a log would end with.
@@ -36,6 +42,8 @@ struct Progress {
     undoes: bool,
     /// Whether the transfer was done, when the saga is over.
     outcome: Option<bool>,
+    /// After the deadline, a bit for each step whose compensation is not confirmed.
+    owed: Rare<u8>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -49,30 +57,57 @@ pub(super) struct Log {
     /// How often the service was started: a new attempt needs keys of its own.
     starts: u8,
     saga: Option<Progress>,
+    /// The deadline of a saga that is still going forward.
+    deadline: Rare<Option<Countdown>>,
 }
 
-/// A bank is late.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Late;
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Timer {
+    /// A bank is late.
+    Late,
+    Deadline,
+}
+
+/// Leaves out `Late`, for the released fingerprints.
+impl Hash for Timer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        Rare(*self == Timer::Deadline).hash(state);
+    }
+}
 
 type Context<'a, 'w> = Cx<'a, 'w, Saga>;
 
-impl Dated for Log {}
+impl Dated for Log {
+    fn is_dated(&self) -> bool {
+        self.deadline.0.is_some()
+    }
 
-impl Timed for Late {
+    fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown)) {
+        self.deadline.0.iter_mut().for_each(change);
+    }
+}
+
+impl Timed for Timer {
     fn words(&self) -> TimerWords {
-        TimerWords::new(
-            "bank-late",
-            Text::new("bank time-out", "银行超时"),
-            Text::new("{it} has no answer from the bank", "{it}没有收到银行的响应"),
-        )
+        match self {
+            Timer::Late => TimerWords::new(
+                "bank-late",
+                Text::new("bank time-out", "银行超时"),
+                Text::new("{it} has no answer from the bank", "{it}没有收到银行的响应"),
+            ),
+            Timer::Deadline => TimerWords::new(
+                "deadline",
+                Text::new("deadline", "超时期限"),
+                Text::new("The saga at {it} has reached its deadline", "{it}的 Saga 到了超时期限"),
+            ),
+        }
     }
 }
 
 impl Actor for Saga {
     type Memory = Service;
     type Disk = Log;
-    type Timer = Late;
+    type Timer = Timer;
 
     fn new_disk(&self) -> Log {
         Log::default()
@@ -83,6 +118,9 @@ impl Actor for Saga {
         cx.write(|log| log.starts = log.starts.wrapping_add(1));
         cx.sync();
         let mut service = Service { saga: cx.disk().saga, tries: 0 };
+        if let Some(left) = cx.disk().deadline.0 {
+            cx.set_timer(Timer::Deadline, left.local());
+        }
         self.run_step(&mut service, cx);
         service
     }
@@ -103,8 +141,15 @@ impl Actor for Saga {
         }
     }
 
-    fn on_timer(&self, service: &mut Service, _: Late, cx: &mut Context) -> Rule {
-        rule!(self.run_step(service, cx))
+    fn on_timer(&self, service: &mut Service, timer: Timer, cx: &mut Context) -> Rule {
+        match timer {
+            Timer::Late => rule!(self.run_step(service, cx)),
+            Timer::Deadline => rule!(self.give_up(service, cx)),
+        }
+    }
+
+    fn clock(&self, timer: &Timer) -> Clock {
+        if *timer == Timer::Deadline { Clock::Wall } else { Clock::Monotonic }
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
@@ -153,6 +198,8 @@ impl Saga {
             transfer,
             steps: super::steps(settings),
             has_log: settings.is_at(&SAGA_LOG, "durable"),
+            deadline: settings.time_of(&DEADLINE),
+            is_parallel: settings.is_at(&COMPENSATION, "in-parallel"),
         }
     }
 
@@ -162,7 +209,11 @@ impl Saga {
             Some(saga) => self.answer(saga, cx),
             None => {
                 let attempt = cx.disk().starts;
-                let first = Progress { attempt, step: 0, undoes: false, outcome: None };
+                let first =
+                    Progress { attempt, step: 0, undoes: false, outcome: None, owed: Rare(0) };
+                if !self.deadline.is_zero() {
+                    cx.set_timer(Timer::Deadline, self.deadline);
+                }
                 self.go_on(service, first, cx);
             }
         }
@@ -178,13 +229,13 @@ impl Saga {
         cx: &mut Context,
     ) {
         let Some(saga) = service.saga else { return };
-        let is_awaited = saga.outcome.is_none()
-            && (saga.attempt, saga.undoes) == (key.attempt, key.undo)
-            && self.steps[usize::from(saga.step)] == from;
-        if !is_awaited {
+        let is_current = (saga.attempt, saga.undoes) == (key.attempt, key.undo);
+        let mut awaited = self.awaited(saga).filter(|_| is_current);
+        let Some(step) = awaited.find(|step| self.steps[usize::from(*step)] == from) else {
             return;
-        }
+        };
         let next = match (saga.undoes, booked) {
+            _ if saga.owed.0 != 0 => saga.owing(saga.owed.0 & !(1 << step)),
             (false, true) if usize::from(saga.step) + 1 == self.steps.len() => {
                 Progress { outcome: Some(true), ..saga }
             }
@@ -195,11 +246,30 @@ impl Saga {
         self.go_on(service, next, cx);
     }
 
+    /// The deadline has come: compensates every step that has begun, also the one that has not answered.
+    fn give_up(&self, service: &mut Service, cx: &mut Context) {
+        let Some(saga) = service.saga else { return };
+        cx.happens(event::ABORTS.of([self.transfer.into()]));
+        self.go_on(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
+    }
+
+    /// Lists the steps whose answers the saga waits for.
+    fn awaited(&self, saga: Progress) -> impl Iterator<Item = u8> + use<> {
+        let owed = if self.is_parallel { saga.owed.0 } else { 0 };
+        let is_awaited = move |step: &u8| *step == saga.step || owed & (1 << step) != 0;
+        (0..=saga.step).rev().filter(is_awaited).filter(move |_| saga.outcome.is_none())
+    }
+
     /// Logs how far the saga has come, before anything follows from it.
     fn go_on(&self, service: &mut Service, saga: Progress, cx: &mut Context) {
         *service = Service { saga: Some(saga), tries: 0 };
+        let left = match self.deadline {
+            Span::ZERO => None,
+            _ if saga.undoes || saga.outcome.is_some() => cx.take_timer(Timer::Deadline).and(None),
+            _ => cx.remaining(Timer::Deadline).map(Countdown::of),
+        };
         if self.has_log {
-            cx.write(|log| log.saga = Some(saga));
+            cx.write(|log| (log.saga, log.deadline) = (Some(saga), Rare(left)));
             cx.sync();
         }
         self.answer(saga, cx);
@@ -209,16 +279,17 @@ impl Saga {
     /// Asks a bank for its step, or for its compensation.
     fn run_step(&self, service: &mut Service, cx: &mut Context) {
         let Some(saga) = service.saga.filter(|saga| saga.outcome.is_none()) else {
-            return cx.cancel_timer(Late);
+            return cx.cancel_timer(Timer::Late);
         };
-        let bank = self.steps[usize::from(saga.step)];
         let key = Key { transfer: self.transfer, attempt: saga.attempt, undo: saga.undoes };
-        let mut amount = self.workload.part(self.transfer, bank);
-        if saga.undoes {
-            amount.0 = -amount.0;
+        for bank in self.awaited(saga).map(|step| self.steps[usize::from(step)]) {
+            let mut amount = self.workload.part(self.transfer, bank);
+            if saga.undoes {
+                amount.0 = -amount.0;
+            }
+            cx.send(bank, Request::Book(key, amount));
         }
-        cx.send(bank, Request::Book(key, amount));
-        cx.set_timer(Late, back_off(STEP_TIMEOUT, &mut service.tries));
+        cx.set_timer(Timer::Late, back_off(STEP_TIMEOUT, &mut service.tries));
     }
 
     fn answer(&self, saga: Progress, cx: &mut Context) {
@@ -232,6 +303,13 @@ impl Saga {
 }
 
 impl Progress {
+    /// Returns the saga that has still to compensate these steps. The last of them is the one that runs.
+    fn owing(self, owed: u8) -> Progress {
+        let (step, outcome) =
+            (owed.checked_ilog2().unwrap_or(0) as u8, (owed == 0).then_some(false));
+        Progress { step, undoes: true, outcome, owed: Rare(owed), ..self }
+    }
+
     fn what(self) -> Phrase {
         let step = (self.step + 1).into();
         match (self.outcome, self.undoes) {

@@ -1,6 +1,7 @@
+use crate::kernel::Span;
 use crate::protocols::Notes;
 use crate::protocols::entry::notes;
-use crate::protocols::settings::{Switch, choice, mistake};
+use crate::protocols::settings::{Quantity, Range, Switch, choice, mistake};
 use crate::text::Text;
 
 pub(super) const ORCHESTRATED: Text = Text::new(
@@ -64,6 +65,70 @@ pub(super) const SAGA_LOG: Switch = Switch {
             Text::new(
                 "A crash leaves the transfer half done, and nobody knows.",
                 "崩溃后转账只做了一半，而且没人知道。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const DEADLINE: Quantity = Quantity {
+    name: "deadline",
+    title: Text::new("Deadline", "超时期限"),
+    gloss: Text::new(
+        "When a saga that is not done gives up, and compensates. With 0 it asks for ever.",
+        "Saga 多久没完成就放弃并补偿。设为 0 则一直重试。",
+    ),
+    range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(600) },
+};
+
+pub(super) const BARRIER: Switch = Switch {
+    name: "barrier",
+    title: Text::new("A step that comes after its compensation", "晚于补偿到达的步骤"),
+    gloss: Text::new(
+        "At its deadline a saga also compensates the step that has not answered. That step may still be on its way.",
+        "到了超时期限，没有响应的那一步也要补偿，而它的请求可能还在路上。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("A barrier row stops it", "用子事务屏障拦住"),
+            Text::new(
+                "The compensation inserts the step’s row under a unique key. The late step then does nothing.",
+                "补偿时先写入这一步的屏障记录（唯一键），迟到的请求就不再执行。",
+            ),
+        ),
+        mistake(
+            "off",
+            Text::new("It is booked", "照常记账"),
+            Text::new(
+                "The saga is over, so nobody undoes it. To see it, make the deadline 1s.",
+                "Saga 已经结束，没有谁再来撤销它。把超时期限设为 1s 就能看到。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const COMPENSATION: Switch = Switch {
+    name: "compensation",
+    title: Text::new("Compensations after the deadline", "超时后的补偿顺序"),
+    gloss: Text::new(
+        "Each is repeated until its bank has confirmed it.",
+        "每个补偿都会重试，直到银行确认。",
+    ),
+    values: &[
+        choice(
+            "in-reverse",
+            Text::new("In reverse order", "按相反顺序"),
+            Text::new(
+                "As in DTM. While bob’s bank is down, alice waits for her money.",
+                "DTM 的做法。bob 的银行不恢复，alice 就拿不回钱。",
+            ),
+        ),
+        choice(
+            "in-parallel",
+            Text::new("All at once", "同时进行"),
+            Text::new(
+                "An option in Temporal. It refunds alice at once, while bob may still have the money.",
+                "Temporal 的可选做法。立即给 alice 退款，而这时 bob 可能还拿着这笔钱。",
             ),
         ),
     ],

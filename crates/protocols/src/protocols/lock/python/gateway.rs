@@ -52,7 +52,9 @@ impl Actor for Patient {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
-        if message.get::<Submit>().is_some() {
+        if message.get::<Submit>().is_some() && *cx.disk() != Settlement::NotSubmitted {
+            rule!(self.on_second_click(asking, cx))
+        } else if message.get::<Submit>().is_some() {
             rule!(self.on_submit(asking, cx))
         } else if *cx.disk() != Settlement::Open {
             Rule("ignore")
@@ -93,6 +95,16 @@ impl Patient {
     fn on_submit(&self, asking: &mut Asking, cx: &mut Context) {
         cx.save(Settlement::Open);
         cx.happens(self.0.errand.submits.of([self.0.payment.into()]));
+        self.ask(asking, cx);
+    }
+
+    /// Passes a repeated request on to the next worker. An order that is paid stays so.
+    fn on_second_click(&self, asking: &mut Asking, cx: &mut Context) {
+        match cx.disk() {
+            Settlement::Acknowledged => return self.0.request(1, cx),
+            Settlement::GivenUp => cx.save(Settlement::Open),
+            _ => {}
+        }
         self.ask(asking, cx);
     }
 

@@ -122,13 +122,14 @@ fn open(settings: &Settings) -> Simulation {
         members.push(gateway(format!("gateway-{}", nth + 1), nth));
         commands.push(submit(bank.0 + nth, order(nth)));
     }
-    Simulation::new(System::new(settings, &OWN_LAWS, members, commands, |from, to| {
+    let system = System::new(settings, &OWN_LAWS, members, commands, |from, to| {
         if from.role == Role::Server || to.role == Role::Server {
             Link { delivery: Delivery::Fifo, latency: (Span::us(500), Span::ms(2)) }
         } else {
             Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) }
         }
-    }))
+    });
+    Simulation::new(system.repeating())
 }
 
 /// Returns what comes before the program's own time-out, if anything does.

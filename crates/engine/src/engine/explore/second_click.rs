@@ -1,0 +1,49 @@
+//! A search in which the customer clicks twice. That is no fault: it happens in every run of the search.
+
+use crate::engine::instruction::Instruction;
+use crate::engine::timeline::Timeline;
+use crate::kernel::{Action, Protocol, Span};
+use crate::protocols::actor::World;
+
+/// The request that is repeated.
+const FIRST: u16 = 0;
+
+/// Tells whether the protocol of a run lets its customer click twice.
+pub fn can_click_twice(run: &Timeline) -> bool {
+    run.world().world().protocol().may_repeat(FIRST)
+}
+
+/// Makes the start of a search give all requests, so that the second click is the last one. `None`: there can be none.
+pub fn with_second_click(mut from: Timeline) -> Option<Timeline> {
+    for command in from.world().commands().into_iter().filter(|command| !command.given) {
+        // A node that is down or paused is asked later, by the search.
+        let _ = from.give(Span::ZERO, &Instruction::Do(Action::Command(command.nth)), None);
+    }
+    let world = from.world().world();
+    from.awaits_second_click = can_click_twice(&from)
+        && world.was_given(FIRST)
+        && world.further_given() < world.protocol().most_further_commands();
+    Some(from).filter(|from| from.awaits_second_click)
+}
+
+impl Timeline {
+    /// Tells whether a search from here has a second click.
+    #[doc(hidden)]
+    pub fn awaits_second_click(&self) -> bool {
+        self.awaits_second_click
+    }
+
+    /// Tells whether the customer has clicked twice so far.
+    pub(in crate::engine) fn has_second_click(&self) -> bool {
+        can_click_twice(self) && self.world().world().further_given() > 0
+    }
+
+    /// Returns the world from which a search begins.
+    pub(super) fn world_to_search(&self) -> World {
+        let mut world = self.world().world().clone();
+        if self.awaits_second_click {
+            world.reopen(FIRST);
+        }
+        world
+    }
+}

@@ -1,0 +1,108 @@
+//! The bank of a saga that can give up: a compensation may reach it before its step, or instead of it.
+//!
+//! Source: DTM, `client/dtmcli/barrier.go`. A compensation inserts its step's row, under a unique key, in its own
+//! transaction. If that row is new, there is nothing to undo, and the step later finds its row taken.
+
+use crate::kernel::{Dated, NodeId, Rule};
+use crate::ledger::{Cents, Score};
+use crate::protocols::actor::{Actor, Cx, Message, Seen};
+use crate::protocols::card::{Card, Slip, Stamp};
+use crate::protocols::commit::event;
+use crate::protocols::commit::local::{Key, Ledger, LocalBank, Request, on_audit};
+use crate::protocols::wording::phrase;
+use crate::protocols::{Glance, Never, Row};
+use crate::rule;
+use crate::text::Text;
+
+const BARRIER: Text = Text::new("barrier {}", "屏障 #{}");
+
+pub(super) struct Bank {
+    pub(super) local: LocalBank,
+    pub(super) has_barrier: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Tables {
+    ledger: Ledger,
+    /// The steps whose rows their compensations have inserted.
+    barred: Vec<Key>,
+}
+
+impl Dated for Tables {}
+
+type Context<'a, 'w> = Cx<'a, 'w, Bank>;
+
+impl Actor for Bank {
+    type Memory = ();
+    type Disk = Tables;
+    type Timer = Never;
+
+    fn new_disk(&self) -> Tables {
+        Tables { ledger: Ledger::new(&self.local.customer), barred: Vec::new() }
+    }
+
+    fn boot(&self, _: &mut Context) {}
+
+    fn on_message(&self, (): &mut (), from: NodeId, message: &Message, cx: &mut Context) -> Rule {
+        match message.get() {
+            Some(&Request::Book(key, amount)) if key.undo => {
+                rule!(self.on_compensation(from, key, amount, cx))
+            }
+            Some(&Request::Book(key, amount)) => rule!(self.on_step(from, key, amount, cx)),
+            _ => {
+                let balance = cx.disk().ledger.balance;
+                rule!(on_audit(from, message, balance, cx))
+            }
+        }
+    }
+
+    fn glance(&self, node: &Seen<'_, Self>) -> Glance {
+        let barred = node.disk.barred.iter().map(|key| Row::nth(BARRIER, key.transfer, key));
+        Glance::of([], node.disk.ledger.rows(&self.local.customer).into_iter().chain(barred))
+    }
+
+    fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
+        node.disk.ledger.report(node.id, &self.local.customer, score);
+    }
+
+    fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let slip = |key: &Key| {
+            let label = BARRIER.with([key.transfer.into()]);
+            Slip::new(label, phrase!("compensated", "已补偿"), Stamp::Refused).into()
+        };
+        let items = node.disk.ledger.items(&self.local.customer).into_iter();
+        Card::of([], items.chain(node.disk.barred.iter().map(slip)))
+    }
+}
+
+impl Bank {
+    /// Books a step, unless its compensation was first. That counts as a success, too.
+    fn on_step(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
+        if cx.disk().barred.contains(&key) {
+            cx.happens(event::BARS.of([key.transfer.into()]));
+            return cx.send(from, Request::Booked(key, true));
+        }
+        self.book(from, key, amount, cx);
+    }
+
+    /// Undoes a step that was booked. Otherwise only the barrier is left of it.
+    fn on_compensation(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
+        let (step, mut tables) = (Key { undo: false, ..key }, cx.disk().clone());
+        if tables.ledger.knows(step) {
+            return self.book(from, key, amount, cx);
+        }
+        if self.has_barrier && !tables.barred.contains(&step) {
+            tables.barred.push(step);
+            cx.save(tables);
+        }
+        cx.happens(event::FINDS_NOTHING.of([key.transfer.into()]));
+        cx.send(from, Request::Booked(key, true));
+    }
+
+    fn book(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
+        let mut tables = cx.disk().clone();
+        let is_booked = self.local.book(&mut tables.ledger, key, amount, cx);
+        cx.save(tables);
+        cx.send(from, Request::Booked(key, is_booked));
+    }
+}

@@ -1,0 +1,160 @@
+//! A scheduled job on several servers, after ShedLock: all of them fire at 10:00, and one of them is to charge.
+//!
+//! There is no gateway that asks again. The order lies in the **database**, and each **worker** has a timer. The job does
+//! not ask the bank whether the order is paid: like most jobs, it relies on being run once.
+//!
+//! Sources: ShedLock, `SqlStatementsSource`, `PostgresSqlServerTimeStatementsSource`, `LockConfiguration` and the README's
+//! "Caveats"; Spring, `ReschedulingRunnable`; Laravel, `CacheSchedulingMutex`.
+//! - A worker computes its wait from its own clock when it starts. To set the clock later does not move the timer.
+//! - A worker that finds the lock taken skips the tick. It does not wait.
+//! - To lock sets `lock_until` to now + `lockAtMostFor`, where `lock_until <= now`.
+//! - To unlock sets it to the later of now and the start + `lockAtLeastFor`, where `locked_by` is the worker.
+//!
+//! # The mistakes
+//! - `hold: until-done`, ShedLock's default. A quick job has unlocked before a server with a slow clock fires.
+//! - `clock: own`, also its default. A server whose clock was set ahead takes a lock that is held.
+//!
+//! A server that comes later than both the work and `at-least`, or than `at-most`, runs the tick again in any case.
+//! `guard: tick-key` stops that, too. With either guard, a tick whose winner crashes runs never.
+//!
+//! # What is not modelled
+//! A second tick, so two ticks never overlap. The lock's row exists already. Nobody extends the lock.
+
+mod clock;
+mod database;
+mod wire;
+mod words;
+mod worker;
+
+use super::bank::Bank;
+use super::wire::ERRAND;
+use super::workload::{WORK, WORKERS};
+use super::{ORDER, event, worker_letter};
+use crate::kernel::{Delivery, Link, NodeId, Span};
+use crate::ledger::{Fact, Law, Payment, Verdict};
+use crate::protocols::actor::{Member, Message, System};
+use crate::protocols::descriptor::{Descriptor, shows};
+use crate::protocols::event::{Verb, verbs};
+use crate::protocols::gateway::Submit;
+use crate::protocols::settings::{Knobs, Settings};
+use crate::protocols::simulation::Simulation;
+use crate::protocols::trial::Trials;
+use crate::protocols::{Arena, Entry, Role};
+use crate::text::Text;
+use database::Database;
+use words::{AT_LEAST, AT_MOST, BEHIND, CLOCK, GUARD, HOLD};
+use worker::Worker;
+
+pub(super) use words::NOTES;
+
+pub(super) static ENTRIES: &[Entry] = &[Entry {
+    arena: &ARENA,
+    id: "scheduled",
+    gloss: words::GLOSS,
+    knobs: Knobs {
+        switches: &[GUARD, HOLD, CLOCK],
+        quantities: &[AT_LEAST, AT_MOST, BEHIND, WORKERS, WORK],
+    },
+    sources: &["scheduled/worker.rs", "scheduled/database.rs"],
+    open,
+}];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("scheduled").workloads(&[
+    shows("hold until-done", Law::AN_ORDER_IS_CHARGED_ONCE).with(&["behind 5s"]),
+    shows("clock own", Law::AN_ORDER_IS_CHARGED_ONCE)
+        .after("at 0s submit order 42\nat 1s jump worker-b +90s\nplay until 2s"),
+])];
+
+/// The arena without its gateway. The trials of the locks are about requests, so they leave it out.
+static ARENA: Arena = Arena {
+    laws: &LAWS,
+    verbs: &[
+        VERBS[0],
+        VERBS[1],
+        VERBS[2],
+        &event::SUBMITS,
+        &event::GRANTS,
+        &event::ACQUIRES,
+        &event::OUTLIVES,
+        &event::CHARGES,
+        &event::RECOGNISES,
+        &event::DECLINES,
+        &event::ABANDONS,
+        &event::RELEASES,
+    ],
+    trials: &Trials {
+        script: "at 0s submit order 42\n",
+        all: &[],
+        costs: None,
+        ..super::trials::TRIALS
+    },
+    sources: &["bank.rs"],
+    ..super::ARENA
+};
+
+const LAWS: [Law; 3] = [Law::AN_ORDER_IS_CHARGED_ONCE, Law::MONEY_IS_CONSERVED, A_TICK_RUNS];
+
+const A_TICK_RUNS: Law = Law {
+    name: "a_tick_runs",
+    title: Text::new("A tick runs", "到点的任务一定执行"),
+    sentence: Text::new(
+        "In the end, some server has run the job and charged the order.",
+        "最终，总有一台服务器执行了任务，完成扣款。",
+    ),
+    breach: Text::new("the job never ran", "任务始终没有执行"),
+    rests_on_clocks: true,
+    is_of_the_end: true,
+    facts: |score, over| {
+        let fact = |order: &Payment| {
+            let verdict = match (order.times(), over) {
+                (0, true) => Verdict::Broken,
+                (0, false) => Verdict::Undecided,
+                _ => Verdict::Holds,
+            };
+            Fact { verdict, ..Fact::new(order.id, order.times().min(1), false) }
+        };
+        score.books.payments.iter().filter(|it| it.amount.0 > 0).map(fact).collect()
+    },
+};
+
+verbs! {
+    FIRES "fires" "10:00" "10:00 到点" []
+        "{who} begins the tick of 10:00" "{who}开始 10:00 的这次调度";
+    SKIPS "skips" "skips" "跳过" []
+        "{who} leaves this tick to another server" "{who}跳过了这次调度";
+    ENDS "expires" "lock is free" "锁已空闲" []
+        "{who} would now grant the lock again" "{who}现在又可以授予这把锁了";
+}
+
+const DATABASE: NodeId = NodeId(0);
+
+fn open(settings: &Settings) -> Simulation {
+    let workers = (1..=settings.count_of(&WORKERS) as u8).map(NodeId);
+    let has_key = settings.is_at(&GUARD, "tick-key");
+    let worker = |id: NodeId| {
+        let worker = Worker {
+            has_key,
+            tells_time: settings.is_at(&CLOCK, "own"),
+            at_least: if settings.is_at(&HOLD, "at-least") {
+                settings.time_of(&AT_LEAST)
+            } else {
+                Span::ZERO
+            },
+            at_most: settings.time_of(&AT_MOST),
+            work: settings.time_of(&WORK),
+            behind: if id == NodeId(2) { settings.time_of(&BEHIND) } else { Span::ZERO },
+        };
+        Member::new(format!("worker-{}", worker_letter(id)), Role::Worker, worker)
+    };
+    let mut members = vec![Member::new("database", Role::Server, Database { has_key })];
+    members.extend(workers.map(worker));
+    members.push(Member::new("bank", Role::Bank, Bank { keeps_key: false }));
+    let commands = vec![(DATABASE, Message::new(Submit(ERRAND.noun, ORDER)))];
+    Simulation::new(System::new(settings, &LAWS, members, commands, |from, to| {
+        if from.role == Role::Server || to.role == Role::Server {
+            Link { delivery: Delivery::Fifo, latency: (Span::ms(1), Span::ms(2)) }
+        } else {
+            Link { delivery: Delivery::Unordered, latency: (Span::ms(5), Span::ms(20)) }
+        }
+    }))
+}
