@@ -16,6 +16,7 @@ mod progress;
 mod real_python;
 mod report;
 mod run;
+mod rush_hour;
 pub mod serve;
 mod source;
 mod sweep;
@@ -75,6 +76,8 @@ enum Command {
     Sweep(sweep::SweepAll),
     /// Measure a chance over many seeds, as a curve
     Experiment(experiment::Measure),
+    /// Run a thousand customers under the same faults, and count what becomes of them
+    RushHour(Box<rush_hour::Rush>),
     /// Run every protocol of an arena under the same faults
     Trials(trials::Trials),
     /// Check whether a history of operations is linearizable
@@ -208,6 +211,9 @@ pub fn main() -> ExitCode {
         }
         Command::Experiment(experiment) => {
             experiment.report().map(|curves| (Outcome::Good, experiment.write(&curves, &mut out)))
+        }
+        Command::RushHour(rush) => {
+            rush.play().map(|played| (played.outcome(), rush.write(&played, &mut out)))
         }
         Command::Trials(trials) => {
             trials.report().map(|rows| (Outcome::Good, trials.write(&rows, &mut out)))

@@ -8,6 +8,7 @@ use super::learn::review::ReviewMessage;
 use super::place::Place;
 use super::playground::choice::Choice;
 use super::route::Route;
+use super::rush::RushMessage;
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 use crate::engine::interference::Interference;
@@ -35,6 +36,7 @@ pub(crate) enum Message {
     /// Choose the pictures, or leave that to the lesson and the window.
     View(Option<View>),
     Playground(Choice),
+    Rush(RushMessage),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
     Teach(TeachMessage),
@@ -70,6 +72,7 @@ impl State {
                 self.choose(choice);
                 self.begin_playing();
             }
+            Message::Rush(message) => self.in_rush(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
             Message::Go(route) => {
@@ -106,5 +109,6 @@ impl State {
         self.ask_for_table();
         self.note_stop();
         self.keep_flowing();
+        self.wind_rush_clock();
     }
 }

@@ -13,8 +13,8 @@ use super::state::{Dialog, DisplayMode, Lab, State};
 use super::teach::class::Stage;
 use crate::kernel::NodeId;
 use crate::lessons;
-use crate::words::Text;
 use crate::words::narrate::protocol_title;
+use crate::words::{Text, rush};
 
 const UNKNOWN: Text = Text::new(
     "This browser has no lesson or protocol at that address. Check its spelling, or choose one here.",
@@ -85,6 +85,9 @@ impl State {
         if let Some(chapter) = self.table_shown() {
             return Route::Table(chapter);
         }
+        if let Some(route) = self.rush_shown().and(self.rush_route()) {
+            return route;
+        }
         let Screen { place, is_home } = self.screen;
         if is_home { Route::Home(place) } else { Route::of_run(place, self.addressed_run()) }
     }
@@ -93,6 +96,9 @@ impl State {
     pub(crate) fn title(&self) -> String {
         if let Some(chapter) = self.table_shown() {
             return [table::TITLE.say(self.lang), chapter.title.say(self.lang)].join(" · ");
+        }
+        if self.rush_shown().is_some() {
+            return rush::TITLE.say(self.lang).into();
         }
         if self.screen.is_home {
             return self.screen.place.title().say(self.lang).into();
@@ -128,17 +134,22 @@ impl State {
                 // At a lesson's cover there is nothing to go on with.
                 let is_begun =
                     |run: &&Run| run.lecture().is_none_or(|lecture| lecture.number() > 0);
-                run.filter(is_begun).map_or(Route::Home(place), |run| Route::of_run(place, run))
+                let is_left = place == Place::Playground && place != self.screen.place;
+                let rush = self.rush_route().filter(|_| is_left);
+                let run = run.filter(is_begun).map(|run| Route::of_run(place, run));
+                run.or(rush).unwrap_or(Route::Home(place))
             })
     }
 
     pub(crate) fn go(&mut self, route: &Route) {
+        let from = self.route();
         self.dialog = None;
         self.notice.take_if(|notice| notice.is_answer());
         self.enter_place(route.place());
         match route {
             Route::Home(place) => self.go_home(*place),
             Route::Table(chapter) => self.open_table(chapter),
+            Route::Rush(text) => self.open_rush(text, from),
             _ if self.shows_own_run() && *route == Route::of_run(route.place(), self.run()) => {
                 self.screen.is_home = false;
             }
@@ -163,6 +174,9 @@ impl State {
         self.stop_playing();
         (self.screen.is_home, self.dialog) = (true, None);
         self.learn.table.hides_map = false;
+        if let Some(rush) = self.rush.as_mut().filter(|_| place == Place::Playground) {
+            rush.hides_protocols = false;
+        }
         self.show_answer();
         if self.guise == DisplayMode::Presented {
             self.guise = DisplayMode::Whole;

@@ -8,6 +8,7 @@
 //! | `learn/double-spend/fix` | its Fix it |
 //! | `learn/locks/table` | a chapter's table of designs |
 //! | `playground/agree/raft` | a run; other places have theirs too |
+//! | `playground/lock/redis/rush-hour?loss=2` | its rush hour, with the options of `faultline rush-hour` |
 //! | `lesson-double-spend-3`, `play-agree/raft`, `learn/double-spend/fix/attack` | the released forms, which are only read |
 //!
 //! A link that carries a run or a course is no route: it is opened once, and then gives way to one.
@@ -19,6 +20,7 @@ use super::place::{Editor, Place};
 use super::playground;
 use super::run::Run;
 use crate::catalog::{self, Entry};
+use crate::engine::rush::RushHour;
 use crate::lessons::chapters::{CHAPTERS, Chapter};
 use crate::lessons::{self, LessonState};
 
@@ -33,12 +35,24 @@ pub(crate) enum Route {
     },
     Run(Place, &'static Entry),
     Table(&'static Chapter),
+    /// A protocol and options, as `RushHour::read` takes them. They may be wrong.
+    Rush(String),
 }
+
+const RUSH_HOUR: &str = "rush-hour";
+
+/// The escapes that chats and mail programs put into an address.
+const ESCAPES: [(&str, &str); 6] =
+    [("%2f", "/"), ("%3f", "?"), ("%26", "&"), ("%3d", "="), ("%2b", "+"), ("%20", "+")];
 
 impl Route {
     /// Returns the route to a lesson's cover.
     pub(crate) fn lesson(id: &str) -> Route {
         Route::Lesson { place: Place::Learn, id: id.into(), part: String::new() }
+    }
+
+    pub(crate) fn rush(plan: &RushHour) -> Route {
+        Route::Rush(plan.text())
     }
 
     /// Writes the fragment that opens a lecture's part for others. An own lesson has none: they lack its text.
@@ -61,8 +75,13 @@ impl Route {
 
     /// Reads a fragment, also with other case, spare slashes or encoded ones. Its lesson may not exist.
     pub(crate) fn parse(fragment: &str) -> Option<Route> {
-        let fragment = fragment.to_ascii_lowercase().replace("%2f", "/");
-        let names: Vec<&str> = fragment.split('/').filter(|name| !name.is_empty()).collect();
+        let unescaped = |text: String, (escape, sign): (&str, &str)| text.replace(escape, sign);
+        let fragment = ESCAPES.into_iter().fold(fragment.to_ascii_lowercase(), unescaped);
+        let (path, options) = split_options(&fragment);
+        if let ["playground", arena, id, RUSH_HOUR] = names(path)[..] {
+            return Some(Route::Rush(format!("{arena}/{id}{options}")));
+        }
+        let names = names(&fragment);
         let (place, rest) = match &names[..] {
             [] => return Some(Route::lesson(FIRST_LESSON)),
             ["learn", id, "table"]
@@ -118,13 +137,16 @@ impl Route {
         match self {
             Route::Home(place) | Route::Lesson { place, .. } | Route::Run(place, _) => *place,
             Route::Table(_) => Place::Learn,
+            Route::Rush(_) => Place::Playground,
         }
     }
 
-    /// Leaves out a lesson's part: the parts share one entry in the browser's history.
+    /// Leaves out a lesson's part or a rush hour's options, which share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
-        if let Route::Lesson { part, .. } = &mut self {
-            part.clear();
+        match &mut self {
+            Route::Lesson { part, .. } => part.clear(),
+            Route::Rush(text) => text.truncate(split_options(text).0.len()),
+            Route::Home(_) | Route::Run(..) | Route::Table(_) => {}
         }
         self
     }
@@ -133,6 +155,15 @@ impl Route {
     pub(crate) fn in_bar(&self) -> String {
         if *self == Route::lesson(FIRST_LESSON) { String::new() } else { self.to_string() }
     }
+}
+
+fn names(path: &str) -> Vec<&str> {
+    path.split('/').filter(|name| !name.is_empty()).collect()
+}
+
+/// Splits a text before its `?`.
+fn split_options(text: &str) -> (&str, &str) {
+    text.split_at(text.find('?').unwrap_or(text.len()))
 }
 
 impl fmt::Display for Route {
@@ -150,6 +181,10 @@ impl fmt::Display for Route {
             Route::Lesson { id, part, .. } if part.is_empty() => write!(f, "/{id}"),
             Route::Lesson { id, part, .. } => write!(f, "/{id}/{part}"),
             Route::Table(chapter) => write!(f, "/{}/table", chapter.id),
+            Route::Rush(text) => {
+                let (protocol, options) = split_options(text);
+                write!(f, "/{protocol}/{RUSH_HOUR}{options}")
+            }
             Route::Run(_, entry) => write!(f, "/{}", playground::id(entry)),
         }
     }

@@ -10,7 +10,7 @@ use crate::common::command::{json, run, run_with_input};
 const BY_NAME: [&str; 6] = ["settings", "set", "numbers", "trials", "argument", "result"];
 
 /// Runs that together fill every field.
-const RUNS: [(&[&str], &str); 18] = [
+const RUNS: [(&[&str], &str); 19] = [
     (&["list"], ""),
     (&["code", "what-redis-forgot"], ""),
     (&["run", "the-lock-that-expired"], ""),
@@ -32,6 +32,7 @@ const RUNS: [(&[&str], &str); 18] = [
     ),
     (&["experiment", "costs-commit"], ""),
     (&["experiment", "lock-tries", "--seeds", "1..2"], ""),
+    (&["rush-hour", "lock/none", "--rate", "1", "--fault", "at 9s pause worker-a 40s"], ""),
     (&["trials", "lock"], ""),
     (
         &["linearizable", "--model", "register", "-"],

@@ -12,6 +12,7 @@ mod outages;
 mod process;
 mod python;
 mod released_class;
+mod rush_hour;
 mod sql;
 mod sql_clock;
 mod sql_first_answer;

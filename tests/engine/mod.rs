@@ -6,6 +6,7 @@ mod kernel;
 mod link;
 mod minimise;
 mod random_runs;
+mod rush;
 mod script;
 mod script_properties;
 mod slow_wires;

@@ -341,7 +341,42 @@ async function handIns(site) {
   }
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, class: handIns };
+/** Turns a rush hour's dial for customers; the time until the last of them is drawn. */
+const timeToCount = (slider, stop) =>
+  new Promise((done) => {
+    const [began, screen] = [performance.now(), document.querySelector(".rush")];
+    const watcher = new MutationObserver(() => {
+      if (!screen.classList.contains("over")) return;
+      watcher.disconnect();
+      done(performance.now() - began);
+    });
+    watcher.observe(screen, { attributeFilter: ["class"] });
+    slider.value = stop;
+    slider.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  });
+
+/** The Redis lock under one pause of 40 s. */
+async function rushHour(site) {
+  const path = "#playground/lock/redis/rush-hour?set=fencing=off&fault=at+20s+pause+worker-a+40s";
+  const { page, close } = await site.open({ first: true, path });
+  await page.getByRole("button", { name: "Try the fix" }).click();
+  console.log("Rush hour of the Redis lock:");
+  row("two rows live, a frame (budget p95 16.7 ms)", await played(page, 3 * FRAMES), 1);
+  await page.getByRole("combobox").selectOption({ index: 0 });
+  await page.getByRole("button", { name: "Skip to the result" }).click();
+  await page.locator(".rush.over").waitFor();
+  const [slider, thousand, tenThousand] = [page.getByRole("slider").first(), [], []];
+  for (let round = 0; round < SEARCHES; round++) {
+    tenThousand.push(await slider.evaluate(timeToCount, "6"));
+    thousand.push(await slider.evaluate(timeToCount, "3"));
+  }
+  row("1,000 customers (budget 2,000 ms)", thousand);
+  row("10,000 customers", tenThousand);
+  console.log(`${(at(0.5, tenThousand) / at(0.5, thousand)).toFixed(1)} times as long; the budget is 12`);
+  await close();
+}
+
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, class: handIns };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

@@ -55,7 +55,13 @@ fn calls_of(program: &str) -> BTreeSet<(Vec<String>, i32)> {
     let mut calls = BTreeSet::new();
     for line in blocks().iter().filter(|it| it.language == "sh").flat_map(|it| it.text.lines()) {
         let code = line.split_once("# exit ").map_or(0, |(_, code)| code[..1].parse().unwrap());
-        let mut words = line.split_whitespace().take_while(|word| !["#", ">"].contains(word));
+        // Every second piece stands in quotes, and is one word.
+        let pieces = line.split('"').enumerate();
+        let words = pieces.flat_map(|(nth, piece)| match nth % 2 {
+            0 => piece.split_whitespace().collect(),
+            _ => vec![piece],
+        });
+        let mut words = words.take_while(|word| !["#", ">"].contains(word));
         if words.next() == Some(program) {
             calls.insert((words.map(String::from).collect(), code));
         }

@@ -34,6 +34,8 @@ mod my_faults;
 pub mod operations;
 pub mod picture;
 pub mod runner;
+#[doc(hidden)]
+pub mod rush;
 pub mod shape;
 pub mod sheet;
 #[doc(hidden)]

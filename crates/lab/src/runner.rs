@@ -11,6 +11,7 @@ use super::fix::Judge;
 use super::grid::Grid;
 use super::history::History;
 use super::mermaid;
+use super::rush::Crowd;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
 use super::what_if::WhatIf;
@@ -75,11 +76,17 @@ pub struct Runner {
     judge: Judge,
     /// The clock at the trial's last report.
     judge_told_ms: f64,
+    /// The customers of a rush hour. They go before the job, too.
+    crowd: Crowd,
 }
 
 impl Runner {
     /// Takes an ask. Returns an answer if there is one at once.
     pub fn ask(&mut self, text: &str) -> Option<String> {
+        if let Some(ask) = json::read(text) {
+            self.crowd = Crowd::of(ask);
+            return None;
+        }
         let Some(ask) = Ask::read(text) else { return self.judge.ask(&json::read(text)?) };
         if ask.command == mermaid::command() {
             return Some(mermaid::answer(&ask).unwrap_or_default());
@@ -111,11 +118,16 @@ impl Runner {
 
     /// Whether there is work to do now.
     pub fn is_busy(&self) -> bool {
-        self.judge.is_busy() || self.job.is_some() && !self.state.done && !self.state.paused
+        let has_job = self.job.is_some() && !self.state.done && !self.state.paused;
+        has_job || self.judge.is_busy() || self.crowd.is_busy()
     }
 
     /// Works for one slice. `clock` is in milliseconds. Returns an answer if a report is due.
     pub fn work(&mut self, clock: impl Fn() -> f64) -> Option<String> {
+        if self.crowd.is_busy() {
+            let begun = clock();
+            return Some(self.crowd.work(&|| clock() - begun < SLICE_MS));
+        }
         if self.judge.is_busy() {
             return self.work_on_fix(&clock);
         }

@@ -92,7 +92,7 @@ fn begun_under(run: &Timeline, setup: Setup) -> Timeline {
 
 /// Starts a run, and makes its first request if that is due at once. Where statements interleave, it makes all. A run
 /// without requests gets the usual ones.
-fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
+pub(crate) fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
     let (interleaves, at_once) = (setup.open().interleaves(), Trigger::At(Span::ZERO));
     if requests.is_empty() {
         if interleaves {

@@ -6,9 +6,10 @@ use super::context::Link;
 use crate::lessons::chapters::{self, Position};
 use crate::page::place::Place;
 use crate::page::route::Route;
+use crate::page::rush::view::BACK;
 use crate::page::state::State;
-use crate::words::Text;
 use crate::words::text::fill;
+use crate::words::{Text, rush};
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
 const TABLE: Text = Text::new("Back to the table", "回到对比表");
@@ -19,6 +20,9 @@ pub(crate) fn crumb(state: &State) -> Html {
     let (place, lang) = (state.screen.place, state.lang);
     if let Some(chapter) = state.table_of_run() {
         return way_back(Route::Table(chapter), TABLE.say(lang));
+    }
+    if let Some(rush) = state.back_to_rush() {
+        return way_back(rush, BACK.say(lang));
     }
     let position =
         state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));
@@ -39,7 +43,14 @@ pub(crate) fn crumb(state: &State) -> Html {
         Place::Code(_) => Text::new("Back to the editor", "回到编辑器"),
         Place::Teach => Text::new("Back to Teach", "回到教学"),
     };
-    way_back(Route::Home(place), home.say(lang))
+    let is_free = place == Place::Playground && state.is_free();
+    let rush = is_free.then(|| state.rush_of(state.run().look().setup())).flatten();
+    html! {
+        <p class="crumb">
+            <Link to={Route::Home(place)}>{ home.say(lang) }</Link>
+            if let Some(to) = rush { <Link {to} class="to-rush">{ rush::TITLE.say(lang) }</Link> }
+        </p>
+    }
 }
 
 pub(crate) fn way_back(to: Route, label: &'static str) -> Html {

@@ -7,13 +7,14 @@ use super::browser;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
-use crate::page::{code, learn, playground, teach};
+use crate::page::{code, learn, playground, rush, teach};
 
 /// Draws the open place's home, unless the place shows the player.
 #[hook]
 pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     let (main, screen) = (use_node_ref(), state.screen);
-    let home = state.table_shown().map_or(Route::Home(screen.place), Route::Table);
+    let home =
+        if screen.is_home { state.route().without_part() } else { Route::Home(screen.place) };
     let mut key = format!("faultline-scroll-{home}");
     if home == Route::Home(Place::Learn) && state.follows_course() {
         // A course's card is at the top of the map, wherever that was left before the lesson.
@@ -43,7 +44,7 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     html! {
         <>
             if screen.is_home {
-                <main key={state.route().to_string()} class="home" ref={main} tabindex="-1" aria-label={state.title()} {onscroll}>
+                <main key={home.to_string()} class="home" ref={main} tabindex="-1" aria-label={state.title()} {onscroll}>
                     { content(state, act) }
                 </main>
             }
@@ -56,6 +57,9 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
 pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
     match state.screen.place {
         Place::Learn => learn::view::home(state, act),
+        Place::Playground if let Some(shown) = state.rush_shown() => {
+            rush::view::screen(state, shown)
+        }
         Place::Playground => playground::view::home(state, act),
         Place::Code(editor) => code::view::home(editor, state, act),
         Place::Teach => teach::view::home(state, act),

@@ -63,12 +63,13 @@ impl Drop for Connection {
 /// Sends new asks, and passes the answers on.
 #[hook]
 pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
-    use_worker_and_judge(lab, None, act);
+    use_worker_for(lab, [None, None], act);
 }
 
-/// Also sends each new request of Fix it.
+/// Also sends each new request of Fix it and of Rush hour.
 #[hook]
-pub(super) fn use_worker_and_judge(lab: &Lab, request: Option<Rc<str>>, act: &Callback<Act>) {
+pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 2], act: &Callback<Act>) {
+    let [fix, rush] = requests;
     let (connection, act) = (use_mut_ref(|| None::<Connection>), act.clone());
     let send = move |text: Rc<str>| {
         if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
@@ -76,7 +77,10 @@ pub(super) fn use_worker_and_judge(lab: &Lab, request: Option<Rc<str>>, act: &Ca
         }
     };
     let send_request = send.clone();
-    use_effect_with(request, move |request| request.iter().cloned().for_each(send_request));
+    let send_request =
+        move |request: &Option<Rc<str>>| request.iter().cloned().for_each(send_request);
+    use_effect_with(fix, send_request.clone());
+    use_effect_with(rush, send_request);
     let told = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*told.borrow()).collect();
     use_effect_with(lab.number(), move |number| {

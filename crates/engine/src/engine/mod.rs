@@ -25,6 +25,8 @@ pub use run::{branch, director, index, instruction, timeline, undone};
 #[doc(hidden)]
 pub use explain::{cures, outage};
 #[doc(hidden)]
+pub use measure::rush;
+#[doc(hidden)]
 pub use own_code::grid;
 #[doc(hidden)]
 pub use replay::interference;

@@ -16,6 +16,8 @@ pub mod grid;
 pub mod narrate;
 pub mod report;
 #[doc(hidden)]
+pub mod rush;
+#[doc(hidden)]
 pub mod stage;
 #[doc(hidden)]
 pub mod survey;

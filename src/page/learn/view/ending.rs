@@ -7,6 +7,7 @@ use crate::lab::Command;
 use crate::lessons::{LessonState, Outcome};
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
+use crate::page::route::Route;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::board::told;
 use crate::page::view::context::{use_lang, use_send};
@@ -18,6 +19,7 @@ use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
+const RUSH: Text = Text::new("Rush hour: 1,000 customers", "高峰时段：1,000 位用户");
 const MESSAGES: Text = Text::new("messages", "消息");
 
 /// Draws how the lesson's runs end. The first two are buttons that choose the run in the picture.
@@ -96,6 +98,9 @@ pub(super) fn ways_on(
                         <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
                     } else {
                         { challenge(lang, lesson, act) }
+                    }
+                    if let Some(rush) = Route::rush_after(lecture) {
+                        <button type="button" name="to-rush" onclick={on_click(act, Act::Follow(rush.to_string()))}>{ RUSH.say(lang) }</button>
                     }
                     if has_cure {
                         <button type="button" class="link" onclick={on_click(act, ask(Command::Compare))}>{ Ui::of(lang).side_by_side }</button>

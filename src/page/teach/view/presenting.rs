@@ -6,11 +6,12 @@ use super::agenda::GO_TO;
 use super::class::{self, class_here};
 use crate::page::place::Place;
 use crate::page::route::Route;
+use crate::page::rush::view::BACK;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::page::teach::speaker::NOTES;
 use crate::page::view::icons::{Icon, chevron, icon};
 use crate::page::view::on_click;
-use crate::words::{Text, Ui};
+use crate::words::{Text, Ui, rush};
 
 const SLIDES: Text = Text::new("Slides that run", "会运行的幻灯片");
 const ON_SLIDES: Text = Text::new(
@@ -65,6 +66,8 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
     let exit =
         if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
+    let lecture = state.run().lecture().filter(|_| state.slide().is_none());
+    let after_lesson = lecture.and_then(|lecture| Route::rush_after(&lecture));
     let is_first = state.is_at_title();
     let button = |name: &'static str, sign: Html, label: &'static str, does: Act| {
         let disabled = is_first && does == Act::Clicker { onward: false };
@@ -73,6 +76,11 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     html! {
         <nav class="remote" aria-label={REMOTE.say(lang)}>
             { button("exit", icon(Icon::Close), EXIT.say(lang), exit) }
+            if let Some(rush) = state.back_to_rush() {
+                { button("to-rush", chevron(false), BACK.say(lang), Act::Follow(rush.to_string())) }
+            } else if let Some(rush) = after_lesson {
+                { button("to-rush", icon(Icon::Bolt), rush::TITLE.say(lang), Act::Follow(rush.to_string())) }
+            }
             if state.addressed_run().lecture().is_some() {
                 { button("list", icon(Icon::Script), GO_TO.say(lang), Act::Dialog(Some(Dialog::Lessons))) }
                 { button("previous", chevron(false), ui.previous, Act::Clicker { onward: false }) }

@@ -2,4 +2,5 @@
 
 pub mod costs;
 pub mod experiment;
+pub mod rush;
 pub mod trials;

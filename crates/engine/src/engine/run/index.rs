@@ -234,6 +234,11 @@ impl Index {
         })
     }
 
+    /// Returns the score at the last step.
+    pub(in crate::engine) fn score(&self) -> &Score {
+        &self.score
+    }
+
     pub fn misfires(&self) -> &[Misfire] {
         &self.misfires
     }

@@ -55,7 +55,7 @@ impl Script {
 }
 
 /// Applies changes to a setup. A setting that it does not have stays out: the script may run under another protocol.
-pub(super) fn changed(setup: &Setup, changes: &[Change]) -> Setup {
+pub(crate) fn changed(setup: &Setup, changes: &[Change]) -> Setup {
     let mut setup = setup.clone();
     for change in changes {
         match change {

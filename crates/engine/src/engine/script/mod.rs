@@ -28,6 +28,7 @@ mod view;
 mod vocabulary;
 mod words;
 
+pub(crate) use cure::changed;
 pub use cure::{Change, Cure};
 pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
 #[doc(hidden)]

@@ -1,0 +1,166 @@
+//! What became of one customer, and when.
+
+use serde::{Deserialize, Serialize};
+
+use super::row::Request;
+use crate::engine::{Timeline, is_precursor};
+use crate::kernel::Span;
+use crate::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
+
+/// An answer within this time came at once.
+pub const AT_ONCE: Span = Span::s(10);
+
+/// How things stand for a customer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Kind {
+    UnderWay,
+    AtOnce,
+    Waited,
+    /// Every request was answered, and none was paid.
+    Declined,
+    Unanswered,
+    /// The law at this place of [`Row::laws`](super::Row::laws) is broken, and that costs money.
+    Broken(u8),
+}
+
+/// The outcome of a customer's run. Its times are microseconds since the rush hour began.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dot {
+    /// What the customer saw.
+    answer: Kind,
+    /// `None`: some request is open for ever.
+    answered: Option<u64>,
+    /// The most serious law that is broken, and when it broke.
+    broken: Option<(u8, u64)>,
+    ends: u64,
+    /// The longest wait for an answer, if each request had one.
+    pub(super) wait: Option<u64>,
+    /// The cents that the broken law has cost.
+    pub(super) cost: i64,
+    /// Whether two held the lock, and no damage came of it.
+    pub(super) is_near_miss: bool,
+    pub(super) messages: u32,
+    pub(super) payments: u32,
+}
+
+impl Dot {
+    /// Judges a run that is at its end.
+    pub(super) fn of(run: &Timeline, arrival: Span, answers: &Answers) -> Dot {
+        let since_start = |time: Span| (arrival + time).as_us();
+        let (books, broken) = (&run.index().score().books, run.broken());
+        let is_locked = books.payments.iter().any(is_pending);
+        let harms = |law: Law| !is_precursor(law) && (is_locked || !law.costs_only_time());
+        let damage = broken.iter().find(|(law, _)| harms(*law));
+        let place = |law| run.world().laws().iter().position(|known| known == law).unwrap_or(0);
+        let wait = answers.longest_wait();
+        let is_paid = |payment: &Payment| payment.settlement == Settlement::Acknowledged;
+        Dot {
+            answer: match wait {
+                None => Kind::Unanswered,
+                Some(_) if !books.payments.iter().any(is_paid) => Kind::Declined,
+                Some(wait) if wait > AT_ONCE => Kind::Waited,
+                Some(_) => Kind::AtOnce,
+            },
+            answered: answers.last().map(since_start),
+            broken: damage.map(|(law, step)| {
+                (place(law) as u8, since_start(run.index().time(*step as usize)))
+            }),
+            ends: since_start(run.now()),
+            wait: wait.map(Span::as_us),
+            cost: damage.map_or(0, |(law, _)| cost(*law, books)),
+            is_near_miss: damage.is_none() && broken.iter().any(|(law, _)| is_precursor(*law)),
+            messages: run.index().messages().len() as u32,
+            payments: answers.requests.len() as u32,
+        }
+    }
+
+    /// Tells how things stand at a time after the customer's arrival, or without one in the end.
+    pub fn kind(&self, now: Option<Span>) -> Kind {
+        let is_past =
+            |time: Option<u64>| now.is_none_or(|now| time.is_some_and(|time| time <= now.as_us()));
+        match self.broken {
+            Some((law, time)) if is_past(Some(time)) => Kind::Broken(law),
+            _ if is_past(self.answered) => self.answer,
+            _ => Kind::UnderWay,
+        }
+    }
+
+    pub(super) fn is_over_before(&self, time: Span) -> bool {
+        self.ends < time.as_us()
+    }
+}
+
+fn is_pending(payment: &Payment) -> bool {
+    payment.booked(Booked::Pending).next().is_some()
+}
+
+/// Sums the cents that a breach has moved too often, has taken beyond the balance, has lost, or leaves stuck.
+fn cost(law: Law, books: &Books) -> i64 {
+    if law == Law::A_STATUS_NEVER_GOES_BACK {
+        return 0;
+    }
+    let repeated = |payment: &Payment| payment.amount.0 * i64::from(payment.times().max(1) - 1);
+    let balances = books.accounts.iter().map(|account| account.balance.0);
+    let overdrawn = match books.share_a_limit[..] {
+        [] => balances.map(|balance| balance.min(0)).sum(),
+        _ => balances.sum::<i64>().min(0),
+    };
+    let last = books.payments.iter().rfind(|payment| payment.amount.0 != 0);
+    let whole = last.map_or(0, |payment| payment.amount.0);
+    let sums = [books.payments.iter().map(repeated).sum(), overdrawn, books.drift().0, whole];
+    sums.into_iter().find(|cents| *cents != 0).map_or(0, i64::abs)
+}
+
+/// Follows a run, and notes when each of its payments is answered.
+pub(super) struct Answers<'a> {
+    requests: &'a [Request],
+    payments: Vec<Awaited>,
+}
+
+struct Awaited {
+    id: PaymentId,
+    wanted: Span,
+    settlement: Settlement,
+    since: Span,
+}
+
+impl<'a> Answers<'a> {
+    pub(super) fn to(requests: &'a [Request]) -> Answers<'a> {
+        Answers { requests, payments: Vec::new() }
+    }
+
+    /// Looks at the step that a run has just taken.
+    pub(super) fn note(&mut self, run: &Timeline) {
+        let now = run.now();
+        for &Payment { id, settlement, .. } in &run.index().score().books.payments {
+            match self.payments.iter_mut().find(|known| known.id == id) {
+                Some(known) if known.settlement != settlement => {
+                    (known.settlement, known.since) = (settlement, now);
+                }
+                None if settlement != Settlement::NotSubmitted => {
+                    let request = self.requests.iter().find(|request| request.made == Some(now));
+                    let wanted = request.map_or(now, |request| request.wanted);
+                    self.payments.push(Awaited { id, wanted, settlement, since: now });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns when the last payment was answered or given up.
+    fn last(&self) -> Option<Span> {
+        let is_open = self.payments.iter().any(|payment| payment.settlement == Settlement::Open);
+        if is_open || self.payments.len() < self.requests.len() {
+            return None;
+        }
+        self.payments.iter().map(|payment| payment.since).max()
+    }
+
+    fn longest_wait(&self) -> Option<Span> {
+        self.last()?;
+        if self.payments.iter().any(|payment| payment.settlement == Settlement::GivenUp) {
+            return None;
+        }
+        self.payments.iter().map(|payment| payment.since.minus(payment.wanted)).max()
+    }
+}

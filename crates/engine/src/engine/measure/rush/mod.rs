@@ -1,0 +1,199 @@
+//! Rush hour: many customers under one schedule of faults.
+//!
+//! Each customer is a run of its own, with its own seed. A shared fault is shifted by the customer's arrival, and one
+//! that began earlier is given at 0 s for the rest of its length. So customers share faults, but no capacity.
+//!
+//! A [`RushHour`] is the plan, a [`Row`] plays its customers, a [`Dot`] is what became of one, and [`Counts`] adds
+//! them up. The same plan gives the same counts on every machine.
+
+mod counts;
+mod dot;
+mod fault;
+mod options;
+mod row;
+
+pub use counts::{Counter, Counts};
+pub use dot::{AT_ONCE, Dot, Kind};
+pub use fault::{Fault, Harm};
+pub use options::{Dial, OptionError};
+pub use row::Row;
+
+use crate::catalog::{self, Entry, Setup};
+use crate::engine::script::{Change, changed};
+use crate::kernel::{NodeId, Seed, Span};
+use crate::protocols::Role;
+use crate::protocols::settings::Value;
+
+/// The arenas whose runs have one customer.
+const ARENAS: [&str; 4] = ["lock", "commit", "wallet", "checkout"];
+
+/// No further customer arrives after so many.
+pub const MOST_CUSTOMERS: usize = 10_000;
+pub const MOST_FAULTS: usize = 20;
+/// The restart that is offered as a fix.
+const RESTART: Span = Span::s(12);
+
+/// The plan of a rush hour.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RushHour {
+    setup: Setup,
+    /// The values, in the order of [`Dial::ALL`].
+    dials: [u32; Dial::ALL.len()],
+    pub faults: Vec<Fault>,
+    /// The changes of the second row. Without any, there is no such row.
+    pub fix: Vec<Change>,
+}
+
+impl RushHour {
+    /// Tells whether a protocol has a rush hour.
+    pub fn is_offered(entry: &Entry) -> bool {
+        ARENAS.contains(&entry.arena.id) && !entry.knobs.run_programs()
+    }
+
+    /// Plans 1,000 customers without a fault.
+    pub fn of(setup: &Setup) -> Option<RushHour> {
+        RushHour::is_offered(setup.entry).then(|| RushHour {
+            setup: Setup { seed: Seed::Number(1), ..setup.clone() },
+            dials: Dial::ALL.map(Dial::default),
+            faults: Vec::new(),
+            fix: Vec::new(),
+        })
+    }
+
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    pub fn dial(&self, dial: Dial) -> u32 {
+        self.dials[dial as usize]
+    }
+
+    /// Sets a dial to the nearest value that it has. A fault after the new last customer goes.
+    pub fn turn(&mut self, dial: Dial, value: u32) {
+        self.dials[dial as usize] = value.clamp(*dial.range().start(), *dial.range().end());
+        let length = self.length();
+        self.faults.retain(|fault| fault.at <= length);
+    }
+
+    fn expected(&self) -> usize {
+        (self.dial(Dial::Rate) * self.dial(Dial::Seconds)) as usize
+    }
+
+    pub fn customers(&self) -> usize {
+        self.expected().min(MOST_CUSTOMERS)
+    }
+
+    /// Tells whether the limit on customers ends it early.
+    pub fn is_cut_short(&self) -> bool {
+        self.expected() > MOST_CUSTOMERS
+    }
+
+    /// Returns the time during which customers arrive.
+    pub fn length(&self) -> Span {
+        self.slot(self.customers())
+    }
+
+    /// Returns the beginning of the time in which a customer arrives.
+    fn slot(&self, nth: usize) -> Span {
+        Span::ms(nth as u64 * 1000 / u64::from(self.dial(Dial::Rate)))
+    }
+
+    /// Returns when a customer arrives. They count from 0, in the order of arrival.
+    pub fn arrival(&self, nth: usize) -> Span {
+        let width = self.slot(nth + 1).minus(self.slot(nth));
+        self.slot(nth) + Span::ms(draw(self.seed(nth + 1), Draw::Arrival, width.as_ms()))
+    }
+
+    /// Counts the customers who have arrived by a time.
+    pub fn arrived_by(&self, time: Span) -> usize {
+        let surely = (time.as_ms() * u64::from(self.dial(Dial::Rate)) / 1000) as usize;
+        let mut next = surely.min(self.customers())..self.customers();
+        next.find(|nth| self.arrival(*nth) > time).unwrap_or(self.customers())
+    }
+
+    /// Returns the seed of the customer with this number. Number 0 stands for what all share.
+    fn seed(&self, number: usize) -> Seed {
+        Seed::Number(u64::from(self.dial(Dial::Seed) - 1) * 100_000 + number as u64)
+    }
+
+    /// Names the nodes that can have a fault: all but the customer's.
+    pub fn machines(&self) -> Vec<String> {
+        let world = self.setup.open();
+        let nodes = (0..).map(NodeId).zip(world.names());
+        nodes
+            .filter(|(node, _)| world.role(*node) != Some(Role::Gateway))
+            .map(|(_, name)| name)
+            .collect()
+    }
+
+    /// Lists the single changes that a second row can make: a restart, a switch, or another protocol.
+    pub fn fixes(&self) -> Vec<Change> {
+        let Setup { entry, settings, .. } = &self.setup;
+        let is_long_crash = |fault: &Fault| {
+            matches!(fault.harm, Harm::Crash(_)) && fault.lasts.is_none_or(|lasts| lasts > RESTART)
+        };
+        let restart = self.faults.iter().any(is_long_crash).then_some(Change::Restart(RESTART));
+        let switches = entry.knobs.switches.iter();
+        let values = switches.flat_map(|switch| switch.values.iter().map(|value| switch.at(value)));
+        let flips = values.filter(|set| settings.get(set.name) != Some(set.value));
+        let rivals = catalog::all().filter(|other| {
+            other.arena == entry.arena && other.id != entry.id && RushHour::is_offered(other)
+        });
+        restart
+            .into_iter()
+            .chain(
+                flips
+                    .map(|set| Change::Set { name: set.name.into(), value: set.value.to_string() }),
+            )
+            .chain(rivals.map(|other| Change::Run(other.arena.id, other.id)))
+            .collect()
+    }
+
+    /// Tells whether changes turn a switch to its famous mistake.
+    pub fn is_mistake(&self, changes: &[Change]) -> bool {
+        let settings = changed(&self.setup, changes).settings;
+        changes.iter().any(|change| {
+            matches!(change, Change::Set { name, .. }
+                if matches!(settings.get(name), Some(Value::Choice(value)) if value.is_mistake))
+        })
+    }
+
+    /// Prepares the row as it is, and the one with the fix if there is one.
+    pub fn rows(&self) -> Vec<Row> {
+        let schedule = self.schedule();
+        let fixed = (!self.fix.is_empty()).then(|| Row::new(self, &schedule, &self.fix));
+        [Row::new(self, &schedule, &[])].into_iter().chain(fixed).collect()
+    }
+}
+
+/// A random choice. Each has its own stream of numbers, so that turning one dial changes no other choice.
+#[derive(Clone, Copy)]
+enum Draw {
+    Arrival,
+    /// The time before a customer's further request.
+    Gap(u64),
+    PausedNode(u64),
+    PauseStart(u64),
+    PauseLength(u64),
+    /// Whether a message is lost. It is named by its link and its number there.
+    Loss(u64),
+    IsLate(u64),
+    Delay(u64),
+}
+
+/// Draws a number below `bound`.
+fn draw(seed: Seed, choice: Draw, bound: u64) -> u64 {
+    let (kind, nth) = match choice {
+        Draw::Arrival => (1, 0),
+        Draw::Gap(nth) => (2, nth),
+        Draw::PausedNode(nth) => (3, nth),
+        Draw::PauseStart(nth) => (4, nth),
+        Draw::PauseLength(nth) => (5, nth),
+        Draw::Loss(message) => (6, message),
+        Draw::IsLate(message) => (7, message),
+        Draw::Delay(message) => (8, message),
+    };
+    // The lower streams belong to the steps of a run.
+    let stream: u64 = kind << 48 | nth;
+    seed.rng(stream).span((Span::ZERO, Span::us(bound.saturating_sub(1)))).as_us()
+}

@@ -1,0 +1,177 @@
+//! Plays the customers of one row.
+
+use super::dot::Answers;
+use super::{Dial, Dot, Draw, Fault, Harm, RushHour, draw};
+use crate::catalog::Setup;
+use crate::engine::script::{Change, changed};
+use crate::engine::{Instruction, Rule, Timeline, Trigger};
+use crate::kernel::{Action, NodeId, Seed, Span};
+use crate::ledger::Law;
+
+/// A run that is not quiet by then is judged as it stands.
+const MOST_STEPS: usize = 5_000;
+/// A customer's further request comes within this time of the first.
+const LONGEST_GAP: Span = Span::s(10);
+/// Messages are lost and late for this long after a customer arrives. Later ones are no part of the rush hour.
+const UNRELIABLE_FOR: Span = Span::s(300);
+/// One message in so many is late.
+const LATE_ONE_IN: u64 = 10;
+
+/// All customers under one setup.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    plan: RushHour,
+    pub setup: Setup,
+    /// The faults that happen, in the order of time.
+    pub faults: Vec<Fault>,
+    /// The nodes that have a fault in the schedule, but are not in this row's protocol.
+    pub missing: Vec<String>,
+    /// The laws in the protocol's own words. A dot names one by its place here.
+    pub laws: Vec<Law>,
+    names: Vec<String>,
+    /// The customer's commands, each with the node that takes it.
+    requests: Vec<(u16, NodeId)>,
+}
+
+/// A customer's request, in the time of their run.
+#[derive(Clone, Copy)]
+pub(super) struct Request {
+    pub(super) wanted: Span,
+    /// Later if its node is away, and `None` if that never comes back.
+    pub(super) made: Option<Span>,
+    command: u16,
+}
+
+impl Row {
+    pub(super) fn new(plan: &RushHour, schedule: &[Fault], fix: &[Change]) -> Row {
+        let setup = changed(&plan.setup, fix);
+        let world = setup.open();
+        let names = world.names();
+        let restart = fix.iter().find_map(|change| match change {
+            Change::Restart(after) => Some(*after),
+            _ => None,
+        });
+        let (mut faults, mut missing) = (Vec::<Fault>::new(), Vec::new());
+        for mut fault in schedule.iter().cloned() {
+            if matches!(fault.harm, Harm::Crash(_)) {
+                fault.lasts = fault.lasts.into_iter().chain(restart).min();
+            }
+            let nodes = fault.harm.nodes();
+            // A node that is away cannot fail again.
+            let is_away = |other: &Fault| other.harm.nodes() == nodes && other.covers(fault.at);
+            match nodes.iter().find(|node| !names.iter().any(|name| name == *node)) {
+                Some(node) if missing.iter().any(|known| known == node) => {}
+                Some(node) => missing.push((*node).to_owned()),
+                None if faults.iter().any(is_away) => {}
+                None => faults.push(fault.clone()),
+            }
+        }
+        let commands = world.commands().into_iter();
+        let requests = commands
+            .filter(|command| world.interleaves() || command.text.starts_with("submit"))
+            .map(|command| (command.nth, command.node))
+            .collect();
+        let laws = world.laws().iter().map(|law| world.as_broken(*law)).collect();
+        let plan = RushHour { faults: Vec::new(), fix: Vec::new(), ..plan.clone() };
+        Row { plan, setup, faults, missing, laws, names, requests }
+    }
+
+    /// Counts the first dots of an earlier row that are the same in this one: their runs were over before the two differ.
+    pub fn keeps(&self, earlier: &Row, dots: &[Dot]) -> usize {
+        if (&self.plan, &self.setup) != (&earlier.plan, &earlier.setup) {
+            return 0;
+        }
+        let only_in = |one: &Row, other: &Row| {
+            one.faults.iter().find(|fault| !other.faults.contains(fault)).map(|fault| fault.at)
+        };
+        let differs = only_in(self, earlier).into_iter().chain(only_in(earlier, self)).min();
+        dots.iter().take_while(|dot| differs.is_none_or(|time| dot.is_over_before(time))).count()
+    }
+
+    /// Plays a customer's run to its end.
+    pub fn play(&self, nth: usize) -> (Timeline, Dot) {
+        let (arrival, seed) = (self.plan.arrival(nth), self.plan.seed(nth + 1));
+        let requests = self.requests_from(arrival, seed);
+        let rules = requests.iter().filter_map(|request| {
+            let instruction = Instruction::Do(Action::Command(request.command));
+            Some(Rule { trigger: Trigger::At(request.made?), instruction, lasts: None, line: 0 })
+        });
+        let mut run = Timeline::new(Setup { seed, ..self.setup.clone() }, rules.collect());
+        run.limit(MOST_STEPS);
+        let is_to_come = |fault: &&Fault| fault.ends().is_none_or(|end| end > arrival);
+        let mut faults = self.faults.iter().filter(is_to_come).peekable();
+        let mut answers = Answers::to(&requests);
+        loop {
+            let (now, is_quiet) = (arrival + run.now(), run.is_quiet());
+            let is_next = |fault: &&Fault| {
+                fault.at <= now
+                    || !is_quiet && run.next_in().is_none_or(|due| fault.at <= now + due)
+            };
+            if let Some(fault) = faults.next_if(is_next) {
+                let lasts = fault.ends().map(|end| end.minus(now.max(fault.at)));
+                give(&mut run, fault.at.minus(now), fault.harm.action(&self.names), lasts);
+            } else if is_quiet || run.step().is_err() {
+                break;
+            } else {
+                answers.note(&run);
+                self.disturb_messages(&mut run);
+            }
+        }
+        run.limit(usize::MAX);
+        let dot = Dot::of(&run, arrival, &answers);
+        (run, dot)
+    }
+
+    /// Times a customer's requests. One whose node is away is made as soon as that is back.
+    fn requests_from(&self, arrival: Span, seed: Seed) -> Vec<Request> {
+        let request = |(nth, &(command, node)): (u64, &(u16, NodeId))| {
+            let gap = if nth == 0 { 0 } else { draw(seed, Draw::Gap(nth), LONGEST_GAP.as_ms()) };
+            let name = self.names[node.index()].as_str();
+            let mut outages = self.faults.iter().filter(|fault| fault.harm.nodes() == [name]);
+            let made = outages.try_fold(arrival + Span::ms(gap), |time, outage| {
+                if outage.covers(time) { Some(outage.ends()? + Span::ms(1)) } else { Some(time) }
+            });
+            Request { wanted: Span::ms(gap), made: made.map(|time| time.minus(arrival)), command }
+        };
+        (0..).zip(&self.requests).map(request).collect()
+    }
+
+    /// Loses or delays some of the messages that the last step has sent.
+    fn disturb_messages(&self, run: &mut Timeline) {
+        let [loss, delay] = [Dial::Loss, Dial::Delay].map(|dial| u64::from(self.plan.dial(dial)));
+        if loss + delay == 0 || run.now() > UNRELIABLE_FOR {
+            return;
+        }
+        let seed = run.setup().seed;
+        for number in run.index().sent_between(run.len(), run.len()) {
+            let message = name_of_message(run, number);
+            let place = || {
+                let mut places = run.world().world().network().flights().map(|(place, _)| place);
+                places.find(|place| run.index().under_way().number(*place) == Some(number as u32))
+            };
+            let action = if draw(seed, Draw::Loss(message), 100) < loss {
+                place().map(Action::Drop)
+            } else if delay > 0 && draw(seed, Draw::IsLate(message), LATE_ONE_IN) == 0 {
+                let by = Span::ms(1 + draw(seed, Draw::Delay(message), 1000 * delay));
+                place().map(|place| Action::Delay(place, by))
+            } else {
+                None
+            };
+            give(run, Span::ZERO, action, None);
+        }
+    }
+}
+
+/// Names a message by its link and its number there, so that both rows lose the same ones as long as their runs agree.
+fn name_of_message(run: &Timeline, number: usize) -> u64 {
+    let messages = run.index().messages();
+    let link = (messages[number].from, messages[number].to);
+    let before = messages[..number].iter().filter(|other| (other.from, other.to) == link).count();
+    u64::from(link.0.0) << 32 | u64::from(link.1.0) << 24 | before as u64
+}
+
+fn give(run: &mut Timeline, wait: Span, action: Option<Action>, lasts: Option<Span>) {
+    let Some(action) = action else { return };
+    let given = run.give(wait, &Instruction::Do(action), lasts);
+    debug_assert!(given.is_ok(), "a row has only faults that can happen: {action:?}, {given:?}");
+}

@@ -1,0 +1,74 @@
+//! Plays the customers of a rush hour in the worker, beside whatever job has a sheet open.
+
+use serde::{Deserialize, Serialize};
+
+use crate::engine::rush::{Dot, Row, RushHour};
+use crate::json;
+
+/// A request for dots, which replaces any before it.
+#[derive(Serialize, Deserialize)]
+pub struct RushAsk {
+    number: u32,
+    /// The plan, as [`RushHour::text`] writes it.
+    rush_hour: String,
+    /// For each row, the number of dots that the page has.
+    known: Vec<usize>,
+}
+
+impl RushAsk {
+    /// Writes the request for the dots after the `known` ones. Its reports carry `number`.
+    pub fn dots(number: u32, plan: &RushHour, known: Vec<usize>) -> String {
+        json::write(&RushAsk { number, rush_hour: plan.text(), known })
+    }
+}
+
+/// The dots that follow those of the last report.
+#[derive(Serialize, Deserialize)]
+pub struct RushReport {
+    pub number: u32,
+    /// For each row.
+    pub dots: Vec<Vec<Dot>>,
+}
+
+impl RushReport {
+    pub fn read(text: &str) -> Option<RushReport> {
+        json::read(text)
+    }
+}
+
+/// The customers that are still to be played.
+#[derive(Default)]
+pub(crate) struct Crowd {
+    number: u32,
+    customers: usize,
+    /// Each row with its next customer.
+    rows: Vec<(Row, usize)>,
+}
+
+impl Crowd {
+    pub(crate) fn of(ask: RushAsk) -> Crowd {
+        let Ok(plan) = RushHour::read(&ask.rush_hour) else { return Crowd::default() };
+        let rows = plan.rows().into_iter().zip(ask.known).collect();
+        Crowd { number: ask.number, customers: plan.customers(), rows }
+    }
+
+    pub(crate) fn is_busy(&self) -> bool {
+        self.rows.iter().any(|(_, next)| *next < self.customers)
+    }
+
+    /// Plays customers of the row that is behind, while there is time. Returns the report.
+    pub(crate) fn work(&mut self, has_time: &dyn Fn() -> bool) -> String {
+        let mut dots = vec![Vec::new(); self.rows.len()];
+        while let Some(((row, next), dots)) =
+            self.rows.iter_mut().zip(&mut dots).min_by_key(|((_, next), _)| *next)
+            && *next < self.customers
+        {
+            dots.push(row.play(*next).1);
+            *next += 1;
+            if !has_time() {
+                break;
+            }
+        }
+        json::write(&RushReport { number: self.number, dots })
+    }
+}

@@ -1,0 +1,105 @@
+//! The geometry of a row's dots: columns in the order of arrival, so that time runs to the right.
+
+use std::fmt::Write;
+
+use crate::engine::rush::Kind;
+
+/// The picture's units in a pixel. They are whole numbers, which print quickly.
+pub(super) const UNITS: i32 = 10;
+const LARGEST_RADIUS: i32 = 8 * UNITS;
+/// A press within this distance of a bad dot means that dot, if dots are too small for a finger.
+const FINGER: i32 = 14 * UNITS;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Field {
+    pub(super) width: i32,
+    pub(super) height: i32,
+    /// The dots of a column.
+    pub(super) lines: usize,
+    columns: usize,
+    customers: usize,
+}
+
+impl Field {
+    /// Spreads the customers over a place, whose size is in pixels.
+    pub(super) fn new(customers: usize, (width, height): (i32, i32)) -> Field {
+        let (width, height) = (width.max(1) * UNITS, height.max(1) * UNITS);
+        let lines = (customers * height as usize / width as usize).isqrt().max(1);
+        Field { width, height, lines, columns: customers.div_ceil(lines), customers }
+    }
+
+    pub(super) fn centre(&self, nth: usize) -> (i32, i32) {
+        let middle = |place: usize, count: usize, size: i32| {
+            (2 * place as i32 + 1) * size / (2 * count as i32)
+        };
+        (
+            middle(nth / self.lines, self.columns, self.width),
+            middle(nth % self.lines, self.lines, self.height),
+        )
+    }
+
+    pub(super) fn radius(&self) -> i32 {
+        let pitch = (self.width / self.columns as i32).min(self.height / self.lines as i32);
+        (pitch * 2 / 5).clamp(1, LARGEST_RADIUS)
+    }
+
+    /// Returns the share of the width at which a share of the rush hour's time lies, in percent.
+    pub(super) fn percent(&self, share: f64) -> f64 {
+        (100.0 * share * self.customers as f64 / (self.columns * self.lines) as f64).min(100.0)
+    }
+
+    /// Finds the dot that a pointer means.
+    pub(super) fn aim(&self, kinds: &[Kind], (x, y): (i32, i32)) -> Option<usize> {
+        let distance = |nth: &usize| {
+            let centre = self.centre(*nth);
+            (centre.0 - x * UNITS).abs().max((centre.1 - y * UNITS).abs())
+        };
+        let nearest = |is_wanted: fn(Kind) -> bool| {
+            let wanted = (0..kinds.len()).filter(|nth| is_wanted(kinds[*nth]));
+            wanted.min_by_key(distance).filter(|nth| distance(nth) <= FINGER)
+        };
+        let is_small = self.radius() < 4 * UNITS;
+        let bad = nearest(|kind| matches!(kind, Kind::Broken(_))).filter(|_| is_small);
+        bad.or_else(|| nearest(|_| true))
+    }
+
+    /// Writes one path for each class of [`CLASSES`].
+    pub(super) fn paths(&self, kinds: &[Kind]) -> [String; CLASSES.len()] {
+        let shapes: [String; CLASSES.len()] = std::array::from_fn(|nth| shape(nth, self.radius()));
+        let mut paths: [String; CLASSES.len()] = Default::default();
+        for (nth, kind) in kinds.iter().enumerate() {
+            let ((x, y), class) = (self.centre(nth), class(*kind));
+            // A string takes whatever is written.
+            let _ = write!(paths[class], "M{x} {y}{}", shapes[class]);
+        }
+        paths
+    }
+}
+
+/// The style sheet's names for the kinds.
+pub(super) const CLASSES: [&str; 6] =
+    ["under-way", "at-once", "waited", "declined", "unanswered", "broken"];
+
+pub(super) fn class(kind: Kind) -> usize {
+    match kind {
+        Kind::UnderWay => 0,
+        Kind::AtOnce => 1,
+        Kind::Waited => 2,
+        Kind::Declined => 3,
+        Kind::Unanswered => 4,
+        Kind::Broken(_) => 5,
+    }
+}
+
+/// Draws a class's shape from its centre: a speck, a disc, a triangle, a dash, an empty square, a cross.
+pub(super) fn shape(class: usize, radius: i32) -> String {
+    let (r, d) = (radius, 2 * radius);
+    let (inner, across) = (r * 3 / 4, r * 3 / 4 * 2);
+    match class {
+        0 | 1 => "h0".into(),
+        2 => format!("m0-{r}l{r} {d}h-{d}z"),
+        3 => format!("m-{inner} 0h{across}"),
+        4 => format!("m-{inner}-{inner}h{across}v{across}h-{across}z"),
+        _ => format!("m-{inner}-{inner}l{across} {across}m0-{across}l-{across} {across}"),
+    }
+}

@@ -1,0 +1,357 @@
+//! Rush hour, which the Playground's home shows in place of its protocols. `engine::rush` plays it, in the worker.
+//!
+//! The dots are computed ahead, and the clock only reveals them. A fault that is made now replaces the dots whose runs
+//! are not over yet.
+
+mod clock;
+mod field;
+mod ready;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use std::rc::Rc;
+
+use super::notice::Notice;
+use super::place::{Place, Screen};
+use super::playground;
+use super::route::Route;
+use super::run::Run;
+use super::scripts;
+use super::state::{Act, DisplayMode, LabAct, State};
+use crate::catalog::Setup;
+use crate::engine::Script;
+use crate::engine::rush::{Dial, Dot, Fault, Harm, Kind, Row, RushHour};
+use crate::engine::script::Change;
+use crate::kernel::Span;
+use crate::lab::Command;
+use crate::lab::rush::{RushAsk, RushReport};
+use crate::words::text::fill;
+use crate::words::{Text, rush as words};
+use clock::Clock;
+
+const CUSTOMER: Text = Text::new("Customer {}", "第 {} 位用户");
+/// After the end, a fault is shown from so long before it.
+const LEAD: Span = Span::s(4);
+
+/// The rush hour that was opened last.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Rush {
+    plan: Rc<RushHour>,
+    rows: Vec<PlayedRow>,
+    clock: Clock,
+    /// Whether the Playground's home shows it.
+    pub(crate) hides_protocols: bool,
+    /// The latest request, which replaces all before it. `view::worker` delivers it.
+    pub(crate) request: Option<Rc<str>>,
+    number: u32,
+    /// The row and the customer whose run was opened last.
+    watched: Option<(usize, usize)>,
+    /// The run that it has opened last.
+    run: Option<Run>,
+    /// The lesson that has led here.
+    lesson: Option<Route>,
+}
+
+/// A row, and its dots as far as the worker has come.
+#[derive(Clone, PartialEq)]
+struct PlayedRow {
+    row: Rc<Row>,
+    dots: Rc<Vec<Dot>>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum RushMessage {
+    Turn(Dial, u32),
+    /// Make this fault now.
+    Strike(Fault),
+    /// End the fault at this place of the plan now.
+    Mend(usize),
+    ClearFaults,
+    Fix(Vec<Change>),
+    TogglePlay,
+    Skip,
+    /// Open the run of a row's customer.
+    Watch(usize, usize),
+    /// Open the run of a row's next customer of a kind.
+    WatchNext(usize, Kind),
+    /// Open the next run that has broken a law, in any row.
+    WatchNextBad,
+    /// Search for a run that breaks a row's protocol.
+    Search(usize),
+    OneOrder,
+    /// Take a presentation's next step.
+    Onward,
+    /// Return to the lesson, or else stop presenting.
+    Leave,
+}
+
+impl Rush {
+    /// Changes the plan, and asks for the dots that are not known to stay.
+    fn replan(&mut self, change: impl FnOnce(&mut RushHour)) {
+        change(Rc::make_mut(&mut self.plan));
+        let played = |(nth, row): (usize, Row)| {
+            let kept = self.rows.get(nth).map(|old| &old.dots[..row.keeps(&old.row, &old.dots)]);
+            PlayedRow { dots: Rc::new(kept.unwrap_or_default().to_vec()), row: Rc::new(row) }
+        };
+        self.rows = self.plan.rows().into_iter().enumerate().map(played).collect();
+        self.number += 1;
+        let known = self.rows.iter().map(|played| played.dots.len()).collect();
+        self.request = Some(RushAsk::dots(self.number, &self.plan, known).into());
+    }
+
+    fn is_computed(&self) -> bool {
+        self.rows.iter().all(|played| played.dots.len() == self.plan.customers())
+    }
+
+    /// Returns the time that is shown. `None`: the end of all runs.
+    fn now(&self, now_ms: f64) -> Option<Span> {
+        self.clock.read(now_ms).filter(|now| *now < self.plan.length())
+    }
+
+    /// Counts the customers who have arrived.
+    fn arrived(&self, now: Option<Span>) -> usize {
+        now.map_or(self.plan.customers(), |now| self.plan.arrived_by(now))
+    }
+
+    /// Returns a row's dots of those who have arrived.
+    fn dots(&self, row: usize, now: Option<Span>) -> &[Dot] {
+        let dots = self.rows.get(row).map_or(&[][..], |played| &played.dots);
+        &dots[..dots.len().min(self.arrived(now))]
+    }
+
+    /// Finds the next wanted dot of these rows after the one that was watched, or else the first.
+    fn next(
+        &self,
+        now: Option<Span>,
+        is_wanted: impl Fn(usize, Kind) -> bool,
+    ) -> Option<(usize, usize)> {
+        let dots = (0..self.rows.len())
+            .flat_map(|row| self.dots(row, now).iter().enumerate().map(move |dot| (row, dot)));
+        let mut wanted = dots
+            .filter(|(row, (_, dot))| is_wanted(*row, dot.kind(now)))
+            .map(|(row, (nth, _))| (row, nth));
+        let first = wanted.next()?;
+        [first].into_iter().chain(wanted).find(|dot| Some(*dot) > self.watched).or(Some(first))
+    }
+
+    /// Finds the first row's fault that keeps a node away. At the end, only one that lasts for ever does.
+    fn outage(&self, node: &str, now: Option<Span>) -> Option<&Fault> {
+        let is_on = |fault: &Fault| now.map_or(fault.lasts.is_none(), |now| fault.covers(now));
+        self.rows[0].row.faults.iter().find(|fault| fault.harm.nodes() == [node] && is_on(fault))
+    }
+
+    /// Finds an outage among the plan's own faults. A random pause is not there.
+    fn planned(&self, outage: &Fault) -> Option<usize> {
+        let begins =
+            |fault: &Fault| fault.at == outage.at || fault.when.is_some() && fault.at < outage.at;
+        self.plan.faults.iter().rposition(|fault| fault.harm == outage.harm && begins(fault))
+    }
+
+    /// Chooses a time for a fault that is made after the end: an early one, at which its node is there.
+    fn free_moment(&self, harm: &Harm) -> Span {
+        let (length, faults) = (self.plan.length(), &self.rows[0].row.faults);
+        let tenths = (2..10).map(|nth| Span::s(length.as_ms() / 1000 * nth / 10));
+        let is_taken = |time| {
+            faults.iter().any(|fault| fault.harm.nodes() == harm.nodes() && fault.covers(time))
+        };
+        tenths.into_iter().find(|time| !is_taken(*time)).unwrap_or_default()
+    }
+}
+
+impl State {
+    pub(crate) fn rush_shown(&self) -> Option<&Rush> {
+        let is_home = self.screen == Screen { place: Place::Playground, is_home: true };
+        self.rush.as_ref().filter(|rush| is_home && rush.hides_protocols)
+    }
+
+    /// Returns the route to the rush hour that the Playground's home has, in sight or not.
+    pub(crate) fn rush_route(&self) -> Option<Route> {
+        self.rush.as_ref().filter(|rush| rush.hides_protocols).map(|rush| Route::rush(&rush.plan))
+    }
+
+    /// Returns the way back from a run that the rush hour has opened, or that its search has found.
+    pub(crate) fn back_to_rush(&self) -> Option<Route> {
+        let rush = self.rush.as_ref()?;
+        let is_found = self.lab.is_about(rush.run.as_ref()?);
+        (is_found || rush.run.as_ref()?.is(self.run())).then(|| Route::rush(&rush.plan))
+    }
+
+    /// Returns the route to the rush hour of a setup: the last one, or a new one.
+    pub(crate) fn rush_of(&self, setup: &Setup) -> Option<Route> {
+        let new = RushHour::of(setup)?;
+        let last = self.rush.as_ref().filter(|rush| rush.plan.setup() == new.setup());
+        Some(Route::rush(last.map_or(&new, |rush| &rush.plan)))
+    }
+
+    /// Opens the rush hour of a link, or says what is wrong with that. `from` is the route that has led here.
+    pub(crate) fn open_rush(&mut self, text: &str, from: Route) {
+        let plan = match RushHour::read(text) {
+            Ok(plan) => plan,
+            Err(why) => {
+                self.go_home(Place::Playground);
+                self.notice = Some(Notice::Link(words::refusal(self.lang, &why)));
+                return;
+            }
+        };
+        self.make_way();
+        self.stop_playing();
+        self.screen.is_home = true;
+        let lesson = matches!(from, Route::Lesson { .. }).then_some(from);
+        match &mut self.rush {
+            Some(rush) if *rush.plan == plan => {
+                rush.hides_protocols = true;
+                rush.lesson = lesson.or(rush.lesson.take());
+            }
+            last => {
+                let mut rush = Rush {
+                    plan: Rc::new(plan),
+                    rows: Vec::new(),
+                    clock: if self.still { Clock::ENDED } else { Clock::playing(Span::ZERO) },
+                    hides_protocols: true,
+                    request: None,
+                    number: last.as_ref().map_or(0, |last| last.number),
+                    watched: None,
+                    run: last.take().and_then(|last| last.run),
+                    lesson,
+                };
+                rush.replan(|_| {});
+                *last = Some(rush);
+            }
+        }
+    }
+
+    pub(crate) fn hear_rush(&mut self, report: RushReport) {
+        let Some(rush) = self.rush.as_mut().filter(|rush| rush.number == report.number) else {
+            return;
+        };
+        for (played, dots) in rush.rows.iter_mut().zip(report.dots) {
+            Rc::make_mut(&mut played.dots).extend(dots);
+        }
+    }
+
+    /// Lets the clock run only while the rush hour is in sight, and once the worker has answered.
+    pub(crate) fn wind_rush_clock(&mut self) {
+        let has_dots = |rush: &Rush| rush.clock.is_running() || !rush.rows[0].dots.is_empty();
+        let may_run = self.rush_shown().is_some_and(has_dots) && !self.playback.is_hidden;
+        if let Some(rush) = &mut self.rush {
+            rush.clock.allow(may_run, self.playback.now_ms);
+        }
+    }
+
+    pub(crate) fn in_rush(&mut self, message: RushMessage) {
+        let Some(rush) = &mut self.rush else { return };
+        let now = rush.now(self.playback.now_ms);
+        let mut watched = None;
+        match message {
+            RushMessage::Turn(dial, value) => rush.replan(|plan| plan.turn(dial, value)),
+            RushMessage::Strike(fault) => {
+                let at = now.map_or_else(|| rush.free_moment(&fault.harm), just_after);
+                let (mut added, at) = (Ok(()), at.min(rush.plan.length()));
+                rush.replan(|plan| added = plan.add(Fault { at, ..fault }));
+                if added.is_ok() && (now.is_some() || !self.still) {
+                    rush.clock = Clock::playing(now.unwrap_or(at.minus(LEAD)));
+                }
+                self.notice = added.err().map(|why| Notice::Link(words::refusal(self.lang, &why)));
+            }
+            RushMessage::Mend(nth) => {
+                let node = rush.plan.faults.get(nth).map(|fault| fault.harm.nodes()[0]);
+                let Some(outage) = node.and_then(|node| rush.outage(node, now)).cloned() else {
+                    return;
+                };
+                let lasts = just_after(now.unwrap_or(rush.plan.length())).minus(outage.at);
+                rush.replan(|plan| plan.faults[nth] = Fault { lasts: Some(lasts), ..outage });
+            }
+            RushMessage::ClearFaults => rush.replan(|plan| plan.faults.clear()),
+            RushMessage::Fix(changes) => rush.replan(|plan| plan.fix = changes),
+            RushMessage::TogglePlay => {
+                rush.clock = match now {
+                    Some(now) if rush.clock.plays() => Clock::stopped(now),
+                    _ => Clock::playing(now.unwrap_or_default()),
+                };
+                // The worker may have failed.
+                if !rush.is_computed() {
+                    rush.replan(|_| {});
+                }
+            }
+            RushMessage::Skip => rush.clock = Clock::ENDED,
+            RushMessage::Watch(row, nth) => watched = Some((row, nth)),
+            RushMessage::WatchNext(row, kind) => {
+                watched = rush.next(now, |other_row, other| (other_row, other) == (row, kind));
+            }
+            RushMessage::WatchNextBad => {
+                watched = rush.next(now, |_, kind| matches!(kind, Kind::Broken(_)));
+            }
+            RushMessage::Search(row) => {
+                let Some(played) = rush.rows.get(row) else { return };
+                let run = Run::new(playground::under_way(played.row.setup.clone(), Vec::new()));
+                self.open_from_rush(run);
+                self.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
+            }
+            RushMessage::OneOrder => {
+                let setup = rush.plan.setup().clone();
+                self.show_one_order(setup);
+            }
+            RushMessage::Onward => {
+                let next = rush.next_step(now);
+                self.in_rush(next);
+            }
+            RushMessage::Leave => match rush.lesson.clone() {
+                Some(lesson) => self.go(&lesson),
+                None => self.guise = DisplayMode::Whole,
+            },
+        }
+        if let Some(dot) = watched {
+            self.watch_customer(dot);
+        }
+    }
+
+    /// Opens a customer's run at its damage, or else at its end.
+    fn watch_customer(&mut self, (row, nth): (usize, usize)) {
+        let Some(rush) = &mut self.rush else { return };
+        let Some(played) = rush.rows.get(row) else { return };
+        let (timeline, _) = played.row.play(nth);
+        let title = fill(CUSTOMER.say(self.lang), &[words::count(nth + 1)]);
+        let script = Script::of(&timeline, &title).to_string();
+        let Ok((run, _)) = scripts::open(self.lang, &script) else { return };
+        rush.watched = Some((row, nth));
+        self.open_from_rush(run);
+        let damage = timeline.first_damage(timeline.len()).filter(|(law, _)| !law.is_of_the_end);
+        self.act(Act::Seek(damage.map_or(timeline.len(), |(_, step)| step)));
+    }
+
+    /// Shows a run in the place of the one that the rush hour has opened before, unless that was changed.
+    fn open_from_rush(&mut self, run: Run) {
+        let before = self.rush.as_mut().and_then(|rush| rush.run.replace(run.clone()));
+        let before = before.and_then(|before| self.index_of(&before));
+        match before.filter(|at| self.runs[*at].earlier.is_empty()) {
+            Some(at) => {
+                self.replace_run(at, run);
+                self.show_run(at);
+            }
+            None => self.open(run),
+        }
+        (self.screen.is_home, self.fit) = (false, true);
+    }
+
+    /// Returns to the free play of a setup, or begins it.
+    fn show_one_order(&mut self, setup: Setup) {
+        let is_it = |run: &Run| {
+            let own = RushHour::of(run.look().setup());
+            run.place == Place::Playground
+                && run.script().is_none()
+                && own.is_some_and(|own| *own.setup() == setup)
+        };
+        match self.runs.iter().rposition(is_it) {
+            Some(at) => self.show_run(at),
+            None => self.open(Run::new(playground::under_way(setup, Vec::new()))),
+        }
+        self.screen.is_home = false;
+        self.begin_playing();
+    }
+}
+
+/// Returns the next whole tenth of a second.
+fn just_after(now: Span) -> Span {
+    Span::ms((now.as_ms() / 100 + 1) * 100)
+}

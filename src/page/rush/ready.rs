@@ -1,0 +1,99 @@
+//! The fault and the fix that are ready for a protocol, and the lessons that lead to them.
+
+use super::{Rush, RushMessage};
+use crate::engine::rush::{Fault, RushHour};
+use crate::kernel::Span;
+use crate::lessons::{self, LessonState};
+use crate::page::route::Route;
+use crate::words::Text;
+
+struct Ready {
+    /// It lends its setup, and offers the rush hour at its end.
+    lesson: &'static str,
+    /// The button and the fault, whose time is that of the press.
+    fault: Option<(Text, &'static str)>,
+    fix: (Text, &'static str),
+}
+
+const KEY: (Text, &str) = (Text::new("one key per order", "每个订单一个幂等键"), "key=per-order");
+
+const READY: [Ready; 4] = [
+    Ready {
+        lesson: "the-lock-that-expired",
+        fault: Some((
+            Text::new("Pause worker-a for 40 s", "让 worker-a 暂停 40 秒"),
+            "at 0s pause worker-a 40s",
+        )),
+        fix: KEY,
+    },
+    Ready {
+        lesson: "double-spend",
+        fault: None,
+        fix: (Text::new("the check in the UPDATE", "把检查放进 UPDATE"), "guarded-update"),
+    },
+    Ready {
+        lesson: "did-the-charge-go-through",
+        fault: Some((
+            Text::new("Lose the bank’s replies for 5 s", "让银行的响应丢失 5 秒"),
+            "at 0s cut bank-north transfers 5s",
+        )),
+        fix: KEY,
+    },
+    Ready {
+        lesson: "in-doubt-for-ever",
+        fault: Some((
+            Text::new("Crash the coordinator after a vote", "在投票之后让协调者崩溃"),
+            "at 0s when bank-south promises crash transfers",
+        )),
+        fix: (Text::new("restart it automatically", "自动重启协调者"), "restart=12s"),
+    },
+];
+
+/// A button's text and message.
+pub(super) type Offer = (Text, RushMessage);
+
+impl Route {
+    /// Returns the route to a lesson's rush hour, on its last screen.
+    pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
+        let lesson = lecture.lesson();
+        let is_ready = READY.iter().any(|ready| ready.lesson == lesson.id);
+        let plan = RushHour::of(&lesson.script.setup)?;
+        (is_ready && lecture.number() == lecture.count()).then(|| Route::rush(&plan))
+    }
+}
+
+impl Rush {
+    fn ready(&self) -> Option<&'static Ready> {
+        let runs_it = |ready: &&Ready| {
+            let entry = lessons::find(ready.lesson).map(|lesson| lesson.script.setup.entry);
+            entry.is_some_and(|entry| std::ptr::eq(entry, self.plan.setup().entry))
+        };
+        READY.iter().find(runs_it)
+    }
+
+    fn read_option(&self, option: (&str, &str)) -> Option<RushHour> {
+        RushHour::with_options(self.plan.setup(), &[option]).ok()
+    }
+
+    /// Offers the protocol's fault while there is none, and then its fix unless that is in use.
+    pub(super) fn offer(&self) -> Option<Offer> {
+        let Ready { fault, fix: (title, fix), .. } = self.ready()?;
+        if let Some((button, fault)) = fault.filter(|_| self.plan.faults.is_empty()) {
+            let fault: Fault = self.read_option(("fault", fault))?.faults.pop()?;
+            return Some((button, RushMessage::Strike(fault)));
+        }
+        let change = self.read_option(("fix", fix))?.fix.pop()?;
+        let is_new = self.plan.fix.is_empty() && self.plan.fixes().contains(&change);
+        is_new.then(|| (*title, RushMessage::Fix(vec![change])))
+    }
+
+    /// Chooses what a slide clicker does: the fault, its result, the fix, and then the way back.
+    pub(super) fn next_step(&self, now: Option<Span>) -> RushMessage {
+        match self.offer() {
+            Some((_, strike @ RushMessage::Strike(_))) => strike,
+            _ if now.is_some() => RushMessage::Skip,
+            Some((_, fix)) => fix,
+            None => RushMessage::Leave,
+        }
+    }
+}

@@ -1,0 +1,210 @@
+//! The screen of a rush hour: its head, the machines, one or two rows, and what to do next.
+
+mod controls;
+mod plot;
+mod row;
+
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::timers::callback::Interval;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::{Rush, RushMessage};
+use crate::engine::rush::Counts;
+use crate::kernel::Span;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::{Act, DisplayMode, State};
+use crate::page::teach::view::class::{link_for_others, links_are_local};
+use crate::page::view::context::{Link, use_act, use_lang, use_send};
+use crate::page::view::icons::{Icon, icon};
+use crate::page::view::on_click;
+use crate::page::view::share::{COPY_OF, Copied, LOCAL, qr};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui, narrate, rush as words};
+
+pub(crate) const BACK: Text = Text::new("Back to Rush hour", "回到高峰时段");
+const TO_LESSON: Text = Text::new("Back to the lesson", "回到课程");
+const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");
+const ONE_ORDER: Text = Text::new("One order", "单个订单");
+const PRESENT: Text = Text::new("Present", "演示");
+const EXIT: Text = Text::new("Exit", "退出演示");
+const CALM: Text = Text::new(
+    "Customers keep coming. A fault hits whoever is under way.",
+    "用户源源不断地到来。一出故障，正在付款的人都会受影响。",
+);
+const STRUCK: Text = Text::new("Watch those who were under way.", "留意那些付款付到一半的用户。");
+const HARMED: Text = Text::new(
+    "Each red cross is a customer who was harmed. Press one to see why.",
+    "每个红叉都是一位受损的用户。点开一个，看看原因。",
+);
+const TRY: Text = Text::new("Try the fix", "试试修复");
+const LINK: Text = Text::new("Link to this rush hour", "这个高峰时段的链接");
+const COMMAND: Text = Text::new("The command for the same counts", "得到同样结果的命令");
+
+/// The time between two drawings while the clock runs.
+const FRAME_MS: u32 = 33;
+
+/// Makes the handlers of the screen's buttons.
+#[derive(Clone, PartialEq)]
+struct Sender(Callback<RushMessage>);
+
+impl Sender {
+    fn on_click(&self, message: RushMessage) -> Callback<MouseEvent> {
+        self.0.reform(move |_| message.clone())
+    }
+}
+
+/// What every part of the screen is drawn from.
+#[derive(Clone, Copy)]
+struct Moment<'a> {
+    rush: &'a Rush,
+    /// `None` at the end.
+    now: Option<Span>,
+    lang: Lang,
+    send: &'a Sender,
+}
+
+pub(crate) fn screen(state: &State, rush: &Rush) -> Html {
+    html! { <RushScreen rush={rush.clone()} now_ms={state.playback.now_ms} guise={state.guise} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ScreenProps {
+    rush: Rush,
+    /// The browser's time at the last message.
+    now_ms: f64,
+    guise: DisplayMode,
+}
+
+#[component]
+fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
+    let (lang, act, send) = (use_lang(), use_act(), use_send());
+    let send = use_memo(send, |send| Sender(send.reform(Message::Rush)));
+    let frame_ms = use_state(|| 0.0_f64);
+    let now = rush.now(frame_ms.max(*now_ms));
+    let set_frame = frame_ms.setter();
+    use_effect_with(now.is_some() && rush.clock.is_running(), move |runs| {
+        let frames =
+            runs.then(|| Interval::new(FRAME_MS, move || set_frame.set(js_sys::Date::now())));
+        move || drop(frames)
+    });
+    use_keys(&send, *guise == DisplayMode::Presented);
+    let offer = use_memo(Rc::clone(&rush.plan), |_| rush.offer());
+    let controls =
+        use_memo((Rc::clone(&rush.plan), lang), |_| controls::dials(&rush.plan, lang, &send));
+    let machines = use_memo(rush.plan.setup().clone(), |_| rush.plan.machines());
+
+    let moment = Moment { rush, now, lang, send: &send };
+    let counted = rush.rows.iter().enumerate();
+    let counted: Vec<_> =
+        counted.map(|(nth, played)| (&*played.row, Counts::of(rush.dots(nth, now), now))).collect();
+    let is_over = now.is_none() && rush.is_computed();
+    let sentence = if is_over {
+        words::verdict(lang, &counted)
+    } else if counted[0].1.broken().next().is_some() {
+        HARMED.say(lang).into()
+    } else if rush.plan.faults.is_empty() {
+        CALM.say(lang).into()
+    } else {
+        STRUCK.say(lang).into()
+    };
+    let offer = offer.as_ref().clone().map(|(text, message)| {
+        let text = match message {
+            RushMessage::Fix(_) => html! { labelled(lang, TRY.say(lang), text.say(lang)) },
+            _ => html! { <>{ icon(Icon::Bolt) }{ text.say(lang) }</> },
+        };
+        html! { <button type="button" class="primary" data-next="" onclick={send.on_click(message)}>{ text }</button> }
+    });
+    html! {
+        <div class={classes!("rush", format!("rush-{}", guise.name()), is_over.then_some("over"))}>
+            { head(moment, *guise, &act) }
+            { controls::machines(moment, &machines) }
+            <div class="rush-rows">
+                { for counted.iter().enumerate().map(|(nth, (_, counts))| row::row(moment, nth, counts)) }
+            </div>
+            <div class="rush-next">
+                <p role="status">{ sentence }</p>
+                { offer }
+            </div>
+            { Html::clone(&controls) }
+            <p class="gloss">{ words::SHARED.say(lang) }{ " " }{ words::limit(lang, &rush.plan) }</p>
+        </div>
+    }
+}
+
+fn head(moment: Moment, guise: DisplayMode, act: &Callback<Act>) -> Html {
+    let Moment { rush, lang, send, .. } = moment;
+    let entry = rush.plan.setup().entry;
+    let title = narrate::protocol_title(lang, entry.arena, entry.id);
+    let (back, label) = match rush.lesson.clone() {
+        Some(lesson) => (lesson, TO_LESSON),
+        None => (Route::Home(Place::Playground), ALL_PROTOCOLS),
+    };
+    let present = if guise == DisplayMode::Presented { EXIT } else { PRESENT };
+    html! {
+        <div class="rush-head">
+            <p class="crumb"><Link to={back}>{ label.say(lang) }</Link></p>
+            <h2>{ labelled(lang, words::TITLE.say(lang), title) }</h2>
+            { controls::transport(moment) }
+            if guise == DisplayMode::Whole {
+                <button type="button" onclick={send.on_click(RushMessage::OneOrder)}>{ ONE_ORDER.say(lang) }</button>
+            }
+            if guise != DisplayMode::Embedded {
+                <button type="button" name="present" onclick={on_click(act, Act::Present)}>{ present.say(lang) }</button>
+            }
+        </div>
+    }
+}
+
+/// Listens for Space and N, and in a presentation for a slide clicker's keys.
+#[hook]
+fn use_keys(send: &Sender, presents: bool) {
+    use_effect_with((send.clone(), presents), |(send, presents)| {
+        let (send, presents) = (send.0.clone(), *presents);
+        let handle = move |event: &Event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+            let target = event.target_dyn_into::<Element>();
+            let is_in = |place| {
+                target.as_ref().is_some_and(|target| matches!(target.closest(place), Ok(Some(_))))
+            };
+            let is_modified = event.ctrl_key() || event.alt_key() || event.meta_key();
+            if is_modified || event.default_prevented() || is_in("dialog, select") {
+                return;
+            }
+            let turns = presents && !is_in("input");
+            let message = match event.key().as_str() {
+                "n" | "N" => RushMessage::WatchNextBad,
+                " " if !is_in("button") => RushMessage::TogglePlay,
+                "ArrowRight" | "PageDown" if turns => RushMessage::Onward,
+                "ArrowLeft" | "PageUp" | "Escape" if turns => RushMessage::Leave,
+                _ => return,
+            };
+            event.prevent_default();
+            send.emit(message);
+        };
+        // The window hears a key last, when a row has taken its own.
+        let options = EventListenerOptions::enable_prevent_default();
+        let keys =
+            EventListener::new_with_options(&gloo::utils::window(), "keydown", options, handle);
+        move || drop(keys)
+    });
+}
+
+/// Draws the content of Share.
+pub(crate) fn share(rush: &Rush, lang: Lang) -> Html {
+    let link = link_for_others(&Route::rush(&rush.plan).to_string());
+    html! {
+        <div class="share">
+            if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
+            <Copied id="share-link" title={LINK.say(lang)} button={Ui::of(lang).copy} text={link.clone()} />
+            { qr(lang, &link) }
+            <Copied id="share-command" title={COMMAND.say(lang)} text={rush.plan.command()}
+                button={fill(COPY_OF.say(lang), &["faultline rush-hour"])} />
+        </div>
+    }
+}
