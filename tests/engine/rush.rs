@@ -35,24 +35,24 @@ fn counted(text: &str) -> Vec<String> {
 
 #[test]
 fn one_pause_charges_those_twice_who_hold_the_lock_and_the_key_only_lets_them_wait() {
-    assert_eq!(counted(&format!("{PAUSE}&fix=key=per-order")), ["A", "B"]);
+    assert_eq!(counted(&format!("{PAUSE}&fix=key=per-order")), ["660 paid at once, 320 waited over 10 s, 20 order charged twice for 2000.00", "660 paid at once, 340 waited over 10 s"]);
 }
 
 #[test]
 fn two_payments_close_together_overdraw_a_wallet_without_any_fault() {
-    assert_eq!(counted("wallet/check-then-debit?rate=2&fix=guarded-update"), ["A", "B"]);
+    assert_eq!(counted("wallet/check-then-debit?rate=2&fix=guarded-update"), ["167 paid at once, 33 wallet overdrawn for 1650.00", "200 paid at once"]);
 }
 
 #[test]
 fn lost_replies_repeat_a_transfer_unless_the_key_belongs_to_the_order() {
     let text = "commit/card?set=key=per-attempt&rate=2&fault=at+20s+cut+bank-north+transfers+5s";
-    assert_eq!(counted(&format!("{text}&fix=key=per-order")), ["A", "B"]);
+    assert_eq!(counted(&format!("{text}&fix=key=per-order")), ["192 paid at once, 8 transfer done twice for 800.00", "200 paid at once"]);
 }
 
 #[test]
 fn a_coordinator_that_crashes_after_a_vote_blocks_that_customer_until_it_restarts() {
     let text = "commit/two-phase?rate=2&fault=at+20s+when+bank-south+promises+crash+transfers";
-    assert_eq!(counted(&format!("{text}&fix=restart=12s")), ["A", "B"]);
+    assert_eq!(counted(&format!("{text}&fix=restart=12s")), ["40 paid at once, 159 never answered, 1 money stays locked for 100.00", "176 paid at once, 24 waited over 10 s"]);
 }
 
 #[test]
@@ -71,8 +71,7 @@ fn a_request_waits_for_its_server_and_that_time_counts() {
 fn kind_of(run: &Timeline, row: &Row) -> Kind {
     let payments = run.world().books().payments;
     let has = |settlement| payments.iter().any(|payment| payment.settlement == settlement);
-    let mut broken = run.broken().into_iter().map(|(law, _)| law);
-    let damage = broken.find(|law| !law.is_of_the_end && !faultline::engine::is_precursor(*law));
+    let damage = run.first_damage(run.len()).map(|(law, _)| law).filter(|law| !law.is_of_the_end);
     let answer = run.index().events().iter().find(|(_, event)| event.verb.name == "acknowledges");
     match (damage, answer) {
         (Some(law), _) => {
@@ -87,13 +86,13 @@ fn kind_of(run: &Timeline, row: &Row) -> Kind {
 
 #[test]
 fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
-    let rough = "rate=1&seconds=50&loss=10&delay=20&pauses=3";
     let mut seen = Vec::new();
     for text in [
-        format!("{PAUSE}&{rough}&fault=at+45s+crash+bank"),
-        format!("commit/two-phase?{rough}&fault=at+5s+crash+bank-south+10s"),
+        "lock/redis?set=fencing=off&rate=5&seconds=10&loss=5&delay=20\
+            &fault=at+2s+pause+worker-a+40s&fault=at+9s+crash+redis+5s",
+        "commit/two-phase?rate=1&seconds=50&loss=10&delay=20&pauses=3&fault=at+5s+crash+bank-south+10s",
     ] {
-        let plan = plan(&text);
+        let plan = plan(text);
         let row = &plan.rows()[0];
         for nth in 0..plan.customers() {
             let (run, dot) = row.play(nth);
@@ -205,8 +204,8 @@ fn a_fault_that_the_second_protocol_cannot_have_is_named() {
 #[test]
 fn options_may_be_spelt_and_ordered_otherwise() {
     let clean =
-        "lock/redis?set=workers=3&loss=2&delay=5&fault=at+1.5s+cut+worker-c+bank+4s&fix=etcd";
-    let other = "lock/redis?fix=run lock/etcd&fault=At 1500ms cut worker-c -> bank for 4s\
+        "lock/redis?set=workers=3&loss=2&delay=5&fault=at+1500ms+cut+worker-c+bank+4s&fix=etcd";
+    let other = "lock/redis?fix=run lock/etcd&fault=At 1.5s cut worker-c -> bank for 4s\
         &delay=5s&&loss=2 %&set=workers 3";
     assert_eq!(plan(other).text(), clean);
 }

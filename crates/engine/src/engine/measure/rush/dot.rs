@@ -30,7 +30,7 @@ pub struct Dot {
     answer: Kind,
     /// `None`: some request is open for ever.
     answered: Option<u64>,
-    /// The most serious law that is broken, and when it broke.
+    /// The law that has done harm first, and when.
     broken: Option<(u8, u64)>,
     ends: u64,
     /// The longest wait for an answer, if each request had one.
@@ -50,14 +50,14 @@ impl Dot {
         let (books, broken) = (&run.index().score().books, run.broken());
         let is_locked = books.payments.iter().any(is_pending);
         let harms = |law: Law| !is_precursor(law) && (is_locked || !law.costs_only_time());
-        let damage = broken.iter().find(|(law, _)| harms(*law));
+        let damage = broken.iter().filter(|(law, _)| harms(*law)).min_by_key(|(_, step)| *step);
         let place = |law| run.world().laws().iter().position(|known| known == law).unwrap_or(0);
         let wait = answers.longest_wait();
-        let is_paid = |payment: &Payment| payment.settlement == Settlement::Acknowledged;
+        let is_paid = |payment: &Awaited| payment.settlement == Settlement::Acknowledged;
         Dot {
             answer: match wait {
                 None => Kind::Unanswered,
-                Some(_) if !books.payments.iter().any(is_paid) => Kind::Declined,
+                Some(_) if !answers.payments.iter().any(is_paid) => Kind::Declined,
                 Some(wait) if wait > AT_ONCE => Kind::Waited,
                 Some(_) => Kind::AtOnce,
             },
@@ -132,13 +132,19 @@ impl<'a> Answers<'a> {
     /// Looks at the step that a run has just taken.
     pub(super) fn note(&mut self, run: &Timeline) {
         let now = run.now();
-        for &Payment { id, settlement, .. } in &run.index().score().books.payments {
+        for payment @ &Payment { id, .. } in &run.index().score().books.payments {
+            let settlement = match payment.settlement {
+                // A scheduled job answers nobody. Its charge is the answer.
+                Settlement::NotSubmitted if payment.times() > 0 => Settlement::Acknowledged,
+                told => told,
+            };
             match self.payments.iter_mut().find(|known| known.id == id) {
                 Some(known) if known.settlement != settlement => {
                     (known.settlement, known.since) = (settlement, now);
                 }
                 None if settlement != Settlement::NotSubmitted => {
-                    let request = self.requests.iter().find(|request| request.made == Some(now));
+                    let made = self.requests.iter().filter(|request| request.made.is_some_and(|made| made <= now));
+ let request = made.max_by_key(|request| request.made);
                     let wanted = request.map_or(now, |request| request.wanted);
                     self.payments.push(Awaited { id, wanted, settlement, since: now });
                 }
