@@ -35,24 +35,42 @@ fn counted(text: &str) -> Vec<String> {
 
 #[test]
 fn one_pause_charges_those_twice_who_hold_the_lock_and_the_key_only_lets_them_wait() {
-    assert_eq!(counted(&format!("{PAUSE}&fix=key=per-order")), ["660 paid at once, 320 waited over 10 s, 20 order charged twice for 2000.00", "660 paid at once, 340 waited over 10 s"]);
+    assert_eq!(
+        counted(&format!("{PAUSE}&fix=key=per-order")),
+        [
+            "660 paid at once, 320 waited over 10 s, 20 order charged twice for 2000.00",
+            "660 paid at once, 340 waited over 10 s"
+        ]
+    );
 }
 
 #[test]
 fn two_payments_close_together_overdraw_a_wallet_without_any_fault() {
-    assert_eq!(counted("wallet/check-then-debit?rate=2&fix=guarded-update"), ["167 paid at once, 33 wallet overdrawn for 1650.00", "200 paid at once"]);
+    assert_eq!(
+        counted("wallet/check-then-debit?rate=2&fix=guarded-update"),
+        ["167 paid at once, 33 wallet overdrawn for 1650.00", "200 paid at once"]
+    );
 }
 
 #[test]
 fn lost_replies_repeat_a_transfer_unless_the_key_belongs_to_the_order() {
     let text = "commit/card?set=key=per-attempt&rate=2&fault=at+20s+cut+bank-north+transfers+5s";
-    assert_eq!(counted(&format!("{text}&fix=key=per-order")), ["192 paid at once, 8 transfer done twice for 800.00", "200 paid at once"]);
+    assert_eq!(
+        counted(&format!("{text}&fix=key=per-order")),
+        ["192 paid at once, 8 transfer done twice for 800.00", "200 paid at once"]
+    );
 }
 
 #[test]
 fn a_coordinator_that_crashes_after_a_vote_blocks_that_customer_until_it_restarts() {
     let text = "commit/two-phase?rate=2&fault=at+20s+when+bank-south+promises+crash+transfers";
-    assert_eq!(counted(&format!("{text}&fix=restart=12s")), ["40 paid at once, 159 never answered, 1 money stays locked for 100.00", "176 paid at once, 24 waited over 10 s"]);
+    assert_eq!(
+        counted(&format!("{text}&fix=restart=12s")),
+        [
+            "40 paid at once, 159 never answered, 1 money stays locked for 100.00",
+            "176 paid at once, 24 waited over 10 s"
+        ]
+    );
 }
 
 #[test]

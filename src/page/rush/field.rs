@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use yew::{Html, html};
+
 use crate::engine::rush::Kind;
 
 /// The picture's units in a pixel. They are whole numbers, which print quickly.
@@ -63,8 +65,8 @@ impl Field {
         bad.or_else(|| nearest(|_| true))
     }
 
-    /// Writes one path for each class of [`CLASSES`].
-    pub(super) fn paths(&self, kinds: &[Kind]) -> [String; CLASSES.len()] {
+    /// Draws the dots, as one path for each class.
+    pub(super) fn dots(&self, kinds: &[Kind]) -> Html {
         let shapes: [String; CLASSES.len()] = std::array::from_fn(|nth| shape(nth, self.radius()));
         let mut paths: [String; CLASSES.len()] = Default::default();
         for (nth, kind) in kinds.iter().enumerate() {
@@ -72,8 +74,19 @@ impl Field {
             // A string takes whatever is written.
             let _ = write!(paths[class], "M{x} {y}{}", shapes[class]);
         }
-        paths
+        paths.into_iter().enumerate().map(|(class, d)| path(class, self.radius(), d)).collect()
     }
+}
+
+/// Draws the dot of a kind alone, for a counter.
+pub(super) fn legend(kind: Kind) -> Html {
+    let d = format!("M0 0{}", shape(class(kind), 50));
+    html! { <svg viewBox="-60 -60 120 120" aria-hidden="true">{ path(class(kind), 50, d) }</svg> }
+}
+
+fn path(class: usize, radius: i32, d: String) -> Html {
+    let percent = [80, 180, 0, 70, 35, 75][class];
+    html! { <path class={CLASSES[class]} stroke-width={(radius * percent / 100).to_string()} {d} /> }
 }
 
 /// The style sheet's names for the kinds.
@@ -92,7 +105,7 @@ pub(super) fn class(kind: Kind) -> usize {
 }
 
 /// Draws a class's shape from its centre: a speck, a disc, a triangle, a dash, an empty square, a cross.
-pub(super) fn shape(class: usize, radius: i32) -> String {
+fn shape(class: usize, radius: i32) -> String {
     let (r, d) = (radius, 2 * radius);
     let (inner, across) = (r * 3 / 4, r * 3 / 4 * 2);
     match class {

@@ -6,7 +6,7 @@
 mod clock;
 mod field;
 mod ready;
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub(crate) mod view;
 

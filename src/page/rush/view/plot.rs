@@ -9,11 +9,12 @@ use crate::engine::rush::{Fault, Kind, Row};
 use crate::kernel::Span;
 use crate::page::diagram::use_size;
 use crate::page::rush::CUSTOMER;
-use crate::page::rush::field::{CLASSES, Field, UNITS};
+use crate::page::rush::field::{Field, UNITS};
 use crate::page::view::context::use_lang;
 use crate::words::text::{fill, labelled};
 use crate::words::{Text, rush as words};
 
+const XHTML: &str = "http://www.w3.org/1999/xhtml";
 const KEYS: Text = Text::new(
     "Customers. The arrow keys choose one, Enter opens the run, and N opens the next bad one.",
     "用户。用方向键选择，按回车打开这次运行，按 N 打开下一位受损用户。",
@@ -77,9 +78,13 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
     let tip = aimed.and_then(|nth| {
         let customer = fill(CUSTOMER.say(lang), &[words::count(nth + 1)]);
         let text = labelled(lang, &customer, &words::kind(lang, row, *kinds.get(nth)?));
-        let (x, y) = field.centre(nth);
-        let (side, x) = if 2 * x < field.width { ("left", x) } else { ("right", field.width - x) };
-        Some(html! { <span style={format!("{side}: {}px; top: {}px", x / UNITS + 16, y / UNITS)}>{ text }</span> })
+        let ((x, y), half) = (field.centre(nth), field.width / UNITS / 2);
+        let (side, x) = if x / UNITS < half { ("right", x / UNITS) } else { ("left", x / UNITS - half) };
+        Some(html! {
+            <foreignObject class={side} x={x.to_string()} y={(y / UNITS - 20).to_string()} width={half.to_string()} height="40">
+                <span xmlns={XHTML}>{ text }</span>
+            </foreignObject>
+        })
     });
     let percent = |time: Span| field.percent(time.as_s() / props.length.as_s());
     let begun =
@@ -87,19 +92,22 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
     let band = |fault: &Fault| {
         let (left, right) = (percent(fault.at), fault.ends().map_or(100.0, percent));
         let text = words::fault(lang, fault);
-        html! { <li style={format!("left: {left:.2}%; width: {:.2}%", right - left)} title={text.clone()}><span>{ text }</span></li> }
+        html! {
+            <svg x={format!("{left:.2}%")} width={format!("{:.2}%", (right - left).max(0.3))}>
+                <title>{ text.clone() }</title>
+                <rect width="100%" height="100%" rx="4" />
+                <foreignObject width="100%" height="100%"><div xmlns={XHTML}><span>{ text }</span></div></foreignObject>
+            </svg>
+        }
     };
     html! {
         <div class="rush-plot">
-            <ul class="rush-faults">{ for begun.map(band) }</ul>
+            <svg class="rush-faults">{ for begun.map(band) }</svg>
             <div class="rush-dots" ref={place} role="application" tabindex="0" aria-label={KEYS.say(lang)} {onclick} {onkeydown}
                 onmousemove={move |event: MouseEvent| hover.set(aim(&event))}
                 onmouseleave={move |_| leave.set(None)} onblur={move |_| blur.set(None)}>
-                <svg viewBox={format!("0 0 {} {}", field.width, field.height)} style={format!("--r: {}px", field.radius())} aria-hidden="true">
-                    for (class, d) in CLASSES.into_iter().zip(field.paths(kinds)) { <path {class} {d} /> }
-                    { ring }
-                </svg>
-                <p role="status">{ tip }</p>
+                <svg viewBox={format!("0 0 {} {}", field.width, field.height)} aria-hidden="true">{ field.dots(kinds) }{ ring }</svg>
+                <svg role="status">{ tip }</svg>
             </div>
             <p class="rush-axis"><span>{ words::rounded(lang, Span::ZERO) }</span><span>{ words::rounded(lang, props.length) }</span></p>
         </div>

@@ -9,7 +9,7 @@ use super::plot::Plot;
 use crate::engine::rush::{Counter, Counts, Kind};
 use crate::ledger::Cents;
 use crate::page::rush::RushMessage;
-use crate::page::rush::field::{CLASSES, class, shape};
+use crate::page::rush::field::{CLASSES, class, legend};
 use crate::words::{Text, rush as words};
 
 const NOT_SAFE: Text =
@@ -60,9 +60,7 @@ fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Count
             <li key={format!("{:?}", counter.kind)} class={CLASSES[class]}>
                 <button type="button" class="quiet" title={WATCH_NEXT.say(lang)} disabled={counter.customers == 0} {onclick}>
                     <b>{ words::count(counter.customers) }</b>
-                    <svg viewBox="-60 -60 120 120" style="--r: 50px" aria-hidden="true">
-                        <path class={CLASSES[class]} d={format!("M0 0{}", shape(class, 50))} />
-                    </svg>
+                    { legend(counter.kind) }
                     <span>{ text }if counter.cost.0 > 0 { <small>{ " " }{ words::money(counter.cost) }</small> }</span>
                 </button>
             </li>

@@ -143,8 +143,11 @@ impl<'a> Answers<'a> {
                     (known.settlement, known.since) = (settlement, now);
                 }
                 None if settlement != Settlement::NotSubmitted => {
-                    let made = self.requests.iter().filter(|request| request.made.is_some_and(|made| made <= now));
- let request = made.max_by_key(|request| request.made);
+                    let made = self
+                        .requests
+                        .iter()
+                        .filter(|request| request.made.is_some_and(|made| made <= now));
+                    let request = made.max_by_key(|request| request.made);
                     let wanted = request.map_or(now, |request| request.wanted);
                     self.payments.push(Awaited { id, wanted, settlement, since: now });
                 }
