@@ -8,7 +8,7 @@ const says = zh
   : { sending: "Handing in your solution…", solved: "✓ Your solution counts.", refused: "✗ Not counted. Start again, with fewer steps." };
 
 let drill; // the server's latest: { id, open, begun, solved }
-let work = {}; // this tab's: { id, solution, isRefused }; the solution is empty at first
+let work = {}; // this tab's: { id, first_pick, hints, solution, isTold, isRefused }; the solution is empty at first
 let isSending = false;
 try {
   work = JSON.parse(sessionStorage.getItem(KEY)) ?? work;
@@ -16,7 +16,8 @@ try {
   // Storage is denied: a solution is only sent while the simulator is open.
 }
 
-const isOwed = () => drill && drill.id === work.id && !work.isRefused && !(work.solution ? drill.solved : drill.begun);
+const isKnown = () => drill.solved || (drill.begun && work.isTold && !work.solution);
+const isOwed = () => drill && drill.id === work.id && !work.isRefused && !isKnown();
 
 /** Says what has become of the solution, if there is one. The window's event `handed` tells of a change. */
 export function outcome() {
@@ -32,10 +33,11 @@ export function hear(latest) {
 }
 
 /** Takes in what the simulator shows. Stepping back takes no solution away. */
-export function offer(id, solution) {
-  if (id !== drill?.id) return;
-  if (id === work.id && (solution === work.solution || (!solution && !work.isRefused))) return;
-  work = { id, solution };
+export function offer({ drill: id, ...shown }) {
+  if (!id || id !== drill?.id) return;
+  if (id === work.id && !work.isRefused) shown.solution ||= work.solution;
+  if (id === work.id && Object.keys(shown).every((key) => shown[key] === work[key])) return;
+  work = { id, ...shown };
   try {
     sessionStorage.setItem(KEY, JSON.stringify(work));
   } catch {
@@ -49,10 +51,11 @@ async function send() {
   isSending = true;
   for (let pause = 250; isOwed(); ) {
     const sent = work;
-    const body = JSON.stringify({ device, drill: sent.id, solution: sent.solution });
+    const body = JSON.stringify({ device, drill: sent.id, first_pick: sent.first_pick, hints: sent.hints, solution: sent.solution });
     const request = { method: "POST", headers: { "Content-Type": "application/json" }, body, signal: AbortSignal.timeout?.(15_000) };
     const answer = await fetch(new URL("../class/solution", import.meta.url), request).catch(() => {});
     if (answer?.status === 204) {
+      sent.isTold = true;
       if (drill?.id === sent.id) drill[sent.solution ? "solved" : "begun"] = true;
     } else if (REFUSALS.includes(answer?.status)) {
       sent.isRefused = true;

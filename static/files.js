@@ -1,6 +1,6 @@
-// Reads the lesson files that somebody has chosen, and hands their texts to the page.
+// Reads the files that somebody has chosen in the field that its address names, and hands them to the page.
 
-/** More than any script has. The page refuses the text, and names its limit. */
+/** More than any script or hand-in has. The page refuses a longer script, and names its limit. */
 const MOST_BYTES = 1 << 20;
 
 /** Decodes UTF-8, UTF-16 as Notepad saves it, or the GBK of Chinese Windows. */
@@ -13,10 +13,10 @@ function decoded(bytes) {
   }
 }
 
-const field = document.getElementById("lesson-files");
+const field = document.querySelector(new URL(import.meta.url).hash);
 const files = [...field.files];
 field.value = ""; // so that the same file can be chosen again
 for (const file of files) {
   const bytes = new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer());
-  dispatchEvent(new CustomEvent("lesson-file", { detail: decoded(bytes) }));
+  dispatchEvent(new CustomEvent(field.id, { detail: [file.name, decoded(bytes)] }));
 }

@@ -11,7 +11,9 @@ function element(name, text) {
   return made;
 }
 
-channel.onmessage = ({ data: [lang, back, on, title, ...told] }) => {
+channel.onmessage = ({ data }) => {
+  if (!Array.isArray(data)) return; // a key
+  const [lang, back, on, title, ...told] = data;
   document.documentElement.lang = lang;
   document.getElementById("planned").textContent = told.pop();
   const part = (text, at) => (at % 2 ? text.split("\n").filter(Boolean).map((line) => element("p", line)) : element("h2", text));

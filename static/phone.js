@@ -52,7 +52,9 @@ function tell() {
 }
 
 const element = (name, text, more = {}) => Object.assign(document.createElement(name), { textContent: text, ...more });
-const paragraphs = (text) => text.split("\n").filter(Boolean).map((line) => element("p", line));
+/** An indented line is one of code. */
+const paragraph = (line) => (line.startsWith("    ") ? element("code", line.slice(4), { className: "line" }) : element("p", line));
+const paragraphs = (text) => text.split("\n").filter(Boolean).map(paragraph);
 
 function draw() {
   const { phase, question, title, text, asks, choices, counts, truth, why, link, course, score, drill } = seen;

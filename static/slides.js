@@ -7,6 +7,8 @@ const CONTROLS = "button, a, input, select, label, summary, [role=button], .cont
 /** A click that just misses a choice must not give the answer away. */
 const CHOICES = ".question, .fix";
 
+/** The page hears this as it hears the keys in the speaker's window. That window ignores it. */
+const channel = new BroadcastChannel("faultline-notes");
 const remote = (name) => document.querySelector(`.remote [name=${name}]`);
 const press = (key) => document.dispatchEvent(new KeyboardEvent("keydown", { key }));
 const isOnSlide = (target) => remote("next") && target.closest(".present") && !target.closest(CONTROLS);
@@ -16,6 +18,7 @@ listen("keydown", (event) => {
   if (event.target === document || !remote("next") || isTaken(event)) return;
   if (clickerKey(event.key)) press(clickerKey(event.key));
   else if (["g", "Home", "End"].includes(event.key)) remote("list").click();
+  else if (event.key === "x") channel.postMessage("x");
   else return;
   event.preventDefault();
   event.stopPropagation();

@@ -10,11 +10,11 @@ const strip = Object.assign(document.createElement("a"), { className: "strip", h
 document.body.append(strip);
 
 let seen; // what the trainer shows
-let onScreen = [""]; // the lines of `State::drill_work`
+let onScreen = {}; // the `Work` that the simulator shows
 
 function draw() {
   const drill = seen?.drill;
-  const isAtDrill = drill?.id === onScreen[0];
+  const isAtDrill = Boolean(drill) && drill.id === onScreen.drill;
   let parts = [];
   if (seen?.phase === "open" && seen.mine == null) {
     parts = [says.votes];
@@ -30,13 +30,13 @@ function draw() {
 }
 
 function handIn() {
-  offer(onScreen[0], onScreen.slice(1).join("\n"));
+  offer(onScreen);
   draw();
 }
 
 addEventListener("handed", draw);
 addEventListener("worked", ({ detail }) => {
-  onScreen = detail.split("\n");
+  onScreen = JSON.parse(detail);
   handIn();
 });
 follow(

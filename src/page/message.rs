@@ -11,6 +11,7 @@ use super::route::Route;
 use super::rush::RushMessage;
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
+use super::teach::homework::HomeworkMessage;
 use crate::engine::interference::Interference;
 use crate::engine::script::View;
 use crate::kernel::NodeId;
@@ -40,6 +41,7 @@ pub(crate) enum Message {
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
     Teach(TeachMessage),
+    Homework(HomeworkMessage),
     /// A fault is being chosen on the stage, or no longer.
     Hold(Option<Hold>),
     /// The tab has gone out of sight, or come back.
@@ -75,6 +77,7 @@ impl State {
             Message::Rush(message) => self.in_rush(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
+            Message::Homework(message) => self.in_homework(message),
             Message::Go(route) => {
                 self.go(&route);
                 self.begin_playing();
@@ -101,11 +104,15 @@ impl State {
             Message::ToggleMore => self.wants_more = !self.wants_more,
             Message::View(view) => self.view = view,
         }
-        self.leave_exercise(before != (self.route(), self.slides_turned));
+        let has_moved = before != (self.route(), self.slides_turned);
+        self.leave_exercise(has_moved);
+        self.start_countdown(has_moved);
+        self.note_presented();
         self.end_hold();
         self.judge_next();
         self.go_on_to_attack();
         self.note_review();
+        self.note_homework();
         self.ask_for_table();
         self.note_stop();
         self.keep_flowing();

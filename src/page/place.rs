@@ -11,6 +11,7 @@ use super::route::Route;
 use super::run::Run;
 use super::state::{Dialog, DisplayMode, Lab, State};
 use super::teach::class::Stage;
+use super::teach::homework::view as homework;
 use crate::kernel::NodeId;
 use crate::lessons;
 use crate::words::narrate::protocol_title;
@@ -19,6 +20,10 @@ use crate::words::{Text, rush};
 const UNKNOWN: Text = Text::new(
     "This browser has no lesson or protocol at that address. Check its spelling, or choose one here.",
     "这个地址没有对应的课或协议。请检查拼写，或在这里选择。",
+);
+const NO_HOMEWORK: Text = Text::new(
+    "This link to a homework is cut off or changed. Copy the whole address, or ask for it again.",
+    "这个作业链接不完整或被改动过。请复制完整的地址，或请对方重发。",
 );
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,6 +90,9 @@ impl State {
         if let Some(chapter) = self.table_shown() {
             return Route::Table(chapter);
         }
+        if let Some(route) = self.homework_route().filter(|_| self.shows_homework()) {
+            return route;
+        }
         if let Some(route) = self.rush_shown().and(self.rush_route()) {
             return route;
         }
@@ -96,6 +104,9 @@ impl State {
     pub(crate) fn title(&self) -> String {
         if let Some(chapter) = self.table_shown() {
             return [table::TITLE.say(self.lang), chapter.title.say(self.lang)].join(" · ");
+        }
+        if self.shows_homework() {
+            return homework::TITLE.say(self.lang).into();
         }
         if self.rush_shown().is_some() {
             return rush::TITLE.say(self.lang).into();
@@ -149,6 +160,12 @@ impl State {
         match route {
             Route::Home(place) => self.go_home(*place),
             Route::Table(chapter) => self.open_table(chapter),
+            Route::Homework(tasks) => {
+                if self.open_homework(tasks).is_none() {
+                    self.go_home(Place::Learn);
+                    self.notice = Some(Notice::Link(NO_HOMEWORK.say(self.lang).into()));
+                }
+            }
             Route::Rush(text) => self.open_rush(text, from),
             _ if self.shows_own_run() && *route == Route::of_run(route.place(), self.run()) => {
                 self.screen.is_home = false;
@@ -173,7 +190,7 @@ impl State {
         self.enter_place(place);
         self.stop_playing();
         (self.screen.is_home, self.dialog) = (true, None);
-        self.learn.table.hides_map = false;
+        (self.learn.table.hides_map, self.learn.shows_homework) = (false, false);
         if let Some(rush) = self.rush.as_mut().filter(|_| place == Place::Playground) {
             rush.hides_protocols = false;
         }

@@ -7,6 +7,7 @@
 //! | `learn/double-spend`, `learn/double-spend/PART` | a lesson; under `teach`, with the speaker's notes |
 //! | `learn/double-spend/fix` | its Fix it |
 //! | `learn/locks/table` | a chapter's table of designs |
+//! | `learn/homework/locks-break.balance-fix` | exercises as homework |
 //! | `playground/agree/raft` | a run; other places have theirs too |
 //! | `playground/lock/redis/rush-hour?loss=2` | its rush hour, with the options of `faultline rush-hour` |
 //! | `lesson-double-spend-3`, `play-agree/raft`, `learn/double-spend/fix/attack` | the released forms, which are only read |
@@ -37,6 +38,8 @@ pub(crate) enum Route {
     Table(&'static Chapter),
     /// A protocol and options, as `RushHour::read` takes them. They may be wrong.
     Rush(String),
+    /// The short names of exercises. They may be wrong.
+    Homework(String),
 }
 
 const RUSH_HOUR: &str = "rush-hour";
@@ -89,6 +92,7 @@ impl Route {
             {
                 return Some(Route::Table(chapter));
             }
+            ["learn", "homework", tasks] => return Some(Route::Homework((*tasks).into())),
             ["learn", rest @ ..] => (Place::Learn, rest),
             ["playground", rest @ ..] => (Place::Playground, rest),
             ["code"] => (Place::Code(Editor::Sql), &[][..]),
@@ -136,7 +140,7 @@ impl Route {
     pub(crate) fn place(&self) -> Place {
         match self {
             Route::Home(place) | Route::Lesson { place, .. } | Route::Run(place, _) => *place,
-            Route::Table(_) => Place::Learn,
+            Route::Table(_) | Route::Homework(_) => Place::Learn,
             Route::Rush(_) => Place::Playground,
         }
     }
@@ -146,7 +150,7 @@ impl Route {
         match &mut self {
             Route::Lesson { part, .. } => part.clear(),
             Route::Rush(text) => text.truncate(split_options(text).0.len()),
-            Route::Home(_) | Route::Run(..) | Route::Table(_) => {}
+            Route::Home(_) | Route::Run(..) | Route::Table(_) | Route::Homework(_) => {}
         }
         self
     }
@@ -181,6 +185,7 @@ impl fmt::Display for Route {
             Route::Lesson { id, part, .. } if part.is_empty() => write!(f, "/{id}"),
             Route::Lesson { id, part, .. } => write!(f, "/{id}/{part}"),
             Route::Table(chapter) => write!(f, "/{}/table", chapter.id),
+            Route::Homework(tasks) => write!(f, "/homework/{tasks}"),
             Route::Rush(text) => {
                 let (protocol, options) = split_options(text);
                 write!(f, "/{protocol}/{RUSH_HOUR}{options}")

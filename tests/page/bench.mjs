@@ -3,7 +3,7 @@
 // Arguments choose among its PARTS: `node tests/page/bench.mjs frames`.
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { begin, breakTheLock, setLockExercise } from "./classroom.mjs";
+import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
 import { ACTIVITIES, ignore, root, showPane, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
@@ -18,6 +18,7 @@ const SEARCHES = 3;
 const TIMERS = 5;
 const LIVE_S = 600;
 const STUDENTS = 200;
+const HOMEWORKS = 100;
 
 const at = (share, times) => times.sort((a, b) => a - b)[Math.ceil(share * times.length) - 1];
 const row = (what, times, digits = 0) =>
@@ -322,13 +323,13 @@ async function handIns(site) {
     const student = await site.browser.newPage({ locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
     await student.goto(served.students);
     await student.getByRole("link", { name: "Do it in the simulator" }).click();
-    const [request] = await Promise.all([student.waitForRequest((sent) => sent.postData()?.includes("pause")), breakTheLock(student)]);
+    const [request] = await Promise.all([student.waitForRequest((sent) => sent.postData()?.includes("crash")), breakTheLock(student)]);
     await trainer.getByText("1 solved").waitFor();
     await student.close();
 
     const { drill, solution } = request.postDataJSON();
     const handIn = async (_, nth) => {
-      const body = JSON.stringify({ device: `student${nth}`, drill, solution: solution.replace("40s", `${40_001 + nth}ms`) });
+      const body = JSON.stringify({ device: `student${nth}`, drill, solution: `${solution}\n# student ${nth}` });
       const { status } = await fetch(request.url(), { method: "POST", headers: { "Content-Type": "application/json" }, body });
       if (status !== 204) throw new Error(`a solution got the status ${status}`);
     };
@@ -376,7 +377,24 @@ async function rushHour(site) {
   await close();
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, class: handIns };
+/** One student's two solutions under many names; the trainer's page replays each. */
+async function homework(site) {
+  const student = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/homework/locks-break.locks-fix" });
+  await doHomework(student.page);
+  const codes = [];
+  for (let nth = 0; nth < HOMEWORKS; nth++) codes.push(await codeOf(student.page, `Student ${nth}`));
+  await student.close();
+  const { page, close } = await site.open({ first: true, path: "#teach" });
+  const area = page.getByPlaceholder("Paste codes here");
+  await area.waitFor();
+  const began = performance.now();
+  await area.fill(codes.join(""));
+  await page.getByText(`Hand-ins: ${HOMEWORKS}`).waitFor();
+  console.log(`${HOMEWORKS} hand-ins, until the table has all (budget 10 s): ${((performance.now() - began) / 1000).toFixed(1)} s`);
+  await close();
+}
+
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

@@ -351,3 +351,17 @@ test("two embedded lessons on one page both start, each with its own link", asyn
   }
   await context.close();
 });
+
+test("a note's variation plays on the projector, and the clicker returns to the course", async () => {
+  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#teach/double-spend/damage", first: true });
+  const button = page.getByRole("button", { name: "Variation 1" });
+  await button.click();
+  await page.getByText("PostgreSQL fails app-b with error 40001").waitFor();
+  await page.keyboard.press("x");
+  await page.getByText("MySQL overdraws the wallet").waitFor();
+  await page.keyboard.press("ArrowRight");
+  await page.locator(".lesson").waitFor();
+  await button.waitFor();
+  assert.match(page.url(), /#teach\/double-spend\/damage$/);
+  await close();
+});

@@ -63,7 +63,27 @@ export async function breakTheLock(student) {
   const press = (name) => student.getByRole("button", { name }).click();
   for (let hint = 0; hint < 3; hint++) await press("Give me a hint");
   await press("Go to that step");
-  await student.locator(".stage-place").getByRole("button", { name: /^worker-a[:,. ](?!↔)/ }).click();
-  await press(/^Pause 40/);
+  await student.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).click();
+  await press(/^Crash/);
+  await student.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).click();
+  await press(/^Restart/);
   await student.locator(".transport").getByRole("button", { name: /end/ }).click();
+}
+
+/** From a homework with both exercises on that lock, solves them, and comes back. */
+export async function doHomework(student) {
+  const follow = (name) => student.getByRole("link", { name }).click();
+  await follow(/break it/i);
+  await breakTheLock(student);
+  await follow("That counts. Back to the homework");
+  await follow(/fix it/i);
+  await student.getByRole("button", { name: /token from a sequence/ }).click();
+  await follow("That counts. Back to the homework");
+}
+
+/** Signs a homework, and returns its code. */
+export async function codeOf(student, name) {
+  await student.getByLabel("Your name").fill(name);
+  await student.locator(`a[download$=" ${name}.txt"]`).waitFor();
+  return student.getByLabel("Your code").inputValue();
 }

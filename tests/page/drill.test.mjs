@@ -1,7 +1,7 @@
 // A class's exercises: from the projector to a phone's simulator, and back.
 import { test } from "node:test";
 import { begin, breakTheLock, devices, setLockExercise } from "./classroom.mjs";
-import { assertAccessible } from "./harness.mjs";
+import { assertAccessible, expect } from "./harness.mjs";
 
 const sees = (page, text) => page.getByText(text).waitFor();
 const follow = (page, name) => page.getByRole("link", { name }).click();
@@ -12,6 +12,9 @@ test("a student breaks it while the server is away, the projector plays the run,
   t.after(() => served.stop());
   const [trainer, student] = [await open(served.trainer, 1280, 720), await open(served.students, 390, 844)];
   await setLockExercise(trainer);
+  await expect(trainer.getByRole("timer")).toHaveText(/^8:/);
+  await trainer.getByRole("button", { name: "One minute more" }).click();
+  await expect(trainer.getByRole("timer")).toHaveText(/^9:/);
   await follow(student, "Do it in the simulator");
   await sees(trainer, "1 begun · 0 solved");
 
@@ -26,8 +29,8 @@ test("a student breaks it while the server is away, the projector plays the run,
   await sees(trainer, "1 × Solution 1");
   await assertAccessible(trainer, "an exercise");
   await trainer.keyboard.press("ArrowRight");
-  await trainer.getByRole("button", { name: "1 × pause worker-a" }).click();
-  await sees(trainer, "From the class: pause worker-a");
+  await trainer.getByRole("button", { name: "1 × crash database" }).click();
+  await sees(trainer, "From the class: crash database");
   await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
   await trainer.keyboard.press("ArrowRight");
   await trainer.getByRole("heading", { name: "How two-phase commit works" }).waitFor();
@@ -43,6 +46,8 @@ test("a student breaks it while the server is away, the projector plays the run,
   await sees(trainer, "1 begun · 1 solved");
 
   await trainer.keyboard.press("Escape");
-  await trainer.getByRole("row", { name: /Exercise: break it pause worker-a 1 100/ }).waitFor();
+  await trainer.getByRole("row", { name: /Exercise: break it crash database 1 100/ }).waitFor();
+  await trainer.getByRole("row", { name: /hints taken no hint 1 0/ }).waitFor();
+  await trainer.getByRole("row", { name: /first picks .*sequence 1 100/ }).waitFor();
   await trainer.getByRole("row", { name: /Exercise: fix it .*token from a sequence.* 1 100/ }).waitFor();
 });

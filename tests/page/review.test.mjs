@@ -23,14 +23,16 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   await says("Yes, that line");
   await tap("Next");
 
-  for (const hint of ["a long pause", "Watch worker-a", "The moment is", "pause worker-a for 40"]) {
+  for (const hint of ["a crash", "Watch database", "The moment is", "crash database, and restart it at once"]) {
     await tap("Give me a hint");
     await says(hint);
   }
   await assertAccessible(page, "breaking it");
   await tap("Go to that step");
-  await page.locator(".stage-place").getByRole("button", { name: /^worker-a[:,. ](?!↔)/ }).tap();
-  await tap(/^Pause 40/);
+  for (const deed of [/^Crash/, /^Restart/]) {
+    await page.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).tap();
+    await tap(deed);
+  }
   await page.locator(".transport").getByRole("button", { name: /end/ }).tap();
   await says("You broke it.");
   await page.reload();

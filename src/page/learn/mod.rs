@@ -22,6 +22,7 @@ pub(crate) mod your_turn;
 use serde::{Deserialize, Serialize};
 
 use super::state::State;
+use super::teach::homework::Homework;
 use crate::kernel::Span;
 use crate::lessons::Bookmark;
 
@@ -34,6 +35,9 @@ pub(crate) struct Learn {
     pub(crate) scores: Vec<course::Score>,
     pub(crate) fixes: fix::Notebook,
     pub(crate) table: table::Table,
+    pub(crate) homework: Homework,
+    /// Whether the home shows the homework in place of the map.
+    pub(crate) shows_homework: bool,
     /// The result of opening a progress file, until the map is left.
     opened: Option<Result<file::Added, file::FileError>>,
 }

@@ -20,7 +20,11 @@ use crate::page::pace::Speed;
 use crate::page::place::Screen;
 use crate::page::state::{State, Tab, Theme};
 use crate::page::teach::class::Stage;
+use crate::page::teach::countdown::Countdown;
+use crate::page::teach::homework::Homework;
+use crate::page::teach::homework::marking::Marking;
 use crate::page::teach::results::{Cohort, Tally};
+use crate::page::teach::titles::Titles;
 use crate::words::Lang;
 
 const VERSION: u32 = 3;
@@ -37,6 +41,8 @@ pub(super) enum Record {
         planned: Option<(String, usize)>,
         #[serde(default, skip_serializing_if = "Stops::is_empty")]
         stops: Stops,
+        #[serde(default, skip_serializing_if = "Coursework::is_empty")]
+        coursework: Box<Coursework>,
     },
     Preferences(Preferences),
     /// The text of an editor. Further ones are spare.
@@ -50,6 +56,30 @@ pub(super) enum Record {
     Workspace(Box<Workspace>),
     Run(usize, Box<SavedRun>),
     OtherSide(usize, SavedTimeline),
+}
+
+/// A student's homework, and a trainer's titles and hand-ins.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Coursework {
+    pub homework: Homework,
+    pub titles: Titles,
+    pub marking: Marking,
+}
+
+impl Coursework {
+    fn is_empty(&self) -> bool {
+        self.homework.is_empty() && self.titles.is_empty() && self.marking.is_empty()
+    }
+
+    /// Adds what another tab has done since `base`.
+    pub(super) fn merge(&mut self, base: &Coursework, theirs: &Coursework) {
+        self.homework.merge(&base.homework, &theirs.homework);
+        self.marking.merge(&base.marking, &theirs.marking);
+        if self.titles == base.titles {
+            self.titles.clone_from(&theirs.titles);
+        }
+    }
 }
 
 impl Record {
@@ -140,6 +170,8 @@ pub(super) struct Workspace {
     pub exercise: Option<String>,
     #[serde(rename = "drill_round", skip_serializing_if = "Option::is_none")]
     pub exercise_round: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub countdown: Option<Countdown>,
     pub planner_chapter: Option<String>,
     pub screen: Option<Screen>,
     #[serde(default)]

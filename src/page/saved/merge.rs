@@ -45,6 +45,7 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                     plan: other,
                     planned: their_course,
                     stops: their_stops,
+                    coursework: their_work,
                 },
                 Some(at),
             ) => {
@@ -53,12 +54,18 @@ pub(crate) fn merge(base: &str, shared: &str, mine: &str) -> String {
                         .iter()
                         .any(|it| matches!(it, Record::Progress { plan: old, .. } if old == plan))
                 };
-                if let Record::Progress { done, plan, planned, stops } = &mut mine.records[at] {
-                    let old_stops = base.records.iter().find_map(|record| match record {
-                        Record::Progress { stops, .. } => Some(stops.clone()),
+                if let Record::Progress { done, plan, planned, stops, coursework } =
+                    &mut mine.records[at]
+                {
+                    let old = base.records.iter().find_map(|record| match record {
+                        Record::Progress { stops, coursework, .. } => {
+                            Some((stops.clone(), coursework.clone()))
+                        }
                         _ => None,
                     });
-                    stops.merge(&old_stops.unwrap_or_default(), their_stops);
+                    let (old_stops, old_work) = old.unwrap_or_default();
+                    stops.merge(&old_stops, their_stops);
+                    coursework.merge(&old_work, their_work);
                     if their_course.is_some() && *planned == Some(planned_in(&base)) {
                         planned.clone_from(their_course);
                     }

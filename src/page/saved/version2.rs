@@ -31,7 +31,13 @@ pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
     }
     let Migration { preferences, workspace, runs, done, plan, mut records } = old;
     records.extend([
-        Record::Progress { done, plan, planned: None, stops: Default::default() },
+        Record::Progress {
+            done,
+            plan,
+            planned: None,
+            stops: Default::default(),
+            coursework: Box::default(),
+        },
         Record::Preferences(preferences),
         Record::Workspace(Box::new(workspace)),
     ]);

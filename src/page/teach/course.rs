@@ -4,11 +4,13 @@ use std::ops::{Range, RangeInclusive};
 use std::sync::Arc;
 
 use super::Teach;
+use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
+use super::titles;
 use super::turning::{AT_TITLE, Item};
 use crate::engine::link::{self, End, LinkError};
 use crate::lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
-use crate::lessons::{self, Lesson, own};
+use crate::lessons::{self, Lesson, own, text};
 use crate::page::learn::file::is_progress;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
@@ -62,20 +64,37 @@ pub(super) struct AgendaRow {
     pub(super) title: String,
     /// The planned time, from the course's beginning.
     pub(super) minutes: Range<usize>,
+    /// Whether a trainer who is late can skip it.
+    pub(super) is_optional: bool,
 }
 
 pub(super) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
-    let (schedule, mut rows, mut item) = (plan.schedule(lang), Vec::new(), (0, 0));
-    for ((begins, title, lesson), (ends, ..)) in schedule.iter().zip(&schedule[1..]) {
-        item = lesson.map_or((item.0, item.1 + 1), |lesson| (lesson, 0));
-        rows.push(AgendaRow { item, title: title.clone(), minutes: *begins..*ends });
+    let (timetable, mut rows, mut item) = (plan.timetable(lang), Vec::new(), (0, 0));
+    for (row, next) in timetable.iter().zip(&timetable[1..]) {
+        item = match (row.lesson, row.slide) {
+            (None, _) => (0, AT_TITLE),
+            (Some(lesson), None) => (lesson, 0),
+            (Some(lesson), Some(_)) => (lesson, item.1 + 1),
+        };
+        let is_optional = row.slide.is_some_and(Slide::is_optional);
+        rows.push(AgendaRow {
+            item,
+            title: row.title.clone(),
+            minutes: row.begins..next.begins,
+            is_optional,
+        });
     }
     rows
 }
 
-/// Makes the link to a course. It has the texts of the own lessons, each as `deflate` gives it.
-pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>) -> String {
+/// Makes the link to a course. It has its title, and the texts of the own lessons, each as `deflate` gives it.
+pub(crate) fn course_link(
+    plan: &Plan,
+    title: &str,
+    mut deflate: impl FnMut(&str) -> Vec<u8>,
+) -> String {
     let mut link = plan.link();
+    link.extend((!title.is_empty()).then(|| format!("{WITH}{}", titles::pack(title))));
     for lesson in plan.own_lessons() {
         let packed =
             link::pack_deflated(&deflate(&lesson.source), &End::of(&lesson.script.timeline()));
@@ -88,6 +107,9 @@ impl State {
     pub(crate) fn in_course(&mut self, act: CourseAct) {
         match act {
             CourseAct::Keep(text) if is_progress(&text) => self.open_progress(Some(text.into())),
+            CourseAct::Keep(text) if has_code(&text) && check(self.lang, &text).is_err() => {
+                self.in_homework(HomeworkMessage::Collect(String::new(), text));
+            }
             CourseAct::Keep(text) => self.keep(text),
             CourseAct::Remove(id) => self.replace_lesson(id, None),
             CourseAct::Edit(id) => {
@@ -128,6 +150,9 @@ impl State {
 
     pub(super) fn present(&mut self, plan: Plan) {
         self.guise = DisplayMode::Presented;
+        // The planned course may change while this one is presented.
+        let title = self.teach.title_of(&plan).to_owned();
+        self.teach.titles.note(&plan, &title);
         self.begin_course(plan);
         self.dialog = (self.class.is_some() && self.has_class_voted()).then_some(Dialog::Class);
         self.begin_class();
@@ -135,9 +160,9 @@ impl State {
 
     /// Remembers the part that Teach is presenting, if any.
     pub(crate) fn note_presented(&mut self) {
-        if self.guise == DisplayMode::Presented
-            && let route @ Route::Lesson { place: Place::Teach, .. } = self.route()
-        {
+        let presents = self.guise == DisplayMode::Presented;
+        self.teach.is_projected = presents || self.teach.is_projected && !self.screen.is_home;
+        if presents && let route @ Route::Lesson { place: Place::Teach, .. } = self.route() {
             self.teach.left_at = Some(route);
         }
     }
@@ -153,7 +178,10 @@ impl State {
     pub(super) fn opening_title(&self, lang: Lang) -> String {
         match self.run().lecture() {
             Some(lecture) if !self.is_at_title() => lecture.lesson().title(lang).into(),
-            _ => TITLE.say(lang).into(),
+            _ => match self.teach.title_of(self.course()) {
+                "" => TITLE.say(lang).into(),
+                own => own.into(),
+            },
         }
     }
 
@@ -181,6 +209,31 @@ impl State {
         (self.notice, self.teach.has_new_lesson) = (None, true);
     }
 
+    pub(super) fn add_slide(&mut self, title: &str, body: &str) {
+        match check(self.lang, &text::script(title, body)) {
+            Ok(slide) => {
+                self.shelve(slide);
+                if !self.teach.planned.lessons.contains(&slide.id) {
+                    self.teach.planned.lessons.push(slide.id);
+                }
+            }
+            Err(why) => self.notice = Some(Notice::NoLesson(why)),
+        }
+    }
+
+    /// Opens the trainer's copy of a lesson in the editor. The first time makes that copy.
+    pub(super) fn copy_lesson(&mut self, id: &str) {
+        let Some(lesson) = lessons::find(id) else { return };
+        let has_title = |own: &&str| {
+            lessons::find(own).is_some_and(|own| own.script.title.own == lesson.script.title.own)
+        };
+        let earlier = self.teach.own.iter().copied().find(has_title).and_then(lessons::find);
+        if let Some(copy) = earlier.or_else(|| own::adopt(&lesson.source).ok()) {
+            self.shelve(copy);
+            self.in_course(CourseAct::Edit(copy.id));
+        }
+    }
+
     pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
         if !self.teach.own.contains(&lesson.id) {
             self.teach.own.push(lesson.id);
@@ -201,8 +254,12 @@ impl State {
     pub(crate) fn open_course(&mut self, fragment: &str) -> bool {
         let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
-        let mut trouble = None;
+        let (mut trouble, mut title) = (None, String::new());
         for packed in texts.split_terminator(WITH).filter(|_| Plan::is_link(ids)) {
+            if let Some(own) = titles::unpack(packed) {
+                title = own;
+                continue;
+            }
             let lesson = match link::unpack(packed) {
                 Ok(shared) | Err(LinkError::OtherVersion(shared)) => check(self.lang, &shared.text),
                 Err(why) => Err(narrate::link_error(self.lang, &why)),
@@ -214,6 +271,7 @@ impl State {
         }
         let plan = Plan::linked(ids);
         if let Some(plan) = &plan {
+            self.teach.titles.note(plan, &title);
             let presents = self.guise == DisplayMode::Presented;
             self.begin_course(if presents { self.teach.timed(plan.clone()) } else { plan.clone() });
         }

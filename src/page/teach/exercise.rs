@@ -10,14 +10,16 @@ use serde::{Deserialize, Serialize};
 
 use super::class::Both;
 use super::results::Tally;
+use crate::engine::script::Variation;
 use crate::engine::{Script, Timeline};
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::Slide;
 use crate::page::run::Run;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
-use crate::words::Text;
 use crate::words::text::fill;
+use crate::words::{Lang, Text};
 
+const COUNT: Text = Text::new("{} begun · {} solved", "{} 人已开始 · {} 人已完成");
 const SOLUTION: Text = Text::new("From the class: {}", "学员的解法：{}");
 
 /// The server's count of the latest exercise.
@@ -29,6 +31,35 @@ pub(crate) struct Standing {
     pub(crate) tally: Tally,
     /// A script for each group that has a name.
     pub(crate) runs: Vec<String>,
+    /// The first picks among the fixes, or the numbers of hints that were taken.
+    #[serde(default)]
+    pub(crate) effort: Tally,
+}
+
+impl Standing {
+    pub(super) fn count(&self, lang: Lang) -> String {
+        let counts = [self.tally.voters(), self.tally.right_votes()].map(|count| count.to_string());
+        fill(COUNT.say(lang), &counts)
+    }
+
+    /// Writes the count, the groups, and the first picks or the hints, one a line.
+    pub(super) fn lines(&self, lang: Lang) -> String {
+        [self.count(lang), self.tally.counted(lang), self.effort.counted(lang)].join("\n")
+    }
+}
+
+/// A student's work on an exercise.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Work {
+    /// The exercise's id.
+    #[serde(rename = "drill")]
+    pub(crate) exercise: String,
+    /// The name of the fix that was tried first.
+    pub(crate) first_pick: String,
+    pub(crate) hints: usize,
+    /// A script or the name of a fix; empty before it is solved.
+    pub(crate) solution: String,
 }
 
 #[derive(Clone, Default, PartialEq)]
@@ -49,10 +80,12 @@ impl Exercises {
     }
 }
 
-/// A solution on the projector: a student's, or the review's own.
+/// A run on the projector beside the course: a student's solution, the review's own, or a part's variation.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Watched {
     pub(super) story: Both,
+    /// The place of the variation that it is.
+    pub(super) variation: Option<usize>,
     run: Run,
     /// The lesson to come back to.
     lesson: Run,
@@ -81,11 +114,13 @@ impl State {
         let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
         // After a reload, the first count may be yesterday's.
         let is_news = before != standing && (before.is_some() || self.standing().is_some());
-        if let Some(Standing { round, tally, .. }) = standing
+        if let Some(Standing { round, tally, effort, .. }) = standing
             && round == self.teach.exercises.round
             && is_news
         {
-            self.note_tally(Tally { cohort: self.teach.cohort.clone(), ..tally });
+            for tally in [tally, effort] {
+                self.note_tally(Tally { cohort: self.teach.cohort.clone(), ..tally });
+            }
         }
     }
 
@@ -95,17 +130,37 @@ impl State {
         let name = tally.choices.get(group)?;
         let story = Both::of(|lang| fill(SOLUTION.say(lang), &[name.say(lang).to_owned()]));
         self.teach.exercises.named = self.exercise();
-        self.play_solution(timeline, story);
+        self.play_solution(timeline, story, None);
         Some(())
     }
 
-    fn play_solution(&mut self, mut timeline: Timeline, story: Both) {
+    /// Plays a variation of the open part: that at a place, or else the one after the last.
+    pub(super) fn vary(&mut self, nth: Option<usize>) -> Option<()> {
+        let shown = self.teach.exercises.watched.as_ref().and_then(|watched| watched.variation);
+        let variations = self.variations();
+        let nth =
+            nth.or(shown.map(|shown| shown + 1)).unwrap_or(0).checked_rem(variations.len())?;
+        self.close_solution();
+        self.come_back();
+        let story = Both::of(|lang| variations[nth].text.say(lang).into());
+        self.play_solution(variations[nth].play(), story, Some(nth));
+        Some(())
+    }
+
+    /// Lists the variations of the part that is shown, or whose variation is.
+    pub(crate) fn variations(&self) -> Vec<Variation> {
+        let is_at_part = self.slides_turned == 0 && self.teach.exercises.unplanned.is_none();
+        let lecture = self.addressed_run().lecture().filter(|_| is_at_part);
+        lecture.map_or(Vec::new(), |lecture| lecture.variations().into_iter().cloned().collect())
+    }
+
+    fn play_solution(&mut self, mut timeline: Timeline, story: Both, variation: Option<usize>) {
         if !self.still {
             timeline.seek(0);
         }
         let run = Run::new(timeline);
         self.teach.exercises.watched =
-            Some(Watched { story, run: run.clone(), lesson: self.run().clone() });
+            Some(Watched { story, variation, run: run.clone(), lesson: self.run().clone() });
         self.open(run);
         (self.playing, self.to_beat, self.fit) = (!self.still, false, true);
     }
@@ -135,6 +190,10 @@ impl State {
         self.exercise().filter(|_| self.names_solutions().is_none())
     }
 
+    pub(super) fn shows_variation(&self) -> bool {
+        self.teach.exercises.watched.as_ref().is_some_and(|watched| watched.variation.is_some())
+    }
+
     /// Closes the solution on the projector. `false`: there is none.
     fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
@@ -158,10 +217,11 @@ impl State {
         }
         if onward && let Some((run, [en, zh])) = self.unsolved_exercise().and_then(Exercise::answer)
         {
-            self.play_solution(run, Both { en, zh });
+            self.play_solution(run, Both { en, zh }, None);
             return true;
         }
-        if self.close_solution() && !onward {
+        let is_variation = self.shows_variation();
+        if self.close_solution() && (!onward || is_variation) {
             return true;
         }
         if self.names_solutions() == Some(!onward) {
@@ -173,7 +233,7 @@ impl State {
 
     /// Closes a solution and an unplanned exercise if a message has led elsewhere.
     pub(crate) fn leave_exercise(&mut self, has_moved: bool) {
-        let has_left = has_moved || self.guise != DisplayMode::Presented;
+        let has_left = has_moved || self.guise != DisplayMode::Presented && !self.shows_variation();
         let watched = self.teach.exercises.watched.as_ref();
         if has_left || watched.is_some_and(|watched| !watched.run.is(self.run())) {
             self.close_solution();
@@ -181,18 +241,20 @@ impl State {
         }
     }
 
-    /// Names the exercise that the open part of a review is, and on further lines its solution, if the screen shows one.
-    pub(crate) fn exercise_work(&self) -> Option<String> {
+    /// Returns the work that the screen shows, if it is at one of a review's exercises.
+    pub(crate) fn exercise_work(&self) -> Option<Work> {
         let lecture = self.run().lecture().filter(|_| !self.screen.is_home)?;
         let review = lecture.review.as_ref()?;
-        let solution = match self.attempts() {
-            Some(attempts) => {
-                (attempts.on_stage()).filter(|fix| fix.works()).map(|fix| fix.name.clone())
-            }
-            None => {
-                lecture.review_task().and_then(|_| review.break_it.solution(lecture.timeline()))
-            }
+        let exercise = lecture.vote_id(&lecture.part_name());
+        let Some(attempts) = self.attempts() else {
+            let solution =
+                lecture.review_task().and_then(|_| review.break_it.solution(lecture.timeline()));
+            let (hints, solution) = (review.hints, solution.unwrap_or_default());
+            return Some(Work { exercise, hints, solution, ..Work::default() });
         };
-        Some([lecture.vote_id(&lecture.part_name()), solution.unwrap_or_default()].join("\n"))
+        let [first_pick, solution] =
+            [attempts.tried.first(), attempts.on_stage().filter(|fix| fix.works())]
+                .map(|fix| fix.map(|fix| fix.name.clone()).unwrap_or_default());
+        Some(Work { exercise, first_pick, hints: 0, solution })
     }
 }

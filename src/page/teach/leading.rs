@@ -5,9 +5,10 @@ use super::course::course_link;
 use super::results::{Cohort, Tally};
 use crate::engine::link;
 use crate::json;
-use crate::lessons::LessonState;
 use crate::lessons::exercise::Exercise;
 use crate::lessons::plan::Slide;
+use crate::lessons::{self, LessonState};
+use crate::listings::Listings;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -29,6 +30,14 @@ fn tally(lecture: &LessonState, page: usize, cohort: &Cohort) -> Option<Tally> {
         truth: lecture.truths(at),
         votes: lecture.votes_at(at),
     })
+}
+
+/// Writes an exercise's code for the phones, which take an indented line for code.
+fn indented_code(exercise: Exercise, lang: Lang) -> String {
+    let roles =
+        lessons::find(exercise.review).map(|review| Listings::of(&review.script.setup).roles);
+    let lines = roles.into_iter().flatten().flat_map(|role| role.lines);
+    lines.map(|line| format!("    {}", line.text(lang))).collect::<Vec<_>>().join("\n")
 }
 
 impl State {
@@ -176,7 +185,8 @@ impl State {
         let lecture = self.run().lecture()?;
         let asked_at = lecture.number() - usize::from(phase == Phase::Answered);
         let course =
-            Some(course_link(self.course(), link::stored)).filter(|it| it.len() < LONGEST_LINK);
+            Some(course_link(self.course(), self.teach.title_of(self.course()), link::stored))
+                .filter(|it| it.len() < LONGEST_LINK);
         let mut shown = Shown {
             phase,
             course: if self.course().lessons.is_empty() {
@@ -209,7 +219,7 @@ impl State {
                 let task = self.course().slide_text(slide, lang);
                 let advice = advice(lang).collect::<Vec<_>>().join("\n");
                 match slide {
-                    Slide::Exercise(_) => task,
+                    Slide::Exercise(exercise) => [task, indented_code(exercise, lang)].join("\n"),
                     Slide::OwnSystem => [task, advice].join("\n"),
                     Slide::Tomorrow => [advice, task].join("\n"),
                     _ => String::new(),

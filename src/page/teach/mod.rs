@@ -1,13 +1,17 @@
 //! Teach: courses, presenting, own lessons and results.
 
 pub mod class;
+pub(crate) mod countdown;
 pub(crate) mod course;
 pub(crate) mod exercise;
+pub(crate) mod homework;
+pub(crate) mod judge;
 mod leading;
 pub(crate) mod results;
 pub mod speaker;
 #[cfg(test)]
 mod tests;
+pub(crate) mod titles;
 mod turning;
 pub(crate) mod view;
 
@@ -47,6 +51,11 @@ pub(crate) struct Teach {
     /// That class's responses in the lessons that it has left, for going back. They are not stored.
     responses: Vec<(&'static str, Responses)>,
     pub(crate) exercises: exercise::Exercises,
+    pub(crate) titles: titles::Titles,
+    pub(crate) countdown: Option<countdown::Countdown>,
+    pub(crate) marking: homework::marking::Marking,
+    /// Whether the window has presented since it showed the home. It may be on a projector, so it keeps the notes closed.
+    pub(crate) is_projected: bool,
     /// The local date. The view sets it before each message.
     pub(crate) today: String,
 }
@@ -89,6 +98,16 @@ pub(crate) enum TeachMessage {
     SetExercise(ExerciseKind),
     /// Play a solution of the group at this place.
     WatchSolution(usize),
+    /// Play the open part's variation at this place, or else the next one.
+    Vary(Option<usize>),
+    /// Add a minute to the countdown, or take one.
+    ShiftCountdown(bool),
+    /// Name the trainer's own course.
+    Title(String),
+    /// Add a slide with this heading and text to that course.
+    AddSlide(String, String),
+    /// Keep a built-in lesson as an own one, and open it in the editor.
+    Copy(&'static str),
 }
 
 impl State {
@@ -102,6 +121,11 @@ impl State {
             TeachMessage::Part(number) => self.begin_part(number),
             TeachMessage::SetExercise(kind) => self.set_exercise(kind),
             TeachMessage::WatchSolution(group) => _ = self.watch_solution(group),
+            TeachMessage::Vary(nth) => _ = self.vary(nth),
+            TeachMessage::ShiftCountdown(is_longer) => self.shift_countdown(is_longer),
+            TeachMessage::Title(title) => self.teach.titles.planned = title,
+            TeachMessage::AddSlide(title, text) => self.add_slide(&title, &text),
+            TeachMessage::Copy(id) => self.copy_lesson(id),
             TeachMessage::Write => {
                 self.swap_text(Dialog::Script, FIRST_DRAFT.say(self.lang).into());
                 self.open_dialog(Dialog::Script);

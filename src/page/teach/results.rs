@@ -62,6 +62,8 @@ pub(crate) const HEADS: [Text; 5] = [
     Text::new("Right, in %", "正确率（%）"),
 ];
 
+pub(super) const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
+
 /// Stands between right choices, of which a voter picks one.
 const OR: Text = Text::new(", or: ", "，或：");
 
@@ -80,6 +82,17 @@ impl Tally {
 
     pub(super) fn right_votes(&self) -> u64 {
         self.truth.iter().filter_map(|at| self.votes.get(*at)).map(|count| u64::from(*count)).sum()
+    }
+
+    /// Writes the question and its choices that have votes, on one line. It is empty without any.
+    pub(super) fn counted(&self, lang: Lang) -> String {
+        let chosen = self.choices.iter().zip(&self.votes).filter(|(_, votes)| **votes > 0);
+        let chosen = chosen
+            .map(|(choice, votes)| fill(GROUP.say(lang), &[&votes.to_string(), choice.say(lang)]));
+        match chosen.collect::<Vec<_>>().join(" · ") {
+            none if none.is_empty() => none,
+            chosen => format!("{} · {chosen}", self.asks.say(lang)),
+        }
     }
 
     fn is_exercise(&self) -> bool {
@@ -156,7 +169,7 @@ pub(crate) fn csv(results: &[Tally], cohorts: &[&Cohort], lang: Lang) -> String 
 }
 
 /// Writes a line of RFC 4180. A text that a spreadsheet would take for a formula gets an apostrophe before it.
-fn line(cells: &[String]) -> String {
+pub(super) fn line(cells: &[String]) -> String {
     let quoted = |cell: &String| {
         let is_number =
             cell.trim_start_matches('-').chars().all(|it| it.is_ascii_digit() || it == '.');

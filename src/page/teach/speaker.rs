@@ -13,7 +13,8 @@ const OPENING: Text = Text::new("The opening", "开场");
 const PART: Text = Text::new("Part {} of {}", "第 {} 部分，共 {} 部分");
 pub const NOTES: Text = Text::new("Notes for the speaker", "讲师备注");
 const QUESTION: Text = Text::new("The question", "问题");
-const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
+pub(super) const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
+const ANSWERED: Text = Text::new("The answer", "答案");
 const SO_FAR: Text = Text::new("Votes so far", "当前票数");
 const NEXT: Text = Text::new("Next", "接下来");
 const VOTES: Text = Text::new("Voting closes, and the votes show.", "结束投票，显示票数。");
@@ -21,6 +22,16 @@ const ALL_ANSWERS: Text = Text::new("All fixes with their answers.", "所有方�
 const SOLUTIONS: Text = Text::new("The solutions show their names.", "揭晓各组解法。");
 const SAMPLE: Text = Text::new("A sample solution plays.", "播放参考解法。");
 const BEFORE: Text = Text::new("The slide before this exercise.", "回到练习之前的那一页。");
+pub(super) const REASON: Text = Text::new("The reason", "原因");
+const VARIATION: Text = Text::new("Variation {} (key x)", "变体 {}（按 x）");
+const ON_PROJECTOR: Text = Text::new("On the projector", "正在投影");
+const RETURNS: Text = Text::new("This part again.", "回到这一部分。");
+const IF_LATE: Text = Text::new("If you are late", "如果时间不够");
+const SKIP: Text =
+    Text::new("Skip this with g, and save {} minutes.", "按 g 跳过这一项，可省 {} 分钟。");
+const CLASS: Text = Text::new("The class", "全班进度");
+pub(super) const SOLUTION: Text = Text::new("A solution", "参考解法");
+pub(super) const HINTS: Text = Text::new("The hints, in their order", "提示（按顺序）");
 const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程。");
 
 /// The language, what takes the lesson back and on, the title, and then headings with a text each.
@@ -28,6 +39,8 @@ pub fn prompt(state: &State) -> Vec<String> {
     let (lang, ui) = (state.lang, Ui::of(state.lang));
     let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
     let is_unsolved = state.unsolved_exercise().is_some();
+    let watched = state.teach.exercises.watched.as_ref().filter(|_| state.shows_variation());
+    let variation = watched.map(|watched| watched.story.say(lang).to_owned());
     let at_the_exercise = state.without_solution();
     let state = at_the_exercise.as_ref().unwrap_or(state);
     let run = state.run();
@@ -46,7 +59,27 @@ pub fn prompt(state: &State) -> Vec<String> {
         if matches!(slide, Slide::Break | Slide::Lunch) {
             add(&text, next);
         } else {
+            if let Slide::Exercise(exercise) = slide {
+                add(
+                    CLASS.say(lang),
+                    state.standing().map(|standing| standing.lines(lang)).unwrap_or_default(),
+                );
+                add(
+                    SOLUTION.say(lang),
+                    exercise
+                        .answer()
+                        .map(|(_, told)| told[lang as usize].clone())
+                        .unwrap_or_default(),
+                );
+                add(HINTS.say(lang), exercise.hints(lang).join("\n"));
+            }
             add(NOTES.say(lang), text);
+            if slide.is_optional() {
+                add(
+                    IF_LATE.say(lang),
+                    fill(SKIP.say(lang), &[state.course().slide_minutes(slide).to_string()]),
+                );
+            }
             add(NEXT.say(lang), if is_unsolved { SAMPLE.say(lang).into() } else { next });
         }
         return told;
@@ -59,7 +92,13 @@ pub fn prompt(state: &State) -> Vec<String> {
         add(NEXT.say(lang), lecture.key(lang, false).into());
         return told;
     }
+    add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
     add(SO_FAR.say(lang), votes(state, &lecture));
+    if let Some(answer) =
+        lecture.answer(lang).filter(|_| !state.shows_question() || lecture.question(lang).is_none())
+    {
+        add(&labelled(lang, ANSWERED.say(lang), &answer.truth), answer.why);
+    }
     let part = match lecture.number() {
         0 => OPENING.say(lang).to_owned(),
         number => fill(PART.say(lang), &[number.to_string(), lecture.count().to_string()]),
@@ -78,14 +117,21 @@ pub fn prompt(state: &State) -> Vec<String> {
         add(&part, lecture.text(lang).join("\n"));
     }
     add(NOTES.say(lang), lecture.notes(lang).join("\n"));
+    for (number, one) in (1..).zip(state.variations()) {
+        add(&fill(VARIATION.say(lang), &[format!("{number}")]), one.text.say(lang).into());
+    }
     if !lecture.is_before_fix()
         && let Some(asked) = lecture.question(lang)
     {
         let answer = lecture.foretold(&asked, lang);
         add(QUESTION.say(lang), asked.text);
         add(ANSWER.say(lang), answer);
+        add(REASON.say(lang), lecture.foretold_reason(lang));
     }
-    add(NEXT.say(lang), next(state, &lecture));
+    add(
+        NEXT.say(lang),
+        variation.map_or_else(|| next(state, &lecture), |_| RETURNS.say(lang).into()),
+    );
     told
 }
 

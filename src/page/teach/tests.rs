@@ -4,10 +4,13 @@ use super::TeachMessage;
 use super::class::Stage;
 use super::course::{built_in, course_link};
 use super::results::hardest_first;
+use super::speaker::prompt;
 use crate::engine::link;
+use crate::lessons;
 use crate::lessons::exercise::Exercise;
 use crate::lessons::plan::Plan;
 use crate::lessons::plan::{BUILT_IN, Slide};
+use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::place::Place;
 use crate::page::saved;
@@ -70,7 +73,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
 #[test]
 fn a_link_to_a_course_brings_its_own_lessons_along() {
     let trainer = with_own_lesson();
-    let link = course_link(&trainer.plan, link::stored);
+    let link = course_link(&trainer.plan, "", link::stored);
     let mut student = State::new(Lang::En, true);
     student.act(Act::Follow(link.clone()));
     assert_eq!(
@@ -260,4 +263,117 @@ fn rehearsing_in_a_break_does_not_move_the_presentation() {
     page.act(Act::Follow("teach/double-spend".into()));
     page.in_teach(TeachMessage::Resume);
     assert_eq!((page.route(), page.guise), (left, DisplayMode::Presented));
+}
+
+#[test]
+fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part() {
+    let mut ends = String::new();
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.source.contains("\nvary")) {
+        let mut page = State::new(Lang::En, true);
+        page.in_teach(TeachMessage::Present(Plan::default().toggle(lesson.id)));
+        for number in 1..=lesson.script.task.parts.len() {
+            page.open_part(lesson.id, number);
+            let part = page.route();
+            for variation in page.variations() {
+                page.update(Message::Teach(TeachMessage::Vary(None)));
+                let run = page.run().look().clone();
+                let laws = run.broken().into_iter().map(|(law, _)| law);
+                let (end, _) = crate::words::narrate::news_of_run(Lang::En, &run, laws);
+                assert!(
+                    run.index().misfires().is_empty() && page.run().untested(Lang::En).is_empty(),
+                    "{end}"
+                );
+                assert_ne!(variation.text.say(Lang::Zh), variation.text.own);
+                assert!(prompt(&page).contains(&variation.text.own));
+                ends += &format!("{}: {}\n    {end}\n", lesson.id, variation.text.own);
+            }
+            if !page.variations().is_empty() {
+                page.update(Message::Act(ON));
+                assert!(page.route() == part && page.run().lecture().is_some());
+            }
+        }
+    }
+    assert_eq!(ends, include_str!("variations.golden"), "\n{ends}");
+}
+
+#[test]
+fn no_note_sends_the_trainer_to_a_tool() {
+    for lesson in lessons::LESSONS.iter() {
+        for note in lesson.script.task.parts.iter().flat_map(|part| &part.notes) {
+            assert!(
+                !note.own.contains("Tools") && !note.own.contains("Try:"),
+                "{}: {}",
+                lesson.id,
+                note.own
+            );
+        }
+    }
+}
+
+#[test]
+fn a_detour_through_the_settings_shows_no_notes_and_presenting_returns_to_the_lesson() {
+    let mut page = State::new(Lang::En, true);
+    page.update(Message::Teach(TeachMessage::Present(two_hours())));
+    page.open_part("double-spend", 5);
+    let part = page.route();
+    for act in [Act::Present, Act::Set("isolation", "repeatable-read".into())] {
+        page.update(Message::Act(act));
+        assert!(page.teach.is_projected);
+    }
+    page.update(Message::Act(Act::Present));
+    assert!(page.route() == part && page.shows_slides());
+    page.update(Message::Act(Act::Escape));
+    assert!(!page.teach.is_projected);
+}
+
+#[test]
+fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
+    let mut trainer = State::new(Lang::En, true);
+    for message in [
+        TeachMessage::AddSlide("Why we are here".into(), "The outage of March.".into()),
+        TeachMessage::Title("支付 ~ day #1".into()),
+    ] {
+        trainer.in_teach(message);
+    }
+    trainer.in_teach(TeachMessage::Plan(trainer.teach.planned.toggle("the-herd")));
+    let trainer = reopened(&saved::save(&trainer));
+    let plan = &trainer.teach.planned;
+
+    let mut page = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
+    page.act(Act::Follow(course_link(plan, trainer.teach.title_of(plan), link::stored)));
+    let mut titles = Vec::new();
+    for onward in [true, true, false, false, false] {
+        titles.push((prompt(&page)[3].clone(), page.is_at_opening()));
+        page.act(Act::Clicker { onward });
+    }
+    let herd = lessons::find("the-herd").unwrap().title(Lang::En);
+    let (title, slide) =
+        (("支付 ~ day #1".to_owned(), true), ("Why we are here".to_owned(), false));
+    assert_eq!(titles, [title.clone(), slide.clone(), (herd.into(), true), slide, title]);
+}
+
+#[test]
+fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy() {
+    let mut page = State::new(Lang::En, true);
+    for lesson in lessons::LESSONS.iter() {
+        page.in_teach(TeachMessage::Copy(lesson.id));
+        assert_eq!(page.draft.as_deref(), Some(&*lesson.source));
+    }
+    page.in_teach(TeachMessage::Copy("double-spend"));
+    let changed = page.draft.clone().unwrap().replace("Alice", "Our customer");
+    page.act(Act::Course(CourseAct::Keep(changed.clone())));
+    page.in_teach(TeachMessage::Copy("double-spend"));
+    assert_eq!((page.draft, page.teach.own.len()), (Some(changed), lessons::LESSONS.len()));
+}
+
+#[test]
+fn the_outline_tells_what_the_run_does_and_names_the_cures_that_keep_it_whole() {
+    let text = "run checkout/webhooks\nat 0s submit order 42\nwhen shop-b answers drop shop-b -> provider\n\
+        play until quiet\nsay Two parcels.\n";
+    let lecture =
+        |text: &str| lessons::LessonState::new(lessons::own::adopt(text).unwrap().clone()).unwrap();
+    let (cured, broken) = (lecture(text), lecture(&lessons::find("shipped-twice").unwrap().source));
+    assert_eq!(cured.headlines(Lang::En), [("Order 42 paid and shipped".into(), false)]);
+    assert!(cured.cures_in_the_way().unwrap().iter().any(|cure| cure.name == "duplicates"));
+    assert_eq!(broken.cures_in_the_way(), None);
 }

@@ -94,7 +94,7 @@ impl State {
             self.finish_fix_it();
         } else if number > usize::from(!has_cover) {
             self.finish_part(number - 1);
-        } else if !self.is_at_opening() && self.agenda_item().is_some() {
+        } else if !self.is_at_opening() && self.has_opening() {
             self.show_opening();
         } else if let Some(id) = self.lesson_before() {
             self.turn_to_lesson(id);
@@ -104,9 +104,18 @@ impl State {
         }
     }
 
+    /// Tells whether the lesson is one of the course, and more than slides of text.
+    fn has_opening(&self) -> bool {
+        self.agenda_item().is_some() && !self.shows_text()
+    }
+
+    pub(crate) fn shows_text(&self) -> bool {
+        self.run().lecture().is_some_and(|lecture| lecture.lesson().is_text())
+    }
+
     /// Goes to the opening of the lesson, which is at its beginning.
     fn show_opening(&mut self) {
-        let needs_slide = !self.is_at_prologue() && self.agenda_item().is_some();
+        let needs_slide = !self.is_at_prologue() && self.has_opening();
         self.slides_turned = if needs_slide { AT_OPENING } else { 0 };
     }
 
@@ -172,9 +181,21 @@ impl State {
     pub(super) fn jump_to(&mut self, (lesson, slides): Item) {
         let Some(&id) = self.course().lessons.get(lesson) else { return };
         self.turn_to_lesson(id);
-        if slides > 0 {
+        if slides == AT_TITLE {
+            self.slides_turned = AT_TITLE;
+        } else if slides > 0 {
             self.finish_lesson(slides);
         }
+    }
+
+    /// Begins presenting. From a run that a tool has opened in Teach, that returns to the lesson.
+    pub(crate) fn begin_presenting(&mut self) {
+        let is_astray = self.screen.place == Place::Teach && self.teach.is_projected;
+        if is_astray && self.addressed_run().lecture().is_none() {
+            self.make_way();
+            self.come_back();
+        }
+        self.guise = DisplayMode::Presented;
     }
 
     /// Ends presenting. A trainer returns to Teach.

@@ -8,6 +8,7 @@ use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::rush::view::BACK;
 use crate::page::state::State;
+use crate::page::teach::homework::view::student;
 use crate::words::text::fill;
 use crate::words::{Text, rush};
 
@@ -23,6 +24,9 @@ pub(crate) fn crumb(state: &State) -> Html {
     }
     if let Some(rush) = state.back_to_rush() {
         return way_back(rush, BACK.say(lang));
+    }
+    if let Some(homework) = state.back_to_homework() {
+        return way_back(homework, student::BACK.say(lang));
     }
     let position =
         state.run().lecture().and_then(|lecture| chapters::position(lecture.lesson().id));

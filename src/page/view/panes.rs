@@ -81,13 +81,15 @@ pub(super) fn use_panes(state: &State) -> Panes {
 }
 
 impl State {
-    /// Tells whether the whole code is asked for. Somebody's own program is, until they put it away.
+    /// Tells whether the whole code is asked for. Somebody's own program is, and a review's at its fixes, until they put it away.
     pub(crate) fn shows_whole_code(&self) -> bool {
         let is_python =
             || self.run().look().setup().entry.knobs.language() == Some(Language::Python);
         self.shows_code.unwrap_or_else(|| {
             matches!(self.screen.place, Place::Code(_))
                 || self.run().lecture().is_none() && is_python()
+                || self.is_at_fix()
+                    && self.run().lecture().is_some_and(|lecture| lecture.review.is_some())
         })
     }
 }

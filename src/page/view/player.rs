@@ -31,7 +31,7 @@ use crate::page::state::{Act, State, Tab};
 use crate::page::teach::view::agenda::opening;
 use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
-use crate::page::teach::view::slide::slide;
+use crate::page::teach::view::slide::{slide, text_slide};
 use crate::protocols::program::Language;
 use crate::words::Ui;
 
@@ -124,6 +124,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     html! {
         <main {class} onmouseover={point_out} onmouseout={point_out}>
             { state.slide().map(|it| slide(state, it, &act)) }
+            { text_slide(state, &act) }
             { state.is_at_opening().then(|| opening(state, &act)) }
             <div class="screen">
                 { story.clone() }

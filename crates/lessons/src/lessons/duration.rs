@@ -1,4 +1,4 @@
-//! Estimates a lesson's length from its screens, questions, tries and fixes, rounded up to minutes.
+//! Estimates a lesson's length from its screens, questions, tries, fixes and notes, rounded up to minutes.
 
 use super::Lesson;
 use crate::words::Lang;
@@ -10,11 +10,18 @@ struct Pace {
     question: usize,
     your_turn: usize,
     fix: usize,
+    /// Choosing among the fixes together.
+    vote: usize,
+    /// The discussion that a speaker's note begins.
+    note: usize,
+    variation: usize,
 }
 
-const ALONE: Pace = Pace { part: 10, question: 45, your_turn: 30, fix: 40 };
-/// A class votes on each question, and discusses the answer.
-const IN_CLASS: Pace = Pace { part: 20, question: 120, your_turn: 50, fix: 75 };
+const ALONE: Pace =
+    Pace { part: 10, question: 45, your_turn: 30, fix: 40, vote: 0, note: 0, variation: 0 };
+/// A class votes on each question, and discusses the answer. Its trainer knows each move.
+const IN_CLASS: Pace =
+    Pace { part: 20, question: 120, your_turn: 20, fix: 60, vote: 120, note: 90, variation: 60 };
 /// The speed of a speaker, and of a reader who thinks along.
 const WORDS_A_SECOND: usize = 2;
 /// The seconds for a review's own tasks: marking the line, and breaking the system.
@@ -32,12 +39,16 @@ impl Lesson {
 
     fn minutes_at(&self, pace: &Pace) -> usize {
         // The map asks this of every lesson, and parsing each Fix it would delay it.
-        let mut seconds = self.source.matches("\nfix").count() * pace.fix;
+        let lines = |begin: &str| self.source.matches(begin).count();
+        let fixes = lines("\nfix");
+        let mut seconds =
+            fixes * pace.fix + fixes.min(1) * pace.vote + lines("\nvary") * pace.variation;
         seconds += usize::from(self.is_review()) * REVIEW;
         for part in &self.script.task.parts {
             // Further paragraphs are for those who want more.
             let first_paragraph = part.text.say(Lang::En).lines().next().unwrap_or_default();
             seconds += pace.part
+                + part.notes.len() * pace.note
                 + first_paragraph.split(' ').count() / WORDS_A_SECOND
                 + usize::from(part.question.is_some()) * pace.question
                 + usize::from(!part.exercise.is_empty()) * pace.your_turn;
@@ -51,14 +62,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn questions_tries_and_fixes_take_time() {
+    fn questions_tries_notes_and_fixes_take_time() {
         let mut text = "run lock/redis\nsay Look.\n".to_owned();
         let fixes = "goal an_order_is_charged_once\nattack 1\nfix A\nwith set lease 9s\nfix B\nwith set lease 8s";
-        let minutes = ["", "try Crash it.\n", "ask charges\n", fixes].map(|lines| {
-            text += lines;
-            let lesson = Lesson::new("", text.clone()).unwrap();
-            (lesson.minutes(), lesson.minutes_in_class())
-        });
-        assert_eq!(minutes, [(1, 1), (1, 2), (2, 4), (3, 6)]);
+        let minutes =
+            ["", "try Crash it.\n", "note Why?\nvary So.\n", "ask charges\n", fixes].map(|lines| {
+                text += lines;
+                let lesson = Lesson::new("", text.clone()).unwrap();
+                (lesson.minutes(), lesson.minutes_in_class())
+            });
+        assert_eq!(minutes, [(1, 1), (1, 1), (1, 4), (2, 6), (3, 10)]);
     }
 }

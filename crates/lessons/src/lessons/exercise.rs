@@ -3,19 +3,21 @@
 //! It is one step of a chapter's review. The class has just watched the lesson's own run break and get its cure, while
 //! the review's setup is new to it.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
+use super::break_it::BreakIt;
 use super::chapters::{self, CHAPTERS};
 use super::{FIX_IT, Lesson, find};
 use crate::engine::Timeline;
 use crate::engine::fix::same_run;
 use crate::engine::script::fix_it::Expected;
-use crate::words::text::fill;
+use crate::engine::script::{Fix, FixIt};
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
 const CHOOSE: Text = Text::new(
-    "Find a fix in the list that the search cannot break.",
-    "从列表里找出一个搜索攻不破的修复方案。",
+    "Find a fix that the search cannot break. Read the code first: your first pick is counted.",
+    "找出一个搜索攻不破的修复方案。先读代码再选：你最先选的那个会计入统计。",
 );
 const ONE_FIX: Text = Text::new("One fix: {}. {}", "一种修复方案：{}。{}");
 
@@ -35,10 +37,17 @@ impl ExerciseKind {
         }
     }
 
+    pub const fn verb(self) -> Text {
+        match self {
+            ExerciseKind::Break => Text::new("Break it", "亲手攻破"),
+            ExerciseKind::Fix => Text::new("Fix it", "动手修复"),
+        }
+    }
+
     pub(super) const fn minutes(self) -> usize {
         match self {
             ExerciseKind::Break => 9,
-            ExerciseKind::Fix => 6,
+            ExerciseKind::Fix => 5,
         }
     }
 
@@ -59,6 +68,40 @@ pub struct Exercise {
 }
 
 impl Exercise {
+    /// Lists the exercises of all chapters.
+    pub fn all() -> impl Iterator<Item = Exercise> {
+        let reviews = CHAPTERS.iter().map(|chapter| chapter.review());
+        reviews.flat_map(|review| ExerciseKind::ALL.map(|kind| Exercise { kind, review }))
+    }
+
+    /// Names it by its kind and its chapter.
+    pub fn title(self, lang: Lang) -> String {
+        let chapter =
+            chapters::examined_by(self.review).map_or("", |chapter| chapter.title.say(lang));
+        labelled(lang, self.kind.verb().say(lang), chapter)
+    }
+
+    /// Returns the review's Fix it, which is read once.
+    pub fn fix_it(self) -> Option<&'static FixIt> {
+        static READ: OnceLock<Vec<OnceLock<Option<FixIt>>>> = OnceLock::new();
+        let read = READ.get_or_init(|| CHAPTERS.iter().map(|_| OnceLock::new()).collect());
+        let place = CHAPTERS.iter().position(|chapter| chapter.review() == self.review)?;
+        read[place].get_or_init(|| find(self.review)?.fix_it()).as_ref()
+    }
+
+    pub fn fixes(self) -> &'static [Fix] {
+        self.fix_it().map_or(&[], |fix_it| &fix_it.fixes)
+    }
+
+    /// Lists the hints that students can ask for. Fix it has none.
+    pub fn hints(self, lang: Lang) -> Vec<String> {
+        let task =
+            find(self.review).zip(self.fix_it()).filter(|_| self.kind == ExerciseKind::Break);
+        task.map_or(Vec::new(), |(review, fix_it)| {
+            BreakIt::new(&review.script.play().timeline, fix_it.goal.law).hints(lang)
+        })
+    }
+
     /// Chooses the exercise for a lesson. One outside the chapters gets a review of its arena, or else the first.
     pub fn at(lesson: &Lesson, kind: ExerciseKind) -> Exercise {
         let is_alike = |review: &Arc<Lesson>| review.is_in(lesson.script.setup.entry.arena);
@@ -93,8 +136,7 @@ impl Exercise {
             let say = |lang| damage.say(lang).to_owned();
             return Some((review.script.play().timeline, [say(Lang::En), say(Lang::Zh)]));
         }
-        let fixes = review.fix_it()?.fixes;
-        let fix = fixes.iter().find(|fix| fix.expected == Some(Expected::Holds))?;
+        let fix = self.fixes().iter().find(|fix| fix.expected == Some(Expected::Holds))?;
         let mut run = same_run(&review.script, &fix.setup(&review.script.setup));
         run.seek(run.len());
         let say = |lang| {

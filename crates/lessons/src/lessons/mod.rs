@@ -39,6 +39,8 @@ mod summary;
 mod terms;
 #[cfg(test)]
 mod tests;
+#[doc(hidden)]
+pub mod text;
 #[cfg(test)]
 mod truths;
 mod verdict;
@@ -155,7 +157,8 @@ impl Lesson {
         source: impl Into<Cow<'static, str>>,
     ) -> Result<Lesson, ScriptErrors> {
         let source = source.into();
-        let (mut script, sequels) = Script::parse_with_sequels(&source)?;
+        let (mut script, sequels) = Script::parse_with_sequels(&source)
+            .or_else(|errors| text::read(&source).ok_or(errors))?;
         for part in sequels.iter().flat_map(|sequel| &sequel.task.parts) {
             script.task.parts.push(Part { cured: true, ..part.clone() });
         }

@@ -2,7 +2,9 @@
 
 use super::questions::Answer;
 use super::{Asked, LessonState};
-use crate::words::Lang;
+use crate::engine::cures::avoided_mistakes;
+use crate::protocols::settings::Setting;
+use crate::words::{Lang, narrate};
 
 pub struct Outlined {
     pub text: String,
@@ -16,6 +18,36 @@ pub struct Outlined {
 impl LessonState {
     pub fn outline(&mut self, lang: Lang) -> Vec<Outlined> {
         (0..self.pages.len()).map(|page| self.outlined(page, lang)).collect()
+    }
+
+    /// Says for each part what its run has really done by then, and whether a law is broken.
+    #[doc(hidden)]
+    pub fn headlines(&self, lang: Lang) -> Vec<(String, bool)> {
+        let mut runs: Vec<_> = self.rehearsals.iter().map(|told| told.timeline().clone()).collect();
+        let headlines = self.pages.iter().map(|page| {
+            let run = &mut runs[page.run];
+            run.seek(page.step);
+            let broken = run.broken();
+            (
+                narrate::news_of_run(lang, run, broken.iter().map(|(law, _)| *law)).0,
+                !broken.is_empty(),
+            )
+        });
+        headlines.collect()
+    }
+
+    /// Lists the cures that are on, if the first run breaks no law. An introduction is meant to be healthy.
+    #[doc(hidden)]
+    pub fn cures_in_the_way(&self) -> Option<Vec<Setting>> {
+        let run = self.rehearsals[0].timeline();
+        let is_healthy = self.lesson().is_introduction() || self.lesson().is_text();
+        if is_healthy || !run.index().breaks().is_empty() {
+            return None;
+        }
+        let avoided = avoided_mistakes(run.setup()).concat();
+        let is_cure =
+            |setting: &Setting| avoided.iter().any(|mistake| mistake.name == setting.name);
+        Some(run.setup().settings.iter().filter(is_cure).collect())
     }
 
     fn outlined(&mut self, page: usize, lang: Lang) -> Outlined {

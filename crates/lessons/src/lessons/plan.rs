@@ -33,6 +33,20 @@ const HALF_A_DAY: usize = 210;
 #[doc(hidden)]
 pub const AS_NEEDED: usize = 0;
 
+/// The minutes for the title, and for the phones to join.
+const WELCOME: usize = 4;
+
+/// A row of a course's timetable.
+#[doc(hidden)]
+pub struct Row {
+    /// In minutes.
+    pub begins: usize,
+    pub title: String,
+    /// The place of the row's lesson, or of the one before its slide. The welcome and the end have none.
+    pub lesson: Option<usize>,
+    pub slide: Option<Slide>,
+}
+
 /// A part of a course that is no lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
@@ -55,6 +69,15 @@ impl Slide {
             Slide::Tomorrow => Text::new("One task each for tomorrow", "每人为明天定一个任务"),
             Slide::Results => Text::new("Results of the class", "全班的答题结果"),
         }
+    }
+
+    /// Tells whether a trainer who is late can skip it: nothing builds on it.
+    pub const fn is_optional(self) -> bool {
+        matches!(self, Slide::Exercise(_) | Slide::OwnSystem)
+    }
+
+    pub const fn counts_down(self) -> bool {
+        !matches!(self, Slide::Tomorrow | Slide::Results)
     }
 
     /// Returns the text, in which `{}` stands for the slide's minutes.
@@ -99,11 +122,9 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
             "did-the-charge-go-through",
             "how-an-online-payment-works",
             "shipped-twice",
-            "the-event-nobody-published",
             "how-transactions-work",
             "double-spend",
             "how-a-redis-lock-works",
-            "whose-lock-did-you-delete",
             "the-lock-that-expired",
             "the-task-that-died-with-its-worker",
             "slow-is-not-dead",
@@ -124,10 +145,10 @@ pub static BUILT_IN: [(Text, &[&str], usize); 2] = [
 const EXERCISES: [&[(&str, ExerciseKind)]; BUILT_IN.len()] = [
     &[("double-spend", ExerciseKind::Fix), ("the-lock-that-expired", ExerciseKind::Break)],
     &[
-        ("the-event-nobody-published", ExerciseKind::Break),
         ("double-spend", ExerciseKind::Fix),
-        ("slow-is-not-dead", ExerciseKind::Break),
-        ("bob-has-spent-it", ExerciseKind::Fix),
+        ("slow-is-not-dead", ExerciseKind::Fix),
+        ("the-balance-that-came-back", ExerciseKind::Break),
+        ("bob-has-spent-it", ExerciseKind::Break),
     ],
 ];
 
@@ -186,20 +207,32 @@ impl Plan {
     /// Lists the lessons that end with advice for one's own system.
     #[doc(hidden)]
     pub fn advising(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
-        self.lessons.iter().filter_map(|id| find(id)).filter(|lesson| !lesson.is_introduction())
+        self.lessons
+            .iter()
+            .filter_map(|id| find(id))
+            .filter(|lesson| !lesson.is_introduction() && !lesson.is_text())
     }
 
     #[doc(hidden)]
     pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {
-        let others: &[Slide] = match self.number(lesson) {
-            Some(last) if last == self.lessons.len() => {
+        self.number(lesson).map_or(Vec::new(), |number| self.slides_after_nth(number))
+    }
+
+    /// Lists the slides after the lesson with this number, from 1.
+    fn slides_after_nth(&self, number: usize) -> Vec<Slide> {
+        let is_taught = |id: &&&str| find(id).is_none_or(|lesson| !lesson.is_text());
+        let [before, taught, all] = [number - 1, number, self.lessons.len()]
+            .map(|count| self.lessons[..count].iter().filter(is_taught).count());
+        let others: &[Slide] = match taught {
+            _ if number == self.lessons.len() => {
                 &[Slide::OwnSystem, Slide::Tomorrow, Slide::Results]
             }
-            Some(number) if self.has_lunch_after(number) => &[Slide::Lunch],
-            Some(number) if number % AT_ONCE == 0 => &[Slide::Break],
-            _ => &[],
+            _ if taught == before || taught == all || taught % AT_ONCE > 0 => &[],
+            // In a long course, the middle break is for lunch.
+            _ if taught == all.div_ceil(AT_ONCE) / 2 * AT_ONCE && self.is_long() => &[Slide::Lunch],
+            _ => &[Slide::Break],
         };
-        [self.exercise_after(lesson.id).as_slice(), others].concat()
+        [self.exercise_after(self.lessons[number - 1]).as_slice(), others].concat()
     }
 
     fn exercise_after(&self, id: &str) -> Option<Slide> {
@@ -211,15 +244,15 @@ impl Plan {
         Some(Slide::Exercise(Exercise::at(find(id)?, *kind)))
     }
 
-    /// In a long course, the middle break is for lunch.
-    fn has_lunch_after(&self, number: usize) -> bool {
-        number == self.lessons.len().div_ceil(AT_ONCE) / 2 * AT_ONCE
-            && self.lessons.iter().map(|id| self.lesson_minutes(id)).sum::<usize>() > HALF_A_DAY
+    fn is_long(&self) -> bool {
+        self.lessons.iter().map(|id| self.lesson_minutes(id)).sum::<usize>() > HALF_A_DAY
     }
 
     fn lesson_minutes(&self, id: &str) -> usize {
         match find(id) {
-            Some(lesson) if self.minutes == AS_NEEDED => lesson.minutes_in_class(),
+            Some(lesson) if self.minutes == AS_NEEDED || lesson.is_text() => {
+                lesson.minutes_in_class()
+            }
             _ => self.minutes,
         }
     }
@@ -231,16 +264,17 @@ impl Plan {
         [text, exercise.instruction(lang)].join("\n")
     }
 
-    fn slide_minutes(&self, slide: Slide) -> usize {
+    #[doc(hidden)]
+    pub fn slide_minutes(&self, slide: Slide) -> usize {
         match slide {
             Slide::Exercise(exercise) => exercise.kind.minutes(),
             Slide::Break => 10,
             Slide::Lunch => 60,
-            // Drawing takes ten minutes, and each line to check two more.
-            Slide::OwnSystem if self.minutes == AS_NEEDED => {
-                (10 + 2 * self.advising().count()).min(30)
-            }
+            // Drawing takes seven minutes, and each line to check one more.
+            Slide::OwnSystem if self.minutes == AS_NEEDED => (7 + self.advising().count()).min(30),
             Slide::OwnSystem => 30,
+            // With the results, which have no row.
+            Slide::Tomorrow if self.minutes == AS_NEEDED => 6,
             Slide::Tomorrow => 5,
             Slide::Results => 0,
         }
@@ -248,29 +282,31 @@ impl Plan {
 
     /// When each part begins, in minutes, what it is, and a lesson's place in the course. The last row is the end.
     pub fn schedule(&self, lang: Lang) -> Vec<(usize, String, Option<usize>)> {
+        let told = |row: Row| (row.begins, row.title, row.lesson.filter(|_| row.slide.is_none()));
+        self.timetable(lang).into_iter().map(told).collect()
+    }
+
+    /// Lists the rows of the timetable. Minutes that a trainer has set for each lesson include the welcome.
+    #[doc(hidden)]
+    pub fn timetable(&self, lang: Lang) -> Vec<Row> {
         let (mut rows, mut now) = (Vec::new(), 0);
-        let mut add = |takes: usize, what: &str, place: Option<usize>| {
-            rows.push((now, what.to_owned(), place));
+        let mut add = |takes: usize, title: &str, lesson: Option<usize>, slide: Option<Slide>| {
+            rows.push(Row { begins: now, title: title.to_owned(), lesson, slide });
             now += takes;
         };
+        if self.minutes == AS_NEEDED {
+            add(WELCOME, Text::new("Welcome and joining", "开场，加入课堂").say(lang), None, None);
+        }
         for (at, id) in self.lessons.iter().enumerate() {
-            if at > 0 && at % AT_ONCE == 0 {
-                let pause = if self.has_lunch_after(at) { Slide::Lunch } else { Slide::Break };
-                add(self.slide_minutes(pause), pause.title().say(lang), None);
-            }
-            add(
-                self.lesson_minutes(id),
-                find(id).map_or("", |lesson| lesson.title(lang)),
-                Some(at),
-            );
-            if let Some(exercise) = self.exercise_after(id) {
-                add(self.slide_minutes(exercise), exercise.title().say(lang), None);
+            let title = find(id).map_or("", |lesson| lesson.title(lang));
+            add(self.lesson_minutes(id), title, Some(at), None);
+            for slide in self.slides_after_nth(at + 1) {
+                if slide != Slide::Results {
+                    add(self.slide_minutes(slide), slide.title().say(lang), Some(at), Some(slide));
+                }
             }
         }
-        for slide in [Slide::OwnSystem, Slide::Tomorrow] {
-            add(self.slide_minutes(slide), slide.title().say(lang), None);
-        }
-        add(0, Text::new("End", "结束").say(lang), None);
+        add(0, Text::new("End", "结束").say(lang), None, None);
         rows
     }
 }
@@ -278,7 +314,8 @@ impl Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lessons::chapters;
+    use crate::engine::Instruction;
+    use crate::lessons::{chapters, own, text};
 
     #[test]
     fn a_course_comes_back_from_its_link() {
@@ -313,10 +350,52 @@ mod tests {
     }
 
     #[test]
-    fn the_short_course_leaves_ten_minutes_of_its_two_hours_to_spare() {
+    fn the_short_course_fits_two_hours_and_a_late_trainer_can_skip_twenty_minutes() {
         let plan = built_in(0);
-        assert!(matches!(times(&plan, "End")[..], [100..=110]), "{:?}", plan.schedule(Lang::En));
+        assert!(matches!(times(&plan, "End")[..], [110..=120]), "{:?}", plan.schedule(Lang::En));
+        let slides = plan.timetable(Lang::En).into_iter().filter_map(|row| row.slide);
+        let optional = slides.filter(|slide| slide.is_optional());
+        assert!(optional.map(|slide| plan.slide_minutes(slide)).sum::<usize>() >= 20);
         assert!(times(&plan, "Lunch").is_empty());
+    }
+
+    #[test]
+    fn each_lesson_of_a_ready_course_has_notes_and_no_exercise_repeats_its_fault() {
+        let first_fault = |lesson: &Lesson| {
+            let rules = lesson.script.rules.iter();
+            rules.map(|rule| &rule.instruction).find(|fault| !fault.is_harmless()).map(|fault| {
+                match fault {
+                    Instruction::Do(action) => Some(std::mem::discriminant(action)),
+                    Instruction::Fire { .. } => None,
+                }
+            })
+        };
+        for plan in [0, 1].map(built_in) {
+            for lesson in plan.lessons.iter().filter_map(|id| find(id)) {
+                assert!(
+                    lesson.script.task.parts.iter().any(|part| !part.notes.is_empty()),
+                    "{}",
+                    lesson.id
+                );
+                if let Some(Slide::Exercise(exercise)) = plan.exercise_after(lesson.id)
+                    && exercise.kind == ExerciseKind::Break
+                {
+                    assert_ne!(
+                        first_fault(lesson),
+                        first_fault(find(exercise.review).unwrap()),
+                        "{}",
+                        lesson.id
+                    );
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn slides_of_text_take_their_own_time_and_bring_no_break_forward() {
+        let slide = own::adopt(&text::script("Who we are", "The payments team.")).unwrap().id;
+        let lessons = vec![slide, "the-herd", "double-spend", "shipped-twice", "slow-is-not-dead"];
+        assert_eq!(times(&Plan { lessons, minutes: 15 }, "Break"), [46]);
     }
 
     #[test]
@@ -328,10 +407,10 @@ mod tests {
     }
 
     #[test]
-    fn a_day_from_nine_has_lunch_around_noon_and_half_an_hour_to_spare_before_five() {
+    fn a_day_from_nine_has_lunch_around_noon_and_ends_before_five() {
         let plan = built_in(1);
         let found = [times(&plan, "Lunch"), times(&plan, "End")].concat();
-        assert!(matches!(found[..], [150..=210, 390..=450]), "{:?}", plan.schedule(Lang::En));
+        assert!(matches!(found[..], [150..=225, 390..=470]), "{:?}", plan.schedule(Lang::En));
         assert_eq!(plan.slides_after(find(plan.lessons[8]).unwrap()), [Slide::Lunch]);
     }
 

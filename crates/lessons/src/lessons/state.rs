@@ -27,7 +27,7 @@ use super::changes::Changes;
 use super::rehearsal::Rehearsal;
 use super::terms::FirstUses;
 use super::{Lesson, Side, cover};
-use crate::engine::script::{FixIt, Halt, Part, PartNames, Show, TryKind};
+use crate::engine::script::{FixIt, Halt, Part, PartNames, Show, TryKind, Variation};
 use crate::engine::{BranchId, By, Instruction, Timeline};
 pub use asking::Asked;
 pub use dragging::LeaseSlider;
@@ -48,6 +48,8 @@ pub struct LessonState {
     /// The script's `show` line of each part.
     shows: Vec<Option<Show>>,
     try_kinds: Vec<TryKind>,
+    /// Read when a trainer first needs them.
+    variations: OnceLock<Vec<Variation>>,
     pub(super) changes: Changes,
     pub(super) at: usize,
     /// Whether the damage is shown before anything is explained.
@@ -94,6 +96,7 @@ impl LessonState {
             names: lesson.names(),
             shows: Show::of_script(&lesson.source, &script.task.parts),
             try_kinds: TryKind::of_script(&lesson.source, &script.task.parts),
+            variations: OnceLock::new(),
             changes: Changes::default(),
             first_uses: Default::default(),
             fix_it: lesson.fix_it(),

@@ -18,17 +18,13 @@ impl Lesson {
         self.script.task.parts.last().map_or("", |part| slide(part, lang))
     }
 
-    /// Tells the mistake and the cure by their slides, and the last part in full.
+    /// Tells the mistake and the cure by their slides, one a line, and the last part in full.
     #[doc(hidden)]
     pub fn summary(&self, lang: Lang) -> Summary {
         let (last, parts) = self.script.task.parts.split_last().unzip();
         let told = |cured| {
             let parts = parts.into_iter().flatten().filter(move |it| it.cured == cured);
-            parts.map(|it| slide(it, lang)).collect::<Vec<_>>().join(if lang == Lang::En {
-                " "
-            } else {
-                ""
-            })
+            parts.map(|it| slide(it, lang)).collect::<Vec<_>>().join("\n")
         };
         Summary {
             cause: told(false),

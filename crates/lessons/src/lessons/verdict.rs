@@ -137,17 +137,27 @@ impl LessonState {
             count: votes.get(at).copied().unwrap_or_default(),
             right: truths.contains(&at),
         });
-        let reason = self.part(asked_at).and_then(|it| Some(&it.question.as_ref()?.reason));
-        let told = || Some(page.answer.as_ref()?.why(lang, self.judging(asked_at)));
-        let why =
-            reason.filter(|it| !it.is_empty()).map(|it| it.say(lang).to_owned()).or_else(told);
         Some(Revealed {
             question: format!("{} {}", asked.text, asked.moment).trim_end().to_owned(),
             predicted,
             votes: counted.collect(),
             truth: self.truth(asked_at, &asked, lang),
-            why: why.unwrap_or_default(),
+            why: self.why(asked_at, lang).unwrap_or_default(),
         })
+    }
+
+    /// Returns the reason for the answer to this page's question, for the speaker.
+    #[doc(hidden)]
+    pub fn foretold_reason(&self, lang: Lang) -> String {
+        self.why(self.at, lang).unwrap_or_default()
+    }
+
+    fn why(&self, page: usize, lang: Lang) -> Option<String> {
+        let reason = &self.part(page)?.question.as_ref()?.reason;
+        if reason.is_empty() {
+            return Some(self.pages[page].answer.as_ref()?.why(lang, self.judging(page)));
+        }
+        Some(reason.say(lang).to_owned())
     }
 
     /// Right predictions, and all whose moment has come.

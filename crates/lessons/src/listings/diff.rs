@@ -68,6 +68,13 @@ impl Diff {
         }
         lines
     }
+
+    /// Writes it for people: a role is a heading, and above changed lines the protocol would only repeat the title.
+    pub fn lines_under_a_title(&self, lang: Lang) -> Vec<String> {
+        let repeats = usize::from(self.protocol.is_some() && !self.roles.is_empty());
+        let lines = self.lines(lang).into_iter().skip(repeats);
+        lines.map(|line| line.strip_prefix("@ ").unwrap_or(&line).to_owned()).collect()
+    }
 }
 
 /// Compares the listings and settings of two setups.

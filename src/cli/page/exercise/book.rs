@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::judge::Solution;
 use crate::cli::page::room::MOST_PHONES;
-use crate::lessons::{self, exercise::Exercise};
+use crate::lessons;
+use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::page::class::{Both, Shown};
-use crate::page::teach::exercise::Standing;
+use crate::page::teach::exercise::{Standing, Work};
+use crate::page::teach::judge::{Solution, is_known_to_work};
 use crate::page::teach::results::Tally;
 use crate::words::Text;
 
@@ -18,6 +19,15 @@ const MOST_GROUPS: usize = 5;
 /// The exercises that a room remembers. A class can have 14 different ones.
 const MOST_EXERCISES: usize = 16;
 
+const FIRST_PICKS: Text = Text::new("Exercise: first picks", "练习：最先选的方案");
+const HINTS: Text = Text::new("Exercise: hints taken", "练习：用了几次提示");
+const BY_HINTS: [Text; 5] = [
+    Text::new("no hint", "没用提示"),
+    Text::new("1 hint", "1 次提示"),
+    Text::new("2 hints", "2 次提示"),
+    Text::new("3 hints", "3 次提示"),
+    Text::new("all hints", "全部提示"),
+];
 const OTHERS: Text = Text::new("other solutions", "其他解法");
 const UNSOLVED: Text = Text::new("begun, not solved", "已开始，未完成");
 
@@ -34,6 +44,9 @@ struct Sheet {
     devices: BTreeMap<String, Option<usize>>,
     /// The solution with the shortest script in each group.
     groups: Vec<Solution>,
+    /// For each device, the place of its first pick among the fixes, or the hints that it has taken.
+    #[serde(default)]
+    efforts: BTreeMap<String, usize>,
 }
 
 /// A device's view of the latest exercise.
@@ -59,11 +72,27 @@ impl Book {
         self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
     }
 
-    /// Notes that a device has begun, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
-    pub(super) fn begin(&mut self, id: &str, device: &str) -> Option<bool> {
-        let Sheet { devices, .. } = self.0.last_mut().filter(|sheet| sheet.id == id)?;
-        let has_room = devices.len() < MOST_PHONES || devices.contains_key(device);
-        has_room.then(|| devices.entry(device.into()).or_default().is_some())
+    /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
+    pub(super) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
+        let Sheet { devices, efforts, .. } =
+            self.0.last_mut().filter(|sheet| sheet.id == work.exercise)?;
+        if devices.len() >= MOST_PHONES && !devices.contains_key(device) {
+            return None;
+        }
+        let (exercise, has_solved) = (
+            Exercise::with_id(&work.exercise)?,
+            devices.entry(device.into()).or_default().is_some(),
+        );
+        let picked = exercise.fixes().iter().position(|fix| fix.name == work.first_pick);
+        match (exercise.kind, picked) {
+            (ExerciseKind::Break, _) if !has_solved => {
+                let hints = efforts.entry(device.into()).or_default();
+                *hints = work.hints.min(BY_HINTS.len() - 1).max(*hints);
+            }
+            (ExerciseKind::Fix, Some(picked)) => _ = efforts.entry(device.into()).or_insert(picked),
+            _ => {}
+        }
+        Some(has_solved)
     }
 
     /// Counts the solution of a device that has begun. Another exercise may have been set while it was judged.
@@ -90,7 +119,7 @@ impl Book {
     }
 
     pub(in crate::cli::page) fn standing(&self) -> Option<Standing> {
-        let Sheet { id, round, devices, groups } = self.0.last()?;
+        let Sheet { id, round, devices, groups, efforts } = self.0.last()?;
         let exercise = Exercise::with_id(id)?;
         let review = lessons::find(exercise.review)?;
         let both = |text: Text| Both::of(|lang| text.say(lang).into());
@@ -115,6 +144,19 @@ impl Book {
             ..Tally::default()
         };
         let runs = named.iter().map(|(solution, _)| solution.run.clone()).collect();
-        Some(Standing { round: *round, tally, runs })
+        let fixes = exercise.fixes();
+        let (asks, choices, truth): (_, Vec<_>, _) = match exercise.kind {
+            ExerciseKind::Break => (HINTS, BY_HINTS.map(both).into(), vec![0]),
+            ExerciseKind::Fix => (
+                FIRST_PICKS,
+                fixes.iter().map(|fix| Both::of(|lang| fix.title.say(lang).into())).collect(),
+                (0..fixes.len()).filter(|nth| is_known_to_work(&fixes[*nth])).collect(),
+            ),
+        };
+        let votes = (0..choices.len())
+            .map(|nth| efforts.values().filter(|own| **own == nth).count() as u32);
+        let (question, votes) = (format!("{id}#effort"), votes.collect());
+        let effort = Tally { question, asks: both(asks), choices, truth, votes, ..tally.clone() };
+        Some(Standing { round: *round, tally, runs, effort })
     }
 }

@@ -4,11 +4,10 @@
 //! replay is bounded, so no student can hold up the others.
 
 mod book;
-mod judge;
 #[cfg(test)]
 mod tests;
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use axum::Json;
@@ -17,9 +16,28 @@ use axum::http::StatusCode;
 use serde::Deserialize;
 
 use super::class::{Class, is_device};
-use crate::lessons::exercise::Exercise;
+use crate::engine::fix::Trial;
+use crate::lessons::{self, exercise::Exercise};
+use crate::page::teach::exercise::Work;
+use crate::page::teach::judge::{MOST_BYTES, Solution, judge};
 pub(super) use book::{Book, Progress};
-use judge::{Judge, MOST_BYTES};
+
+/// The answers of the search by review and fix, so that each is searched once.
+#[derive(Default)]
+struct Judge(HashMap<(&'static str, String), bool>);
+
+impl Judge {
+    fn judge(&mut self, exercise: Exercise, text: &str) -> Option<Solution> {
+        let (review, fix_it) = (&lessons::find(exercise.review)?.script, exercise.fix_it()?);
+        judge(exercise, text, |fix| {
+            let search = || Trial::new(review, fix_it, &fix.setup(&review.setup), false).finish();
+            *self
+                .0
+                .entry((exercise.review, fix.name.clone()))
+                .or_insert_with(|| search().grade().works())
+        })
+    }
+}
 
 /// The judge, and the devices that wait for it.
 #[derive(Default)]
@@ -37,30 +55,28 @@ impl Queue {
 #[derive(Deserialize)]
 pub(super) struct HandIn {
     device: String,
-    #[serde(rename = "drill")]
-    exercise: String,
-    /// A script or the name of a fix; empty from a student who begins.
-    solution: String,
+    #[serde(flatten)]
+    work: Work,
 }
 
 pub(super) async fn hand_in(
     State(class): State<Arc<Class>>,
     Json(sent): Json<HandIn>,
 ) -> StatusCode {
-    let Some(exercise) = Exercise::with_id(&sent.exercise).filter(|_| is_device(&sent.device))
+    let Some(exercise) = Exercise::with_id(&sent.work.exercise).filter(|_| is_device(&sent.device))
     else {
         return StatusCode::BAD_REQUEST;
     };
-    if sent.solution.len() > MOST_BYTES {
+    if sent.work.solution.len() > MOST_BYTES {
         return StatusCode::PAYLOAD_TOO_LARGE;
     }
     if class.room().see(&sent.device, class.now()).is_none() {
         return StatusCode::SERVICE_UNAVAILABLE;
     }
-    let Some(has_solved) = class.room().exercises_mut().begin(&sent.exercise, &sent.device) else {
+    let Some(has_solved) = class.room().exercises_mut().begin(&sent.work, &sent.device) else {
         return StatusCode::CONFLICT;
     };
-    if has_solved || sent.solution.is_empty() {
+    if has_solved || sent.work.solution.is_empty() {
         return StatusCode::NO_CONTENT;
     }
     if !class.queue.waiting().insert(sent.device.clone()) {
@@ -74,9 +90,10 @@ pub(super) async fn hand_in(
 
 async fn take_turn(class: Arc<Class>, exercise: Exercise, sent: HandIn) -> StatusCode {
     let mut judge = Arc::clone(&class.queue.judge).lock_owned().await;
-    let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &sent.solution)).await;
+    let solution = sent.work.solution;
+    let judged = tokio::task::spawn_blocking(move || judge.judge(exercise, &solution)).await;
     class.queue.waiting().remove(&sent.device);
     let Ok(Some(solution)) = judged else { return StatusCode::UNPROCESSABLE_ENTITY };
-    class.room().exercises_mut().solve(&sent.exercise, &sent.device, solution);
+    class.room().exercises_mut().solve(&sent.work.exercise, &sent.device, solution);
     StatusCode::NO_CONTENT
 }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::judge::{Judge, MOST_BYTES};
+use super::{Judge, MOST_BYTES};
 use crate::cli::page::tests::{Served, status};
 use crate::kernel::Span;
 use crate::lessons::chapters::CHAPTERS;
@@ -67,12 +67,12 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
     let (class, good) = (Classroom::with(BREAK), hinted("review-locks"));
     assert_eq!([class.hand_in(0, BREAK, &good), class.hand_in(1, BREAK, "")], ["204"; 2]);
     let before = class.standing();
-    let (healthy, _) = good.split_once("pause").unwrap();
+    let (healthy, _) = good.split_once("crash").unwrap();
     for (bad, refusal) in [
         (healthy.to_owned(), "422"),
-        (good.replace("40s", "1ms"), "422"),
+        (good.replace("database 0s", "database 90s"), "422"),
         (good.replace("lock/pessimistic", "lock/none"), "422"),
-        (good.replace("worker-a", "<b>nobody</b>"), "422"),
+        (good.replace("database", "<b>nobody</b>"), "422"),
         (hinted("review-queues"), "422"),
         (format!("title Look at me\n{good}"), "422"),
         (format!("{good}say Look at me\n"), "422"),
@@ -90,9 +90,9 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
     assert_eq!(status(&class.0.tell("POST /class/solution", "", &json!([7]))), "422");
     assert_eq!(class.standing(), before);
 
-    assert_eq!(class.hand_in(1, BREAK, &good.replace("40s", "41s")), "204");
+    assert_eq!(class.hand_in(1, BREAK, &good.replace("database 0s", "database 1us")), "204");
     let row = class.standing().tally.row(Lang::En);
-    assert_eq!(row[1..], ["Exercise: break it", "pause worker-a", "2", "100"]);
+    assert_eq!(row[1..], ["Exercise: break it", "crash database", "2", "100"]);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn a_fix_counts_once_if_the_search_cannot_break_it_and_only_in_its_own_class() {
 #[test]
 fn two_hundred_hand_in_at_once_among_false_solutions_and_none_is_lost() {
     let (class, good) = (&Classroom::with(BREAK), hinted("review-locks"));
-    let bad = good.replace("40s", "1ms");
+    let bad = good.replace("database 0s", "database 90s");
     std::thread::scope(|scope| {
         for student in 0..220 {
             let (sent, answer) = if student % 11 == 0 { (&bad, "422") } else { (&good, "204") };
@@ -125,4 +125,23 @@ fn two_hundred_hand_in_at_once_among_false_solutions_and_none_is_lost() {
         }
     });
     assert_eq!(class.standing().tally.votes, [200, 20]);
+}
+
+#[test]
+fn first_picks_and_hints_are_counted_beside_the_solutions() {
+    let fix = "review-balance/fix";
+    let class = Classroom::with(fix);
+    let tell = |student: usize, id: &str, first_pick: &str, hints: usize| {
+        let sent = json!({ "device": format!("student{student}"), "drill": id, "first_pick": first_pick, "hints": hints });
+        assert_eq!(status(&class.0.tell("POST /class/solution", "", &sent)), "204");
+    };
+    for (student, pick) in [(0, "mysql"), (0, "unique"), (1, "unique"), (2, "<b>")] {
+        tell(student, fix, pick, 0);
+    }
+    assert_eq!(class.standing().effort.row(Lang::En)[3..], ["2", "50"]);
+    class.show(BREAK, 0);
+    for (student, hints) in [(0, 2), (0, 0), (1, 0), (2, 99)] {
+        tell(student, BREAK, "", hints);
+    }
+    assert_eq!(class.standing().effort.votes, [1, 0, 1, 0, 1]);
 }

@@ -7,14 +7,21 @@ use yew::prelude::*;
 use crate::lessons::{LessonState, Outlined};
 use crate::page::scripts;
 use crate::page::view::context::use_lang;
-use crate::words::text::labelled;
-use crate::words::{Lang, Text};
+use crate::page::view::prose::prose;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, narrate};
 
 const TITLE: Text = Text::new("The lesson, part by part", "逐节查看这一课");
 const ANSWER: Text = Text::new("Answer", "答案");
 const KNOWN: Text = Text::new(
     "The screen shows this answer already: ask where it is about to change.",
     "答案已经显示在屏幕上：请在它即将变化的地方提问。",
+);
+const RUN: Text = Text::new("The run so far", "此时的运行结果");
+const UNBROKEN: Text = Text::new("No law breaks in this run.", "这次运行没有违反任何不变量。");
+const CURED: Text = Text::new(
+    "No law breaks in this run. These cures are on: {}. To show a mistake, set another value.",
+    "这次运行没有违反任何不变量。这些防护措施开着：{}。要演示错误，请把它改成别的值。",
 );
 const NOTHING: Text = Text::new(
     "Nothing yet: a lesson needs a line that begins with “say”, and no mistakes.",
@@ -38,21 +45,41 @@ pub(super) fn Outline(props: &OutlineProps) -> Html {
         let lesson = is_open.then(|| scripts::read(*lang, text).ok()).flatten();
         let lesson = lesson.filter(|lesson| !lesson.script.task.parts.is_empty());
         let lecture = lesson.and_then(|lesson| LessonState::new(Arc::new(lesson)).ok());
-        lecture.map_or_else(Vec::new, |mut lecture| lecture.outline(*lang))
+        let Some(mut lecture) = lecture else { return (Vec::new(), None) };
+        let headlines = lecture
+            .headlines(*lang)
+            .into_iter()
+            .map(|told| Some(told).filter(|_| !lecture.lesson().is_text()));
+        let headlines: Vec<_> = headlines.collect();
+        (lecture.outline(*lang).into_iter().zip(headlines).collect(), lecture.cures_in_the_way())
+    });
+    let (parts, cures) = &*parts;
+    let cures = cures.as_ref().map(|cures| {
+        let cures: Vec<_> = cures.iter().map(|cure| format!("`set {cure}`")).collect();
+        if cures.is_empty() {
+            UNBROKEN.say(lang).into()
+        } else {
+            fill(CURED.say(lang), &[narrate::list(lang, &cures)])
+        }
     });
     html! {
         <div class="outline">
             <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={toggle}>{ TITLE.say(lang) }</button>
             if *is_open && parts.is_empty() { <p class="gloss">{ NOTHING.say(lang) }</p> }
-            if *is_open { <ol>{ for parts.iter().map(|one| part(lang, one)) }</ol> }
+            if let Some(cures) = cures { <p class="wrong">{ prose(&cures) }</p> }
+            if *is_open { <ol>{ for parts.iter().map(|(one, headline)| part(lang, one, headline.as_ref())) }</ol> }
         </div>
     }
 }
 
-fn part(lang: Lang, one: &Outlined) -> Html {
+/// Draws a part, with what its run has done by then and whether that is damage.
+fn part(lang: Lang, one: &Outlined, headline: Option<&(String, bool)>) -> Html {
     html! {
         <li>
             { for one.text.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
+            if let Some((told, is_bad)) = headline {
+                <p class={classes!("gloss", is_bad.then_some("wrong"))}>{ labelled(lang, RUN.say(lang), told) }</p>
+            }
             if let Some(asked) = &one.asked {
                 <p><b>{ &asked.text }</b>{ " " }{ &asked.moment }</p>
                 <ul>{ for asked.choices.iter().map(|choice| html! { <li>{ choice }</li> }) }</ul>

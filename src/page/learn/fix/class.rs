@@ -234,7 +234,10 @@ impl State {
                 (Phase::Open, _) => {
                     let diff = listings::diff(setup, &fix.setup(setup));
                     *choice = Both::of(|lang| {
-                        let lines = [diff.lines(lang), Vec::from_iter(words::restart(lang, fix))];
+                        let lines = [
+                            diff.lines_under_a_title(lang),
+                            Vec::from_iter(words::restart(lang, fix)),
+                        ];
                         [choice.say(lang), &lines.concat().join("\n")].join("\n")
                     });
                 }

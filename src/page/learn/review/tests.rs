@@ -1,6 +1,6 @@
 use super::ReviewMessage::{self, GoToMoment, Hint, Mark, Restart};
 use crate::catalog::Setup;
-use crate::engine::explore::{Bounds, Outcome, Question, at_the_start, explore, for_good};
+use crate::engine::explore::{Bounds, Fault, Outcome, Question, at_the_start, explore, for_good};
 use crate::engine::script::fix_it::Expected;
 use crate::engine::{Instruction, Script};
 use crate::kernel::{Action, NodeId, Span};
@@ -155,7 +155,11 @@ fn progress_survives_a_reload_and_another_lesson() {
 /// Searches a review's setup with one fault of any kind, and returns the smallest run's rule as the stage offers it.
 fn rule_found(review: &Lesson) -> String {
     let (setup, goal) = (&review.script.setup, review.fix_it().unwrap().goal.law);
-    let bounds = Bounds { within: Bounds::outlasting(setup), ..Bounds::timed(1) };
+    let mut bounds = Bounds { within: Bounds::outlasting(setup), ..Bounds::timed(1) };
+    // The chapter's lesson has shown a pause and a cut, and the class's exercise is to find something else.
+    if review.id == "review-locks" {
+        bounds = bounds.with(Fault::Pause, 0).with(Fault::Cut, 0);
+    }
     let (from, law) = (at_the_start(setup, bounds.way), for_good(goal).unwrap_or(goal));
     let Outcome::Broken(found) = explore(&from, &Question::new(bounds, &[law])).finish().outcome
     else {

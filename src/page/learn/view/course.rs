@@ -38,11 +38,15 @@ pub(super) fn course(state: &State) -> Html {
         });
         rows.push(row(state, lesson, learnt.unwrap_or_default()));
     }
-    let title = if state.next_in_course(true).is_some() { COURSE } else { FINISHED };
+    let title = match state.teach.title_of(&state.plan) {
+        _ if state.next_in_course(true).is_none() => FINISHED.say(lang),
+        "" => COURSE.say(lang),
+        own => own,
+    };
     html! {
         <section class="map-wide map-course">
             <header>
-                <h3>{ title.say(lang) }</h3>
+                <h3>{ title.to_owned() }</h3>
                 <strong>{ said(sum.0, sum.1) }</strong>
                 { button(RESTART, Message::Learn(LearnMessage::RestartCourse)) }
                 { button(LEAVE, Message::Learn(LearnMessage::LeaveCourse)) }

@@ -13,6 +13,7 @@ use crate::page::learn::review::view as review;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::state::{Act, PlayAct, State};
+use crate::page::teach::homework::view::student::receipt;
 use crate::page::teach::view::class::class_here;
 use crate::page::view::context::Link;
 use crate::page::view::crumb::{ALL_LESSONS, crumb};
@@ -57,7 +58,7 @@ pub(crate) fn lesson(state: &State, lecture: &LessonState, act: &Callback<Act>) 
     let story = match fix_it(state, act) {
         // The key keeps the next text from opening as far down as the list was scrolled.
         Some(fixes) => {
-            html! { <div class="story" key="fix">{ review::steps(state, lecture) }{ fixes }{ class_here(state, act) }</div> }
+            html! { <div class="story" key="fix">{ review::steps(state, lecture) }{ receipt(state) }{ fixes }{ class_here(state, act) }</div> }
         }
         // It may scroll, also where it has no button.
         None => html! {
@@ -108,7 +109,7 @@ fn next_lesson(state: &State, lecture: &LessonState) -> Option<&'static Lesson> 
     Some(goes_on.then(|| state.lesson_after(lecture.lesson()))??)
 }
 
-fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
+pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let (lang, ui, go_on) = (state.lang, Ui::of(state.lang), Act::Lesson { onward: true });
     if lecture.number() == 0 {
         return html! {
@@ -134,7 +135,7 @@ fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
         _ => (review::next_label(lang, lecture), go_on),
     };
     html! {
-        if lecture.count() > 1 || !ends { { navigation(ui, (lecture.number(), lecture.count()), stops, onward, act) } }
+        if lecture.count() > 1 || !ends || !stops[1] { { navigation(ui, (lecture.number(), lecture.count()), stops, onward, act) } }
     }
 }
 

@@ -21,6 +21,7 @@ mod your_turn;
 use yew::prelude::*;
 
 use crate::page::state::{Act, State};
+use crate::page::teach::homework::view::student;
 use crate::words::Text;
 
 const TITLE: Text = Text::new("Seven ways to lose money", "丢钱的七种方式");
@@ -33,10 +34,13 @@ pub(crate) fn home(state: &State, _act: &Callback<Act>) -> Html {
     if let Some(chapter) = state.table_shown() {
         return table::table(state, chapter);
     }
+    if state.shows_homework() {
+        return student::screen(state);
+    }
     html! {
         <div class="map">
             <div class="map-top">
-                <div><h2>{ TITLE.say(state.lang) }</h2><p>{ GLOSS.say(state.lang) }</p></div>
+                <div><h2>{ TITLE.say(state.lang) }</h2><p>{ GLOSS.say(state.lang) }</p>{ student::reminder(state) }</div>
                 { progress::onward(state) }
             </div>
             { finder::finder(state, &state.learn.map.query, || map::map(state)) }

@@ -142,7 +142,11 @@ pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
             EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
         let over = EventListener::new_with_options(&window, "dragover", options, |event| {
             let types = property(&property(event, "dataTransfer"), "types");
-            if types.dyn_ref::<Array>().is_some_and(|types| types.includes(&"Files".into(), 0)) {
+            // A field for files takes a drop only if the browser is left to it.
+            let is_field = property(&property(event, "target"), "type") == "file";
+            if !is_field
+                && types.dyn_ref::<Array>().is_some_and(|types| types.includes(&"Files".into(), 0))
+            {
                 event.prevent_default();
             }
         });

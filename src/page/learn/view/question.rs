@@ -135,7 +135,11 @@ pub(crate) fn revealed(lecture: &LessonState, lang: Lang, verdict: &Revealed) ->
             <p class="said asked">{ prose(question) }</p>
             if !truth.is_empty() {
                 <p class="truth">
-                    { icon(if is_right == Some(false) { Icon::Open } else { Icon::Good }) }<span><b>{ word }</b>{ space }{ truth }</span>
+                    if is_right.is_none() && voters > 0 {
+                        <span><b>{ word }</b>{ space }{ icon(Icon::Good) }{ truth }</span>
+                    } else {
+                        { icon(if is_right == Some(false) { Icon::Open } else { Icon::Good }) }<span><b>{ word }</b>{ space }{ truth }</span>
+                    }
                 </p>
             }
             if voters > 0 { <ul class="votes">{ for votes.iter().map(voted) }</ul> }

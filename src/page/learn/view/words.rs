@@ -12,16 +12,18 @@ use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::state::{Act, DisplayMode, State};
 use crate::page::teach::class::Phase;
+use crate::page::teach::homework::view::student::receipt;
 use crate::page::teach::speaker::NOTES;
 use crate::page::teach::view::class::class_here;
+use crate::page::teach::view::presenting::variation_buttons;
 use crate::page::view::board::BoardProps;
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
 use crate::page::view::steps::step_told;
+use crate::words::Text;
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
 
 const ABOUT_US: Text = Text::new(
     "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",
@@ -102,9 +104,10 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             if state.film().is_some() { <p class="about-us">{ ABOUT_US.say(lang) }</p> }
             if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
             { review::task(lang, lecture) }
+            { receipt(state) }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if !presents { { course(state, lecture) } }
-            if state.screen.place == Place::Teach && !presents { { notes(lang, lecture, act) } }
+            if state.screen.place == Place::Teach && !presents { { notes(state, lecture, act) } }
             { class_here(state, act) }
         </div>
     }
@@ -157,13 +160,15 @@ fn course(state: &State, lecture: &LessonState) -> Option<Html> {
     })
 }
 
-/// Draws the speaker's notes.
-fn notes(lang: Lang, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
-    let notes = lecture.notes(lang);
-    (!notes.is_empty()).then(|| html! {
+/// Draws the speaker's notes, unless the window may still be on a projector.
+fn notes(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Option<Html> {
+    let (lang, notes) = (state.lang, lecture.notes(state.lang));
+    let has_any = !notes.is_empty() || !lecture.variations().is_empty();
+    (has_any && !state.teach.is_projected).then(|| html! {
         <details class="lesson-notes" open=true>
             <summary>{ NOTES.say(lang) }</summary>
             for note in notes { <p>{ prose(note) }</p> }
+            { variation_buttons(state) }
             <button type="button" class="link" onclick={on_click(act, Act::Speak)}>{ APART.say(lang) }</button>
         </details>
     })

@@ -32,7 +32,7 @@ fn hear_solutions(page: &mut State) {
     let (truth, votes) = (vec![0], vec![3, 1]);
     let tally = Tally { question: shown.exercise, choices, truth, votes, ..Tally::default() };
     let runs = vec!["run lock/row\nat 0s submit order 42\nplay 5 steps".into()];
-    let standing = Some(Standing { round: shown.round, tally, runs });
+    let standing = Some(Standing { round: shown.round, tally, runs, ..Standing::default() });
     page.update(Message::Act(Act::Class(json::write(&Report { standing, ..Report::default() }))));
 }
 
@@ -112,5 +112,34 @@ fn an_unplanned_exercise_names_its_solutions_and_leads_back_to_its_lesson() {
 fn phones_get_the_instruction_of_the_closing_exercise() {
     let mut page = at_the_end_of("in-doubt-for-ever");
     turn(&mut page, true);
-    assert!(page.shown().unwrap().text.en.starts_with("In pairs, for 16 minutes"));
+    assert!(page.shown().unwrap().text.en.starts_with("In pairs, for 10 minutes"));
+}
+
+#[test]
+fn the_speaker_has_the_count_a_solution_and_the_hints() {
+    let mut page = at_the_end_of("the-lock-that-expired");
+    turn(&mut page, true);
+    hear_solutions(&mut page);
+    let told = prompt(&page).join("\n");
+    for part in [
+        "4 begun · 3 solved",
+        "3 × pause worker-a",
+        "One way to break it",
+        "Watch database.",
+        "save 9 minutes",
+    ] {
+        assert!(told.contains(part), "{part} is not in {told}");
+    }
+}
+
+#[test]
+fn a_countdown_goes_on_through_a_reload_and_a_look_back_and_takes_a_minute_more() {
+    let mut page = at_the_end_of("the-lock-that-expired");
+    turn(&mut page, true);
+    page.playback.now_ms = 60_000.0;
+    for onward in [false, true] {
+        turn(&mut page, onward);
+    }
+    page.update(Message::Teach(TeachMessage::ShiftCountdown(true)));
+    assert_eq!(reloaded(&page).countdown().unwrap().ends_ms, 10 * 60_000);
 }

@@ -103,11 +103,15 @@ fn stepping_through_the_run_skips_no_question() {
 #[test]
 fn each_row_of_the_agenda_leads_to_its_slide() {
     let mut page = two_hours();
-    for row in agenda(page.course(), Lang::En).into_iter().rev() {
+    let mut rows = agenda(page.course(), Lang::En);
+    let welcome = rows.remove(0);
+    for row in rows.into_iter().rev() {
         page.in_teach(TeachMessage::Jump(row.item));
         assert_eq!((page.agenda_item(), &prompt(&page)[3]), (Some(row.item), &row.title));
         assert_eq!(page.is_at_opening(), row.item.1 == 0, "{} has a title slide", row.title);
     }
+    page.in_teach(TeachMessage::Jump(welcome.item));
+    assert!(page.is_at_title());
 }
 
 #[test]

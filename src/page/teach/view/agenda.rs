@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use super::class::class_here;
-use super::courses::{YOURS, clock};
+use super::class::{class_code, class_here};
+use super::courses::{OPTIONAL, YOURS, clock};
 use super::presenting::remote;
 use super::sending;
 use crate::lessons::chapters;
@@ -38,7 +38,7 @@ pub(crate) fn opening(state: &State, act: &Callback<Act>) -> Html {
             <header>
                 <b>{ subject }</b>
                 <h2 id="slide-title">{ state.opening_title(lang) }</h2>
-                { class_here(state, act) }
+                if state.is_at_title() { { class_code(state, act) } } else { { class_here(state, act) } }
                 <small>{ if is_first { KEYS.say(lang) } else { "" } }</small>
             </header>
             { jumps(state, true, None) }
@@ -107,6 +107,7 @@ fn Jumps(JumpsProps { plan, here, buttons }: &JumpsProps) -> Html {
                     for row in agenda(plan, lang) {
                         <li class={(row.item.1 == 0).then_some("taught")} aria-current={(row.item == *here).then_some("step")}>
                             { clock(row.minutes.start) }{ button(&row.title, TeachMessage::Jump(row.item)) }
+                            if row.is_optional && buttons.is_some() { <small>{ OPTIONAL.say(lang) }</small> }
                         </li>
                     }
                 </ol>

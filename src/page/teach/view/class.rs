@@ -6,6 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit};
 use yew::prelude::*;
 
+use crate::json;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::teach::class::{Class, Phase, site_at};
 use crate::page::view::context::{use_act, use_lang};
@@ -71,6 +72,14 @@ pub(crate) fn class_here(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
+/// Draws the address with its QR code, on the slides at which latecomers join.
+pub(super) fn class_code(state: &State, act: &Callback<Act>) -> Option<Html> {
+    let host = state.class.as_ref()?.students.first();
+    Some(
+        html! { <div class="class-code">{ host.map(|host| qr(state.lang, &address(host))) }{ class_here(state, act) }</div> },
+    )
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct InvitationProps {
     pub class: Class,
@@ -119,7 +128,9 @@ pub(crate) fn use_class(state: &State) {
         // Fails only if it has left the page.
         let _ = field.map(|field| field.focus());
     });
-    use_effect_with(state.exercise_work().unwrap_or_default(), |work| announce_work(work));
+    use_effect_with(state.exercise_work().unwrap_or_default(), |work| {
+        announce_work(&json::write(work))
+    });
 }
 
 /// Tells `static/strip.js` how far the student is with an exercise.

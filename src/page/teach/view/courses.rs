@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::materials::Materials;
 use super::{PLANNER, rehearsal, sending};
 use crate::lessons::find;
-use crate::lessons::plan::Plan;
+use crate::lessons::plan::{Plan, Row, Slide};
 use crate::page::message::Message;
 use crate::page::route::Route;
 use crate::page::state::{Act, State};
@@ -18,6 +18,7 @@ use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
 pub(super) const YOURS: Text = Text::new("Your course", "你的课程");
+pub(super) const OPTIONAL: Text = Text::new("skip if late", "时间不够可跳过");
 const LINKED: Text = Text::new("The course from your link", "链接里的课程");
 const PRESENT: Text = Text::new("Present", "开始演示");
 const RESUME: Text = Text::new("Continue", "继续演示");
@@ -47,7 +48,9 @@ pub(super) fn courses(state: &State) -> Html {
     }
     html! {
         <div class="courses">
-            for (name, plan) in all { <Course {name} {plan} /> }
+            for (name, plan) in all {
+                <Course {name} title={if name == LINKED { state.teach.title_of(&plan) } else { "" }.to_owned()} {plan} />
+            }
             { next(state) }
         </div>
     }
@@ -115,6 +118,8 @@ fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(super) struct CourseProps {
     pub name: Text,
+    /// The title that its trainer has given it, or empty.
+    pub title: String,
     pub plan: Plan,
     /// Whether it is the trainer's own, whose lessons can be moved and taken out.
     #[prop_or_default]
@@ -124,13 +129,16 @@ pub(super) struct CourseProps {
 }
 
 #[component]
-pub(super) fn Course(CourseProps { name, plan, is_planned, children }: &CourseProps) -> Html {
+pub(super) fn Course(
+    CourseProps { name, title, plan, is_planned, children }: &CourseProps,
+) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let change = |sign: &'static str, label: String, plan: Plan| {
         let onclick = sending(&send, TeachMessage::Plan(plan));
         html! { <button type="button" class="quiet small" aria-label={label.clone()} title={label} {onclick}>{ sign }</button> }
     };
-    let row = |(begins, what, at): (usize, String, Option<usize>)| {
+    let row = |Row { begins, title: what, lesson, slide }| {
+        let at = lesson.filter(|_| slide.is_none());
         html! {
             <li>
                 <span>{ clock(begins) }</span>
@@ -142,6 +150,7 @@ pub(super) fn Course(CourseProps { name, plan, is_planned, children }: &CoursePr
                     }
                 } else {
                     { what }
+                    if slide.is_some_and(Slide::is_optional) { <small>{ OPTIONAL.say(lang) }</small> }
                 }
             </li>
         }
@@ -149,13 +158,13 @@ pub(super) fn Course(CourseProps { name, plan, is_planned, children }: &CoursePr
     html! {
         <section class={classes!("hub-card", "course", (plan.lessons.len() > MOST_IN_A_COLUMN).then_some("long"))}>
             <header>
-                <h3>{ name.say(lang) }</h3>
+                <h3>{ if title.is_empty() { name.say(lang) } else { title }.to_owned() }</h3>
                 <p>{ length(lang, plan) }</p>
                 { time_bar(lang, plan) }
                 <Start label={PRESENT} subject={name.say(lang)} message={TeachMessage::Present(plan.clone())} />
             </header>
-            <ol>{ for plan.schedule(lang).into_iter().map(row) }</ol>
-            <footer>{ children.clone() }<Materials name={*name} plan={plan.clone()} /></footer>
+            <ol>{ for plan.timetable(lang).into_iter().map(row) }</ol>
+            <footer>{ children.clone() }<Materials name={*name} title={title.clone()} plan={plan.clone()} /></footer>
         </section>
     }
 }

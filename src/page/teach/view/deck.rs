@@ -7,16 +7,22 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::fitting::fit;
-use super::printed_code::{printed_fixes, row};
+use super::printed_code::{exercise_code, printed_fixes, row};
 use super::slide::course_content;
 use crate::lessons::plan::{Plan, Slide};
 use crate::lessons::{LessonState, find};
 use crate::page::listing::CodePanel;
 use crate::page::run::Run;
 use crate::page::stage::Stage;
+use crate::page::teach::speaker::{ANSWER, HINTS, REASON, SOLUTION};
 use crate::page::view::context::Shell;
+use crate::page::view::prose::prose;
 use crate::page::view::{busy, dom};
-use crate::words::Lang;
+use crate::words::{Lang, Text};
+
+const NOTE: Text = Text::new("Note", "备注");
+const VARIATION: Text = Text::new("Variation", "变体");
+const MORE: Text = Text::new("In full", "详细");
 
 /// The stage's usual place on a slide, in pixels.
 const STAGE: (i32, i32) = (740, 500);
@@ -32,6 +38,7 @@ enum Screen {
 /// The way through a course. Each lesson is played once, when it is reached.
 #[derive(Default)]
 struct Cursor {
+    has_notes: bool,
     lessons_begun: usize,
     run: Option<Run>,
     ahead: Vec<Screen>,
@@ -61,20 +68,61 @@ impl Cursor {
         let lesson = lecture.lesson();
         let (class, title, content) = match screen {
             Screen::Title => ("deck-title", lesson.title(lang), Html::default()),
+            Screen::Part { .. } if lesson.is_text() => {
+                ("deck-after", lesson.title(lang), row("deck-text", lecture.text(lang).join("\n")))
+            }
             Screen::Part { asks, .. } => ("deck-part", lesson.title(lang), part(lang, run, asks)?),
             Screen::Fixes => ("deck-fixes", lesson.title(lang), printed_fixes(lang, &lecture)?),
             Screen::After(slide) => {
                 let text = row("deck-text", plan.slide_text(slide, lang));
                 let content = course_content(lang, plan, Some(lesson), slide);
-                ("deck-after", slide.title().say(lang), Html::from_iter([text, content]))
+                let code = if let Slide::Exercise(exercise) = slide {
+                    exercise_code(lang, exercise)
+                } else {
+                    None
+                };
+                ("deck-after", slide.title().say(lang), html! { <>{ code }{ text }{ content }</> })
             }
         };
-        Some(html! { <section {class}><h1>{ title }</h1>{ content }</section> })
+        let notes = self.has_notes.then(|| notes(lang, &lecture, screen));
+        Some(html! { <section {class}><h1>{ title }</h1>{ content }{ notes }</section> })
+    }
+}
+
+/// Draws what the speaker's window has for a slide.
+fn notes(lang: Lang, lecture: &LessonState, screen: Screen) -> Html {
+    let mut notes: Vec<(Text, String)> = Vec::new();
+    match screen {
+        Screen::Part { asks: true, .. } => {
+            notes.extend(
+                lecture.question(lang).map(|asked| (ANSWER, lecture.foretold(&asked, lang))),
+            );
+            notes.push((REASON, lecture.foretold_reason(lang)));
+        }
+        Screen::Part { asks: false, .. } => {
+            notes.extend(lecture.notes(lang).into_iter().map(|note| (NOTE, note.to_owned())));
+            notes.extend(
+                lecture.variations().iter().map(|one| (VARIATION, one.text.say(lang).to_owned())),
+            );
+            notes.extend(
+                (!lecture.lesson().is_text()).then(|| (MORE, lecture.text(lang).join(" "))),
+            );
+        }
+        Screen::After(Slide::Exercise(exercise)) => {
+            notes
+                .extend(exercise.answer().map(|(_, told)| (SOLUTION, told[lang as usize].clone())));
+            notes.push((HINTS, exercise.hints(lang).join(" ")));
+        }
+        Screen::Title | Screen::Fixes | Screen::After(_) => {}
+    }
+    notes.retain(|(_, text)| !text.is_empty());
+    html! {
+        <aside class="deck-notes">for (title, text) in notes { <p><b>{ title.say(lang) }</b>{ prose(&text) }</p> }</aside>
     }
 }
 
 fn screens(lecture: &mut LessonState, plan: &Plan) -> Vec<Screen> {
-    let mut screens = vec![Screen::Title];
+    let mut screens = Vec::from_iter((!lecture.lesson().is_text()).then_some(Screen::Title));
     for number in 1..=lecture.count() {
         lecture.turn_to(number);
         screens.push(Screen::Part { number, asks: false });
@@ -133,7 +181,7 @@ fn Easel(EaselProps { lang, slide }: &EaselProps) -> Html {
 pub(crate) async fn slides(
     lang: Lang,
     agenda: Html,
-    plan: &Plan,
+    (plan, has_notes): (&Plan, bool),
     place: &Element,
     count: &dyn Fn(usize),
 ) -> Result<Element, JsValue> {
@@ -152,7 +200,7 @@ pub(crate) async fn slides(
     let slide = html! { <section class="deck-agenda">{ agenda }</section> };
     let props = EaselProps { lang, slide };
     let mut app = yew::Renderer::<Easel>::with_root_and_props(easel.clone(), props).render();
-    let mut cursor = Cursor::default();
+    let mut cursor = Cursor { has_notes, ..Cursor::default() };
     let copied: Result<(), JsValue> = async {
         while let Some(drawn) = drawn_on(&easel).await {
             if drawn.matches(".deck-fixes")? {

@@ -2,29 +2,29 @@
 
 use yew::prelude::*;
 
-use super::class::class_here;
+use super::class::class_code;
 use crate::lessons::exercise::Exercise;
 use crate::page::message::Message;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
 use crate::page::teach::exercise::Standing;
+use crate::page::teach::results::GROUP;
 use crate::page::view::context::use_send;
 use crate::words::Text;
 use crate::words::text::fill;
 
-const COUNT: Text = Text::new("{} begun · {} solved", "{} 人已开始 · {} 人已完成");
-const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
 const UNNAMED: Text = Text::new("Solution {}", "解法 {}");
+const RETURN: Text = Text::new("Back to the lesson", "返回课程");
 const BACK: Text = Text::new("Back to the exercise", "返回练习");
 
 /// Draws the counts, and a button for each group of solutions.
 pub(super) fn progress(state: &State, exercise: Exercise, act: &Callback<Act>) -> Html {
     let (lang, none) = (state.lang, Standing::default());
-    let Standing { tally, runs, .. } = state.standing().unwrap_or(&none);
-    let counts = [tally.voters(), tally.right_votes()].map(|count| count.to_string());
+    let standing @ Standing { tally, runs, effort, .. } = state.standing().unwrap_or(&none);
+    let is_named = state.teach.exercises.named == Some(exercise);
     let mut groups = Vec::new();
     for (nth, (name, count)) in tally.choices.iter().zip(&tally.votes).enumerate() {
-        let name = match state.teach.exercises.named == Some(exercise) {
+        let name = match is_named {
             false if nth < runs.len() => fill(UNNAMED.say(lang), &[(nth + 1).to_string()]),
             _ => name.say(lang).into(),
         };
@@ -34,26 +34,26 @@ pub(super) fn progress(state: &State, exercise: Exercise, act: &Callback<Act>) -
     groups.pop(); // those who have only begun
     html! {
         <div class="exercise">
-            <p role="status">{ fill(COUNT.say(lang), &counts) }</p>
+            <p role="status">{ standing.count(lang) }</p>
             <div class="exercise-groups">{ Html::from_iter(groups) }</div>
-            { class_here(state, act) }
+            if is_named { <small>{ effort.counted(lang) }</small> } else { { class_code(state, act) } }
         </div>
     }
 }
 
-/// Draws the story beside a solution, if one is on the projector.
+/// Draws the story beside a solution or a variation, if one is on the projector.
 pub(crate) fn solution(state: &State) -> Option<Html> {
     let (lang, watched) = (state.lang, state.teach.exercises.watched.as_ref()?);
     let back = Message::Act(Act::Clicker { onward: false });
     Some(html! {
         <div class="story exercise-solution">
             <p id="lesson-title" class="lesson-key">{ watched.story.say(lang) }</p>
-            { button(BACK.say(lang).into(), Some(back)) }
+            { button(if state.shows_variation() { RETURN } else { BACK }.say(lang).into(), Some(back)) }
         </div>
     })
 }
 
-fn button(label: String, message: Option<Message>) -> Html {
+pub(super) fn button(label: String, message: Option<Message>) -> Html {
     html! { <Button {label} {message} /> }
 }
 

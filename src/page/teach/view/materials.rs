@@ -5,10 +5,10 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use super::class::{link_for_others, links_are_local};
-use super::courses::clock;
-use super::printed_code::{printed_code, printed_cure, printed_fixes};
+use super::courses::{OPTIONAL, clock};
+use super::printed_code::{exercise_code, printed_code, printed_cure, printed_fixes};
 use crate::engine::link;
-use crate::lessons::plan::Plan;
+use crate::lessons::plan::{Plan, Row, Slide};
 use crate::lessons::{Lesson, LessonState, find};
 use crate::page::diagram::Diagram;
 use crate::page::route::Route;
@@ -30,10 +30,11 @@ const GLOSS: Text = Text::new(
     "打开链接的人会按这套课程的顺序学习。",
 );
 const LINK: Text = Text::new("Link to the course", "课程链接");
-const EXPORTS: [(Choice, Text); 3] = [
+const EXPORTS: [(Choice, Text); 4] = [
     (Choice::Plan, Text::new("Print the plan", "打印安排")),
     (Choice::Lessons, Text::new("Print the hand-out", "打印课程讲义")),
-    (Choice::Slides, Text::new("Print the slides", "打印幻灯片")),
+    (Choice::Slides { has_notes: false }, Text::new("Print the slides", "打印幻灯片")),
+    (Choice::Slides { has_notes: true }, Text::new("Print slides and notes", "打印幻灯片和备注")),
 ];
 const CAUSE: Text = Text::new("What happened", "经过与原因");
 const CURE: Text = Text::new("The same run, cured", "修复之后");
@@ -44,18 +45,20 @@ const SOLUTION: Text = Text::new("How it works", "工作原理");
 enum Choice {
     Plan,
     Lessons,
-    Slides,
+    Slides { has_notes: bool },
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct MaterialsProps {
     pub name: Text,
+    /// The title that its trainer has given it, or empty.
+    pub title: String,
     pub plan: Plan,
 }
 
 /// A button, and the dialog that it opens.
 #[component]
-pub(super) fn Materials(MaterialsProps { name, plan }: &MaterialsProps) -> Html {
+pub(super) fn Materials(MaterialsProps { name, title, plan }: &MaterialsProps) -> Html {
     let (lang, is_open) = (use_lang(), use_state(|| false));
     let (open, close) = (is_open.setter(), is_open.setter());
     let label = labelled(lang, TITLE.say(lang), name.say(lang));
@@ -63,23 +66,26 @@ pub(super) fn Materials(MaterialsProps { name, plan }: &MaterialsProps) -> Html 
         <>
             <button type="button" class="link" aria-label={label} onclick={move |_| open.set(true)}>{ TITLE.say(lang) }</button>
             if *is_open {
-                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><Sheet name={*name} plan={plan.clone()} /></Modal>
+                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><Sheet name={*name} title={title.clone()} plan={plan.clone()} /></Modal>
             }
         </>
     }
 }
 
 #[component]
-fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
+fn Sheet(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html {
     let lang = use_lang();
-    let link = use_link(plan);
+    let link = use_link(plan, title);
     let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
-    let title = Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang);
+    let counted = fill(
+        Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang),
+        &[plan.lessons.len().to_string()],
+    );
     let agenda = |has_link: bool| {
         html! {
             <>
                 <figure>{ qr(lang, &link) }{ local.clone() }</figure>
-                <h1>{ fill(title, &[plan.lessons.len().to_string()]) }</h1>
+                <h1>{ if title.is_empty() { &counted } else { title }.clone() }</h1>
                 { schedule(lang, plan) }
                 if has_link { <p>{ link.clone() }</p> }
             </>
@@ -87,10 +93,10 @@ fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     };
     let export = |choice| match choice {
         Choice::Plan => Export::Handout(agenda(plan.own_lessons().next().is_none())),
-        Choice::Lessons => {
-            Export::Handout(plan.lessons.iter().filter_map(|id| page(lang, find(id)?)).collect())
-        }
-        Choice::Slides => Export::Slides(agenda(false), plan.clone()),
+        Choice::Lessons => Export::Handout(
+            plan.lessons.iter().filter_map(|id| page(lang, plan, find(id)?)).collect(),
+        ),
+        Choice::Slides { has_notes } => Export::Slides(agenda(false), plan.clone(), has_notes),
     };
     let exports = use_exports(lang, &EXPORTS, &export);
     html! {
@@ -106,7 +112,7 @@ fn Sheet(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
 
 /// Makes the course's link. The browser compresses the own lessons in it, which takes a moment.
 #[hook]
-fn use_link(plan: &Plan) -> String {
+fn use_link(plan: &Plan, title: &str) -> String {
     let small = use_state(Vec::<(String, Vec<u8>)>::new);
     use_effect_with(plan.clone(), {
         let set = small.setter();
@@ -124,16 +130,37 @@ fn use_link(plan: &Plan) -> String {
     let deflate = |text: &str| {
         small.iter().find(|it| it.0 == text).map_or_else(|| link::stored(text), |it| it.1.clone())
     };
-    link_for_others(&course_link(plan, deflate))
+    link_for_others(&course_link(plan, title, deflate))
 }
 
 fn schedule(lang: Lang, plan: &Plan) -> Html {
-    let row = |(begins, what, _): (usize, String, _)| html! { <tr><th scope="row">{ clock(begins) }</th><td>{ what }</td></tr> };
-    html! { <table><tbody>{ for plan.schedule(lang).into_iter().map(row) }</tbody></table> }
+    let row = |Row { begins, title, slide, .. }| {
+        let optional = slide
+            .is_some_and(Slide::is_optional)
+            .then(|| html! { <small>{ " · " }{ OPTIONAL.say(lang) }</small> });
+        html! { <tr><th scope="row">{ clock(begins) }</th><td>{ title }{ optional }</td></tr> }
+    };
+    html! { <table><tbody>{ for plan.timetable(lang).into_iter().map(row) }</tbody></table> }
 }
 
 /// Draws a lesson's page of the hand-out, with the timeline and the code of its damage, or of an introduction's end.
-fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
+fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
+    let paragraphs =
+        |text: &str| text.lines().map(|line| html! { <p>{ prose(line) }</p> }).collect::<Html>();
+    if lesson.is_text() {
+        let parts = lesson.script.task.parts.iter().map(|part| paragraphs(part.text.say(lang)));
+        return Some(
+            html! { <article class="short"><h1>{ lesson.title(lang).to_owned() }</h1>{ for parts }</article> },
+        );
+    }
+    let exercises = plan.slides_after(lesson).into_iter().filter_map(|slide| {
+        let Slide::Exercise(exercise) = slide else { return None };
+        Some(html! {
+            <section class="printed-exercise">
+                <h2>{ slide.title().say(lang) }</h2>{ exercise_code(lang, exercise) }{ paragraphs(&plan.slide_text(slide, lang)) }
+            </section>
+        })
+    });
     let mut lecture = LessonState::new(Arc::clone(lesson)).ok()?;
     lecture.turn_to(0);
     let code = Route::link_to(&lecture)
@@ -148,7 +175,8 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
     lecture.arrive();
     let summary = lesson.summary(lang);
     let part = |title: Text, text: &str| {
-        html! { if !text.is_empty() { <h2>{ title.say(lang) }</h2>{ for text.lines().map(|line| html! { <p>{ prose(line) }</p> }) } } }
+        let steps = text.lines().map(|line| html! { <li>{ prose(line) }</li> });
+        html! { if !text.is_empty() { <section class="printed-story"><h2>{ title.say(lang) }</h2><ol>{ for steps }</ol></section> } }
     };
     let (fixes, cure) = (printed_fixes(lang, &lecture), printed_cure(lang, &lecture));
     let listings = printed_code(lang, lecture.timeline(), Some(lesson.id));
@@ -164,6 +192,7 @@ fn page(lang: Lang, lesson: &Arc<Lesson>) -> Option<Html> {
             { part(after, &summary.cure) }
             { cure }
             <p class="advice">{ prose(&summary.advice) }</p>
+            { for exercises }
         </article>
     })
 }

@@ -3,6 +3,7 @@
 pub(crate) mod agenda;
 pub(crate) mod class;
 pub(crate) mod connection;
+mod countdown;
 mod courses;
 pub(crate) mod deck;
 pub(crate) mod exercise;
@@ -19,6 +20,7 @@ pub(crate) mod speaker;
 use yew::prelude::*;
 
 use super::TeachMessage;
+use super::homework::view::{self as homework, trainer::Trainer};
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::route::Route;
@@ -46,13 +48,14 @@ pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
         (
             PLANNER,
             Text::new("Plan a course", "安排课程"),
-            html! { <Planner plan={teach.planned.clone()} chapter={teach.chapter.clone()} own={teach.own.clone()} /> },
+            html! { <Planner title={teach.titles.planned.clone()} plan={teach.planned.clone()} chapter={teach.chapter.clone()} own={teach.own.clone()} /> },
         ),
         (
             OWN_LESSONS,
             own_lessons::TITLE,
             html! { <OwnLessons ids={teach.own.clone()} has_new={teach.has_new_lesson} /> },
         ),
+        ("homework", homework::TITLE, html! { <Trainer marking={teach.marking.clone()} /> }),
         ("results", Text::new("Results", "答题结果"), results::of_all_classes(state, act)),
     ];
     html! {

@@ -32,6 +32,8 @@ const EDIT: Text = Text::new("Edit", "编辑");
 const SAVE: Text = Text::new("Save as a file", "保存为文件");
 const REMOVE: Text = Text::new("Remove", "删除");
 
+const FILES: &str = "lesson-files";
+
 #[derive(Properties, PartialEq)]
 pub(super) struct OwnLessonsProps {
     pub ids: Vec<&'static str>,
@@ -67,10 +69,6 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
             </li>
         })
     };
-    // A script runs once for each address.
-    let read = Callback::from(|_: Event| {
-        drop(run_script(&format!("static/files.js?{}", js_sys::Date::now())))
-    });
     html! {
         <>
             if !ids.is_empty() { <StorageWarning remedy={REMEDY} /> }
@@ -80,7 +78,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
                     <p>{ GLOSS.say(lang) }</p>
                     <div class="buttons-row">
                         <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
-                        <label>{ OPEN.say(lang) }<input id="lesson-files" type="file" multiple=true onchange={read} /></label>
+                        <label>{ OPEN.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
                     </div>
                 </li>
             </ul>
@@ -88,13 +86,23 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new }: &OwnLessonsProps) -> 
     }
 }
 
+/// Has static/files.js read the files of a field. Each comes back in an event that is named as the field.
+pub(crate) fn read_files(field: &'static str) -> Callback<Event> {
+    // A script runs once for each address.
+    Callback::from(move |_| {
+        drop(run_script(&format!("static/files.js?{}#{field}", js_sys::Date::now())))
+    })
+}
+
 /// Keeps the lessons whose files static/files.js has read.
 #[hook]
 pub(crate) fn use_lesson_files(act: &Callback<Act>) {
     use_effect_with(act.clone(), |act| {
         let act = act.clone();
-        let heard = EventListener::new(&gloo::utils::window(), "lesson-file", move |event| {
-            let text = event.dyn_ref::<CustomEvent>().and_then(|event| event.detail().as_string());
+        let heard = EventListener::new(&gloo::utils::window(), FILES, move |event| {
+            let text = event.dyn_ref::<CustomEvent>().and_then(|event| {
+                event.detail().unchecked_into::<js_sys::Array>().get(1).as_string()
+            });
             act.emit(Act::Course(CourseAct::Keep(text.unwrap_or_default())));
         });
         move || drop(heard)

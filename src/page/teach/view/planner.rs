@@ -1,6 +1,6 @@
 //! Plans the trainer's own course: the lessons of one chapter to tick, beside the course so far.
 
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::courses::{Course, YOURS};
@@ -11,6 +11,7 @@ use crate::lessons::plan::{AS_NEEDED, Plan};
 use crate::page::message::Message;
 use crate::page::teach::TeachMessage;
 use crate::page::teach::course::{LESSON_MINUTES, built_in, paced};
+use crate::page::teach::titles::LONGEST_TITLE;
 use crate::page::view::context::{Link, use_lang, use_send};
 use crate::words::{Lang, Text};
 
@@ -23,6 +24,12 @@ const EMPTY: Text = Text::new(
 );
 const MINUTES: Text = Text::new("Minutes for each lesson", "每课分钟数");
 const AUTOMATIC: Text = Text::new("auto", "自动");
+const COPY: Text = Text::new("Copy as my lesson", "复制为我的课");
+const TITLE: Text = Text::new("Title of the course", "课程标题");
+const NEW_SLIDE: Text = Text::new("Add a slide of text", "添加一页文字");
+const HEADING: Text = Text::new("Heading", "标题");
+const BODY: Text = Text::new("Text, a paragraph a line", "正文，每行一段");
+const ADD: Text = Text::new("Add at the end", "添加到末尾");
 const CLEAR: Text = Text::new("Clear", "清空");
 
 /// A chapter of the map, or the trainer's own lessons.
@@ -63,13 +70,14 @@ fn shown_minutes(plan: &Plan) -> String {
 #[derive(Properties, PartialEq)]
 pub(super) struct PlannerProps {
     pub plan: Plan,
+    pub title: String,
     pub chapter: Option<String>,
     /// The ids of the trainer's own lessons.
     pub own: Vec<&'static str>,
 }
 
 #[component]
-pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Html {
+pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let groups = groups(lang, own);
     let open =
@@ -95,6 +103,9 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                     </span>
                 </label>
                 <Link to={rehearsal(offer.id)}>{ REHEARSE.say(lang) }</Link>
+                if open.id != OWN_LESSONS {
+                    <button type="button" class="link" onclick={sending(&send, TeachMessage::Copy(offer.id))}>{ COPY.say(lang) }</button>
+                }
             </li>
         }
     };
@@ -110,6 +121,11 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
             send.emit(Message::Teach(TeachMessage::Plan(plan)));
         }
     };
+    let name = send.reform(|event: InputEvent| {
+        Message::Teach(TeachMessage::Title(
+            event.target_unchecked_into::<HtmlInputElement>().value(),
+        ))
+    });
     html! {
         <div class="planner">
             <div class="hub-card picker">
@@ -125,7 +141,11 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                     </div>
                 </div>
             } else {
-                <Course name={YOURS} plan={plan.clone()} is_planned=true>
+                <Course name={YOURS} title={title.trim().to_owned()} plan={plan.clone()} is_planned=true>
+                    <label class="field wide">{ TITLE.say(lang) }
+                        <input type="text" maxlength={LONGEST_TITLE.to_string()} value={title.clone()} oninput={name} />
+                    </label>
+                    <NewSlide />
                     <label class="field">{ MINUTES.say(lang) }
                         <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
                             value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
@@ -134,5 +154,36 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                 </Course>
             }
         </div>
+    }
+}
+
+/// The form for a slide of plain text.
+#[component]
+fn NewSlide() -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let (heading, body) = (use_node_ref(), use_node_ref());
+    let onsubmit = {
+        let (heading, body) = (heading.clone(), body.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let fields = heading.cast::<HtmlInputElement>().zip(body.cast::<HtmlTextAreaElement>());
+            let Some((heading, body)) = fields else { return };
+            if heading.value().trim().is_empty() || body.value().trim().is_empty() {
+                return;
+            }
+            send.emit(Message::Teach(TeachMessage::AddSlide(heading.value(), body.value())));
+            heading.set_value("");
+            body.set_value("");
+        }
+    };
+    html! {
+        <details class="new-slide">
+            <summary>{ NEW_SLIDE.say(lang) }</summary>
+            <form {onsubmit}>
+                <label class="field">{ HEADING.say(lang) }<input type="text" required=true maxlength={LONGEST_TITLE.to_string()} ref={heading} /></label>
+                <label class="field">{ BODY.say(lang) }<textarea required=true rows="4" maxlength="2000" ref={body} /></label>
+                <button type="submit">{ ADD.say(lang) }</button>
+            </form>
+        </details>
     }
 }

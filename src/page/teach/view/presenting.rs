@@ -4,13 +4,17 @@ use yew::prelude::*;
 
 use super::agenda::GO_TO;
 use super::class::{self, class_here};
+use super::exercise;
+use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::route::Route;
 use crate::page::rush::view::BACK;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
+use crate::page::teach::TeachMessage;
 use crate::page::teach::speaker::NOTES;
 use crate::page::view::icons::{Icon, chevron, icon};
 use crate::page::view::on_click;
+use crate::words::text::fill;
 use crate::words::{Text, Ui, rush};
 
 const SLIDES: Text = Text::new("Slides that run", "会运行的幻灯片");
@@ -30,6 +34,7 @@ const IN_CLASS: Text = Text::new("Phones join your class here:", "手机从这�
 const TURN: Text = Text::new("next", "下一页");
 const HANDS: Text = Text::new("count hands", "统计举手");
 const OPEN_NOTES: Text = Text::new("opens it while you present", "演示中随时打开");
+const VARIATION: Text = Text::new("Variation {}", "变体 {}");
 const REMOTE: Text = Text::new("Presentation", "演示");
 const EXIT: Text = Text::new("Exit", "退出演示");
 
@@ -57,6 +62,15 @@ pub(super) fn tips(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
+/// Draws a button for each variation of the part. Their sentences would give the result away.
+pub(crate) fn variation_buttons(state: &State) -> Html {
+    let buttons = (0..state.variations().len()).map(|nth| {
+        let label = fill(VARIATION.say(state.lang), &[(nth + 1).to_string()]);
+        exercise::button(label, Some(Message::Teach(TeachMessage::Vary(Some(nth)))))
+    });
+    html! { <div class="variations">{ for buttons }</div> }
+}
+
 /// Draws the slide clicker's keys as buttons, and the way out.
 pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     if state.guise != DisplayMode::Presented {
@@ -81,6 +95,7 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
             } else if let Some(rush) = after_lesson {
                 { button("to-rush", icon(Icon::Bolt), rush::TITLE.say(lang), Act::Follow(rush.to_string())) }
             }
+            { variation_buttons(state) }
             if state.addressed_run().lecture().is_some() {
                 { button("list", icon(Icon::Script), GO_TO.say(lang), Act::Dialog(Some(Dialog::Lessons))) }
                 { button("previous", chevron(false), ui.previous, Act::Clicker { onward: false }) }

@@ -1,11 +1,12 @@
-//! The listings and fixes on a hand-out.
+//! The listings and fixes on paper and on slides.
 
 use yew::prelude::*;
 
 use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::script::fix_it::Expected;
-use crate::lessons::{LessonState, Side};
+use crate::lessons::exercise::Exercise;
+use crate::lessons::{LessonState, Side, find};
 use crate::listings::{LineId, Listings, diff};
 use crate::page::view::prose::prose;
 use crate::words::{Lang, Text, fix as words, narrate};
@@ -39,18 +40,34 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
     html! { <div class="printed-code">{ rows }</div> }
 }
 
+/// Draws the whole code of an exercise. The style sheet chooses the type by its number of lines.
+pub(super) fn exercise_code(lang: Lang, exercise: Exercise) -> Option<Html> {
+    let setup = &find(exercise.review)?.script.setup;
+    let (roles, mut rows) = (Listings::of(setup).roles, Vec::new());
+    for listing in &roles {
+        rows.push(row("printed-role", listing.heading(lang, &setup.open().names())));
+        rows.extend(listing.lines.iter().map(|line| code_row("printed-line", line.text(lang))));
+    }
+    Some(html! { <div class="exercise-code">{ rows }</div> })
+}
+
+/// Draws a line of a diff, in the colour of its sign.
+fn diff_row(line: String) -> Html {
+    let class = match line.chars().next() {
+        Some('+') => "printed-line added",
+        Some('-') => "printed-line removed",
+        _ => "printed-line",
+    };
+    code_row(class, line)
+}
+
 /// Draws a lesson's fixes, each with its diff and the author's answer.
 pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
-        for line in diff(setup, &fix.setup(setup))
-            .lines(lang)
-            .into_iter()
-            .chain(crate::words::fix::restart(lang, fix))
-        {
-            rows.push(code_row("printed-line", line));
-        }
+        let lines = diff(setup, &fix.setup(setup)).lines_under_a_title(lang);
+        rows.extend(lines.into_iter().chain(words::restart(lang, fix)).map(diff_row));
         rows.push(row("printed-note", words::foretold(lang, fix_it, fix)));
         if matches!(fix.expected, Some(Expected::Holds | Expected::Remains)) {
             rows.extend(assumptions(lang, &fix.setup(setup)));
@@ -70,8 +87,8 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
 pub(super) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
     lecture.lesson().script.task.cure.as_ref()?;
     let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
-    let lines = diff(broken, cured).lines(lang).into_iter();
-    let rows = lines.map(|line| code_row("printed-line", line)).chain(assumptions(lang, cured));
+    let lines = diff(broken, cured).lines_under_a_title(lang).into_iter();
+    let rows = lines.map(diff_row).chain(assumptions(lang, cured));
     Some(html! { <div class="printed-cure">{ for rows }</div> })
 }
 

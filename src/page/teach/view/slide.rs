@@ -3,11 +3,15 @@
 use yew::prelude::*;
 
 use super::class::link_for_others;
+use super::countdown::countdown;
 use super::presenting::remote;
+use super::printed_code::exercise_code;
 use super::results;
 use crate::lessons::Lesson;
 use crate::lessons::plan::{Plan, Slide};
-use crate::page::state::{Act, State};
+use crate::page::learn::view::lesson::buttons;
+use crate::page::state::{Act, DisplayMode, State};
+use crate::page::view::crumb::crumb;
 use crate::page::view::prose::prose;
 use crate::page::view::share::qr;
 use crate::words::Lang;
@@ -25,11 +29,29 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
     html! {
         <section class={classes!("slide", state.exercise().map(|_| "exercising"))} aria-labelledby="slide-title">
             <h2 id="slide-title">{ slide.title().say(lang) }</h2>
+            { countdown(state) }
             for line in state.course().slide_text(slide, lang).lines() { <p>{ prose(line) }</p> }
             { content }
+            { state.exercise().and_then(|exercise| exercise_code(lang, exercise)) }
             { remote(state, act) }
         </section>
     }
+}
+
+/// Draws a slide of plain text, if the lesson is such. Whoever reads it alone has the lesson's buttons.
+pub(crate) fn text_slide(state: &State, act: &Callback<Act>) -> Option<Html> {
+    let is_shown = state.shows_text() && state.slide().is_none() && !state.is_at_opening();
+    let (lang, lecture) = (state.lang, state.run().lecture().filter(|_| is_shown)?);
+    let presents = state.guise == DisplayMode::Presented;
+    Some(html! {
+        <section class="slide text" aria-labelledby="slide-title">
+            if !presents { { crumb(state) } }
+            <h2 id="slide-title">{ lecture.lesson().title(lang).to_owned() }</h2>
+            if lecture.has_slide() { <p><b>{ prose(lecture.key(lang, false)) }</b></p> }
+            for line in lecture.text(lang) { <p>{ prose(line) }</p> }
+            { if presents { remote(state, act) } else { buttons(state, &lecture, act) } }
+        </section>
+    })
 }
 
 /// Draws what a slide after `lesson` shows to any class, and so also on paper.

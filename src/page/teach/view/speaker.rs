@@ -9,7 +9,9 @@ use yew::prelude::*;
 
 use super::courses::clock;
 use crate::page::keys::{self, Focus};
-use crate::page::state::{Act, DisplayMode, State};
+use crate::page::message::Message;
+use crate::page::state::{DisplayMode, State};
+use crate::page::teach::TeachMessage;
 use crate::page::teach::course::agenda;
 use crate::page::teach::speaker::prompt;
 use crate::page::view::browser::run_script;
@@ -31,22 +33,25 @@ pub(crate) fn open_window() {
 
 /// While this page presents, it takes the usual keys of slides, and its notes are there for whoever has them open.
 #[hook]
-pub(crate) fn use_speaker(state: &State, act: &Callback<Act>) {
+pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
     let presents = state.guise == DisplayMode::Presented;
     let asked = use_state(|| 0.0);
     let channel = use_memo(presents, |presents| {
         presents.then(|| BroadcastChannel::new(CHANNEL).ok()).flatten()
     });
-    use_effect_with((presents, act.clone()), {
+    use_effect_with((presents, send.clone()), {
         let (channel, asked) = (channel.clone(), asked.setter());
-        move |(presents, act)| {
+        move |(presents, send)| {
             // Without it, the slide clicker and the buttons still work.
             let _ = presents.then(|| run_script("static/slides.js"));
-            let act = act.clone();
+            let send = send.clone();
             let hear = move |event: &Event| {
                 let said = event.dyn_ref::<MessageEvent>().and_then(|it| it.data().as_string());
-                match said.and_then(|key| keys::meaning(&key, Focus::default())) {
-                    Some(does) => act.emit(does),
+                match said.as_ref().and_then(|key| keys::meaning(key, Focus::default())) {
+                    Some(does) => send.emit(Message::Act(does)),
+                    None if said.is_some_and(|key| key == "x") => {
+                        send.emit(Message::Teach(TeachMessage::Vary(None)))
+                    }
                     None => asked.set(js_sys::Date::now()), // the window was opened just now
                 }
             };

@@ -30,8 +30,8 @@ pub(crate) enum Export {
     /// The code that embeds this link.
     Embed(String),
     Handout(Html),
-    /// A course, after a slide with this agenda.
-    Slides(Html, Plan),
+    /// A course, after a slide with this agenda, and whether with the speaker's notes.
+    Slides(Html, Plan, bool),
 }
 
 /// Draws a button for each choice. `export` says what the chosen one exports.
@@ -114,12 +114,13 @@ impl Job {
             Export::Handout(_) => {
                 paper::print(source, "static/handout.css", paper::handout(source)).await?;
             }
-            Export::Slides(agenda, plan) => {
+            Export::Slides(agenda, plan, has_notes) => {
                 let count = |number: usize| {
                     self.tell(fill(PREPARING.say(*lang), &[number.to_string()]).into());
                 };
-                let pages = slides(*lang, agenda, &plan, source, &count);
-                paper::print(source, "static/deck.css", pages).await?;
+                let pages = slides(*lang, agenda, (&plan, has_notes), source, &count);
+                let css = if has_notes { "static/deck-notes.css" } else { "static/deck.css" };
+                paper::print(source, css, pages).await?;
             }
         }
         Ok(Html::default())

@@ -230,6 +230,9 @@ impl fmt::Display for ErrorKind {
                 write!(f, "there is no {one} '{}'.", Short(word))?;
                 if let Some(nearest) = nearest {
                     write!(f, " Did you mean '{nearest}'?")?;
+                    if *name == Name::Protocol {
+                        return Ok(());
+                    }
                 }
                 if known.is_empty() {
                     write!(f, " There are no {many} here; remove the line")

@@ -24,6 +24,7 @@ mod show;
 mod spelling;
 mod task;
 mod try_kind;
+mod variation;
 mod view;
 mod vocabulary;
 mod words;
@@ -42,6 +43,8 @@ pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
 #[doc(hidden)]
 pub use try_kind::TryKind;
+#[doc(hidden)]
+pub use variation::Variation;
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
 

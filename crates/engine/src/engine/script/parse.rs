@@ -9,6 +9,7 @@ use super::phrase::{Phrase, Told};
 use super::sequel::{self, RunText};
 use super::spelling::lines;
 use super::task::{OF_A_QUESTION, TELLING, tell};
+use super::variation::Variation;
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
 use super::{Lined, MOST_BYTES, MOST_LINES, Script};
@@ -29,11 +30,28 @@ pub(super) fn parse(
     instead: Option<&Setup>,
     own: &[&'static Entry],
 ) -> Result<(FixableScript, Vec<Script>), ScriptErrors> {
+    read(text, instead, own).map(|(first, sequels, _)| (first, sequels))
+}
+
+pub(super) fn variations(text: &str) -> Vec<Variation> {
+    read(text, None, &[]).map_or(Vec::new(), |(.., variations)| variations)
+}
+
+fn read(
+    text: &str,
+    instead: Option<&Setup>,
+    own: &[&'static Entry],
+) -> Result<(FixableScript, Vec<Script>, Vec<Variation>), ScriptErrors> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     check_size(text).map_err(|error| ScriptErrors(vec![error]))?;
     let runs = sequel::split(text);
-    let mut reader =
-        Reader { errors: Vec::new(), reached: Section::Title, has_sequels: runs.len() > 1 };
+    let mut reader = Reader {
+        errors: Vec::new(),
+        reached: Section::Title,
+        has_sequels: runs.len() > 1,
+        earlier_parts: 0,
+        variations: instead.is_none().then(Vec::new),
+    };
     let mut names = Taken::default();
     let first = read_run(&mut reader, &runs[0], &mut names, instead, own);
     let mut sequels = Vec::new();
@@ -43,7 +61,9 @@ pub(super) fn parse(
         }
     }
     match first {
-        Some(first) if reader.errors.is_empty() => Ok((first, sequels)),
+        Some(first) if reader.errors.is_empty() => {
+            Ok((first, sequels, reader.variations.unwrap_or_default()))
+        }
         _ => Err(ScriptErrors(reader.errors)),
     }
 }
@@ -107,6 +127,10 @@ pub(super) struct Reader {
     pub(super) errors: Vec<ScriptError>,
     reached: Section,
     has_sequels: bool,
+    /// The parts of the runs before this one.
+    earlier_parts: usize,
+    /// `None` under another setup than the script's, which they may not fit.
+    variations: Option<Vec<Variation>>,
 }
 
 impl Reader {
@@ -204,10 +228,17 @@ impl Reader {
     ) -> (Script, fix_it::Lines<'t>) {
         let mut of_fix_it = fix_it::Lines::default();
         let mut vocabulary = Vocabulary::of(&script.setup);
+        let mut is_in_variation = false;
         for (at, words) in lines.iter().enumerate() {
             let section = section(words.peek_text());
             if words.translates().is_some() {
                 self.report(words.fail(ErrorKind::Follows { line: "say" }));
+                continue;
+            }
+            is_in_variation =
+                words.peek_text() == "vary" || is_in_variation && words.peek_text() == "with";
+            if is_in_variation {
+                self.vary(words, &script);
                 continue;
             }
             let is_of_fix_it = of_fix_it.take(words, &vocabulary);
@@ -263,7 +294,22 @@ impl Reader {
                 self.reached = section;
             }
         }
+        self.earlier_parts += script.task.parts.len();
         (script, of_fix_it)
+    }
+
+    /// Reads a `vary` line, or one of the `with` lines below it.
+    fn vary(&mut self, words: &Words<'_>, script: &Script) {
+        let Some(mut variations) = self.variations.take() else { return };
+        match (words.peek_text(), script.task.parts.len().checked_sub(1), variations.last_mut()) {
+            ("vary", None, _) => self.report(words.fail(ErrorKind::Follows { line: "say" })),
+            ("vary", Some(part), _) => {
+                variations.push(Variation::of(script, self.earlier_parts + part, self.text(words)));
+            }
+            (.., Some(last)) => _ = self.note(last.change(words.clone())),
+            (.., None) => {}
+        }
+        self.variations = Some(variations);
     }
 }
 

@@ -38,9 +38,9 @@ pub(super) struct Words<'t> {
 }
 
 /// The first words of lines that are texts. Those of `LONG` may go on below.
-const TEXTS: [&str; 14] = [
+const TEXTS: [&str; 15] = [
     "title", "teaser", "task", "say", "slide", "try", "note", "ask", "choice", "right", "given",
-    "because", "goal", "fix",
+    "because", "goal", "fix", "vary",
 ];
 const LONG: [&str; 8] = ["say", "slide", "try", "note", "given", "because", "zh", "en"];
 

@@ -153,7 +153,9 @@ fn in_chinese(kind: &ErrorKind) -> String {
             let kind = named(*name);
             let nearest = nearest.as_ref();
             let near = nearest.map(|near| fill("是不是想写“{}”？", &[near])).unwrap_or_default();
-            let pattern = if known.is_empty() {
+            let pattern = if nearest.is_some() && *name == Name::Protocol {
+                "没有叫“{}”的{}。{}"
+            } else if known.is_empty() {
                 "没有叫“{}”的{}。{}这里没有可用的{}，请删去这一行。"
             } else {
                 "没有叫“{}”的{}。{}可用的{}有：{}。"

@@ -2,7 +2,7 @@
 
 use super::LessonState;
 use super::your_turn::does_harm;
-use crate::engine::script::{Change, Part};
+use crate::engine::script::{Change, Part, Variation};
 use crate::lessons::outcome::label;
 use crate::lessons::terms::FirstUses;
 use crate::words::terms::{self, Mention};
@@ -73,6 +73,17 @@ impl LessonState {
     pub fn notes(&self, lang: Lang) -> Vec<&str> {
         let part = self.part(self.at).filter(|_| !self.prologue);
         part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
+    }
+
+    /// Lists the runs with a change that a trainer can show at this part.
+    #[doc(hidden)]
+    pub fn variations(&self) -> Vec<&Variation> {
+        let part = self.pages.get(self.at).and_then(|page| page.part);
+        if self.prologue || self.is_at_fix() {
+            return Vec::new();
+        }
+        let all = self.variations.get_or_init(|| Variation::of_script(&self.lesson.source));
+        all.iter().filter(|variation| Some(variation.part) == part).collect()
     }
 
     /// Tells whether a later run, such as the cure's, begins at this part.

@@ -1,19 +1,22 @@
 //! Replays a student's solution. Only what the replay has done is named and printed, never the text that was sent.
-
-use std::collections::HashMap;
+//!
+//! A class's server and the page that collects homework share it.
 
 use serde::{Deserialize, Serialize};
 
-use crate::engine::fix::{Trial, same_run};
+use super::class::Both;
+use super::exercise::Work;
+use crate::engine::fix::same_run;
 use crate::engine::news::is_fault;
 use crate::engine::script::Fix;
+use crate::engine::script::fix_it::Expected;
 use crate::engine::{Move, Script, Timeline, Until, interference};
+use crate::ledger::Law;
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::{self, Lesson, break_it};
-use crate::page::class::Both;
 use crate::words::{Lang, Text, narrate};
 
-pub(super) const MOST_BYTES: usize = 4 << 10;
+pub(crate) const MOST_BYTES: usize = 4 << 10;
 /// Several times the length of any review's run.
 const MOST_STEPS: usize = 1_000;
 /// The faults that a group's name lists.
@@ -24,50 +27,51 @@ const MORE: Text = Text::new("more", "其他故障");
 
 /// A solution that has stood its replay.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Solution {
+pub(crate) struct Solution {
     /// The solution's faults or fix. Solutions with the same name are a group.
-    pub(super) name: Both,
+    pub(crate) name: Both,
     /// The script for the projector.
-    pub(super) run: String,
+    pub(crate) run: String,
 }
 
-#[derive(Default)]
-pub(super) struct Judge {
-    /// The answers by review and fix, so that each is searched once.
-    fixes: HashMap<(&'static str, String), Option<Solution>>,
-}
-
-impl Judge {
-    /// Judges a script that is to break the exercise's goal, or the name of a fix. `None`: it is no solution.
-    pub(super) fn judge(&mut self, exercise: Exercise, text: &str) -> Option<Solution> {
-        let review = lessons::find(exercise.review)?;
-        match exercise.kind {
-            ExerciseKind::Break => judge_run(review, text),
-            ExerciseKind::Fix => {
-                let fix = review.fix_it()?.fixes.into_iter().find(|fix| fix.name == text)?;
-                let known = self.fixes.entry((review.id, fix.name.clone()));
-                known.or_insert_with(|| judge_fix(review, &fix)).clone()
-            }
-        }
+/// Judges a script that is to break the exercise's goal, or the name of a fix. `None`: it is no solution.
+/// `works` tells whether a fix stands its attack.
+pub(crate) fn judge(
+    exercise: Exercise,
+    text: &str,
+    works: impl FnOnce(&Fix) -> bool,
+) -> Option<Solution> {
+    if text.is_empty() || text.len() > MOST_BYTES {
+        return None;
     }
-}
-
-fn judge_fix(review: &Lesson, fix: &Fix) -> Option<Solution> {
-    let setup = fix.setup(&review.script.setup);
-    let ruling = Trial::new(&review.script, &review.fix_it()?, &setup, false).finish();
-    let mut run = same_run(&review.script, &setup);
+    let review = lessons::find(exercise.review)?;
+    if exercise.kind == ExerciseKind::Break {
+        return judge_run(review, exercise.fix_it()?.goal.law, text);
+    }
+    let fix = exercise.fixes().iter().find(|fix| fix.name == text).filter(|fix| works(fix))?;
+    let mut run = same_run(&review.script, &fix.setup(&review.script.setup));
     run.seek(run.len());
     let name = Both::of(|lang| fix.title.say(lang).into());
-    ruling.grade().works().then(|| Solution { name, run: Script::of(&run, "").to_string() })
+    Some(Solution { name, run: Script::of(&run, "").to_string() })
 }
 
-fn judge_run(review: &Lesson, text: &str) -> Option<Solution> {
+/// Judges without the search, which the page's own program lacks.
+pub(super) fn judge_on_page(work: &Work) -> Option<Solution> {
+    judge(Exercise::with_id(&work.exercise)?, &work.solution, is_known_to_work)
+}
+
+/// Takes the answer of a built-in fix from its script. A test holds each against the search.
+pub(crate) fn is_known_to_work(fix: &Fix) -> bool {
+    matches!(fix.expected, Some(Expected::Holds | Expected::Remains))
+}
+
+fn judge_run(review: &Lesson, goal: Law, text: &str) -> Option<Solution> {
     let mut run = break_it::healthy(&review.script.setup, &review.script.rules);
     run.limit(MOST_STEPS);
     for one in read_moves(&run, text)? {
         run.make(&one).ok()?;
     }
-    let script = break_it::solution(&run, review.fix_it()?.goal.law)?;
+    let script = break_it::solution(&run, goal)?;
     Some(Solution { name: name_faults(&run), run: script })
 }
 

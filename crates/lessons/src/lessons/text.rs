@@ -1,0 +1,63 @@
+//! Slides of plain text: somebody's own lesson that has a title and texts, and no run.
+
+use super::Lesson;
+use crate::engine::Script;
+use crate::engine::script::words;
+
+/// Writes the script of one slide. Each line of `text` becomes a paragraph.
+pub fn script(title: &str, text: &str) -> String {
+    let title = title.split_whitespace().collect::<Vec<_>>().join(" ");
+    let paragraphs = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    let paragraphs: Vec<_> = paragraphs.map(|line| format!("    {line}\n")).collect();
+    format!("title {title}\nsay\n{}", paragraphs.join("\n"))
+}
+
+/// Reads a script that has no `run` line, if it only tells. It gets a protocol that nobody sees.
+pub(super) fn read(source: &str) -> Option<(Script, Vec<Script>)> {
+    let begins_part = |line: &&str| words(line).first().is_some_and(|word| word.starts_with("say"));
+    let head: usize =
+        source.split_inclusive('\n').take_while(|line| !begins_part(line)).map(str::len).sum();
+    let script =
+        Script::parse(&format!("{}run lock/none\n{}", &source[..head], &source[head..])).ok()?;
+    is_text(&script).then(|| (script, Vec::new()))
+}
+
+fn is_text(script: &Script) -> bool {
+    let Script { task, rules, moves, setup, .. } = script;
+    let only_tells =
+        task.parts.iter().all(|part| part.question.is_none() && part.exercise.is_empty());
+    let has_no_run =
+        rules.is_empty() && moves.is_empty() && task.cure.is_none() && setup.entry.id == "none";
+    has_no_run && only_tells && !task.parts.is_empty()
+}
+
+impl Lesson {
+    /// Tells whether it is only slides of text.
+    #[doc(hidden)]
+    pub fn is_text(&self) -> bool {
+        self.is_own() && is_text(&self.script)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::words::Lang;
+
+    #[test]
+    fn a_slide_keeps_its_text_also_where_that_reads_like_a_script() {
+        let text = "run the #1 drill\nzh 你好\nthen run lock/none\nprogram\n<b>x</b>";
+        let lesson = Lesson::new("", script(" Our\nday ", text)).unwrap();
+        assert!(lesson.is_text());
+        assert_eq!(
+            (lesson.title(Lang::En), lesson.script.task.parts[0].text.say(Lang::En)),
+            ("Our day", text)
+        );
+    }
+
+    #[test]
+    fn a_script_that_does_more_than_tell_needs_its_run() {
+        let errors = Lesson::new("", "title So\nsay One.\ncrash bank\n").unwrap_err();
+        assert!(errors.to_string().contains("run"), "{errors}");
+    }
+}

@@ -1,0 +1,54 @@
+//! The countdown of an exercise, a break or the work in pairs.
+
+use serde::{Deserialize, Serialize};
+
+use crate::page::state::State;
+
+const MINUTE_MS: u64 = 60_000;
+/// A slide that comes back so long after its time is up begins again.
+const STALE_MS: u64 = 10 * MINUTE_MS;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Countdown {
+    /// Tells the slides apart, so that a look at another one does not start it again.
+    slide: String,
+    /// In the browser's time.
+    pub(super) ends_ms: u64,
+}
+
+impl State {
+    /// Returns the name and the minutes of the slide, if it counts down.
+    fn timed_slide(&self) -> Option<(String, usize)> {
+        let slide = self.slide().filter(|slide| slide.counts_down())?;
+        let name = format!("{} {} {}", self.teach.exercises.round, self.route(), slide.title().en);
+        Some((name, self.course().slide_minutes(slide)))
+    }
+
+    pub(super) fn countdown(&self) -> Option<&Countdown> {
+        let (slide, _) = self.timed_slide()?;
+        self.teach.countdown.as_ref().filter(|countdown| countdown.slide == slide)
+    }
+
+    /// Starts the countdown of a slide that has just come. `has_turned`: the last message has changed the slide.
+    pub(crate) fn start_countdown(&mut self, has_turned: bool) {
+        let now_ms = self.playback.now_ms as u64;
+        let goes_on = |running: &Countdown| !has_turned || now_ms < running.ends_ms + STALE_MS;
+        if let Some((slide, minutes)) = self.timed_slide()
+            && !self.countdown().is_some_and(goes_on)
+        {
+            let ends_ms = now_ms + minutes as u64 * MINUTE_MS;
+            self.teach.countdown = Some(Countdown { slide, ends_ms });
+        }
+    }
+
+    /// Gives the class a minute more, or takes one.
+    pub(super) fn shift_countdown(&mut self, is_longer: bool) {
+        let now_ms = self.playback.now_ms as u64;
+        if let Some(Countdown { ends_ms, .. }) = &mut self.teach.countdown {
+            *ends_ms = match is_longer {
+                true => now_ms.max(*ends_ms) + MINUTE_MS,
+                false => ends_ms.saturating_sub(MINUTE_MS).max(now_ms),
+            };
+        }
+    }
+}

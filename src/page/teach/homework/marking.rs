@@ -1,0 +1,264 @@
+//! The trainer's side of homework: the exercises that are set, and a row for each hand-in.
+
+use serde::{Deserialize, Serialize};
+
+use super::Homework;
+use super::code::{Damaged, read_all};
+use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::lessons::find;
+use crate::page::scripts;
+use crate::page::state::State;
+use crate::page::teach::exercise::Work;
+use crate::page::teach::judge::{Solution, judge_on_page};
+use crate::page::teach::results::line;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
+
+/// As many as a class has phones.
+pub(super) const MOST_HAND_INS: usize = 500;
+/// So many are judged between two drawings of the page.
+const AT_ONCE: usize = 10;
+
+pub(super) const NAME: Text = Text::new("Name", "姓名");
+pub(super) const SOLVED: Text = Text::new("Solved", "完成");
+const UNNAMED: Text = Text::new("without a name", "未署名");
+const DAMAGED: Text = Text::new(
+    "Code {} is cut off or changed. Ask for it again, or for the file.",
+    "第 {} 份作业码不完整或被改动过。请让对方重发，或改交文件。",
+);
+const NO_CODE: Text = Text::new(
+    "There is no code in it. A code begins with “FAULTLINE1(”.",
+    "里面没有作业码。作业码以“FAULTLINE1(”开头。",
+);
+const PASTED: Text = Text::new("The pasted text", "粘贴的文本");
+const FULL: Text = Text::new(
+    "The table is full, at {} hand-ins. Save it as CSV, clear it, and add the rest.",
+    "表格已满（{} 份）。请先保存为 CSV，清空后再添加其余的。",
+);
+const NOT_SOLVED: Text = Text::new("not solved", "未完成");
+const REFUSED: Text =
+    Text::new("claimed, but its run does not count", "自称完成，但运行结果不算数");
+const HINTS: Text = Text::new("hints", "提示次数");
+const FIRST_PICK: Text = Text::new("first pick", "最先选的");
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Marking {
+    /// The ids of the exercises that are set.
+    pub(super) tasks: Vec<String>,
+    /// The hand-ins. Those beyond the marks wait for the judge.
+    hand_ins: Vec<Homework>,
+    /// For each judged hand-in, the solutions that count, by the ids of their exercises.
+    #[serde(skip)]
+    marks: Vec<Vec<(String, Solution)>>,
+    pub(super) troubles: Vec<Trouble>,
+}
+
+/// A text or a code that gave no row. Each names its file first, or is empty there.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) enum Trouble {
+    NoCode(String),
+    /// The code's number in that text, and its name.
+    Damaged(String, usize, String),
+    Full,
+}
+
+/// A student's result in one exercise.
+pub(super) struct Mark<'a> {
+    pub(super) exercise: Exercise,
+    work: Option<&'a Work>,
+    pub(super) solution: Option<&'a Solution>,
+}
+
+impl Marking {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Marking::default()
+    }
+
+    pub(super) fn set(&mut self, exercises: &[Exercise], is_set: bool) {
+        let stays = |exercise: &Exercise| {
+            if exercises.contains(exercise) { is_set } else { self.tasks.contains(&exercise.id()) }
+        };
+        self.tasks = Exercise::all().filter(stays).map(Exercise::id).collect();
+    }
+
+    pub(super) fn forget(&mut self) {
+        *self = Marking { tasks: std::mem::take(&mut self.tasks), ..Marking::default() };
+    }
+
+    /// Takes in the codes of a text. One that is there already, as in a quoted mail, adds nothing.
+    pub(super) fn collect(&mut self, file: &str, text: &str) {
+        let codes = read_all(text);
+        if codes.is_empty() {
+            self.complain(Trouble::NoCode(file.into()));
+        }
+        for (number, code) in (1..).zip(codes) {
+            match code {
+                Ok(hand_in) => self.add(hand_in),
+                Err(Damaged(name)) => self.complain(Trouble::Damaged(file.into(), number, name)),
+            }
+        }
+    }
+
+    fn add(&mut self, hand_in: Homework) {
+        if self.hand_ins.contains(&hand_in) {
+            return;
+        }
+        if self.hand_ins.len() == MOST_HAND_INS {
+            return self.complain(Trouble::Full);
+        }
+        self.hand_ins.push(hand_in);
+    }
+
+    fn complain(&mut self, trouble: Trouble) {
+        if !self.troubles.contains(&trouble) && self.troubles.len() < MOST_HAND_INS {
+            self.troubles.push(trouble);
+        }
+    }
+
+    /// Adds what another tab has set and collected since `base`.
+    pub(crate) fn merge(&mut self, base: &Marking, theirs: &Marking) {
+        if self.tasks == base.tasks {
+            self.tasks.clone_from(&theirs.tasks);
+        }
+        let new = theirs.hand_ins.iter().filter(|hand_in| !base.hand_ins.contains(hand_in));
+        new.cloned().for_each(|hand_in| self.add(hand_in));
+    }
+
+    /// Counts the hand-ins that wait for the judge.
+    pub(super) fn waiting(&self) -> usize {
+        self.hand_ins.len() - self.marks.len()
+    }
+
+    pub(super) fn judge_some(&mut self) {
+        for hand_in in self.hand_ins.iter().skip(self.marks.len()).take(AT_ONCE) {
+            // However much a code holds, each exercise is replayed once.
+            let work = Exercise::all().filter_map(|exercise| hand_in.work_on(&exercise.id()));
+            let judged =
+                work.filter_map(|work| Some((work.exercise.clone(), judge_on_page(work)?)));
+            self.marks.push(judged.collect());
+        }
+    }
+
+    /// Lists the exercises that are set, or that a hand-in was given.
+    pub(super) fn columns(&self) -> Vec<Exercise> {
+        let all = self.hand_ins.iter().flat_map(|hand_in| &hand_in.tasks).chain(&self.tasks);
+        Exercise::all()
+            .filter(|exercise| {
+                let id = exercise.id();
+                all.clone().any(|task| *task == id)
+            })
+            .collect()
+    }
+
+    /// Lists the judged hand-ins: the name, and a mark for each column.
+    pub(super) fn rows(&self, lang: Lang) -> Vec<(&str, Vec<Mark<'_>>)> {
+        let columns = self.columns();
+        let mut rows = Vec::new();
+        for (hand_in, solutions) in self.hand_ins.iter().zip(&self.marks) {
+            let marks = columns.iter().map(|&exercise| {
+                let id = exercise.id();
+                let solution = solutions.iter().find(|(solved, _)| *solved == id);
+                Mark {
+                    exercise,
+                    work: hand_in.work_on(&id),
+                    solution: solution.map(|(_, one)| one),
+                }
+            });
+            let name = if hand_in.name.is_empty() { UNNAMED.say(lang) } else { &hand_in.name };
+            rows.push((name, marks.collect()));
+        }
+        rows
+    }
+
+    /// Writes the name and the number solved, and for each exercise 1 or 0, the solution, and the hints or the first pick.
+    pub(super) fn csv(&self, lang: Lang) -> String {
+        let mut head = vec![NAME.say(lang).to_owned(), SOLVED.say(lang).to_owned()];
+        for exercise in self.columns() {
+            let title = exercise.title(lang);
+            let details = [Text::new("solution", "解法"), effort(exercise)];
+            head.push(title.clone());
+            head.extend(details.map(|detail| format!("{title} ({})", detail.say(lang))));
+        }
+        let mut text = String::from('\u{feff}') + &line(&head);
+        for (name, marks) in self.rows(lang) {
+            let mut row = vec![name.to_owned(), solved(&marks).to_string()];
+            for mark in &marks {
+                let counts = u8::from(mark.solution.is_some()).to_string();
+                row.extend([counts, mark.outcome(lang).to_owned(), mark.effort(lang)]);
+            }
+            text += &line(&row);
+        }
+        text
+    }
+}
+
+pub(super) fn solved(marks: &[Mark<'_>]) -> usize {
+    marks.iter().filter(|mark| mark.solution.is_some()).count()
+}
+
+fn effort(exercise: Exercise) -> Text {
+    if exercise.kind == ExerciseKind::Break { HINTS } else { FIRST_PICK }
+}
+
+impl Mark<'_> {
+    /// Names the solution's faults or fix, or says why there is none.
+    pub(super) fn outcome(&self, lang: Lang) -> &str {
+        match self.solution {
+            Some(solution) => solution.name.say(lang),
+            None if self.work.is_some_and(|work| !work.solution.is_empty()) => REFUSED.say(lang),
+            None => NOT_SOLVED.say(lang),
+        }
+    }
+
+    /// Returns the number of hints, or the title of the first pick. It is empty if the exercise was not begun.
+    fn effort(&self, lang: Lang) -> String {
+        let Some(work) = self.work else { return String::new() };
+        match self.exercise.kind {
+            ExerciseKind::Break => work.hints.to_string(),
+            ExerciseKind::Fix => {
+                let fix = self.exercise.fixes().iter().find(|fix| fix.name == work.first_pick);
+                fix.map(|fix| fix.title.say(lang).to_owned()).unwrap_or_default()
+            }
+        }
+    }
+
+    /// Tells of hints, and of a first pick that is not the solution.
+    pub(super) fn remark(&self, lang: Lang) -> Option<String> {
+        let told = self.effort(lang);
+        let is_news = !["", "0", self.outcome(lang)].contains(&told.as_str());
+        is_news.then(|| labelled(lang, effort(self.exercise).say(lang), &told))
+    }
+}
+
+impl Trouble {
+    pub(super) fn say(&self, lang: Lang) -> String {
+        let (names, text) = match self {
+            Trouble::Full => return fill(FULL.say(lang), &[MOST_HAND_INS.to_string()]),
+            Trouble::NoCode(file) => (["", file], NO_CODE.say(lang).into()),
+            Trouble::Damaged(file, number, name) => {
+                ([name.as_str(), file], fill(DAMAGED.say(lang), &[number.to_string()]))
+            }
+        };
+        let names: Vec<&str> = names.into_iter().filter(|name| !name.is_empty()).collect();
+        let subject = if names.is_empty() { PASTED.say(lang).into() } else { names.join(" · ") };
+        labelled(lang, &subject, &text)
+    }
+}
+
+impl State {
+    /// Opens the run that the judge has made of a solution.
+    pub(super) fn watch_hand_in(&mut self, row: usize, id: &str) {
+        let solutions = self.teach.marking.marks.get(row).into_iter().flatten();
+        let Some((_, solution)) = solutions.into_iter().find(|(solved, _)| solved == id) else {
+            return;
+        };
+        let review = Exercise::with_id(id).and_then(|exercise| find(exercise.review));
+        let title = review.map_or("", |review| review.title(self.lang));
+        if let Ok((run, _)) = scripts::open(self.lang, &format!("title {title}\n{}", solution.run))
+        {
+            self.make_way();
+            self.open(run);
+        }
+    }
+}

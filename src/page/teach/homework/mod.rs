@@ -1,0 +1,167 @@
+//! Homework without a server: a link sets exercises, a student's page notes solutions and writes them as a code, and
+//! the trainer's page replays the codes.
+
+mod code;
+pub(crate) mod marking;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+pub(crate) mod view;
+
+use serde::{Deserialize, Serialize};
+
+use super::exercise::Work;
+use super::judge;
+use crate::lessons::exercise::Exercise;
+use crate::page::place::{Place, Screen};
+use crate::page::route::Route;
+use crate::page::state::State;
+pub(crate) use code::has_code;
+
+/// A name is cut after so many characters.
+const LONGEST_NAME: usize = 80;
+
+/// A student's homework. A code holds the same, with only the work on its tasks.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Homework {
+    name: String,
+    /// The ids of the exercises of the link that was opened last.
+    tasks: Vec<String>,
+    /// It outlives the link, so a second homework costs nothing of the first.
+    work: Vec<Work>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) enum HomeworkMessage {
+    Name(String),
+    /// Add these exercises to the trainer's homework, or take them out.
+    Set(Vec<Exercise>, bool),
+    /// Take in the codes in a text. The first text names its file, or is empty.
+    Collect(String, String),
+    /// Judge some of the codes that wait.
+    Judge,
+    /// Play the solution in a row of the table, to the exercise with this id.
+    Watch(usize, String),
+    ForgetMarks,
+}
+
+impl Homework {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Homework::default()
+    }
+
+    fn exercises(&self) -> impl Iterator<Item = Exercise> {
+        self.tasks.iter().filter_map(|id| Exercise::with_id(id))
+    }
+
+    fn work_on(&self, id: &str) -> Option<&Work> {
+        self.work.iter().find(|work| work.exercise == id)
+    }
+
+    fn has_solved(&self, id: &str) -> bool {
+        self.work_on(id).is_some_and(|work| !work.solution.is_empty())
+    }
+
+    /// Notes work, unless that exercise is solved. The first pick stays, and no hint is taken back.
+    fn note(&mut self, mut work: Work) {
+        if self.has_solved(&work.exercise) {
+            return;
+        }
+        if let Some(old) = self.work.extract_if(.., |old| old.exercise == work.exercise).next() {
+            work.hints = work.hints.max(old.hints);
+            if !old.first_pick.is_empty() {
+                work.first_pick = old.first_pick;
+            }
+        }
+        self.work.push(work);
+    }
+
+    /// Adds what another tab has done since `base`.
+    pub(crate) fn merge(&mut self, base: &Homework, theirs: &Homework) {
+        if self.name == base.name {
+            self.name.clone_from(&theirs.name);
+        }
+        if self.tasks == base.tasks {
+            self.tasks.clone_from(&theirs.tasks);
+        }
+        theirs.work.iter().cloned().for_each(|work| self.note(work));
+    }
+}
+
+impl Route {
+    /// Returns the route to exercises as homework: `learn/homework/locks-break.balance-fix`.
+    pub(crate) fn homework(exercises: impl Iterator<Item = Exercise>) -> Route {
+        Route::Homework(exercises.map(short_name).collect::<Vec<_>>().join("."))
+    }
+}
+
+fn short_name(exercise: Exercise) -> String {
+    exercise.id().trim_start_matches("review-").replace('/', "-")
+}
+
+impl State {
+    pub(crate) fn shows_homework(&self) -> bool {
+        self.learn.shows_homework && self.screen == Screen { place: Place::Learn, is_home: true }
+    }
+
+    /// Returns the route to the student's homework, if there is one.
+    pub(crate) fn homework_route(&self) -> Option<Route> {
+        let homework = &self.learn.homework;
+        (!homework.tasks.is_empty()).then(|| Route::homework(homework.exercises()))
+    }
+
+    /// Returns the way back from a review that is a part of the homework.
+    pub(crate) fn back_to_homework(&self) -> Option<Route> {
+        let review = self.run().lecture()?.lesson().id;
+        let is_set = self.learn.homework.exercises().any(|exercise| exercise.review == review);
+        self.homework_route().filter(|_| is_set && self.screen.place == Place::Learn)
+    }
+
+    /// Opens the homework of a link. `None`: it names an exercise that does not exist.
+    pub(crate) fn open_homework(&mut self, names: &str) -> Option<()> {
+        let names: Vec<&str> = names.split('.').filter(|name| !name.is_empty()).collect();
+        let tasks = Exercise::all().filter(|exercise| names.contains(&&*short_name(*exercise)));
+        let tasks: Vec<Exercise> = tasks.collect();
+        let is_known = |name: &&str| tasks.iter().any(|task| short_name(*task) == *name);
+        if tasks.is_empty() || !names.iter().all(is_known) {
+            return None;
+        }
+        self.make_way();
+        self.go_home(Place::Learn);
+        self.learn.homework.tasks = tasks.into_iter().map(Exercise::id).collect();
+        self.learn.shows_homework = true;
+        Some(())
+    }
+
+    /// Tells whether the exercise on the screen is homework that is solved.
+    pub(crate) fn has_solved_homework(&self) -> bool {
+        self.exercise_work().is_some_and(|work| self.learn.homework.has_solved(&work.exercise))
+    }
+
+    /// Notes the work on the screen, if it is homework. A solution counts only if the trainer's page would take it.
+    pub(crate) fn note_homework(&mut self) {
+        if self.back_to_homework().is_none() {
+            return;
+        }
+        let Some(mut work) = self.exercise_work() else { return };
+        let homework = &mut self.learn.homework;
+        if !homework.tasks.contains(&work.exercise) || homework.has_solved(&work.exercise) {
+            return;
+        }
+        if judge::judge_on_page(&work).is_none() {
+            work.solution.clear();
+        }
+        homework.note(work);
+    }
+
+    pub(crate) fn in_homework(&mut self, message: HomeworkMessage) {
+        let marking = &mut self.teach.marking;
+        match message {
+            HomeworkMessage::Name(name) => self.learn.homework.name = name,
+            HomeworkMessage::Set(exercises, is_set) => marking.set(&exercises, is_set),
+            HomeworkMessage::Collect(file, text) => marking.collect(&file, &text),
+            HomeworkMessage::Judge => marking.judge_some(),
+            HomeworkMessage::Watch(row, exercise) => self.watch_hand_in(row, &exercise),
+            HomeworkMessage::ForgetMarks => marking.forget(),
+        }
+    }
+}

@@ -1,0 +1,189 @@
+use proptest::prelude::*;
+
+use super::code::{Damaged, read_all};
+use super::marking::{MOST_HAND_INS, Marking};
+use super::*;
+use crate::kernel::Span;
+use crate::lab::Runner;
+use crate::lessons::{self, LessonState};
+use crate::mutated::mutated;
+use crate::page::learn::fix::FixMessage;
+use crate::page::learn::review::ReviewMessage;
+use crate::page::message::Message;
+use crate::page::notice::Notice;
+use crate::page::saved;
+use crate::page::state::{Act, LabAct};
+use crate::words::Lang;
+
+const LINK: &str = "learn/homework/balance-fix.locks-break";
+const BREAK: &str = "review-locks/break";
+const FIX: &str = "review-balance/fix";
+
+fn follow(page: &mut State, address: &str) {
+    page.update(Message::Act(Act::Follow(address.into())));
+}
+
+fn student(name: &str) -> State {
+    let mut page = State::new(Lang::En, true);
+    follow(&mut page, LINK);
+    page.update(Message::Homework(HomeworkMessage::Name(name.into())));
+    page
+}
+
+fn break_it(page: &mut State) {
+    follow(page, &format!("learn/{BREAK}"));
+    for message in [ReviewMessage::Hint, ReviewMessage::Hint, ReviewMessage::GoToMoment] {
+        page.update(Message::Review(message));
+    }
+    let gesture =
+        page.run().lecture().unwrap().review.as_ref().unwrap().break_it.gesture.clone().unwrap();
+    for act in [Act::Give(gesture.instructions, gesture.lasts), Act::ToEnd] {
+        page.update(Message::Act(act));
+    }
+}
+
+fn pick(page: &mut State, nth: usize) {
+    follow(page, &format!("learn/{FIX}"));
+    page.update(Message::Fix(FixMessage::Choose(nth)));
+    let mut worker = Runner::default();
+    let mut report = worker.ask(page.fix_request().unwrap());
+    while worker.is_busy() {
+        report = worker.work(|| 0.0);
+    }
+    page.update(Message::Act(Act::Lab(LabAct::Answered(report.unwrap()))));
+}
+
+fn collected(texts: &[(&str, &str)]) -> Marking {
+    let mut marking = Marking::default();
+    texts.iter().for_each(|(file, text)| marking.collect(file, text));
+    while marking.waiting() > 0 {
+        marking.judge_some();
+    }
+    marking
+}
+
+fn rows(marking: &Marking) -> Vec<String> {
+    marking.csv(Lang::En).lines().skip(1).map(|row| row.replace('"', "")).collect()
+}
+
+fn troubles(marking: &Marking) -> Vec<String> {
+    marking.troubles.iter().map(|trouble| trouble.say(Lang::En)).collect()
+}
+
+/// Makes a homework by following the hints of its one exercise.
+fn hinted(name: &str) -> Homework {
+    let review = LessonState::new(lessons::find("review-locks").unwrap().clone()).unwrap().review;
+    let task = review.unwrap().break_it;
+    let (mut run, gesture) = (task.moment.clone(), task.gesture.clone().unwrap());
+    run.give(Span::ZERO, &gesture.instructions[0], gesture.lasts).unwrap();
+    run.play_out();
+    let work =
+        Work { exercise: BREAK.into(), solution: task.solution(&run).unwrap(), ..Work::default() };
+    Homework { name: name.into(), tasks: vec![BREAK.into()], work: vec![work] }
+}
+
+#[test]
+fn a_students_runs_hints_and_first_pick_survive_a_reload_and_reach_the_table() {
+    let mut page = student("=王 <b>");
+    break_it(&mut page);
+    assert!(page.has_solved_homework());
+    pick(&mut page, 1);
+    let mut page = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
+    assert!(!page.has_solved_homework());
+    pick(&mut page, 2);
+    assert_eq!(page.back_to_homework().unwrap().to_string(), LINK);
+
+    let marking =
+        collected(&[("", &page.learn.homework.code()), ("", &student("B").learn.homework.code())]);
+    let solved =
+        "'=王 <b>,2,1,Run it at serializable,Move to MySQL, at read committed,1,crash database,2";
+    assert_eq!(rows(&marking), [solved, "B,0,0,not solved,,0,not solved,"]);
+}
+
+#[test]
+fn a_claim_without_a_run_that_meets_the_goal_does_not_count() {
+    let honest = hinted("A");
+    let (healthy, _) = honest.work[0].solution.split_once("crash").unwrap();
+    let other_protocol = honest.work[0].solution.replace("lock/pessimistic", "lock/none");
+    for (exercise, claim) in
+        [(BREAK, healthy), (BREAK, &other_protocol), (BREAK, "done"), (FIX, "mysql")]
+    {
+        let work =
+            vec![Work { exercise: exercise.into(), solution: claim.into(), ..Work::default() }];
+        let code = Homework { name: "A".into(), tasks: vec![exercise.into()], work }.code();
+        assert!(
+            rows(&collected(&[("", &code)]))[0]
+                .starts_with("A,0,0,claimed, but its run does not count")
+        );
+    }
+}
+
+#[test]
+fn a_code_survives_chat_and_mail() {
+    let homework = hinted("Zoë (2b)");
+    let code = homework.code();
+    let one_line: Vec<char> = code.replace('\n', "").chars().collect();
+    let rewrapped: Vec<String> = one_line.chunks(7).map(String::from_iter).collect();
+    for sent in [
+        format!("Hello (again),\r\n\r\n> > {}\r\nRegards", code.replace('\n', "\r\n> > ")),
+        format!("“{}”", code.replace('\n', "\u{a0}")),
+        format!("```\n{code}```"),
+        rewrapped.join("=\n| \u{200b}"),
+    ] {
+        assert_eq!(read_all(&sent), [Ok(homework.clone())], "{sent}");
+    }
+}
+
+#[test]
+fn a_damaged_code_is_named_and_costs_the_others_nothing() {
+    let codes = ["A", "B", "C", "D"].map(|name| hinted(name).code());
+    let (cut, changed) =
+        (&codes[1][..200], codes[2].replacen('\n', "\nAAAA", 9).replacen("AAAA", "", 1));
+    let mail = [&codes[0], cut, &changed, &codes[3], &codes[0]].concat();
+    let marking = collected(&[("mail.txt", &mail), ("photo.png", "\u{fffd}PNG")]);
+    assert_eq!(rows(&marking), ["A,1,1,crash database,0", "D,1,1,crash database,0"]);
+    let told = troubles(&marking);
+    assert!(
+        told[0].starts_with("B · mail.txt: Code 2 is cut off")
+            && told[1].starts_with("C · mail.txt: Code 3")
+    );
+    assert!(told[2].starts_with("photo.png: There is no code"), "{told:?}");
+    assert_eq!(read_all("FAULTLINE1("), [Err(Damaged(String::new()))]);
+}
+
+#[test]
+fn the_table_says_when_it_is_full() {
+    let codes = (0..=MOST_HAND_INS)
+        .map(|nth| Homework { name: nth.to_string(), ..Homework::default() }.code());
+    let marking = collected(&[("", &codes.collect::<String>())]);
+    assert_eq!(rows(&marking).len(), MOST_HAND_INS);
+    assert!(troubles(&marking)[0].starts_with("The table is full"));
+}
+
+#[test]
+fn two_tabs_lose_none_of_each_others_solutions() {
+    let (mut one, mut other) = (student("A"), student("A"));
+    let before = saved::save(&one);
+    break_it(&mut one);
+    pick(&mut other, 0);
+    let both = saved::merge(&before, &saved::save(&other), &saved::save(&one));
+    let homework = saved::restore(&both, State::new(Lang::En, true)).unwrap().learn.homework;
+    assert!(homework.has_solved(BREAK) && homework.has_solved(FIX));
+}
+
+#[test]
+fn a_link_that_is_cut_off_says_so_and_keeps_the_homework() {
+    let mut page = student("A");
+    follow(&mut page, &LINK[..LINK.len() - 2]);
+    assert!(matches!(page.notice, Some(Notice::Link(_))));
+    assert_eq!(page.homework_route().unwrap().to_string(), LINK);
+}
+
+proptest! {
+    #[test]
+    fn no_text_causes_a_panic_and_a_changed_code_is_never_taken(text in mutated(&hinted("A").code())) {
+        for homework in read_all(&text).into_iter().flatten() {
+            prop_assert_eq!((homework.name.as_str(), homework.work.len()), ("A", 1));
+        }
+    }
+}

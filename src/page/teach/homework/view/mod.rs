@@ -1,0 +1,8 @@
+//! The two screens of homework.
+
+pub(crate) mod student;
+pub(crate) mod trainer;
+
+use crate::words::Text;
+
+pub(crate) const TITLE: Text = Text::new("Homework", "作业");

@@ -1,0 +1,106 @@
+//! A student's homework: its exercises, and the code to hand in.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::TITLE;
+use crate::lessons::exercise::Exercise;
+use crate::page::message::Message;
+use crate::page::place::Place;
+use crate::page::route::Route;
+use crate::page::state::State;
+use crate::page::teach::homework::{Homework, HomeworkMessage, LONGEST_NAME};
+use crate::page::view::context::{Link, use_lang, use_send};
+use crate::page::view::crumb::{ALL_LESSONS, way_back};
+use crate::page::view::download::download;
+use crate::page::view::share::Copied;
+use crate::words::Text;
+use crate::words::text::{fill, labelled};
+
+pub(crate) const BACK: Text = Text::new("Back to the homework", "回到作业");
+const COUNTS: Text = Text::new("That counts. Back to the homework", "已计入。回到作业");
+const LEAD: Text = Text::new(
+    "Solve each exercise in the simulator. This browser keeps your work, so you can stop and come back.",
+    "在模拟器里完成每道练习。进度保存在这个浏览器里，可以随时停下，之后再接着做。",
+);
+const SOLVED: Text = Text::new("solved", "已完成");
+const OPEN: Text = Text::new("not solved yet", "还没完成");
+const SO_FAR: Text = Text::new("{} of {} solved", "已完成 {}/{}");
+const HAND_IN: Text = Text::new("Hand it in", "交作业");
+const HOW: Text = Text::new(
+    "Enter your name, and send the code or the file to your trainer. It has your runs, hints and first picks.",
+    "填上姓名，再把作业码或文件发给讲师。里面有你的运行、用过的提示和最先选的方案。",
+);
+const YOUR_NAME: Text = Text::new("Your name", "你的姓名");
+const CODE: Text = Text::new("Your code", "作业码");
+const COPY: Text = Text::new("Copy the code", "复制作业码");
+const SAVE: Text = Text::new("Save as a file", "保存为文件");
+
+pub(crate) fn screen(state: &State) -> Html {
+    html! { <Student homework={state.learn.homework.clone()} /> }
+}
+
+fn progress(homework: &Homework, lang: crate::words::Lang) -> String {
+    let solved = homework.tasks.iter().filter(|id| homework.has_solved(id)).count();
+    fill(SO_FAR.say(lang), &[solved.to_string(), homework.tasks.len().to_string()])
+}
+
+/// Draws the map's link to the homework, if there is one.
+pub(crate) fn reminder(state: &State) -> Option<Html> {
+    let (to, lang) = (state.homework_route()?, state.lang);
+    let text = labelled(lang, TITLE.say(lang), &progress(&state.learn.homework, lang));
+    Some(html! { <p class="homework-link"><Link {to}>{ text }</Link></p> })
+}
+
+/// Says in a review that its solution counts, and leads back.
+pub(crate) fn receipt(state: &State) -> Option<Html> {
+    let to = state.back_to_homework().filter(|_| state.has_solved_homework())?;
+    Some(
+        html! { <p class="homework-link"><Link {to}>{ "✓ " }{ COUNTS.say(state.lang) }</Link></p> },
+    )
+}
+
+#[derive(Properties, PartialEq)]
+struct StudentProps {
+    homework: Homework,
+}
+
+#[component]
+fn Student(StudentProps { homework }: &StudentProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let task = |exercise: Exercise| {
+        let is_solved = homework.has_solved(&exercise.id());
+        Some(html! {
+            <li class={is_solved.then_some("solved")}>
+                <Link to={Route::parse(&exercise.link())?} class="hub-card">
+                    <b>{ exercise.title(lang) }</b><span>{ if is_solved { SOLVED } else { OPEN }.say(lang) }</span>
+                </Link>
+            </li>
+        })
+    };
+    let oninput = send.reform(|event: InputEvent| {
+        let name = event.target_unchecked_into::<HtmlInputElement>().value();
+        Message::Homework(HomeworkMessage::Name(name))
+    });
+    let name = homework.name.trim();
+    html! {
+        <div class="hub homework">
+            { way_back(Route::Home(Place::Learn), ALL_LESSONS.say(lang)) }
+            <h2>{ labelled(lang, TITLE.say(lang), &progress(homework, lang)) }</h2>
+            <p>{ LEAD.say(lang) }</p>
+            <ul>{ for homework.exercises().filter_map(task) }</ul>
+            <section class="hub-card">
+                <h3>{ HAND_IN.say(lang) }</h3>
+                <p>{ HOW.say(lang) }</p>
+                <label class="field">
+                    <span>{ YOUR_NAME.say(lang) }</span>
+                    <input type="text" autocomplete="name" maxlength={LONGEST_NAME.to_string()} value={homework.name.clone()} {oninput} />
+                </label>
+                if !name.is_empty() {
+                    <Copied key={homework.code()} id="homework-code" title={CODE.say(lang)} button={COPY.say(lang)} text={homework.code()} />
+                }
+                if !name.is_empty() { { download(SAVE.say(lang), format!("{} - {name}.txt", TITLE.say(lang)), &homework.code()) } }
+            </section>
+        </div>
+    }
+}

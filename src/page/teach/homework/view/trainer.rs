@@ -1,0 +1,185 @@
+//! The trainer's homework: the choice of exercises, their link, the place for hand-ins, and the table.
+
+use gloo::events::EventListener;
+use js_sys::Array;
+use wasm_bindgen::JsCast;
+use web_sys::{CustomEvent, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use crate::lessons::chapters::{CHAPTERS, Chapter};
+use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::page::message::Message;
+use crate::page::route::Route;
+use crate::page::teach::homework::HomeworkMessage;
+use crate::page::teach::homework::marking::{Mark, Marking, NAME, SOLVED, solved};
+use crate::page::teach::view::class::{link_for_others, links_are_local};
+use crate::page::teach::view::own_lessons::read_files;
+use crate::page::view::busy;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::download::download;
+use crate::page::view::share::{COPY_OF, Copied, LOCAL};
+use crate::page::view::storage_warning::StorageWarning;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text};
+
+const SET: Text = Text::new("Set it", "布置");
+const PICK: Text = Text::new(
+    "Tick a chapter’s review, or one of its two exercises. Students work alone, and need no server.",
+    "勾选某一章的复习，或其中一道练习。学员各自完成，不需要服务器。",
+);
+const LINK: Text = Text::new("Link to the homework", "作业链接");
+const COLLECT: Text = Text::new("Collect it", "收作业");
+const NO_EXAM: Text = Text::new(
+    "Each run is replayed, and counts only if it meets the goal. But runs can be copied, so this is no exam.",
+    "每次运行都会重放，达到目标才算数。但运行可以互相抄，所以它不能当考试用。",
+);
+const PASTE: Text = Text::new(
+    "Paste codes here, with any text around them",
+    "把作业码粘贴到这里，夹杂其他文字也没关系",
+);
+const DROP: Text = Text::new("Drop files here, or choose them", "把文件拖到这里，或点击选择");
+const JUDGING: Text = Text::new("Replaying: {} to go…", "正在重放，还剩 {} 份……");
+const HAND_INS: Text = Text::new("Hand-ins", "已交的作业");
+const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
+const REMEDY: Text = Text::new("Save the table as CSV.", "请把表格保存为 CSV。");
+const FORGET: Text = Text::new("Clear the table", "清空表格");
+
+/// The id of the field for files, and the name of the event in which static/files.js hands each over.
+const FILES: &str = "hand-in-files";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct TrainerProps {
+    pub(crate) marking: Marking,
+}
+
+#[component]
+pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    use_effect_with((marking.waiting(), send.clone()), |(waiting, send)| {
+        let send = send.clone();
+        let judge = move || send.emit(Message::Homework(HomeworkMessage::Judge));
+        let timer = (*waiting > 0).then(|| busy::draw_after(0, judge));
+        move || drop(timer)
+    });
+    use_effect_with(send.clone(), |send| {
+        let send = send.clone();
+        let files = EventListener::new(&gloo::utils::window(), FILES, move |event| {
+            let Some(event) = event.dyn_ref::<CustomEvent>() else { return };
+            let detail: Array = event.detail().unchecked_into();
+            let [file, text] = [0, 1].map(|nth| detail.get(nth).as_string().unwrap_or_default());
+            send.emit(Message::Homework(HomeworkMessage::Collect(file, text)));
+        });
+        move || drop(files)
+    });
+    let send = send.reform(Message::Homework);
+    let collect = send.clone();
+    let paste = Callback::from(move |event: InputEvent| {
+        // A key adds one character, which is no hand-in yet.
+        if event.input_type().starts_with("delete")
+            || event.data().is_some_and(|typed| typed.chars().count() == 1)
+        {
+            return;
+        }
+        let area: HtmlTextAreaElement = event.target_unchecked_into();
+        let text = area.value();
+        area.set_value("");
+        collect.emit(HomeworkMessage::Collect(String::new(), text));
+    });
+    let exercises = marking.tasks.iter().filter_map(|id| Exercise::with_id(id));
+    let link = link_for_others(&Route::homework(exercises).to_string());
+    html! {
+        <div class="marking">
+            <div class="hub-card">
+                <h3>{ SET.say(lang) }</h3>
+                <p>{ PICK.say(lang) }</p>
+                <ul>{ for CHAPTERS.iter().map(|chapter| choices(lang, marking, chapter, &send)) }</ul>
+                if !marking.tasks.is_empty() {
+                    <div class="share">
+                        <Copied id="homework-link" title={LINK.say(lang)} button={fill(COPY_OF.say(lang), &[LINK.say(lang)])} text={link} />
+                        if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
+                    </div>
+                }
+            </div>
+            <div class="hub-card">
+                <h3>{ COLLECT.say(lang) }</h3>
+                <p>{ NO_EXAM.say(lang) }</p>
+                <textarea aria-label={PASTE.say(lang)} placeholder={PASTE.say(lang)} oninput={paste} />
+                <label class="drop">{ DROP.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
+                <div role="status">
+                    if marking.waiting() > 0 { <p>{ fill(JUDGING.say(lang), &[marking.waiting().to_string()]) }</p> }
+                    for trouble in &marking.troubles { <p class="wrong">{ trouble.say(lang) }</p> }
+                </div>
+            </div>
+            { table(lang, marking, &send) }
+        </div>
+    }
+}
+
+/// Draws the boxes of a chapter: its whole review, and each exercise.
+fn choices(
+    lang: Lang,
+    marking: &Marking,
+    chapter: &Chapter,
+    send: &Callback<HomeworkMessage>,
+) -> Html {
+    let title = chapter.title.say(lang);
+    let tick = |text: &'static str, label: String, exercises: &[Exercise]| {
+        let checked = exercises.iter().all(|exercise| marking.tasks.contains(&exercise.id()));
+        let message = HomeworkMessage::Set(exercises.to_vec(), !checked);
+        html! {
+            <label><input type="checkbox" aria-label={label} {checked} onclick={send.reform(move |_| message.clone())} />{ text }</label>
+        }
+    };
+    let both = ExerciseKind::ALL.map(|kind| Exercise { kind, review: chapter.review() });
+    let one = |exercise: Exercise| {
+        let verb = exercise.kind.verb().say(lang);
+        tick(verb, labelled(lang, title, verb), &[exercise])
+    };
+    html! { <li>{ tick(title, title.into(), &both) }{ for both.map(one) }</li> }
+}
+
+fn table(lang: Lang, marking: &Marking, send: &Callback<HomeworkMessage>) -> Option<Html> {
+    let rows = marking.rows(lang);
+    let cell = |row: usize, mark: &Mark<'_>| {
+        let watch = HomeworkMessage::Watch(row, mark.exercise.id());
+        let outcome = mark.outcome(lang).to_owned();
+        html! {
+            <td>
+                if mark.solution.is_some() {
+                    <button type="button" class="link" onclick={send.reform(move |_| watch.clone())}>{ "✓ " }{ outcome }</button>
+                } else {
+                    { outcome }
+                }
+                if let Some(remark) = mark.remark(lang) { <small>{ remark }</small> }
+            </td>
+        }
+    };
+    let row = |(nth, (name, marks)): (usize, &(&str, Vec<Mark<'_>>))| {
+        html! {
+            <tr>
+                <th scope="row"><bdi>{ name.to_string() }</bdi></th>
+                <td>{ format!("{}/{}", solved(marks), marks.len()) }</td>
+                { for marks.iter().map(|mark| cell(nth, mark)) }
+            </tr>
+        }
+    };
+    let heads = [NAME, SOLVED].map(|head| head.say(lang).to_owned());
+    let heads =
+        heads.into_iter().chain(marking.columns().into_iter().map(|exercise| exercise.title(lang)));
+    (!rows.is_empty() || !marking.troubles.is_empty()).then(|| html! {
+        <div class="hub-card results marks">
+            <StorageWarning remedy={REMEDY} />
+            <div tabindex="0">
+                <table>
+                    <caption>{ labelled(lang, HAND_INS.say(lang), &rows.len().to_string()) }</caption>
+                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                    <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
+                </table>
+            </div>
+            <p class="buttons-row">
+                if marking.waiting() == 0 { { download(SAVE.say(lang), "faultline-homework.csv".into(), &marking.csv(lang)) } }
+                <button type="button" class="link" onclick={send.reform(|_| HomeworkMessage::ForgetMarks)}>{ FORGET.say(lang) }</button>
+            </p>
+        </div>
+    })
+}

@@ -1,0 +1,60 @@
+// Homework: from the trainer's link through three students' browsers into a CSV.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { breakTheLock, codeOf, doHomework } from "./classroom.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const device = (path, size) => site.open({ first: true, reducedMotion: "reduce", path, ...size });
+
+async function saved(page, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name }).click()]);
+  return readFileSync(await file.path());
+}
+
+test("three students hand in by mail, by file and by chat, and a code that was cut off costs them nothing", async () => {
+  const trainer = await device("#teach");
+  await trainer.page.locator(".marking li", { hasText: /lock/i }).getByRole("checkbox").first().check();
+  const { hash } = new URL(await trainer.page.getByLabel("Link to the homework", { exact: true }).inputValue());
+
+  const first = await device(hash, { width: 390, height: 664 });
+  await doHomework(first.page);
+  const mail = `Here it is.\n\n${(await codeOf(first.page, "=Student <b>1")).replaceAll(/^/gm, "> ")}`;
+  await assertAccessible(first.page, "a student's homework");
+  await first.close();
+
+  const second = await device(hash);
+  await second.page.getByRole("link", { name: /break it/i }).click();
+  await breakTheLock(second.page);
+  await second.page.getByRole("link", { name: "That counts. Back to the homework" }).click();
+  await second.page.reload();
+  await codeOf(second.page, "学员 2");
+  const file = await saved(second.page, "Save as a file");
+  await second.close();
+
+  const third = await device(hash);
+  const chat = (await codeOf(third.page, "Student 3")).replaceAll("\n", " ");
+  const cut = (await codeOf(third.page, "Student 4")).slice(0, 70);
+  await third.close();
+
+  const { page } = trainer;
+  await page.getByPlaceholder("Paste codes here").fill(mail);
+  await page.getByLabel("Drop files here").setInputFiles({ name: "homework.txt", mimeType: "text/plain", buffer: file });
+  await page.getByRole("row", { name: /学员 2 1\/2/ }).waitFor();
+  await page.getByPlaceholder("Paste codes here").fill(`${cut}\n${chat}`);
+  await expect(page.locator(".marking .wrong")).toHaveText(/Student 4.*cut off or changed/);
+  await page.reload();
+  await page.getByText("Hand-ins: 3").waitFor();
+  await assertAccessible(page, "the hand-ins");
+  const rows = String(await saved(page, "Save as CSV")).replaceAll('"', "").trimEnd().split("\r\n").slice(1);
+  assert.match(rows[0], /^'=Student <b>1,2,1,crash database,3,1,.*token from a sequence/);
+  assert.deepEqual(rows.slice(1), ["学员 2,1,1,crash database,3,0,not solved,", "Student 3,0,0,not solved,,0,not solved,"]);
+
+  await page.getByRole("button", { name: "✓ crash database" }).first().click();
+  await page.locator(".headline", { hasText: "charged twice" }).waitFor();
+  await trainer.close();
+});
