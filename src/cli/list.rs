@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use clap::builder::PossibleValuesParser;
+use clap::builder::{PossibleValue, PossibleValuesParser};
 use serde::Serialize;
 
-use super::{guess, write_json};
+use super::{guess, is_for_a_person, write_json};
 use crate::catalog::{self, ARENAS, Entry, Setup};
 use crate::protocols::settings::{Quantity, Range, Switch};
 use crate::words::Lang;
@@ -14,12 +14,18 @@ use crate::words::narrate::protocol_title;
 
 #[derive(Args)]
 pub(super) struct List {
-    /// List only this arena's protocols
-    #[arg(value_parser = PossibleValuesParser::new(ARENAS.iter().map(|arena| arena.id)))]
-    arena: Option<String>,
+    /// List only this arena, or one protocol such as `lock/redis` with its settings
+    #[arg(value_name = "ARENA|PROTOCOL", value_parser = names())]
+    name: Option<String>,
     /// Print JSON
     #[arg(long)]
     json: bool,
+}
+
+fn names() -> PossibleValuesParser {
+    let protocol = |entry| PossibleValue::new(&*guess::path(entry).leak()).hide(true);
+    let arenas = ARENAS.iter().map(|arena| PossibleValue::new(arena.id));
+    PossibleValuesParser::new(arenas.chain(catalog::all().map(protocol)))
 }
 
 /// `list --json` prints an array of these.
@@ -93,10 +99,16 @@ impl QuantityListing {
 
 impl List {
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        let is_wanted = |entry: &&Entry| self.arena.as_ref().is_none_or(|id| id == entry.arena.id);
+        let is_wanted = |entry: &&'static Entry| {
+            self.name
+                .as_ref()
+                .is_none_or(|name| name == entry.arena.id || *name == guess::path(entry))
+        };
         let listings: Vec<_> = catalog::all().filter(is_wanted).map(ProtocolListing::of).collect();
         if self.json {
             return write_json(out, &listings);
+        } else if listings.len() > 1 && is_for_a_person() {
+            return write_overview(out, &listings);
         }
         for (number, listing) in listings.iter().enumerate() {
             if number > 0 {
@@ -106,6 +118,19 @@ impl List {
         }
         Ok(())
     }
+}
+
+fn write_overview(out: &mut impl Write, listings: &[ProtocolListing]) -> io::Result<()> {
+    let path = |listing: &ProtocolListing| format!("{}/{}", listing.arena, listing.id);
+    let width = listings.iter().map(|listing| path(listing).len()).max().unwrap_or(0);
+    for listing in listings {
+        writeln!(out, "{:width$}  {}", path(listing), listing.title)?;
+    }
+    writeln!(
+        out,
+        "\nFor its settings, laws and built-in scripts: faultline list {}",
+        path(&listings[0])
+    )
 }
 
 fn write_protocol(out: &mut impl Write, listing: &ProtocolListing) -> io::Result<()> {

@@ -27,7 +27,7 @@ mod why;
 
 pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
 
-use std::io::{self, BufWriter, Write};
+use std::io::{self, BufWriter, IsTerminal, Write};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -48,9 +48,15 @@ Exit codes:
      broke, but a fault of the script never happened or the race in the SQL was not tested
   3  a search gave up or was stopped before it had an answer, or random runs found nothing";
 
-/// Real payment protocols over a simulated network.
+const EXAMPLES: &str = "\
+Examples:
+  faultline why the-lock-that-expired   explain how a built-in story ends in a double charge
+  faultline explore wallet.sql          find the races in your own SQL, in PostgreSQL and MySQL
+  faultline explore worker.py           find the faults that break your own worker in Python";
+
+/// Real payment protocols, and your own SQL or Python, over a simulated network.
 #[derive(Parser)]
-#[command(name = "faultline", version, about, propagate_version = true, after_help = EXIT_CODES)]
+#[command(name = "faultline", version, about, propagate_version = true, after_help = format!("{EXAMPLES}\n\n{EXIT_CODES}"))]
 struct CommandLine {
     #[command(subcommand)]
     command: Option<Command>,
@@ -60,13 +66,14 @@ struct CommandLine {
 enum Command {
     /// Open the page in your browser; the same as no command at all
     Open,
-    /// List the protocols with their settings, laws and scripts
+    /// List the protocols, or one protocol's settings, laws and scripts
     List(list::List),
     /// Print the code that each role of a protocol runs
     Code(code::Code),
     /// Run a script and print every step
+    #[command(after_help = text::LEGEND)]
     Run(run::Run),
-    /// Search all possible runs, within bounds, for one that breaks a law
+    /// Search all runs of a protocol, or of your own SQL or Python, for one that breaks a law
     Explore(Box<explore::Explore>),
     /// Compare two scripts, or one script under two settings
     Compare(compare::Compare),
@@ -168,6 +175,11 @@ fn listen(port: u16, json: bool, sentence: &str) -> io::Result<TcpListener> {
     }
     out.flush()?;
     Ok(listener)
+}
+
+/// Tells whether a person reads the output. What goes into a pipe or a file keeps its form for programs.
+fn is_for_a_person() -> bool {
+    io::stdout().is_terminal()
 }
 
 fn language(tag: &str) -> Result<Lang, String> {

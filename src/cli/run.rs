@@ -8,7 +8,7 @@ use super::fixes::FixesReport;
 use super::real_python::PythonOption;
 use super::report::RunReport;
 use super::source::{Changes, Source, complain_of, refusal};
-use super::{Outcome, complain, language, text, write_json};
+use super::{Outcome, complain, is_for_a_person, language, text, write_json};
 use crate::engine::program::last_exception;
 use crate::engine::script::{LawReport, Performance, Script, judge};
 use crate::ledger::Verdict;
@@ -94,6 +94,34 @@ impl Show {
         }
     }
 
+    /// Says how the run ends, in a sentence.
+    fn conclusion(&self) -> String {
+        let laws = judge(&self.performance.timeline);
+        let broken = laws.iter().filter_map(|report| Some((report.broken_at?, report.law)));
+        let open = laws.iter().find(|report| report.verdict != Verdict::Holds);
+        match (self.outcome(), broken.min_by_key(|(step, _)| *step), open) {
+            (_, Some((step, law)), _) => format!(
+                "Step {step} breaks the law “{}”. For the steps that led to it, write `why` in place of `run`.",
+                law.title.en
+            ),
+            (Outcome::Refused, ..) => {
+                "The script did not run as written, so it shows nothing.".into()
+            }
+            (_, _, Some(report)) if report.verdict == Verdict::Broken => {
+                format!("The run breaks the law “{}”.", report.law.title.en)
+            }
+            (Outcome::Bad, ..) => "No law is broken, but an expectation is not met.".into(),
+            (_, _, Some(report)) => {
+                format!(
+                    "No law is broken, but the run ends before “{}” is decided.",
+                    report.law.title.en
+                )
+            }
+            _ => "Every law holds in this run. To search the other runs, use `faultline explore`."
+                .into(),
+        }
+    }
+
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         let report = RunReport::of(&self.script, &self.performance, self.as_written);
         if let Some(picture) = &self.picture {
@@ -102,6 +130,9 @@ impl Show {
             write_json(out, &report)?;
         } else {
             text::write(out, &report)?;
+            if is_for_a_person() {
+                writeln!(out, "\n{}", self.conclusion())?;
+            }
         }
         out.flush()?;
         complain_of(&report.undone);

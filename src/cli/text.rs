@@ -6,8 +6,15 @@ use super::report::{
     ArrivalReport, ExpectationReport, RunReport, SeedReport, StepReport, UndoneReport,
 };
 
+pub(super) const LEGEND: &str = "\
+Each line is a step: its number, its time, the node, and the rule that ran.
+  <- a message that arrives    -> a message that is sent    ! what happens";
+
 pub(super) fn write(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<()> {
     write_head(out, report)?;
+    if super::is_for_a_person() {
+        writeln!(out, "{LEGEND}\n")?;
+    }
     for step in report.steps.in_own_names() {
         write_step(out, &step)?;
     }

@@ -9,7 +9,7 @@ use super::explore::{cells_until_broken, outcome_of, verdict_of};
 use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play};
 use super::transcript::TranscriptReport;
-use super::{Outcome, language, write_json};
+use super::{Outcome, is_for_a_person, language, write_json};
 use crate::engine::script::judge;
 use crate::engine::why::{self, Account, Part};
 use crate::engine::{Script, Timeline};
@@ -26,6 +26,10 @@ const ONE_RUN: Text = Text::new(
 const GOES_ON: Text = Text::new(
     "The script stops before the run has ended. To see its end, add the line `play until quiet`.",
     "脚本停下时，运行还没有结束。要看到结局，请加一行 `play until quiet`。",
+);
+const SAME_RUN: Text = Text::new(
+    "Below is the same run in steps. A runs on app-a, B on app-b, and so on.",
+    "下面逐步说明同一次运行。A 在 app-a 上执行，B 在 app-b 上执行，依此类推。",
 );
 const THEN_WHY: Text = Text::new(
     "If that finds a run, pipe it into `faultline why -`.",
@@ -190,6 +194,10 @@ impl Answer {
         if !self.title.is_empty() {
             writeln!(out, "{}\n", self.title)?;
         }
+        let mut columns = self.transcript().map(|transcript| transcript.lines().join("\n"));
+        if let Some(columns) = columns.take_if(|_| is_for_a_person() && !self.accounts.is_empty()) {
+            writeln!(out, "{columns}\n\n{}\n", SAME_RUN.say(self.lang))?;
+        }
         if self.accounts.is_empty() && self.tried.no_verdict.is_none() {
             writeln!(out, "{}", words::why::nothing_to_say(self.lang, self.law))?;
         }
@@ -200,8 +208,7 @@ impl Answer {
             self.write_account(out, account)?;
         }
         self.tried.notes.iter().try_for_each(|note| writeln!(out, "{note}"))?;
-        self.transcript()
-            .map_or(Ok(()), |transcript| writeln!(out, "\n{}", transcript.lines().join("\n")))
+        columns.map_or(Ok(()), |columns| writeln!(out, "\n{columns}"))
     }
 
     fn transcript(&self) -> Option<TranscriptReport> {

@@ -15,6 +15,7 @@ mod released_class;
 mod rush_hour;
 mod sql;
 mod sql_clock;
+mod sql_cures;
 mod sql_first_answer;
 mod sql_memory;
 mod sql_names;
@@ -24,4 +25,6 @@ mod sql_seemingly_safe;
 mod sql_serial;
 mod sql_snapshot;
 mod sql_transcript;
+#[cfg(target_os = "linux")]
+mod terminal;
 mod workers;

@@ -97,7 +97,7 @@ fn a_lease_that_runs_out_overdraws_what_is_safe_without_faults() {
 
 #[test]
 fn what_is_not_simulated_is_refused_with_its_line_by_every_command() {
-    let sql = recipe("guarded-update").replace("COMMIT;", "LOCK TABLE accounts;\nCOMMIT;");
+    let sql = recipe("guarded-update").replace("COMMIT;", "LOCK TABLES accounts WRITE;\nCOMMIT;");
     for command in ["explore", "run", "why"] {
         let output = with_file(command, "refused.sql", &sql, &[]);
         let said = stdout(&output) + &stderr(&output);

@@ -122,6 +122,8 @@ fn main() -> ExitCode {
             transactions::random_transactions_run_as_in_postgresql,
             transactions::pasted::pasted_statements_run_as_in_postgresql,
             transactions::schemas::dumped_schemas_run_as_in_postgresql,
+            transactions::cures::unique_indexes_with_conditions_and_cases_are_as_in_postgresql,
+            transactions::cures::table_locks_are_as_in_postgresql,
             transactions::printed::printed_answers_replay_in_postgresql,
             transactions::every_interleaving_of_the_recipes_runs_as_in_postgresql,
             transactions::routines::routines_run_as_in_postgresql,

@@ -6,6 +6,7 @@
 pub(crate) mod clock;
 pub(crate) mod collations;
 mod comparison;
+pub(crate) mod cures;
 pub(crate) mod mysql_session;
 pub(crate) mod pasted;
 pub(crate) mod printed;

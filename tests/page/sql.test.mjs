@@ -140,11 +140,11 @@ test("a paste gets its markers with one press, and its run is told in its own na
 test("SQL that is not simulated is refused at its line, and survives a reload", async () => {
   const { page, close } = await site.open(FIRST);
   await goTo(page, "code/sql");
-  const refused = STOCK.replace("COMMIT;", "LOCK TABLE stock;\nCOMMIT;");
+  const refused = STOCK.replace("COMMIT;", "LOCK TABLES stock WRITE;\nCOMMIT;");
   await editorIn(page).fill(refused);
   await button(page, "Try every order").click();
-  await page.locator(".troubles").getByText(/LOCK/).waitFor();
-  await expect.poll(() => editorIn(page).selected()).toBe("LOCK TABLE stock;");
+  await page.locator(".troubles code").getByText(/LOCK TABLES/).waitFor();
+  await expect.poll(() => editorIn(page).selected()).toBe("LOCK TABLES stock WRITE;");
 
   await page.reload();
   await expect.poll(() => editorIn(page).text()).toBe(refused);

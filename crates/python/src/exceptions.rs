@@ -180,7 +180,7 @@ impl<'p> Interpreter<'p> {
         env: &Env<'p>,
     ) -> Run<'p, bool> {
         let Some(classes) = classes else { return Ok(true) };
-        let classes = self.eval(classes, env)?;
+        let classes = self.eval_classes(classes, env)?;
         let all =
             if let Value::Tuple(all) = &classes { all } else { std::slice::from_ref(&classes) };
         self.spend(all.len())?;

@@ -212,9 +212,36 @@ impl<'p> Interpreter<'p> {
         if matches!(function, Value::Native("super")) && it.arguments.is_empty() {
             return self.implicit_super(env);
         }
-        let arguments = self.eval_all(&it.arguments.args, env)?;
+        let arguments = match (&function, &it.arguments.args[..]) {
+            (Value::Native("isinstance" | "issubclass"), [one, classes @ Expr::Call(_)])
+                if !one.is_starred_expr() =>
+            {
+                let all = vec![self.eval_and_hold(one, env)?, self.eval_classes(classes, env)?];
+                self.hold(&all[1]);
+                all
+            }
+            (_, all) => self.eval_all(all, env)?,
+        };
         let named = self.eval_named(&it.arguments.keywords, env)?;
         self.call(&function, arguments, named)
+    }
+
+    /// Evaluates the classes of `isinstance` or `except`. Their order does not matter, so `tuple(…)` may take a set.
+    #[inline(never)]
+    pub(super) fn eval_classes(&mut self, classes: &'p Expr, env: &Env<'p>) -> Run<'p> {
+        if let Expr::Call(ExprCall { func, arguments, .. }) = classes
+            && matches!(&**func, Expr::Name(name) if name.id == "tuple")
+            && let ([all], []) = (&arguments.args[..], &arguments.keywords[..])
+            && !all.is_starred_expr()
+        {
+            let (function, all) = (self.eval_and_hold(func, env)?, self.eval_and_hold(all, env)?);
+            let all = match (&function, all) {
+                (Value::Native("tuple"), Value::Set(table)) => Value::Dict(table),
+                (_, all) => all,
+            };
+            return self.call(&function, vec![all], Named::new());
+        }
+        self.eval(classes, env)
     }
 
     #[inline(never)]

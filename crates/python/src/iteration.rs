@@ -52,7 +52,12 @@ impl<'p> Interpreter<'p> {
         let (len, version) = match of {
             Value::Cursor(_) | Value::Generator(_) => return Ok(of.clone()),
             Value::Set(table) if table.len() > 1 => {
-                return self.gap("the order of a set differs between processes; use sorted()");
+                return self.gap(match table.pair(0) {
+                    Some((Value::Class(_), _)) => {
+                        "the order of a set differs between processes; write these classes as a tuple"
+                    }
+                    _ => "the order of a set differs between processes; use sorted()",
+                });
             }
             Value::Set(table) | Value::Dict(table) => {
                 return self.iterate(&Value::View(View::Keys, Rc::clone(table)));

@@ -13,9 +13,10 @@
 //!   that changed, as its command line does. With the wallet's `row-count matched` it counts as JDBC does.
 //! - Placeholders, MyBatis' XML, and the logs of ORMs, which become plain SQL first.
 //! - Functions and procedures in PL/pgSQL, SQL and MySQL, with their variables and handlers.
-//! - Exclusive advisory locks, and `GET_LOCK`.
+//! - Exclusive advisory locks, `GET_LOCK`, and PostgreSQL's `LOCK TABLE`.
 //! - Tables in either dialect: integers, exact decimals, text, enums, booleans, times, serials, defaults,
-//!   `CHECK`, indexes, and unique and foreign keys, also PostgreSQL's deferred foreign keys.
+//!   `CHECK`, indexes, and unique and foreign keys, also PostgreSQL's deferred foreign keys, and its unique
+//!   indexes with a `WHERE`, `lower()` or `upper()`.
 //! - Dumps and migrations as the setup. What cannot affect the transactions is passed over: see `parse::ddl::sift`.
 //! - `NOW()` and `CURRENT_DATE` with intervals, compared wherever the real clock makes no difference.
 //! - Random UUIDs as stand-ins. They can be stored, and tested for equality.
@@ -23,7 +24,7 @@
 //!
 //! # What is refused
 //! Everything else is a [`Refusal`] with its name and line, because a wrong verdict is worse than none:
-//! - triggers, loops and cursors in routines, views, `WITH`, `UNION`, `MERGE`, `LOCK TABLE`, DDL after the setup, read
+//! - triggers that can matter, loops and cursors, views, `WITH`, `UNION`, `MERGE`, MySQL's `LOCK TABLES`, DDL after the setup, read
 //!   uncommitted, floating point, and clauses that only the other engine has;
 //! - changes of a primary key, and deletes from a table that a foreign key refers to, so all cascades;
 //! - joins that lock or write, and correlated subqueries in writes and locking reads;

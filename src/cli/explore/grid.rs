@@ -16,7 +16,9 @@ use crate::cli::source::{Source, set_all};
 use crate::cli::transcript::TranscriptReport;
 use crate::cli::{Outcome, counted, interrupt, write_json};
 use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
-use crate::engine::grid::{Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells};
+use crate::engine::grid::{
+    Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells, engine_left_out,
+};
 use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
 use crate::ledger::{self, Law};
@@ -170,6 +172,11 @@ impl Explore {
             notes.push(format!(
                 "If you use {title}, add --set engine={name} for its answer and exit code alone."
             ));
+        }
+        let is_chosen = self.chosen().settings.iter().any(|name| name == ENGINE.name);
+        if let Some((why, name)) = engine_left_out(&cells).filter(|_| !is_chosen) {
+            let why = why.say(Lang::En);
+            notes.push(format!("{why} To run it all the same, add --set engine={name}."));
         }
         notes.push(self.scope(&cells));
         Ok(GridReport {

@@ -1,7 +1,7 @@
 //! Somebody's own worker or SQL: whether it can run, and which of its lines did.
 
 use crate::engine::Timeline;
-use crate::engine::grid::{all_at_once, refusals};
+use crate::engine::grid::{all_at_once, is_foreign, refusals};
 pub use crate::engine::program::line_of;
 use crate::engine::program::{
     self, Failure, Raised, failure_in, script_of_sql, script_that_fits, script_with,
@@ -57,12 +57,11 @@ pub(crate) fn open_sql(lang: Lang, sql: &str, settings: &[Setting]) -> Result<Ru
     for setting in settings {
         let before = setup.clone();
         _ = setup.settings.set(setting.name, &setting.value.to_string());
-        // A dump keeps its own engine, whichever the last run had.
-        match wallet::refusal(setup.open().world()) {
-            Some(why) if why.is_for_other_engine && setting.name == wallet::ENGINE.name => {
-                setup = before
-            }
-            _ => fixed.push(setting.name.to_owned()),
+        // A schema keeps its own engine, whichever the last run had.
+        if setting.name == wallet::ENGINE.name && is_foreign(&setup) {
+            setup = before;
+        } else {
+            fixed.push(setting.name.to_owned());
         }
     }
     let run = all_at_once(setup.clone());

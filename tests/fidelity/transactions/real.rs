@@ -123,7 +123,12 @@ impl Real {
             }
             left.remove(&session);
         }
-        for sql in self.dialect.new_schema.iter().copied().chain(setup.split(';')) {
+        let mut dollars = 0;
+        let ends_statement = |letter: char| {
+            dollars += usize::from(letter == '$');
+            letter == ';' && dollars.is_multiple_of(4)
+        };
+        for sql in self.dialect.new_schema.iter().copied().chain(setup.split(ends_statement)) {
             if !sql.trim().is_empty() {
                 self.ask(sql);
             }

@@ -45,6 +45,7 @@ impl Snapshots {
                     self.is_due = level.map_or(self.is_due, keeps_snapshot);
                 }
                 Action::SetLockTimeout { .. }
+                | Action::LockTables { .. }
                 | Action::Savepoint(_)
                 | Action::Release(_)
                 | Action::RollbackTo(_) => {}

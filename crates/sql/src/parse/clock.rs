@@ -35,7 +35,7 @@ pub(super) fn settle<'l>(
         all.orders_readings |= program.timing.orders_readings;
         all.pauses = all.pauses.saturating_add(program.timing.pauses);
     }
-    let schema = recipe.schema.get_mut().expect("no server shares the tables yet");
+    let schema = recipe.schema_mut();
     schema.timing = all;
     if all.compares
         && lexemes.clone().any(|lexeme| NOW.iter().chain(&TODAY).any(|name| lexeme.is(name)))

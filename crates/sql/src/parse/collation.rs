@@ -1,7 +1,9 @@
 //! MySQL's collations by their names, and the assumption about text that they compare in different ways.
 
+use std::collections::BTreeSet;
+
 use super::lexer::{self, Class, Lexeme, Section};
-use super::tree::{Collation, Engine, Recipe, Refusal};
+use super::tree::{Collation, Datum, Engine, Expr, Recipe, Refusal, Step};
 use super::{Read, spellings};
 use crate::text::Lang;
 
@@ -52,7 +54,7 @@ fn may_fold(letter: char) -> bool {
 }
 
 /// Refuses spellings whose equality is in doubt, and says how other text is compared.
-/// Any value may reach a comparison, through a row or a variable.
+/// A value may reach a comparison through a row or a variable, unless it only goes into unread columns.
 pub(super) fn settle(recipe: &mut Recipe, setup: &[Lexeme], calls: &[Lexeme]) -> Read<()> {
     let collation = recipe.schema.collation;
     let is_cased = |name: &Lexeme| name.text.to_lowercase().ends_with("_cs");
@@ -67,7 +69,9 @@ pub(super) fn settle(recipe: &mut Recipe, setup: &[Lexeme], calls: &[Lexeme]) ->
         Collation::Exact => return Ok(()),
     };
     let kept = lexer::statements(setup).into_iter().filter(|it| !is_of_other_table(recipe, it));
-    let texts: Vec<_> = kept.chain([calls]).flat_map(texts).collect();
+    let unread = unread_texts(recipe);
+    let texts = kept.chain([calls]).flat_map(texts);
+    let texts: Vec<_> = texts.filter(|(_, text)| !unread.contains(text)).collect();
     let foldable = texts
         .iter()
         .find_map(|(line, text)| Some((line, text.chars().find(|&letter| may_fold(letter))?)));
@@ -87,7 +91,40 @@ pub(super) fn settle(recipe: &mut Recipe, setup: &[Lexeme], calls: &[Lexeme]) ->
             &[&en, &zh, name],
         ));
     }
-    spellings::check(collation, &texts)
+    let named = setup.windows(3).filter(|it| lexer::is_any(&it[0], "COLLATE CHARSET SET"));
+    let names = named.map(|it| unquoted(&it[if it[1].is("=") { 2 } else { 1 }].text));
+    let words: Vec<String> =
+        names.flat_map(|it| it.split('_').map(str::to_owned).collect::<Vec<_>>()).collect();
+    spellings::check(collation, &words, &texts)
+}
+
+/// Lists the texts that are stored in unread columns, and used nowhere else.
+fn unread_texts(recipe: &Recipe) -> BTreeSet<String> {
+    let given = recipe.setup.iter().chain(recipe.nevers.iter().map(|never| &never.query));
+    let commands = given.map(|command| &**command).chain(recipe.commands());
+    let mut all: Vec<_> = commands.flat_map(|command| command.action.expressions()).collect();
+    for (_, step) in recipe.programs.iter().flat_map(|program| &program.steps) {
+        if let Step::Assign(_, it) | Step::Unless(it, _) | Step::Lock(it) | Step::Unlock(it) = step
+        {
+            all.push((it, None));
+        }
+    }
+    for (nth, table) in recipe.schema.tables.iter().enumerate() {
+        all.extend(table.checks.iter().map(|(_, check)| (check, None)));
+        all.extend(table.columns.iter().enumerate().map(|(at, it)| (&it.default, Some((nth, at)))));
+    }
+    let (mut unread, mut read) = (BTreeSet::new(), BTreeSet::new());
+    for (value, place) in all {
+        let is_unread =
+            place.is_some_and(|(table, at)| recipe.schema.tables[table].columns[at].is_unread);
+        let texts = if is_unread && !value.has_query() { &mut unread } else { &mut read };
+        for part in value.parts() {
+            if let Expr::Value(Datum::Text(text)) = part {
+                texts.insert(text.clone());
+            }
+        }
+    }
+    &unread - &read
 }
 
 /// Tells whether a statement creates or fills a table that was passed over.

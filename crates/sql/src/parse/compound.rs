@@ -22,7 +22,11 @@ pub(super) fn dollar_quoted(text: &str) -> Read<Option<(&str, &str)>> {
     };
     let quote = &text[..text.len() - rest.len()];
     match rest.split_once(quote) {
-        None => refuse("The quote {} is never closed.", "引号 {} 没有闭合。", &[quote]),
+        None => refuse(
+            "The quote {} is never closed. Close it.",
+            "引号 {} 没有闭合。请补上另一半。",
+            &[quote],
+        ),
         parts => Ok(parts),
     }
 }

@@ -344,8 +344,8 @@ impl Lower<'_> {
     fn subquery(&mut self, shape: Shape, query: &ast::Query) -> Read<Typed> {
         if self.is_client {
             return refuse(
-                "IF and SET run in the client, and cannot query. Read the value first, with `SELECT … INTO :name`.",
-                "IF 和 SET 在客户端执行，不能包含查询。请先用 `SELECT … INTO :name` 把值读出来。",
+                "IFs run in the client, and cannot query. Read the value first, with `SELECT … INTO :name`.",
+                "IF 在客户端执行，不能包含查询。请先用 `SELECT … INTO :name` 把值读出来。",
                 &[],
             );
         }

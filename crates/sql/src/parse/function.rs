@@ -161,6 +161,11 @@ impl Lower<'_> {
             ("char_length" | "length", [text]) if name != "length" || !self.is_mysql() => {
                 Ok((Expr::Apply(Op::Length, vec![self.text(text)?]), Kind::Int))
             }
+            ("lower" | "upper", [text]) => {
+                let (text, kind) = self.expr(text)?;
+                let op = if name == "lower" { Op::Lower } else { Op::Upper };
+                Ok((Expr::Apply(op, vec![text]), Kind::Text.with(kind).map(|_| Kind::Text)?))
+            }
             ("mod", [left, right]) => self.arithmetic(Op::Rem, left, right),
             ("round", [number, places @ ..]) if places.len() <= 1 => {
                 let places = places.first().map_or(Ok(0), |places| self.count(places))?;

@@ -198,7 +198,11 @@ impl<'t> Lexer<'t> {
                 _ => letter,
             });
         }
-        refuse("The quote {} is never closed.", "引号 {} 没有闭合。", &[&opening.to_string()])
+        refuse(
+            "The quote {} is never closed. Close it.",
+            "引号 {} 没有闭合。请补上另一半。",
+            &[&opening.to_string()],
+        )
     }
 
     fn block_comment(&mut self) -> Read<()> {
@@ -217,7 +221,11 @@ impl<'t> Lexer<'t> {
                 self.rest = rest;
                 Ok(())
             }
-            None => refuse("The comment /* is never closed.", "注释 /* 没有闭合。", &[]),
+            None => refuse(
+                "The comment /* is never closed. Add */.",
+                "注释 /* 没有闭合。请加上 */。",
+                &[],
+            ),
         }
     }
 
@@ -307,6 +315,26 @@ pub(super) fn unreadable<T>(near: &str) -> Read<T> {
     )
 }
 
+/// Makes `SET name` of MySQL's `SET @@name`, `SET @@session.name` and `SET SESSION autocommit`.
+fn respell_setting(lexemes: &mut Vec<Lexeme>) {
+    let [.., set, scope, name] = &lexemes[..] else { return };
+    let text = match name.text.split_once('.') {
+        Some(("session" | "local", own)) => own,
+        _ => &name.text,
+    };
+    let is_own = scope.is("@") && name.class == Class::Variable && !text.contains('.')
+        || is_any(scope, "SESSION LOCAL") && name.is("autocommit");
+    if set.is("SET") && is_own {
+        let plain = Lexeme {
+            class: Class::Word,
+            text: text.to_owned(),
+            is_user_variable: false,
+            ..scope.clone()
+        };
+        lexemes.splice(lexemes.len() - 2.., [plain]);
+    }
+}
+
 pub(super) fn lexemes(text: &str, engine: Engine) -> Read<Vec<Lexeme>> {
     let mut lexer =
         Lexer { rest: text, engine, is_in_statement: false, delimiter: ";", is_versioned: false };
@@ -329,6 +357,7 @@ pub(super) fn lexemes(text: &str, engine: Engine) -> Read<Vec<Lexeme>> {
             lexemes.truncate(lexemes.len() - 2);
         }
         compound::split_label(&mut lexemes);
+        respell_setting(&mut lexemes);
         follows_space = is_space;
         let ends_statement = |it: &Lexeme| it.is(";") || matches!(it.class, Class::Directive(_));
         lexer.is_in_statement = !lexemes.last().is_none_or(ends_statement);

@@ -6,8 +6,10 @@ use sqlparser::ast;
 
 use super::kind::{Kind, Typed, literal};
 use super::lexer::{Class, Lexeme, after, spelled};
+use super::stores::STAND_IN;
 use super::tree::{Action, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
-use super::{Read, control, only_in, refuse, tokens, typo, unmodelled};
+use super::write::with_index_parts;
+use super::{Read, control, only_in, refuse, table_lock, tokens, typo, unmodelled};
 use crate::text::Short;
 
 /// The most parts in a statement's tree. `BETWEEN`, `CASE` and aliases copy their operands.
@@ -71,6 +73,8 @@ pub(super) struct Lower<'a> {
     pub casts: Vec<(u64, &'static str)>,
     /// Whether the statement is one function call.
     pub may_sleep: bool,
+    /// The values for unread columns that are not modelled.
+    pub stand_ins: Vec<Expr>,
 }
 
 pub(super) fn defined_twice(name: &str) -> Refusal {
@@ -170,7 +174,12 @@ pub(super) fn command(
 ) -> Read<(Command, Vec<Kind>)> {
     let line = lexemes.first().map_or(0, |first| first.line);
     let mut lower = Lower::new(schema, names);
-    let (action, kinds) = lower.action(lexemes, widths).map_err(|it| it.at(line))?;
+    let lowered = lower.action(lexemes, widths).or_else(|refusal| {
+        lower = Lower::new(schema, names);
+        let plainer = lower.with_stand_ins(lexemes);
+        if lower.stand_ins.is_empty() { Err(refusal) } else { lower.action(&plainer, widths) }
+    });
+    let (action, kinds) = lowered.map_err(|it| it.at(line))?;
     let mut text = vec![(String::new(), None)];
     for (nth, lexeme) in lexemes.iter().enumerate() {
         let is_variable =
@@ -212,6 +221,7 @@ impl<'a> Lower<'a> {
             bare_variables: Vec::new(),
             casts: Vec::new(),
             may_sleep: false,
+            stand_ins: Vec::new(),
         }
     }
 
@@ -234,7 +244,10 @@ impl<'a> Lower<'a> {
             }
             return Ok((action, Vec::new()));
         }
-        let mut lexemes = lexemes.to_vec();
+        if let Some(action) = table_lock::action(self.schema, lexemes)? {
+            return Ok((action, Vec::new()));
+        }
+        let mut lexemes = with_index_parts(lexemes);
         let begins = |words: &[&str]| {
             lexemes.first().is_some_and(|first| words.iter().any(|word| first.is(word)))
         };
@@ -271,7 +284,7 @@ impl<'a> Lower<'a> {
 
     pub(super) fn spend(&mut self, parts: usize) -> Read<()> {
         self.parts += parts;
-        if self.parts > MAX_PARTS { Err(tokens::too_deep()) } else { Ok(()) }
+        if self.parts > MAX_PARTS { Err(tokens::too_long()) } else { Ok(()) }
     }
 
     /// Copies an item of the select list, for its alias or its position.
@@ -309,7 +322,14 @@ impl<'a> Lower<'a> {
     /// Looks up a variable, which may be written with its `:` or `@`.
     pub(super) fn variable(&self, written: &str) -> Read<Typed> {
         let name = written.strip_prefix([':', '@']).unwrap_or(written);
-        if let Some((_, value)) = self.names.arguments.iter().find(|(known, _)| known == name) {
+        let stand_in = name
+            .strip_prefix(STAND_IN)
+            .and_then(|nth| self.stand_ins.get(nth.parse::<usize>().ok()?));
+        if let Some(value) = stand_in {
+            return Ok((value.clone(), Kind::Any));
+        } else if let Some((_, value)) =
+            self.names.arguments.iter().find(|(known, _)| known == name)
+        {
             return self.value(value.clone());
         }
         match self.names.variables.iter().position(|(known, _)| known == name) {

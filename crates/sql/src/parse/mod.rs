@@ -15,6 +15,7 @@ mod compound;
 mod control;
 mod ddl;
 mod default_calls;
+mod dialect;
 mod dump;
 mod expr;
 mod findings;
@@ -29,6 +30,8 @@ mod program;
 mod query;
 mod routine;
 mod spellings;
+mod stores;
+mod table_lock;
 mod tokens;
 mod typo;
 mod write;
@@ -82,6 +85,22 @@ struct Part<'l> {
 /// Reads a whole file for one engine.
 pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
     let (text, lexemes, origins) = lexed(text, engine)?;
+    let foreign = dialect::foreign(&lexemes, engine);
+    match recipe(&text, &lexemes, &origins, engine) {
+        Ok(recipe) => Ok(Recipe { foreign, ..recipe }),
+        Err(mut refusal) => {
+            refusal.is_for_other_engine |= foreign.is_some();
+            Err(refusal)
+        }
+    }
+}
+
+fn recipe(
+    text: &str,
+    lexemes: &[Lexeme],
+    origins: &paste::Origins,
+    engine: Engine,
+) -> Read<Recipe> {
     let is_directive = |lexeme: &Lexeme| matches!(lexeme.class, Class::Directive(_));
     let (mut setup, mut parts) = (&lexemes[..0], Vec::new());
     for chunk in lexemes.chunk_by(|_, next| !is_directive(next)) {
@@ -99,7 +118,7 @@ pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
     used.extend(routines.statements());
     let (mut findings, mut later) = (Findings::default(), Findings::default());
     let mut recipe = ddl::setup(&routines, &used, engine, &mut findings);
-    let calls = add_calls(&mut recipe, &text, &parts, &routines, &mut later);
+    let calls = add_calls(&mut recipe, text, &parts, &routines, &mut later);
     later.take(calls, 0);
     let names = Names::default();
     for part in parts.iter().filter(|part| part.section == Section::Never) {
@@ -109,6 +128,10 @@ pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
         later.take(origins.note_gaps(part.body, &mut recipe), part.head.line);
     }
     clock::settle(&mut recipe, names.timing.get(), used.iter().copied().flatten().chain(setup));
+    let locks_tables = recipe.commands().any(|it| matches!(it.action, Action::LockTables { .. }));
+    recipe.schema_mut().has_table_locks = locks_tables;
+    stores::note_stand_ins(&mut recipe);
+    recipe.passed_over.extend(routines.example_notes());
     later.take(collation::settle(&mut recipe, setup, &lexemes[setup.len()..]), 0);
     findings.add_unless_following(later, &used);
     findings.verdict().map(|()| recipe)
@@ -171,7 +194,9 @@ fn add_calls(
 
 /// Reads tables and their rows alone, for a server that [`read_statement`] drives.
 pub fn read_setup(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
-    ddl::whole(&lexer::statements(&lexed(text, engine)?.1), engine)
+    let mut recipe = ddl::whole(&lexer::statements(&lexed(text, engine)?.1), engine)?;
+    recipe.schema_mut().has_table_locks = true;
+    Ok(recipe)
 }
 
 /// Reads one statement without variables, over the tables of `recipe`.
@@ -212,8 +237,8 @@ fn require_sections(parts: &[Part], calls_routine: bool) -> Read<()> {
     let Some(extra) = of(Section::Run).nth(MAX_CALLS) else { return Ok(()) };
     let most: &[&str] = &[&MAX_CALLS.to_string()];
     Err(Refusal::new(
-        "A file can have at most {} `-- run:` lines.",
-        "一个文件最多只能有 {} 行 `-- run:`。",
+        "A file can have at most {} `-- run:` lines. Keep the calls that compete.",
+        "一个文件最多只能有 {} 行 `-- run:`。请只保留会相互竞争的调用。",
         most,
     )
     .at(extra.head.line))

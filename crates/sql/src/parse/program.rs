@@ -2,12 +2,12 @@
 
 use super::findings::Findings;
 use super::kind::{Kind, decimal};
-use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_phrase, spelled};
+use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_any, spelled};
 use super::lower::{self, Lower, Names};
 use super::tree::{
     Action, Datum, Engine, Expr, MAX_NESTING, Program, ROW_COUNT, Refusal, Schema, Shared, Step,
 };
-use super::{Read, only_in, refuse, tokens, unmodelled};
+use super::{Read, only_in, refuse, routine, tokens, unmodelled};
 
 /// The most statements and branches in a transaction.
 const MAX_STEPS: usize = 200;
@@ -119,9 +119,12 @@ pub(super) fn program(
     findings.verdict()?;
     let Builder { names, steps, open_ifs, .. } = builder;
     if let Some(open) = open_ifs.last() {
-        return Err(
-            Refusal::new("This IF has no END IF.", "这个 IF 缺少 END IF。", &[]).at(open.line)
-        );
+        return Err(Refusal::new(
+            "This IF has no END IF. Add it after the last statement of the branch.",
+            "这个 IF 缺少 END IF。请把它加在分支的最后一条语句之后。",
+            &[],
+        )
+        .at(open.line));
     }
     let sends = |test: fn(&Action) -> bool| {
         steps
@@ -131,7 +134,11 @@ pub(super) fn program(
     let begins = sends(|it| matches!(it, Action::Begin { .. }))
         || steps.iter().any(|it| it.1 == Step::Autocommit(false));
     if !sends(|_| true) {
-        return refuse("This transaction has no statements.", "这个事务没有任何语句。", &[]);
+        return refuse(
+            "This transaction has no statements. Put them below its marker.",
+            "这个事务没有任何语句。请把语句写在它的标记下方。",
+            &[],
+        );
     } else if begins && !sends(|it| matches!(it, Action::Commit | Action::Rollback)) {
         return refuse(
             "This transaction never ends. Add COMMIT.",
@@ -196,7 +203,11 @@ impl Builder<'_> {
         let Some(mut open) =
             self.open_ifs.pop().filter(|open| open.test.is_some() || after_end.is_some())
         else {
-            return refuse("This {} has no IF.", "这个 {} 没有对应的 IF。", &[&first.text]);
+            return refuse(
+                "This {} has no IF. Add one, or remove it.",
+                "这个 {} 没有对应的 IF。请补上 IF，或者删掉它。",
+                &[&first.text],
+            );
         };
         if let Some(rest) = after_end {
             open.exits.into_iter().chain(open.test).for_each(|jump| self.land(jump));
@@ -253,7 +264,11 @@ impl Builder<'_> {
     /// Reads `IF … THEN` or `ELSIF … THEN`.
     fn branch<'l>(&mut self, open: OpenIf, lexemes: &'l [Lexeme]) -> Read<&'l [Lexeme]> {
         let Some(then) = place_of_then(lexemes) else {
-            return refuse("This IF has no THEN.", "这个 IF 缺少 THEN。", &[]);
+            return refuse(
+                "This IF has no THEN. Add it after the condition.",
+                "这个 IF 缺少 THEN。请把它加在条件之后。",
+                &[],
+            );
         };
         let condition = tokens::expression(&lexemes[1..then], self.schema.engine)?;
         let condition = self.client().condition(&condition)?;
@@ -297,19 +312,28 @@ impl Builder<'_> {
             return self.value(name).map(|_| Step::Mutex);
         } else if let Some(value @ [_]) = after(statement, "SET autocommit =") {
             only_in(Engine::MySql, self.schema.engine, "SET autocommit")?;
-            let is_on = value[0].text == "1" || is_phrase(value, "ON");
-            if is_on || value[0].text == "0" || is_phrase(value, "OFF") {
+            let is_on = value[0].text == "1" || is_any(&value[0], "ON TRUE");
+            if is_on || value[0].text == "0" || is_any(&value[0], "OFF FALSE") {
                 return Ok(Step::Autocommit(is_on));
             }
         } else if let [variable, sign, value @ ..] = after(statement, "SET").unwrap_or(statement)
             && variable.class == Class::Variable
             && (sign.is("=") || sign.is(":="))
         {
+            if value.iter().any(|word| word.is("SELECT")) {
+                let query = routine::query_for(value, variable.is_user_variable)?;
+                return self.send(&query, &[variable], rest);
+            }
             let (value, kind) = self.value(value)?;
             return Ok(Step::Assign(self.declare(variable, kind)?, value));
         }
         let (statement, targets) = without_into(statement);
-        let (mut command, kinds) = lower::command(self.schema, &self.names, &statement, None)?;
+        self.send(&statement, &targets, rest)
+    }
+
+    /// Lowers a statement whose first row goes into `targets`.
+    fn send(&mut self, statement: &[Lexeme], targets: &[&Lexeme], rest: &[Lexeme]) -> Read<Step> {
+        let (mut command, kinds) = lower::command(self.schema, &self.names, statement, None)?;
         command.is_counted = is_count_read(rest);
         command.sets_user_variables = targets.iter().any(|target| target.is_user_variable);
         command.step = Some(self.steps.len());

@@ -9,17 +9,29 @@ use super::tree::{Collation, Refusal};
 /// `tests/fidelity/transactions/collations.rs` derives it from a real server.
 const FOLDS: &str = include_str!("spellings.txt");
 
-/// The letters that only some languages equate: German in two ways, the Nordic and Baltic ones, and Latin.
-const LANGUAGES: [&[(char, &str)]; 5] = [
+/// The letters that only some languages equate: German in two ways, and the Nordic ones.
+const LANGUAGES: [&[(char, &str)]; 3] = [
     &[('ä', "ae"), ('ö', "oe"), ('ü', "ue")],
     &[('æ', "a"), ('ß', "s")],
     &[('ä', "æ"), ('å', "aa"), ('ü', "y"), ('þ', "th")],
-    &[('y', "i"), ('ý', "i"), ('ÿ', "i")],
-    &[('j', "i"), ('v', "u")],
+];
+
+/// The words in the names of the collations that compare ASCII in their own way, each with that way, as MySQL 8.4 has it.
+const QUIRKS: [(&str, &[(&str, &str)]); 9] = [
+    ("turkish tr latin5", &[("I", "ı")]),
+    ("lithuanian lt lv", &[("yYýÝÿ", "i")]),
+    ("roman la", &[("jJ", "i"), ("vV", "u")]),
+    ("gbk gb2312 big5", &[("~", "y")]),
+    ("big5", &[("`", "e")]),
+    ("geostd8", &[("`", "@")]),
+    ("macce", &[("mM", "n")]),
+    ("cp866", &[("J", "ĵ")]),
+    ("latin7", &[("T", "ţ")]),
 ];
 
 /// Refuses the first two of the texts, given with their lines, whose equality is in doubt.
-pub(super) fn check(collation: Collation, texts: &[(u32, String)]) -> Read<()> {
+/// `names` are the words in the names of the setup's collations and character sets.
+pub(super) fn check(collation: Collation, names: &[String], texts: &[(u32, String)]) -> Read<()> {
     use Collation::{General, Mixed, Swedish, Unicode4, Unicode9, Unlisted};
     let model = |text: &str| collation.key(text);
     let agrees_with = |server: &dyn Fn(&str) -> String| {
@@ -37,8 +49,14 @@ pub(super) fn check(collation: Collation, texts: &[(u32, String)]) -> Read<()> {
         }
     }
     if collation == Unlisted {
-        // Any accent may count, and in Turkish, I is not the capital of i.
-        agrees_with(&|text| text.replace('I', "ı").to_ascii_lowercase())?;
+        // Any accent may count.
+        agrees_with(&str::to_ascii_lowercase)?;
+        let is_named = |word: &str| names.iter().any(|name| name == word);
+        for (_, letters) in QUIRKS.iter().filter(|(words, _)| words.split(' ').any(is_named)) {
+            let respell =
+                |text: String, (from, to): &(&str, &str)| text.replace(|it| from.contains(it), to);
+            agrees_with(&|text| model(&letters.iter().fold(text.to_owned(), respell)))?;
+        }
         for letters in LANGUAGES {
             let respell = |text: String, (from, to): &(char, &str)| text.replace(*from, to);
             agrees_with(&|text| model(&letters.iter().fold(text.to_lowercase(), respell)))?;

@@ -3,7 +3,7 @@
 use sqlparser::ast;
 use sqlparser::dialect::{Dialect, GenericDialect, PostgreSqlDialect};
 use sqlparser::parser::{Parser, ParserError, ParserOptions};
-use sqlparser::tokenizer::{Location, Token, TokenWithSpan};
+use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Whitespace};
 
 use super::lexer::{Class, Lexeme, after, spelled, unreadable};
 use super::tree::{Engine, MAX_NESTING, Refusal};
@@ -18,9 +18,17 @@ const MAX_RECURSION: usize = 2 * MAX_NESTING + 6;
 
 pub(super) fn too_deep() -> Refusal {
     Refusal::new(
-        "This is too long or too deeply nested; the limit is {} levels. Split it up.",
-        "这里太长或嵌套太深，最多 {} 层。请拆开来写。",
+        "This is too deeply nested; the limit is {} levels. Split it up.",
+        "这里嵌套太深，最多 {} 层。请拆开来写。",
         &[&MAX_NESTING.to_string()],
+    )
+}
+
+pub(super) fn too_long() -> Refusal {
+    Refusal::new(
+        "This expression is too long; the limit is {} words and signs without a comma, and fewer if it repeats its operands. Use `IN (…)` for a chain of OR, or split it up.",
+        "这个表达式太长：两个逗号之间最多 {} 个词和符号，操作数被重复使用时更少。一连串 OR 请改用 `IN (…)`，或者拆开来写。",
+        &[&MAX_CHAIN.to_string()],
     )
 }
 
@@ -44,12 +52,14 @@ fn check_depth(lexemes: &[Lexeme]) -> Read<()> {
             group.inner = group.inner.max(depth);
         } else if lexeme.is(",") {
             group = Group::default();
-        } else if !lexeme.is(".") {
+        } else if !lexeme.is(".") && !lexeme.is("") {
             group.chain += 1;
         }
         group.deepest = group.deepest.max(group.chain + group.inner);
-        if outer.len() > MAX_NESTING || group.deepest > MAX_CHAIN {
+        if outer.len() > MAX_NESTING {
             return Err(too_deep().at(lexeme.line));
+        } else if group.deepest > MAX_CHAIN {
+            return Err(too_long().at(lexeme.line));
         }
     }
     Ok(())
@@ -67,6 +77,8 @@ fn token(lexeme: &Lexeme) -> Read<Token> {
         (Class::Text, _) => Token::SingleQuotedString(text.to_owned()),
         (Class::Number, _) => Token::Number(text.to_owned(), false),
         (Class::Variable, _) => Token::Placeholder(lexeme.spelling()),
+        // What is left of a value that has a stand-in.
+        (Class::Sign, "") => Token::Whitespace(Whitespace::Space),
         (Class::Sign, "(") => Token::LParen,
         (Class::Sign, ")") => Token::RParen,
         (Class::Sign, ",") => Token::Comma,

@@ -3,13 +3,35 @@
 use sqlparser::ast;
 
 use super::clauses::Clauses;
+use super::ddl::{group, index_filter, items};
 use super::kind::{Kind, assigned};
+use super::lexer::{Class, Lexeme, after, is_any, word};
 use super::lower::{Lower, column_named, defined_twice, lowercase, simple, table_named};
-use super::tree::{Action, Assignments, Change, Conflict, Engine, Expr, Insert, Source};
+use super::tree::{Action, Assignments, Change, Conflict, Engine, Expr, Index, Insert, Op, Source};
 use super::{Read, forbid, refuse, unmodelled};
 
 fn is_default(expr: &ast::Expr) -> bool {
     matches!(expr, ast::Expr::Identifier(word) if word.quote_style.is_none() && lowercase(word) == "default")
+}
+
+/// Makes one name of each `lower(email)` in `ON CONFLICT (…)`, where `sqlparser` takes only names.
+pub(super) fn with_index_parts(statement: &[Lexeme]) -> Vec<Lexeme> {
+    let mut lexemes = statement.to_vec();
+    let target =
+        (0..statement.len()).find_map(|nth| group(after(&statement[nth..], "ON CONFLICT")?));
+    for part in target.map_or(Vec::new(), |(list, _)| items(list)) {
+        let names: Vec<&Lexeme> = part.iter().filter(|it| !is_any(it, "( )")).collect();
+        if let [case, column] = names[..]
+            && is_any(case, "lower upper")
+            && let Some((column, start)) = word(column).zip(statement.element_offset(&part[0]))
+        {
+            let blank = |it: &mut Lexeme| (it.class, it.text) = (Class::Sign, String::new());
+            lexemes[start..][..part.len()].iter_mut().for_each(blank);
+            lexemes[start].class = Class::Quoted('"');
+            lexemes[start].text = format!("{}({column})", case.text.to_lowercase());
+        }
+    }
+    lexemes
 }
 
 /// The clauses that `UPDATE` and `DELETE` share.
@@ -210,25 +232,16 @@ impl Lower<'_> {
             _ => return unmodelled(on),
         };
         self.only_in(Engine::Postgres, "ON CONFLICT")?;
-        let mut indexes = self.schema.tables[table].indexes.iter();
         let index = match target {
             None => None,
-            Some(ast::ConflictTarget::Columns { columns, predicate: None }) => {
-                let named = columns
-                    .iter()
-                    .map(|name| column_named(self.schema, table, name))
-                    .collect::<Read<Vec<_>>>()?;
-                let is_named = |key: &[usize]| {
-                    key.iter().all(|it| named.contains(it))
-                        && named.iter().all(|it| key.contains(it))
-                };
-                indexes.position(|index| index.is_unique && is_named(&index.columns))
+            Some(ast::ConflictTarget::Columns { columns, predicate }) => {
+                self.arbiter(table, columns, predicate.as_ref())?
             }
             Some(ast::ConflictTarget::OnConstraint(name)) => {
                 let name = lowercase(simple(name)?);
-                indexes.position(|index| index.is_unique && index.name == name)
+                let mut indexes = self.schema.tables[table].indexes.iter();
+                indexes.position(|index| index.is_unique && index.is_plain() && index.name == name)
             }
-            Some(_) => return unmodelled("ON CONFLICT (…) WHERE"),
         };
         match action {
             ast::OnConflictAction::DoNothing if index.is_some() || target.is_none() => {
@@ -244,11 +257,44 @@ impl Lower<'_> {
                 })
             }
             _ => refuse(
-                "ON CONFLICT must name the columns of a primary or unique key here.",
-                "这里的 ON CONFLICT 必须指明某个主键或唯一键的列。",
+                "ON CONFLICT must name the columns of a primary or unique key here. For a partial index, repeat its WHERE.",
+                "这里的 ON CONFLICT 必须指明某个主键或唯一键的列。如果是部分索引，请照抄它的 WHERE。",
                 &[],
             ),
         }
+    }
+
+    /// Finds the unique index that `ON CONFLICT (…) WHERE …` means. One without a condition has all the others' rows.
+    fn arbiter(
+        &self,
+        table: usize,
+        names: &[ast::Ident],
+        condition: Option<&ast::Expr>,
+    ) -> Read<Option<usize>> {
+        let mut named = Vec::new();
+        for name in names {
+            named.push(match name.value.strip_suffix(')').and_then(|it| it.split_once('(')) {
+                Some((case, column)) => {
+                    let case = if case == "lower" { Op::Lower } else { Op::Upper };
+                    (column_named(self.schema, table, &ast::Ident::new(column))?, Some(case))
+                }
+                None => (column_named(self.schema, table, name)?, None),
+            });
+        }
+        let source = (table, Some(self.scope.relations[0].name.clone()));
+        let condition = condition.map(|it| index_filter(self.schema, self.names, source, it));
+        let condition = condition.transpose()?.unwrap_or(Expr::TRUE);
+        let is_meant = |index: &Index| {
+            let parts = index.columns.iter().map(|&it| (it, index.case_of(it).cloned()));
+            let parts: Vec<_> = parts.collect();
+            index.is_unique
+                && index.covers(&condition)
+                && parts.iter().all(|part| named.contains(part))
+                && named.iter().all(|part| parts.contains(part))
+        };
+        let meant =
+            self.schema.tables[table].indexes.iter().enumerate().filter(|it| is_meant(it.1));
+        Ok(meant.min_by_key(|(_, index)| index.filter.is_some()).map(|(nth, _)| nth))
     }
 
     fn assignments(&mut self, table: usize, list: &[ast::Assignment]) -> Read<Assignments> {
@@ -371,8 +417,8 @@ impl Lower<'_> {
         let mut foreign_keys = self.schema.tables.iter().flat_map(|child| &child.foreign_keys);
         if target.set.is_empty() && foreign_keys.any(|foreign| foreign.parent == table) {
             return refuse(
-                "A foreign key refers to `{}`. DELETE from such a table, and its cascade, is not modelled.",
-                "有外键引用 `{}`。模型不支持从这样的表中 DELETE，也不支持级联。",
+                "A foreign key refers to `{}`. DELETE from such a table, and its cascade, is not modelled. Remove the key, and write out its cascade.",
+                "有外键引用 `{}`。模型不支持从这样的表中 DELETE，也不支持级联。请去掉这个外键，把级联操作写成语句。",
                 &[&self.schema.tables[table].name],
             );
         }

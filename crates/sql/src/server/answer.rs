@@ -61,6 +61,7 @@ pub(crate) enum Fault {
     NoSavepoint,
     ManyRowsInto,
     ReadOnly,
+    TableBusy,
 }
 
 /// An error of the server.
@@ -131,6 +132,7 @@ impl Failure {
                 ("55P03", "could not obtain lock on row in relation \"{}\""),
                 ("3572", "Statement aborted because lock(s) could not be acquired immediately"),
             ),
+            Fault::TableBusy => ("55P03", "could not obtain lock on relation \"{}\""),
             Fault::LockTimeout => either(
                 ("55P03", "canceling statement due to lock timeout"),
                 ("1205", "Lock wait timeout exceeded; try restarting transaction"),

@@ -10,6 +10,8 @@ use crate::tree::{Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, S
 
 const MAX_TEXT_BYTES: usize = 4096;
 const MAX_SCALE: u8 = 30;
+/// The beginning of the text for a value that is not modelled. It fits any column.
+const STAND_IN: &str = "‹line ";
 
 fn too_large() -> Stop {
     Stop::Refuse(Refusal::new(
@@ -38,6 +40,33 @@ fn plain_text(value: &Datum) -> Attempt<String> {
     }
 }
 
+/// Applies `lower()` or `upper()` to the letters of ASCII.
+pub(super) fn in_case(case: &Op, text: &str) -> String {
+    if *case == Op::Lower { text.to_ascii_lowercase() } else { text.to_ascii_uppercase() }
+}
+
+/// Refuses a text with other letters that `lower()` or `upper()` may change.
+pub(super) fn check_case(case: &Op, text: &str) -> Attempt<()> {
+    let changes = |it: char| if *case == Op::Lower { it.is_uppercase() } else { it.is_lowercase() };
+    let Some(letter) = text.chars().find(|&it| !it.is_ascii() && changes(it)) else {
+        return Ok(());
+    };
+    Err(Stop::Refuse(Refusal::new(
+        "The server’s locale decides whether lower() and upper() change `{}`. Use the letters of ASCII.",
+        "lower() 和 upper() 是否改变 `{}`，取决于服务器的区域设置。请改用 ASCII 字母。",
+        &[&letter.to_string()],
+    )))
+}
+
+/// Writes a value that is not modelled. Equal inputs give equal texts; times and UUIDs may differ anyway.
+fn stand_in(line: &Datum, inputs: &[Datum]) -> Datum {
+    let known =
+        inputs.iter().filter(|it| it.relative().is_none() && !matches!(it, Datum::Uuid(..)));
+    let inputs: String =
+        known.map(|input| format!(", {}", plain_text(input).unwrap_or_default())).collect();
+    Datum::Text(format!("{STAND_IN}{line}{inputs}›"))
+}
+
 impl Schema {
     /// Evaluates an expression of the client, which has variables but no row.
     pub(crate) fn compute(
@@ -61,8 +90,8 @@ impl Schema {
         self.value(&filled, &[], &[]).map_err(|stop| match stop {
             Stop::Refuse(refusal) => refusal,
             _ => Refusal::new(
-                "A value does not fit the type of its CAST.",
-                "值超出了 CAST 目标类型的范围。",
+                "A value does not fit the type of its CAST. Use a wider type.",
+                "值超出了 CAST 目标类型的范围。请改用范围更大的类型。",
                 &[],
             ),
         })
@@ -128,6 +157,7 @@ impl Schema {
         let has_null = values.contains(&Datum::Null);
         Ok(match (op, values) {
             (Op::IsNull, _) => Datum::Bool(has_null),
+            (Op::StandIn, [line, inputs @ ..]) => stand_in(line, inputs),
             (Op::Count, _) => Datum::whole(values.len() as i128),
             (Op::CountDistinct, _) => {
                 let mut count = 0;
@@ -164,6 +194,11 @@ impl Schema {
                 }
                 text => Datum::whole(text.chars().count() as i128),
             },
+            (Op::Lower | Op::Upper, [text]) => {
+                let text = plain_text(text)?;
+                check_case(op, &text)?;
+                Datum::Text(in_case(op, &text))
+            }
             (Op::Concat, _) => {
                 let mut text = String::new();
                 for value in values {
@@ -288,6 +323,7 @@ impl Schema {
         match (target, value) {
             (Type::Date, _) if let Some(time) = value.relative() => Ok(time.midnight().datum()),
             (_, Datum::Null | Datum::Now | Datum::Uuid(..)) => Ok(value.clone()),
+            (_, Datum::Text(text)) if text.starts_with(STAND_IN) => Ok(value.clone()),
             (Type::Integer { min, max }, _) => within(number()?.rescaled(0), *min, *max),
             (Type::Decimal { digits, is_unsigned }, _) => {
                 let (precision, scale) = digits.unwrap_or((u8::MAX, number()?.scale));

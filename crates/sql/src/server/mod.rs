@@ -32,7 +32,9 @@ use run::{Run, Wait};
 use transaction::{Connection, Running, Transaction};
 pub use view::{OtherLock, RowView, TableView};
 
-use super::tree::{Datum, Engine, Level, Never, Recipe, Refusal, Schema, Shared, Sql};
+use super::tree::{
+    Action, Datum, Engine, Expr, Level, Never, Recipe, Refusal, Schema, Shared, Sql,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session(pub u32);
@@ -121,6 +123,25 @@ impl Recipe {
             }
         }
         Ok(server)
+    }
+
+    /// Tells whether a statement inserts a row that a `never` query finds by itself. Then it is meant not to run.
+    #[doc(hidden)]
+    pub fn forbids(&self, sql: &Sql) -> bool {
+        let Action::Insert(insert) = &sql.command.action else { return false };
+        let mut row = vec![Datum::Null; self.schema.tables[insert.table].columns.len()];
+        for stored in sql.command.action.expressions() {
+            if let (Expr::Value(value), Some((_, column))) = stored {
+                row[column] = value.clone();
+            }
+        }
+        self.nevers.iter().any(|never| {
+            let Action::Select(query) = &never.query.action else { return false };
+            let holds = |test: &Expr| self.schema.holds(test, &row).unwrap_or(false);
+            query.tables().eq([insert.table])
+                && query.group.is_none()
+                && [&query.filter, &query.late_filter].into_iter().all(holds)
+        })
     }
 }
 
@@ -277,8 +298,12 @@ impl Server {
             Some(Answer::Refused(refusal)) => Err(refusal),
             Some(Answer::Failed(failure)) => {
                 let values: &[&str] = &[&failure.to_string()];
-                Err(Refusal::new("This statement fails: {}", "这条语句执行失败：{}", values)
-                    .at(sql.line()))
+                Err(Refusal::new(
+                    "This statement fails: {}. Correct it, or the rows before it.",
+                    "这条语句执行失败：{}。请修改它，或它之前的数据。",
+                    values,
+                )
+                .at(sql.line()))
             }
             Some(Answer::Done(..)) | None => Ok(Vec::new()),
         }

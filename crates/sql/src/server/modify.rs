@@ -2,6 +2,7 @@
 
 use super::Counter;
 use super::answer::{Answer, Fault};
+use super::evaluate::check_case;
 use super::rows::{Row, overlaid};
 use super::run::{Attempt, Run, Stop, fail};
 use super::select::{Purpose, Scan};
@@ -296,6 +297,14 @@ impl Run<'_> {
         for (name, check) in &table.checks {
             if self.schema.value(check, &checked, &[])?.truth() == Some(false) {
                 return fail(Fault::Check, name);
+            }
+        }
+        for index in table.indexes.iter().filter(|index| !index.is_plain()) {
+            index.filter.as_ref().map(|filter| self.schema.holds(filter, &checked)).transpose()?;
+            for (column, case) in &index.cased {
+                if let Datum::Text(text) = &checked[*column] {
+                    check_case(case, text)?;
+                }
             }
         }
         Ok(checked)

@@ -10,13 +10,19 @@ use crate::tree::{Datum, Expr, MAX_ROWS, Op, Refusal, Schema, Table};
 /// A condition that an index can answer: a column, a comparison, and values without columns.
 type Test<'e> = (usize, &'e Op, &'e [Expr]);
 
-pub(super) fn as_test(condition: &Expr) -> Option<Test<'_>> {
+/// Splits a comparison of something with values that have no columns.
+fn as_comparison(condition: &Expr) -> Option<(&Expr, &Op, &[Expr])> {
     let Expr::Apply(op @ (Op::Eq | Op::In | Op::Lt | Op::Le | Op::Gt | Op::Ge), parts) = condition
     else {
         return None;
     };
-    let [Expr::Column(column), values @ ..] = parts.as_slice() else { return None };
-    (!values.iter().any(Expr::has_column)).then_some((*column, op, values))
+    let (subject, values) = parts.split_first()?;
+    (!values.iter().any(Expr::has_column)).then_some((subject, op, values))
+}
+
+pub(super) fn as_test(condition: &Expr) -> Option<Test<'_>> {
+    let (Expr::Column(column), op, values) = as_comparison(condition)? else { return None };
+    Some((*column, op, values))
 }
 
 /// An index, with the equalities on its first columns and the bounds on the next.
@@ -37,16 +43,16 @@ impl Choice<'_> {
 
 /// Prefers a whole unique key, then more equalities, then bounds, then the earlier index.
 pub(super) fn choose<'e>(table: &Table, filter: &'e Expr) -> Choice<'e> {
-    let tests: Vec<Test> = filter.conjuncts().into_iter().filter_map(as_test).collect();
+    let tests: Vec<_> = filter.conjuncts().into_iter().filter_map(as_comparison).collect();
     let merit = |choice: &Choice| (choice.is_exact, choice.equal.len(), !choice.bounds.is_empty());
     let mut best = Choice::default();
-    for (number, index) in table.indexes.iter().enumerate() {
+    for (number, index) in table.indexes.iter().enumerate().filter(|it| it.1.covers(filter)) {
         let mut choice = Choice { index: number, ..Choice::default() };
         for column in &index.columns {
-            let on_column = tests.iter().filter(|test| test.0 == *column);
+            let on_column = tests.iter().filter(|test| index.has_as(*column, test.0));
             let Some(equal) = on_column.clone().find(|test| matches!(test.1, Op::Eq | Op::In))
             else {
-                choice.bounds = on_column.copied().collect();
+                choice.bounds = on_column.map(|&(_, op, values)| (*column, op, values)).collect();
                 break;
             };
             choice.equal.push(equal.2);

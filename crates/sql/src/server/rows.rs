@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
+use super::evaluate::in_case;
 use crate::tree::{Datum, Schema, Time};
 
 pub(super) type Row = Arc<[Datum]>;
@@ -65,10 +66,22 @@ impl Schema {
         }
     }
 
-    /// Picks the values that an index has of a row.
+    /// Tells whether an index has a row. A write has made sure that its condition can be evaluated.
+    pub(super) fn has_entry(&self, table: usize, index: usize, row: &[Datum]) -> bool {
+        let filter = self.tables[table].indexes[index].filter.as_ref();
+        filter.is_none_or(|filter| self.holds(filter, row).unwrap_or(false))
+    }
+
+    /// Picks the values that an index has of a row. A row without an entry has NULLs, which equal nothing.
     pub(super) fn indexed(&self, table: usize, index: usize, row: &[Datum]) -> Vec<Datum> {
-        let columns = &self.tables[table].indexes[index].columns;
-        columns.iter().map(|&column| self.collated(&row[column])).collect()
+        let (has_entry, index) =
+            (self.has_entry(table, index, row), &self.tables[table].indexes[index]);
+        let value = |&column: &usize| match (index.case_of(column), &row[column]) {
+            _ if !has_entry => Datum::Null,
+            (Some(case), Datum::Text(text)) => Datum::Text(in_case(case, text)),
+            (_, value) => self.collated(value),
+        };
+        index.columns.iter().map(value).collect()
     }
 
     pub(super) fn spot(&self, table: usize, index: usize, row: &[Datum]) -> Spot {

@@ -23,6 +23,7 @@ pub(super) enum Wanted {
     /// The gap before an index entry.
     Gap(Spot),
     Advisory(String),
+    Table(usize),
 }
 
 pub(super) struct Wait {

@@ -11,7 +11,7 @@ use super::skips::Skips;
 use super::writers::Writers;
 use super::{Server, Unhashed};
 use crate::Session;
-use crate::tree::{Action, Engine, Level, Refusal, Sql, Strength};
+use crate::tree::{Action, Engine, Level, Refusal, Sql, Strength, TableLock};
 use faultline_kernel::kernel::Rare;
 
 /// The state of a session that outlasts its transactions.
@@ -62,6 +62,8 @@ pub(super) struct Work {
     pub deferred: Deferred,
     pub timeouts: Rare<Timeouts>,
     pub advisory: Vec<String>,
+    /// PostgreSQL's table locks, sorted.
+    pub tables: Rare<Vec<TableLock>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -86,6 +88,8 @@ pub(super) struct Running {
     pub entering: Option<(Spot, usize)>,
     /// The advisory lock that the statement has queued for.
     pub wants: Option<String>,
+    /// The table lock that the statement has queued for.
+    pub wants_table: Rare<Option<TableLock>>,
 }
 
 impl Running {
@@ -98,6 +102,7 @@ impl Running {
             written: Vec::new(),
             entering: None,
             wants: None,
+            wants_table: Rare(None),
         }
     }
 }
@@ -258,6 +263,7 @@ impl Run<'_> {
                 let nth = self.savepoint(name)?;
                 self.own_mut().savepoints.truncate(nth);
             }
+            Action::LockTables { locks, waits } => self.lock_tables(locks, *waits)?,
             Action::Advisory(call, name) => {
                 self.start_query(false)?;
                 return Ok(Answer::Rows(vec![vec![self.advisory(*call, name)?]]));
@@ -283,15 +289,20 @@ impl Run<'_> {
         Ok(Answer::Done(self.sql.keyword(), None))
     }
 
-    /// Takes PostgreSQL's snapshot, before any wait. InnoDB takes its own at the first plain read.
+    /// Takes PostgreSQL's snapshot. Only read committed takes it after the wait for a table. InnoDB takes its own at
+    /// the first plain read.
     fn start_query(&mut self, uses_table: bool) -> Attempt<()> {
         if self.is_postgres() {
             if self.own().snapshot.is_none() && self.own().level == Level::Serializable {
                 let is_read_only = self.own().is_read_only.0;
                 self.server.dependencies.begin(self.session, is_read_only);
             }
-            self.take_snapshot();
+            if self.own().level != Level::ReadCommitted {
+                self.take_snapshot();
+            }
             self.own_mut().has_queried = true;
+            self.open_tables()?;
+            self.take_snapshot();
         } else if uses_table {
             self.use_up_modes();
             self.own_mut().has_queried = true;

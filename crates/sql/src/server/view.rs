@@ -7,7 +7,7 @@ use super::plan::choose;
 use super::rows::{Row, Spot, add, overlaid, row_at};
 use super::run::Wanted;
 use super::select::join_filter;
-use crate::tree::{Action, Datum, Expr, Level, Select, Source, Sql, Strength};
+use crate::tree::{Action, Datum, Expr, Level, Select, Source, Sql, Strength, TableMode};
 use crate::{Lookup, Session};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,10 +28,10 @@ pub struct RowView {
     pub waiters: Vec<Session>,
 }
 
-/// A gap lock or an advisory lock.
+/// A gap lock, an advisory lock or a table lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OtherLock {
-    /// An index and an interval, such as `payouts_request (7, +∞)`; or an advisory lock's name.
+    /// An index and an interval, such as `payouts_request (7, +∞)`; an advisory lock's name; or `TABLE accounts`.
     pub what: String,
     pub is_gap: bool,
     pub holders: Vec<Session>,
@@ -123,7 +123,7 @@ impl Server {
         Some(rows.first().map_or(Datum::Null, |row| row[lookup.column].clone()))
     }
 
-    /// Lists the gap locks, then the advisory locks.
+    /// Lists the gap locks, the advisory locks, and the table locks that can make a statement wait.
     pub fn other_locks(&self) -> Vec<OtherLock> {
         let waits = self.waits();
         let mut locks: Vec<(Wanted, OtherLock)> = Vec::new();
@@ -139,6 +139,12 @@ impl Server {
         }
         for (name, session) in self.advisory_locks() {
             hold(Wanted::Advisory(name.clone()), name.clone(), session);
+        }
+        for ((table, mode), session) in self.table_locks() {
+            let wanted = Wanted::Table(table);
+            if mode > TableMode::RowExclusive || !waiters(&waits, &wanted).is_empty() {
+                hold(wanted, format!("TABLE {}", self.schema.tables[table].name), session);
+            }
         }
         locks.into_iter().map(|(_, lock)| lock).collect()
     }

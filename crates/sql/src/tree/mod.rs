@@ -2,11 +2,14 @@
 
 mod collation;
 mod datum;
+mod next_steps;
 mod recipe;
 mod refusal;
 mod schema;
 mod statement;
+mod table_lock;
 mod time;
+mod walk;
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -24,6 +27,7 @@ pub(crate) use statement::{
     Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Op, Order,
     Select, Shape, Source, Strength,
 };
+pub(crate) use table_lock::{TableLock, TableMode};
 pub(crate) use time::{DAY, Time, Timing, YEARS};
 
 /// The longest file, in bytes.

@@ -68,6 +68,9 @@ pub struct Recipe {
     /// The sentences that say what is assumed about the clock and the collation, where these count.
     #[doc(hidden)]
     pub assumption: Option<Refusal>,
+    /// The sentence that says why an answer leaves this engine out, if the file has the other's syntax.
+    #[doc(hidden)]
+    pub foreign: Option<Refusal>,
 }
 
 impl Recipe {
@@ -148,6 +151,18 @@ impl Recipe {
         self.programs[call].steps.iter().enumerate().filter_map(|(nth, (_, step))| {
             let Step::Send(command, _) = step else { return None };
             Some((nth, Sql::new(command, &[]))).filter(|(_, sql)| sql.writes())
+        })
+    }
+
+    pub(crate) fn schema_mut(&mut self) -> &mut Schema {
+        self.schema.get_mut().expect("no server shares the tables while they are read")
+    }
+
+    /// Lists the statements of all calls.
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.programs.iter().flat_map(|program| &program.steps).filter_map(|(_, step)| match step {
+            Step::Send(command, _) => Some(&**command),
+            _ => None,
         })
     }
 

@@ -4,6 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 
+use super::next_steps::next_step;
 use crate::text::{Lang, Short, fill};
 
 /// The cause of a refusal, and the remedy if there is one.
@@ -42,9 +43,14 @@ impl Refusal {
         }
     }
 
-    /// Refuses a piece of SQL by its name.
+    /// Refuses a piece of SQL by its name, and says what to write in its place.
     pub(crate) fn unmodelled(sql: &str) -> Refusal {
-        Refusal::new("`{}` is not modelled.", "模型不支持 `{}`。", &[&Short(sql).to_string()])
+        let step = next_step(sql);
+        Refusal::new(
+            "`{0}` is not modelled. {1}",
+            "模型不支持 `{0}`。{2}",
+            &[&Short(sql).to_string(), step.en, step.zh],
+        )
     }
 
     pub(crate) fn too_many_rows(table: &str) -> Refusal {

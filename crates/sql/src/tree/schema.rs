@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Collation, Engine, Expr, Timing};
+use super::{Collation, Engine, Expr, Op, Timing};
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Schema {
@@ -16,6 +16,8 @@ pub struct Schema {
     pub timing: Timing,
     /// The lines and texts of the fixed times that may meet the clock, for a refusal to point at.
     pub dates: Vec<(u32, String)>,
+    /// Whether a statement may be `LOCK TABLE`. Without that, no table lock waits, so none is kept.
+    pub has_table_locks: bool,
 }
 
 /// A search hashes every state, and all its states have the same tables.
@@ -36,6 +38,8 @@ pub struct Table {
     pub checks: Vec<(String, Expr)>,
     pub foreign_keys: Vec<ForeignKey>,
     pub serial: Option<Serial>,
+    /// Whether a trigger that is passed over runs before each update. PostgreSQL locks the row for it.
+    pub has_update_trigger: bool,
 }
 
 impl Table {
@@ -57,6 +61,8 @@ pub struct Column {
     pub default: Expr,
     /// `ON UPDATE CURRENT_TIMESTAMP`.
     pub is_stamped: bool,
+    /// Whether its values decide nothing: no statement and no constraint reads them.
+    pub is_unread: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,11 +87,46 @@ pub enum Type {
     Opaque,
 }
 
-#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Index {
     pub name: String,
     pub columns: Vec<usize>,
     pub is_unique: bool,
+    /// The columns that it has in `lower()` or `upper()`.
+    pub cased: Vec<(usize, Op)>,
+    /// The condition that its rows meet, if it is partial.
+    pub filter: Option<Expr>,
+}
+
+impl Index {
+    /// Tells whether the index has every row, with the values as they are.
+    pub(crate) fn is_plain(&self) -> bool {
+        self.cased.is_empty() && self.filter.is_none()
+    }
+
+    pub(crate) fn case_of(&self, column: usize) -> Option<&Op> {
+        self.cased.iter().find(|(cased, _)| *cased == column).map(|(_, op)| op)
+    }
+
+    /// Tells whether `expr` is what the index has of one of its columns.
+    pub(crate) fn has_as(&self, column: usize, expr: &Expr) -> bool {
+        match (self.case_of(column), expr) {
+            (Some(case), Expr::Apply(op, of)) => op == case && of[..] == [Expr::Column(column)],
+            (case, _) => case.is_none() && *expr == Expr::Column(column),
+        }
+    }
+
+    /// Tells whether a column decides a row's entry, or whether it has one.
+    pub(crate) fn depends_on(&self, column: usize) -> bool {
+        let is_tested = |filter: &Expr| filter.any(&mut |part| *part == Expr::Column(column));
+        self.columns.contains(&column) || self.filter.as_ref().is_some_and(is_tested)
+    }
+
+    /// Tells whether the index has every row that meets `condition`, because that repeats its own.
+    pub(crate) fn covers(&self, condition: &Expr) -> bool {
+        let mut own = self.filter.iter().flat_map(Expr::conjuncts);
+        own.all(|part| condition.conjuncts().contains(&part))
+    }
 }
 
 /// A column that refers to the primary key of the table `parent`.

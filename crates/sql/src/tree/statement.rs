@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Datum, Level, Shared, Type};
+use super::{Datum, Level, Shared, TableLock, Type};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Expr {
@@ -46,6 +46,10 @@ pub enum Op {
     Abs,
     /// The number of characters in a text.
     Length,
+    Lower,
+    Upper,
+    /// A value that is not modelled, and that nothing reads: its line, and its inputs.
+    StandIn,
     Round(u8),
     Concat,
     Coalesce,
@@ -257,6 +261,10 @@ pub enum Action {
     Savepoint(String),
     RollbackTo(String),
     Release(String),
+    LockTables {
+        locks: Vec<TableLock>,
+        waits: bool,
+    },
     Select(Select),
     /// The call, and the parts of the lock's name.
     Advisory(Advisory, Vec<Expr>),
@@ -367,6 +375,7 @@ impl Sql {
             Action::Savepoint(_) => "SAVEPOINT",
             Action::RollbackTo(_) => "ROLLBACK TO",
             Action::Release(_) => "RELEASE",
+            Action::LockTables { .. } => "LOCK",
             Action::Select(_) | Action::Advisory(..) => "SELECT",
             Action::Insert(_) => "INSERT",
             Action::Change(change) if change.set.is_empty() => "DELETE",

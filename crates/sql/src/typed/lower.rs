@@ -12,6 +12,7 @@ const BIGINT: Type = Type::Integer { min: i64::MIN as i128, max: i64::MAX as i12
 pub(super) fn schema(tables: &[Table]) -> Schema {
     Schema {
         dates: Vec::new(),
+        has_table_locks: false,
         engine: Engine::Postgres,
         collation: tree::Collation::Exact,
         timing: Default::default(),
@@ -28,11 +29,13 @@ fn table(table: &Table) -> tree::Table {
         is_required: nth == key,
         default: Expr::NULL,
         is_stamped: false,
+        is_unread: false,
     };
     let index = |column, suffix: &str| Index {
         name: format!("{}_{suffix}", table.name),
         columns: vec![column],
         is_unique: true,
+        ..Index::default()
     };
     let unique = table.unique.iter().filter_map(|name| {
         let column = position(table, name).ok().filter(|column| *column != key)?;

@@ -1,6 +1,7 @@
 //! SQL as text on PostgreSQL and MySQL: recorded runs of real servers, and the rules beyond them.
 
 mod calls;
+mod cures;
 mod locks;
 mod measured;
 mod mutated;

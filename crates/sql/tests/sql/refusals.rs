@@ -36,12 +36,12 @@ fn statements_and_clauses_that_are_not_modelled() {
     check(
         &Engine::ALL,
         "
-        LOCK TABLE t => LOCK TABLE
+        LOCK TABLES t WRITE => take `GET_LOCK`
         MERGE INTO t USING u ON 1 = 1 => MERGE
         REPLACE INTO t VALUES (1, 1) => REPLACE
-        WITH x AS (DELETE FROM u) SELECT 1 => WITH
+        WITH x AS (DELETE FROM u) SELECT 1 => between BEGIN and COMMIT
         CREATE TABLE late (id INT) => CREATE TABLE
-        CALL pay_out(1) => CALL pay_out
+        CALL pay_out(1) => can call `redis_lock`, `redis_unlock`
         SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED => READ UNCOMMITTED
         BEGIN READ ONLY DEFERRABLE => DEFERRABLE
         COMMIT AND CHAIN => AND CHAIN
@@ -147,19 +147,21 @@ fn definitions_that_are_not_modelled() {
         ("CREATE TABLE x (v INT, UNIQUE (v) DEFERRABLE)", "DEFERRABLE"),
         ("CREATE TABLE x (v INT, FOREIGN KEY (v) REFERENCES t (v))", "primary key of one column"),
         ("CREATE TABLE t (v INT)", "twice"),
-        ("CREATE UNIQUE INDEX i ON t (v) WHERE v > 0", "WHERE"),
+        ("CREATE UNIQUE INDEX i ON t (abs(v))", "plain UNIQUE|column of its own"),
         ("CREATE TRIGGER x BEFORE UPDATE ON t", "CREATE TRIGGER"),
         ("DROP TABLE IF EXISTS t", "DROP TABLE"),
         ("BEGIN", "`-- transaction:`"),
         ("INSERT INTO t VALUES (1, 1)", "This statement fails"),
     ] {
         let body = if setup.contains("TABLE x") {
-            "INSERT INTO x VALUES (1)"
+            "INSERT INTO x VALUES (1); SELECT v INTO :v FROM x"
         } else {
             "UPDATE t SET v = 1"
         };
         let text = file_with(body).replace("-- transaction", &format!("{setup};\n-- transaction"));
-        Engine::ALL.into_iter().for_each(|engine| assert_refused(engine, &text, 2, words));
+        for (engine, words) in [MySql, Postgres].into_iter().zip(words.split('|').cycle()) {
+            assert_refused(engine, &text, 2, words);
+        }
     }
 }
 

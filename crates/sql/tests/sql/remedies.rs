@@ -30,7 +30,7 @@ fn a_parameter_replaces_an_unknown_function() {
     for (call, words) in [
         ("sqlc.arg(driver)", "Write `:driver`"),
         ("sqlc.narg('driver')", "Write `:driver`"),
-        ("UPPER(:driver)", "a constant or a parameter"),
+        ("SOUNDEX(:driver)", "a constant or a parameter"),
         ("fleet.next_van()", "a constant or a parameter"),
     ] {
         let text = parcels("NULL", &format!("UPDATE parcels\nSET van = {call};"));

@@ -22,7 +22,7 @@ pub(super) fn dump(name: &str) -> String {
     String::from_utf8(super::file(&format!("tests/data/sql/schemas/{name}.sql"))).unwrap()
 }
 
-fn answer(text: &str, engine: Engine) -> String {
+pub(super) fn answer(text: &str, engine: Engine) -> String {
     let found =
         read(text, engine).and_then(|recipe| verdict(&recipe, Level::ReadCommitted, 10_000));
     found.unwrap_or_else(|refusal| format!("{}: {}", refusal.line, refusal.say(Lang::En)))
@@ -30,7 +30,7 @@ fn answer(text: &str, engine: Engine) -> String {
 
 /// Checks lines of `setup | transaction | start of the answer`. The setup is line 2, below the table `t`.
 #[track_caller]
-fn check(engine: Engine, cases: &str) {
+pub(super) fn check(engine: Engine, cases: &str) {
     let mut wrong = Vec::new();
     for case in cases.trim().lines() {
         let [setup, body, expected] = case.split(" | ").collect::<Vec<_>>()[..] else {
@@ -82,7 +82,8 @@ fn code_is_refused_only_if_it_may_reach_a_table_in_use() {
         {TRIGGER} | INSERT INTO x VALUES (1) | 2: `CREATE TRIGGER wipe` may affect `x`
         {TRIGGER}; INSERT INTO x VALUES (1) | SELECT 1 | 2: `CREATE TRIGGER wipe` may affect `t`
         {PAY} | SELECT 1 | safe
-        {PAY}; CALL p() | SELECT 1; -- run: p() | 2: `CALL p` may affect `t`
+        {PAY}; CALL p() | SELECT 1 | 2: `CALL p` may affect `t`
+        {PAY}; CALL p() | SELECT 1; -- run: p() | safe
         CREATE POLICY own ON t USING (v > 0) | SELECT 1 | 2: `CREATE POLICY own`
         ALTER TABLE t ENABLE ROW LEVEL SECURITY | SELECT 1 | 2: `ENABLE ROW LEVEL SECURITY`
         CREATE RULE keep AS ON DELETE TO t DO INSTEAD NOTHING | SELECT 1 | 2: `CREATE RULE keep`
@@ -253,6 +254,10 @@ fn two_spellings_are_refused_if_their_equality_is_in_doubt() {
         (") COLLATE=utf8mb4_german2_ci", "Müller", "Mueller", true),
         (") COLLATE=utf8mb4_spanish_ci", "peña", "pena", true),
         (") CHARSET=gbk", "张三", "李四", false),
+        (") CHARSET=gbk", "u1", "v1", false),
+        (") CHARSET=gbk", "ALI", "ali", false),
+        (") CHARSET=gbk", "y", "~", true),
+        (") COLLATE=utf8mb4_roman_ci", "u1", "v1", true),
         (" COLLATE utf8mb4_general_ci, note TEXT)", "ß", "s", true),
         (" COLLATE utf8mb4_general_ci, note TEXT)", "é", "E", false),
         (unused, "か", "き", false),

@@ -79,12 +79,14 @@ fn guide(editor: Editor, lang: Lang) -> Html {
 
 /// Draws a text in which code stands between backticks.
 pub(super) fn paragraph(text: &str) -> Html {
+    html! { <p>{ with_code(text) }</p> }
+}
+
+pub(super) fn with_code(text: &str) -> Html {
     html! {
-        <p>
-            for (nth, piece) in text.split('`').enumerate() {
-                if nth % 2 == 1 { <code>{ piece }</code> } else { { piece } }
-            }
-        </p>
+        for (nth, piece) in text.split('`').enumerate() {
+            if nth % 2 == 1 { <code>{ piece }</code> } else { { piece } }
+        }
     }
 }
 

@@ -290,7 +290,7 @@ fn remark(sign: Icon, (line, place): (usize, String), what: &str, area: &NodeRef
             { icon(sign) }
             <p>
                 if line > 0 { <button type="button" class="link" {onclick}>{ place }</button>{ " " } }
-                { what }
+                { super::answer::with_code(what) }
             </p>
         </li>
     }

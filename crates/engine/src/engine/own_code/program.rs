@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use super::grid::all_at_once;
+use super::grid::{all_at_once, is_foreign};
 use crate::catalog::{self, Setup};
 use crate::engine::instruction::{Move, Until};
 use crate::engine::script::{Script, judge};
@@ -57,7 +57,7 @@ pub(crate) fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
     (gap.error == HIDDEN_CLOCK && timed != *setup).then_some(timed)
 }
 
-/// Writes the script of SQL that comes alone: its calls begin together, in the first engine that reads it.
+/// Writes the script of SQL that comes alone: its calls begin together, in the first engine that it is written for.
 #[doc(hidden)]
 pub fn script_of_sql(sql: &str) -> Script {
     let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
@@ -69,9 +69,10 @@ pub fn script_of_sql(sql: &str) -> Script {
         setup.settings.set(ENGINE.name, engine).expect("it has this switch");
         setup
     };
-    let mut setups = ENGINE.values.iter().map(|it| with(it.name));
-    let read = setups.find(|it| wallet::refusal(it.open().world()).is_none());
-    let run = all_at_once(read.unwrap_or_else(|| with(ENGINE.values[0].name)));
+    let setups = ENGINE.values.iter().map(|it| with(it.name));
+    let best =
+        setups.min_by_key(|it| (is_foreign(it), wallet::refusal(it.open().world()).is_some()));
+    let run = all_at_once(best.expect("there are engines"));
     Script::new(run.setup().clone(), run.rules().to_vec(), vec![Move::Play(Until::Quiet)])
 }
 

@@ -203,7 +203,7 @@ impl Coverage {
             // A branch may be meant for other calls, and a call that writes nothing has its own warning.
             let is_in_vain = self.sent.contains(&(app, step)) && self.writers.contains(&app);
             let warning = Warning::IdleWrite { line: sql.line(), keyword: sql.keyword(), call };
-            (call.is_none() || is_in_vain).then_some(warning)
+            (call.is_none() && !recipe.forbids(&sql) || is_in_vain).then_some(warning)
         })
     }
 }

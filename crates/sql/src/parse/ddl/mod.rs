@@ -2,12 +2,15 @@
 //!
 //! All definitions are read first, so the rows are written into the finished tables.
 
+mod index;
 mod sift;
 mod table;
 
 use sqlparser::ast;
 
+pub(super) use index::index_filter;
 pub(super) use sift::ignored::IgnoredReference;
+pub(super) use sift::{group, is_harmless, items, name, outside, written};
 
 use super::findings::Findings;
 use super::kind::Kind;
@@ -50,9 +53,13 @@ pub(super) fn setup(
 ) -> Recipe {
     let lexemes = routines.other_setup();
     let statements = lexer::statements(&lexemes);
-    let whole = whole(&statements, engine).ok().filter(has_room);
+    // Only the sieve knows whether an index with a condition or an expression matters.
+    let is_plain =
+        |it: &Recipe| it.schema.tables.iter().flat_map(|it| &it.indexes).all(Index::is_plain);
+    let whole = whole(&statements, engine).ok().filter(has_room).filter(is_plain);
     let mut recipe =
         whole.unwrap_or_else(|| sift::setup(&statements, routines, used, engine, findings));
+    sift::mark_unread(&statements, used, recipe.schema_mut());
     let ignored = IgnoredReference::all(&statements, used, engine);
     recipe.passed_over.extend(ignored.iter().map(IgnoredReference::sentence));
     recipe
@@ -127,6 +134,7 @@ fn recipe(schema: Schema, setup: Vec<Shared<Command>>) -> Recipe {
         logged_values: Vec::new(),
         passed_over: Vec::new(),
         assumption: None,
+        foreign: None,
     }
 }
 
@@ -165,6 +173,7 @@ impl Definitions {
             collation: Collation::Exact,
             timing: Default::default(),
             dates: Vec::new(),
+            has_table_locks: false,
             tables: Vec::new(),
         };
         Definitions {
@@ -205,7 +214,9 @@ impl Definitions {
         }
         match tokens::statement(statement, self.schema.engine)? {
             ast::Statement::CreateTable(create) => self.create_table(create)?,
-            ast::Statement::CreateIndex(create) => self.create_index(&create)?,
+            ast::Statement::CreateIndex(create) => {
+                self.create_index(table_named(&self.schema, &create.table_name)?, &create)?
+            }
             ast::Statement::AlterTable(ast::AlterTable {
                 name,
                 if_exists: _,
@@ -227,10 +238,10 @@ impl Definitions {
         Ok(true)
     }
 
-    fn create_index(&mut self, create: &ast::CreateIndex) -> Read<()> {
+    fn create_index(&mut self, table: usize, create: &ast::CreateIndex) -> Read<()> {
         let ast::CreateIndex {
             name,
-            table_name,
+            table_name: _,
             using,
             columns,
             unique,
@@ -245,14 +256,17 @@ impl Definitions {
             alter_options,
         } = create;
         forbid(&[
-            (predicate.is_some(), "CREATE INDEX … WHERE"),
+            (predicate.is_some() && !unique, "CREATE INDEX … WHERE"),
             (!include.is_empty(), "INCLUDE"),
             (*nulls_distinct == Some(false), "NULLS NOT DISTINCT"),
             (*r#async || !with.is_empty() || !alter_options.is_empty(), "CREATE INDEX … WITH"),
         ])?;
-        let table = table_named(&self.schema, table_name)?;
+        let name = name.as_ref().map(simple).transpose()?;
+        if index::is_computed(create) {
+            return self.add_computed_index(table, name, create);
+        }
         let columns = self.index_columns(table, columns, using.as_ref(), index_options)?;
-        self.add_index(table, name.as_ref().map(simple).transpose()?, columns, *unique);
+        self.add_index(table, name, columns, *unique);
         Ok(())
     }
 
@@ -339,6 +353,7 @@ impl Definitions {
                     is_required: true,
                     default: Expr::NULL,
                     is_stamped: false,
+                    is_unread: false,
                 });
                 table.has_hidden_key = true;
             }
@@ -384,8 +399,8 @@ impl Definitions {
                 Ok(ForeignKey { column, parent, is_deferred })
             }
             _ => refuse(
-                "A foreign key is modelled only if it refers to a primary key of one column.",
-                "模型只支持引用单列主键的外键。",
+                "A foreign key is modelled only if it refers to a primary key of one column. Remove this one if it has no part in the race.",
+                "模型只支持引用单列主键的外键。如果这个外键与竞态无关，请删掉它。",
                 &[],
             ),
         }

@@ -98,7 +98,7 @@ impl Definitions {
         } else {
             format!("{name}_pkey")
         };
-        let indexes = vec![Index { name: key, columns: Vec::new(), is_unique: true }];
+        let indexes = vec![Index { name: key, is_unique: true, ..Index::default() }];
         self.schema.tables.push(Table { name, indexes, ..Table::default() });
         self.schema.tables.len() - 1
     }
@@ -139,6 +139,7 @@ impl Definitions {
                 is_required: false,
                 default: Expr::NULL,
                 is_stamped: false,
+                is_unread: false,
             };
             self.schema.tables[table].columns.push(column);
         }
@@ -387,7 +388,7 @@ impl Definitions {
         name: Option<&ast::Ident>,
         columns: Vec<usize>,
         is_unique: bool,
-    ) {
+    ) -> &mut Index {
         let table = &mut self.schema.tables[table];
         let parts: Vec<&str> =
             columns.iter().map(|&column| table.columns[column].name.as_str()).collect();
@@ -395,6 +396,6 @@ impl Definitions {
             format!("{}_{}_{}", table.name, parts.join("_"), if is_unique { "key" } else { "idx" })
         };
         let name = name.map_or_else(made_up, lowercase);
-        table.indexes.push(Index { name, columns, is_unique });
+        table.indexes.push_mut(Index { name, columns, is_unique, ..Index::default() })
     }
 }

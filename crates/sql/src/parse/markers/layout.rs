@@ -41,19 +41,27 @@ pub(super) fn start(statements: &[Statement], origins: &Origins) -> usize {
     defined + start
 }
 
-/// Chooses the routine that `body` only calls. Without a body, that is the last one that writes.
+fn calls(statement: Statement, routine: &Outline) -> bool {
+    let is_call =
+        |pair: &[Lexeme]| pair[0].text.eq_ignore_ascii_case(&routine.name) && pair[1].is("(");
+    is_any(&statement[0], "SELECT CALL") && statement.windows(2).any(is_call)
+}
+
+/// Tells whether a statement calls any routine of the setup.
+pub(super) fn is_example(statement: Statement, setup: &[Statement], engine: Engine) -> bool {
+    setup.iter().filter_map(|it| Outline::of(it, engine)).any(|routine| calls(statement, &routine))
+}
+
+/// Chooses the routine that `body` only calls, perhaps with a look at the rows. Without a body, that is the last one that writes.
 pub(super) fn routine(setup: &[Statement], body: &[Statement], engine: Engine) -> Option<Outline> {
     let all: Vec<_> = setup.iter().filter_map(|statement| Outline::of(statement, engine)).collect();
-    let calls = |statement: Statement, routine: &Outline| {
-        is_any(&statement[0], "SELECT CALL")
-            && statement
-                .windows(2)
-                .any(|pair| pair[0].text.eq_ignore_ascii_case(&routine.name) && pair[1].is("("))
-    };
-    if !body.iter().all(|statement| all.iter().any(|routine| calls(statement, routine))) {
+    let is_call = |statement: &&Statement| all.iter().any(|routine| calls(statement, routine));
+    let (examples, others): (Vec<&Statement>, Vec<_>) = body.iter().partition(is_call);
+    let only_looks = |it: &&Statement| it[0].is("SELECT") && !mentions(it, "INTO FOR LOCK");
+    if !others.iter().all(only_looks) || examples.is_empty() && !others.is_empty() {
         return None;
     }
-    all.into_iter().rfind(|routine| match body.first() {
+    all.into_iter().rfind(|routine| match examples.first() {
         Some(call) => calls(call, routine),
         None => mentions(&routine.body, "INSERT UPDATE DELETE"),
     })
@@ -68,12 +76,14 @@ impl Draft {
         start: usize,
     ) -> Option<bool> {
         let engine = self.engine;
+        let is_demo = routine(&statements[..start], &statements[start..], engine).is_some();
         for (nth, statement) in statements.iter().enumerate().skip(start.saturating_sub(1)) {
             let last = statement.last()?;
             let line = self.line(last.line)?;
             let is_shared = statements.get(nth + 1).is_some_and(|next| next[0].line == last.line);
             let needs_values = nth >= start && statement.iter().any(Lexeme::is_positional);
-            if !(is_shared && (nth < start || needs_values) || needs_values && line.contains("--"))
+            if !(is_shared && (nth < start || is_demo || needs_values)
+                || needs_values && line.contains("--"))
             {
                 continue;
             }

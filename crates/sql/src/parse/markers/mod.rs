@@ -141,16 +141,21 @@ impl Draft {
         Some(calls)
     }
 
-    /// Turns the paste's own calls of a routine into markers, and returns the lines that make them two.
+    /// Turns the paste's own calls of a routine into markers and its other queries into comments. Returns the lines that make them two.
     fn call_routine(
         &mut self,
         routine: &routine::Outline,
         setup: &[Statement],
-        calls: &[Statement],
+        demo: &[Statement],
     ) -> Option<String> {
+        let (calls, looks): (Vec<Statement>, Vec<Statement>) =
+            demo.iter().partition(|statement| layout::is_example(statement, setup, self.engine));
+        for number in looks.iter().flat_map(|look| look[0].line..=look[look.len() - 1].line) {
+            self.line(number)?.insert_str(0, "-- ");
+        }
         let body = lexer::statements(&routine.body);
         let recipe = self.tables(setup, &body);
-        for call in calls {
+        for call in &calls {
             for number in call[0].line + 1..=call[call.len() - 1].line {
                 let more = std::mem::take(self.line(number)?);
                 self.line(call[0].line)?.extend([" ", more.trim()]);
@@ -159,7 +164,7 @@ impl Draft {
         }
         self.note(notes::ROUTINE, &[&routine.name]);
         let ignored = ddl::IgnoredReference::all(setup, &body, self.engine);
-        let more = match calls {
+        let more = match calls[..] {
             [] => self.calls(
                 &routine.name,
                 &examples::arguments(&routine.inputs, Class::Word, &body, &recipe, &ignored),

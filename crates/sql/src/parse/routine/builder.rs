@@ -182,10 +182,10 @@ impl<'b> Builder<'b> {
         if self.is_atomic() {
             self.imply("BEGIN")?;
         }
-        // The call takes its snapshot before its first statement. That shows only if a lock can be
-        // released in between without the statement having waited for it.
+        // The call takes its snapshot before its first statement. That shows only at `LOCK TABLE`, or if a lock
+        // can be released in between without the statement having waited for it.
         if self.is_postgres()
-            && mentions(lexemes, "pg_try_advisory_xact_lock pg_try_advisory_lock NOWAIT SKIP")
+            && mentions(lexemes, "pg_try_advisory_xact_lock pg_try_advisory_lock NOWAIT SKIP LOCK")
         {
             self.imply("SELECT 'snapshot'")?;
         }

@@ -90,8 +90,8 @@ impl<'b> Builder<'b> {
             self.frames.iter_mut().rfind(|frame| frame.block.label.as_deref() == Some(label))
         else {
             return refuse(
-                "No block around this line has the label `{}`.",
-                "这一行不在标签为 `{}` 的块里。",
+                "No block around this line has the label `{}`. Name one that does.",
+                "这一行不在标签为 `{}` 的块里。请改用外层块的标签。",
                 &[label],
             );
         };

@@ -17,10 +17,12 @@ mod variables;
 
 use header::{Header, routine_name, title};
 use phrase::{Phrase, begins, eat, is_any, lexed, name_of, unexpected, until};
+pub(super) use value::query_for;
 
 use super::lexer::{self, Lexeme, Section, spelled};
-use super::tree::{Engine, Program, Schema};
+use super::tree::{Engine, Program, Refusal, Schema};
 use super::{Part, Read, compound, listing, program, refuse, unmodelled};
+use crate::text::Short;
 
 /// Returns the name of the routine that a statement creates, and the statement from its kind on.
 fn defined(statement: Phrase) -> Option<(String, Phrase)> {
@@ -170,14 +172,38 @@ impl<'l> Routines<'l> {
         Ok(())
     }
 
-    /// Returns the setup without the routines that are called.
+    /// Tells whether a statement of the setup only calls a routine that a `-- run:` line calls too.
+    fn is_example(&self, mut statement: Phrase) -> bool {
+        ["SELECT * FROM", "SELECT", "CALL"].iter().any(|words| eat(&mut statement, words))
+            && routine_name(&mut statement)
+                .is_ok_and(|name| self.called.iter().any(|it| it.0.name == name))
+            && eat(&mut statement, "(")
+            && until(&mut statement, ")").is_ok()
+            && !phrase::mentions(statement, "FROM ,")
+    }
+
+    /// Says which calls in the setup do not run.
+    pub(super) fn example_notes(&self) -> impl Iterator<Item = Refusal> {
+        let examples = lexer::statements(self.setup).into_iter().filter(|it| self.is_example(it));
+        examples.map(|call| {
+            Refusal::new(
+                "Passed over in the setup: the example `{}` in line {}. If the calls need its rows, insert them.",
+                "初始化部分已略过示例调用 `{}`（第 {} 行）。如果后面的调用需要它产生的数据，请直接插入这些行。",
+                &[&Short(&spelled(call)).to_string(), &call[0].line.to_string()],
+            )
+        })
+    }
+
+    /// Returns the setup without the routines that are called, and their examples.
     pub(super) fn other_setup(&self) -> Vec<Lexeme> {
         let (mut kept, mut rest) = (Vec::new(), self.setup);
         while !rest.is_empty() {
             let statement;
             (statement, rest) = rest.split_at(rest.len().min(compound::statement_length(rest) + 1));
-            if defined(statement)
-                .is_none_or(|(name, _)| self.called.iter().all(|(header, _)| header.name != name))
+            if !self.is_example(statement)
+                && defined(statement).is_none_or(|(name, _)| {
+                    self.called.iter().all(|(header, _)| header.name != name)
+                })
             {
                 kept.extend_from_slice(statement);
             }

@@ -188,7 +188,9 @@ impl<'b> Builder<'b> {
             })
         };
         let mut indexes = select.from.iter().flat_map(|&table| &self.schema.tables[table].indexes);
-        indexes.any(|index| index.is_unique && index.columns.iter().all(is_fixed))
+        indexes.any(|index| {
+            index.is_unique && index.covers(&select.filter) && index.columns.iter().all(is_fixed)
+        })
     }
 
     pub(super) fn query(&mut self, query: &Query) -> Read<()> {
@@ -202,6 +204,9 @@ impl<'b> Builder<'b> {
         {
             self.set(name, value)?;
             return self.count_fixed(1);
+        } else if begins(&query.sql, "LOCK") {
+            let (command, _) = self.lowered(&query.sql)?;
+            return self.send(command, &[], Vec::new());
         } else if !begins(&query.sql, "SELECT INSERT UPDATE DELETE") {
             return self.control(&query.sql);
         }

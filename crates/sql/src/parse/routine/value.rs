@@ -59,6 +59,13 @@ fn sharing(value: Phrase, line: u32) -> Read<Vec<Lexeme>> {
     Ok(lexemes)
 }
 
+/// Writes the query for a value. MySQL's `SET` takes `shared_locks` on what it reads.
+pub(in super::super) fn query_for(value: Phrase, shared_locks: bool) -> Read<Vec<Lexeme>> {
+    let line = value.first().map_or(0, |first| first.line);
+    let value = if shared_locks { sharing(value, line)? } else { value.to_vec() };
+    Ok(written("SELECT {}", &[&value], line))
+}
+
 impl Builder<'_> {
     /// Lowers an expression that needs no server.
     pub(super) fn computed(&mut self, value: Phrase) -> Read<Typed> {

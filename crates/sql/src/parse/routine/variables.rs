@@ -68,7 +68,11 @@ impl<'b> Builder<'b> {
             Some(slot) => Ok(slot),
             None if name.starts_with('@') => Ok(self.add(name, None)),
             None if self.record(name).is_some() => unmodelled(format!("{name} := …")),
-            None => refuse("`{}` is not a declared variable.", "`{}` 不是已声明的变量。", &[name]),
+            None => refuse(
+                "`{}` is not a declared variable. Declare it, or check its spelling.",
+                "`{}` 不是已声明的变量。请先声明，或检查拼写。",
+                &[name],
+            ),
         }
     }
 

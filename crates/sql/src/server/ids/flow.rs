@@ -76,6 +76,7 @@ impl Flow<'_> {
             self.copy(&column.default, scope, place);
         }
         self.observe(table.checks.iter().map(|(_, check)| check), scope);
+        self.observe(table.indexes.iter().filter_map(|index| index.filter.as_ref()), scope);
         for foreign in &table.foreign_keys {
             let key = self.schema.tables[foreign.parent].key()[0];
             self.classes.join(row[foreign.column], Place::Column(foreign.parent, key));
@@ -131,7 +132,8 @@ impl Flow<'_> {
             | Action::Rollback
             | Action::Savepoint(_)
             | Action::RollbackTo(_)
-            | Action::Release(_) => {}
+            | Action::Release(_)
+            | Action::LockTables { .. } => {}
         }
         vec![Place::Observed]
     }
@@ -207,7 +209,7 @@ impl Flow<'_> {
     /// Notes that a value goes. If a unique one is used again, an old snapshot finds two rows for it.
     fn free_value(&mut self, table: usize, column: usize) {
         let mut secondary = self.schema.tables[table].indexes.iter().skip(1);
-        if secondary.any(|index| index.is_unique && index.columns.contains(&column)) {
+        if secondary.any(|index| index.is_unique && index.depends_on(column)) {
             self.scan_in_order(table, &Expr::TRUE);
         }
     }

@@ -4,6 +4,7 @@
 
 mod deferred;
 mod serializable;
+mod table_locks;
 
 pub(super) use deferred::Deferred;
 use litemap::LiteMap;
@@ -16,7 +17,7 @@ use super::rows::{Row, Spot, add, overlaid, row_at};
 use super::run::{Attempt, Run, Stop, Wait, Wanted, fail};
 use super::select::{Purpose, Scan, Visit};
 use super::transaction::Work;
-use crate::tree::{Busy, Conflict, Datum, Expr, Level, Op, Strength};
+use crate::tree::{Busy, Conflict, Datum, Expr, Level, Op, Strength, TableMode};
 
 /// Tells whether two row locks exclude each other (table 13.3).
 fn conflict(a: Strength, b: Strength) -> bool {
@@ -61,6 +62,11 @@ impl<'a> Run<'a> {
             let (strength, busy) = match scan.purpose {
                 Purpose::Read(query) => (query.lock, query.busy),
                 Purpose::Write([]) => (Some(Strength::Update), Busy::Wait),
+                // A trigger gets the locked row. The lock goes by the columns that the statement names.
+                Purpose::Write(set) if schema.tables[table].has_update_trigger => {
+                    let is_set = |column: usize| set.iter().any(|(named, _)| *named == column);
+                    (Some(self.strength_to_change(table, &is_set)), Busy::Wait)
+                }
                 // The constraints are tested on the snapshot's version, before any wait.
                 Purpose::Write(set) => {
                     let new = self.changed(table, &row, set, &[])?;
@@ -119,13 +125,23 @@ impl<'a> Run<'a> {
     }
 
     fn moves_in(&self, table: usize, index: usize, old: &[Datum], new: &[Datum]) -> bool {
-        self.schema.indexed(table, index, old) != self.schema.indexed(table, index, new)
+        let index = &self.schema.tables[table].indexes[index];
+        (0..old.len()).any(|column| index.depends_on(column) && self.differ(column, old, new))
+    }
+
+    fn differ(&self, column: usize, old: &[Datum], new: &[Datum]) -> bool {
+        self.schema.collated(&old[column]) != self.schema.collated(&new[column])
     }
 
     fn strength_to_update(&self, table: usize, old: &[Datum], new: &[Datum]) -> Strength {
-        let mut indexes = self.schema.tables[table].indexes.iter().enumerate();
-        let changes_key =
-            indexes.any(|(nth, index)| index.is_unique && self.moves_in(table, nth, old, new));
+        self.strength_to_change(table, &|column| self.differ(column, old, new))
+    }
+
+    /// Chooses an update's lock. A key is a unique index that a foreign key could refer to.
+    fn strength_to_change(&self, table: usize, changes: &dyn Fn(usize) -> bool) -> Strength {
+        let indexes = self.schema.tables[table].indexes.iter();
+        let keys = indexes.filter(|index| index.is_unique && index.is_plain());
+        let changes_key = keys.flat_map(|key| &key.columns).any(|&column| changes(column));
         if changes_key { Strength::Update } else { Strength::NoKeyUpdate }
     }
 
@@ -283,7 +299,9 @@ impl<'a> Run<'a> {
         // A version that changes no indexed column gets no index entries: a heap-only tuple.
         let indexes = schema.tables[table].indexes.len();
         if old.is_none_or(|old| (0..indexes).any(|index| self.moves_in(table, index, old, new))) {
-            for index in usize::from(old.is_none())..indexes {
+            for index in
+                (usize::from(old.is_none())..indexes).filter(|&it| schema.has_entry(table, it, new))
+            {
                 self.once(|run| run.enter_index(table, index, new, true))?;
             }
         }
@@ -303,6 +321,7 @@ impl<'a> Run<'a> {
     /// Checks the foreign keys of the rows that the statement has written to `table`.
     pub(super) fn lock_parents(&mut self, table: usize) -> Attempt<()> {
         for (parent, key) in std::mem::take(&mut self.parents) {
+            self.lock_table((parent, TableMode::RowShare), true)?;
             let column = Expr::Column(self.schema.tables[parent].key()[0]);
             let filter = Expr::Apply(Op::Eq, vec![column, Expr::Value(key)]);
             let Some(row) = self.once(|run| run.read(parent, &filter))?.pop() else {

@@ -15,7 +15,7 @@ use crate::protocols::wallet::coverage::{Coverage, Warning};
 use crate::protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
 
 pub use limits::{Limit, Limits};
-pub use refusals::refusals;
+pub use refusals::{is_foreign, refusals};
 pub use search::Search;
 
 /// The answer for one cell, from the best to the worst.
@@ -84,6 +84,17 @@ pub fn cells(setup: Setup, fixed: &[String], limits: Limits) -> Vec<Cell> {
     let rows = refusals::engines(setup, fixed).into_iter();
     let setups = rows.flat_map(|row| varied(row, &ISOLATION, fixed));
     setups.map(|setup| Cell::new(setup, fixed, limits)).collect()
+}
+
+/// Says why the cells lack an engine that could run the file, and returns that engine's name in settings.
+pub fn engine_left_out(cells: &[Cell]) -> Option<(Refusal, &'static str)> {
+    let engine = |setup: &Setup| setup.settings.choice_of(&wallet::ENGINE);
+    let is_missing =
+        |it: &Setup| cells.iter().all(|cell| engine(&cell.worst().setup) != engine(it));
+    let other = varied(cells.first()?.worst().setup.clone(), &wallet::ENGINE, &[])
+        .into_iter()
+        .find(is_missing)?;
+    Some((refusals::left_out(&other)?, engine(&other)))
 }
 
 /// Returns the row of the engine that has all its verdicts and that of the other, if the other cannot tell at any level.

@@ -8,10 +8,19 @@ fn refusal(setup: &Setup) -> Option<Refusal> {
     wallet::refusal(setup.open().world()).cloned()
 }
 
-/// Lists a setup for each engine that an answer is about: the `fixed` one, that of a dump, or else both.
+/// Says why an answer leaves a setup's engine out, although it could run the file.
+pub(super) fn left_out(setup: &Setup) -> Option<Refusal> {
+    wallet::recipe_of(setup.entry.id, &setup.settings)?.foreign.clone()
+}
+
+/// Tells whether a setup's SQL is written for the other engine.
+pub fn is_foreign(setup: &Setup) -> bool {
+    left_out(setup).is_some() || refusal(setup).is_some_and(|why| why.is_for_other_engine)
+}
+
+/// Lists a setup for each engine that an answer is about: the `fixed` one, the one that the file is written for, or both.
 pub(super) fn engines(setup: Setup, fixed: &[String]) -> Vec<Setup> {
     let mut setups = super::varied(setup, &ENGINE, fixed);
-    let is_foreign = |setup: &Setup| refusal(setup).is_some_and(|why| why.is_for_other_engine);
     if let Some(other) = setups.iter().position(is_foreign).filter(|_| setups.len() > 1) {
         setups.remove(other);
     }

@@ -56,7 +56,7 @@ pub(super) struct Catalog<'l> {
     pub relations: Vec<String>,
     /// The refusal of a definition that `IF NOT EXISTS` may skip, for a reader that cannot leave it out.
     pub skipped: Option<Refusal>,
-    is_mysql: bool,
+    pub is_mysql: bool,
     pub code: Vec<Code<'l>>,
     pub writes: Vec<Write<'l>>,
     /// Refusals that count only if their table matters.

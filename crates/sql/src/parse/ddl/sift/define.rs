@@ -47,6 +47,10 @@ impl Sieve<'_> {
             self.column(table, field, collation);
         }
         let place = self.newest();
+        self.definitions.schema.tables[place].has_update_trigger = self
+            .stamps
+            .iter()
+            .any(|(trigger, _)| trigger.table == table && trigger.is_for("UPDATE"));
         if self.definitions.schema.tables[place].columns.len() < draft.fields.len() {
             return self.findings.spoiled.push(draft.name.clone());
         }
@@ -85,6 +89,7 @@ impl Sieve<'_> {
                 || self.catalog.tables[table].fields.iter().any(is_unsigned));
         is_guard
             || usage.read.contains(&field.name.text)
+                && (field.has("AS (") || !self.unread[table].contains(&field.name.text))
             || constraints.iter().any(|constraint| {
                 constraint.columns().contains(&field.name.text) && counts(constraint)
             })
@@ -104,11 +109,17 @@ impl Sieve<'_> {
                 self.definitions.collations.truncate(collations);
             }
         }
+        let is_stamped =
+            self.stamps.iter().any(|it| it.0.table == table && it.1.contains(&at.text));
+        if is_stamped && result.is_ok() {
+            self.remove_column();
+            result = Err(not_modelled(std::slice::from_ref(at)));
+        }
         let Err(refusal) = result else { return };
-        let default = field.option("DEFAULT").map(stored).or(field
-            .has("AS (|SERIAL|BIGSERIAL|IDENTITY")
-            .then(|| vec![like(at, Class::Text, "…")]));
-        let template = if field.option("NOT NULL").is_some() {
+        let is_filled = is_stamped || field.has("AS (|SERIAL|BIGSERIAL|IDENTITY");
+        let default = field.option("DEFAULT").map(stored);
+        let default = default.or(is_filled.then(|| vec![like(at, Class::Text, "…")]));
+        let template = if field.option("NOT NULL").is_some() && !is_stamped {
             "{} JSON NOT NULL DEFAULT {}"
         } else {
             "{} JSON DEFAULT {}"
@@ -221,6 +232,7 @@ impl Sieve<'_> {
                 self.keep_index_of(table, constraint);
                 Err(not_modelled(body))
             }
+            _ if binds && constraint.is_computed() => self.add_computed_index(constraint),
             _ => self.add_constraint(constraint.name.as_ref(), body),
         };
         let Err(refusal) = result else { return };
@@ -264,6 +276,18 @@ impl Sieve<'_> {
                 &compose(&foreign.body[0], "INDEX ({})", &[columns]),
             );
             self.or_refuse(added, foreign.body[0].line);
+        }
+    }
+
+    fn add_computed_index(&mut self, Constraint { name, body, .. }: &Constraint) -> Read<()> {
+        let plain = without_idle_clauses(&self.catalog.respelled(&body[1..]));
+        let statement =
+            compose(&body[0], "CREATE UNIQUE INDEX {} ON t {}", &[name.as_slice(), &plain]);
+        match tokens::statement(&statement, self.definitions.schema.engine)? {
+            ast::Statement::CreateIndex(create) => {
+                self.definitions.create_index(self.newest(), &create)
+            }
+            _ => Err(not_modelled(body)),
         }
     }
 

@@ -50,6 +50,13 @@ impl Constraint {
         Some((parent, group(rest).map(|(columns, _)| words(columns)).unwrap_or_default()))
     }
 
+    /// Tells whether this is a `CREATE UNIQUE INDEX` with a condition or an expression.
+    pub(super) fn is_computed(&self) -> bool {
+        let parts =
+            first_group(&self.body).filter(|_| self.is_statement && begins(&self.body, "UNIQUE"));
+        parts.is_some_and(|(list, rest)| has(list, "(") || has(rest, "WHERE"))
+    }
+
     pub(super) fn is_index(&self) -> bool {
         begins(&self.body, "KEY|INDEX|FULLTEXT|SPATIAL")
     }

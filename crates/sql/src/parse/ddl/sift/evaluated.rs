@@ -22,6 +22,24 @@ const HARMLESS: &str = "now current_timestamp current_time localtimestamp localt
     json_build_object jsonb_build_object json_build_array jsonb_build_array jsonb_array_length jsonb_extract_path_text \
     array_length array_to_string cardinality int4range int8range numrange daterange tsrange tstzrange isempty \
     point st_point st_makepoint st_setsrid";
+/// Further such functions of either engine, which a transaction or a trigger may call for a value.
+const HARMLESS_IN_VALUES: &str = "values array distinct if ifnull convert json_object json_array json_set json_insert \
+    json_replace json_remove json_extract json_unquote json_merge_patch json_array_append jsonb_set jsonb_insert \
+    jsonb_strip_nulls row_to_json array_append date_format date_add date_sub unix_timestamp from_unixtime utc_timestamp \
+    sysdate curdate rand sha1 sha2 hex inet_aton inet6_aton inet_client_addr uuid_to_bin exp ln pow";
+
+/// Tells whether computing a value reads no table, takes no lock and draws no id.
+pub(in crate::parse) fn is_harmless(value: &[Lexeme]) -> bool {
+    let is_safe = |name: &Lexeme| {
+        word(name).is_none()
+            || [SYNTAX, HARMLESS, HARMLESS_IN_VALUES].iter().any(|all| is_any(name, all))
+    };
+    let is_foreign =
+        |it: &[Lexeme]| it[1].is(".") && it[3].is("(") && !is_any(&it[0], "pg_catalog public");
+    !value.iter().any(|word| is_any(word, "SELECT nextval INSERT UPDATE DELETE COMMIT"))
+        && value.windows(2).all(|pair| !pair[1].is("(") || is_safe(&pair[0]))
+        && !value.windows(4).any(is_foreign)
+}
 
 impl Sieve<'_> {
     /// Refuses each expression that a write to `table` evaluates, unless all its calls are known to be harmless.

@@ -14,14 +14,21 @@ mod respell;
 mod rows;
 mod sequence;
 mod taken;
+mod triggers;
+mod unread;
 mod usage;
 
 use catalog::{Catalog, Code, Runs};
+pub(in crate::parse) use evaluated::is_harmless;
 use lexer::Lexeme;
 use passed::Passed;
 use phrase::{begins, has, words};
+pub(in crate::parse) use phrase::{group, items, name, outside};
 use rows::Write;
+pub(in crate::parse) use rows::written;
 use tree::{Collation, Command, Engine, MAX_ROWS, Recipe, Refusal, Schema, Shared};
+use triggers::Trigger;
+use unread::Columns;
 use usage::Usage;
 
 use super::super::findings::Findings;
@@ -36,12 +43,22 @@ struct Sieve<'s> {
     named: Vec<String>,
     definitions: Definitions,
     /// For each table, the columns whose values are only stored.
-    opaque: Vec<Vec<String>>,
+    opaque: Columns,
+    unread: Columns,
+    /// The triggers that only set unread columns, each with these.
+    stamps: Vec<(Trigger<'s>, Vec<String>)>,
     passed: Passed,
     findings: &'s mut Findings,
 }
 
 fn may_touch(title: &str, table: &str) -> Refusal {
+    if title.starts_with("CREATE POLICY") || title.to_uppercase().ends_with("ROW LEVEL SECURITY") {
+        return Refusal::new(
+            "`{}` on `{}` is not modelled. Remove it: policies do not bind the table’s owner. If they bind your calls, add their conditions to each WHERE.",
+            "模型不支持表 `{1}` 上的 `{0}`。请删掉它：表的所有者不受策略限制。如果你的调用受其限制，请把策略的条件加进每个 WHERE。",
+            &[title, table],
+        );
+    }
     Refusal::new(
         "`{}` may affect `{}`, and is not modelled. Write out what it does, or remove it.",
         "`{}` 可能影响表 `{}`，而模型不支持它。请把它的作用直接写成语句，或者删掉它。",
@@ -55,6 +72,18 @@ pub(super) fn forbid_skipped(statements: &[&[Lexeme]], engine: Engine) -> Read<(
         return Ok(());
     }
     Catalog::of(statements, engine).skipped.map_or(Ok(()), Err)
+}
+
+/// Marks the columns that neither `used` nor the setup reads.
+pub(super) fn mark_unread(statements: &[&[Lexeme]], used: &[&[Lexeme]], schema: &mut Schema) {
+    let catalog = Catalog::of(statements, schema.engine);
+    let unread = catalog.unread(used);
+    for table in &mut schema.tables {
+        let Some(draft) = catalog.table(&table.name) else { continue };
+        for column in &mut table.columns {
+            column.is_unread = unread[draft].contains(&column.name);
+        }
+    }
 }
 
 /// Reads what the statements in `used` need of a setup. The recipe must not run if `findings` gets a refusal.
@@ -80,7 +109,15 @@ pub(super) fn setup(
         findings.refusals.push(flaw.clone());
         findings.spoiled.push(catalog.tables[*table].name.clone());
     }
+    let unread = catalog.unread(used);
+    let stamp = |trigger| {
+        let (set, table) = (Trigger::only_sets(&trigger, catalog)?, trigger.table);
+        set.iter().all(|column| unread[table].contains(column)).then_some((trigger, set))
+    };
+    let stamps = catalog.code.iter().filter_map(Trigger::of).filter_map(stamp).collect();
     let mut sieve = Sieve {
+        unread,
+        stamps,
         catalog,
         usages,
         named: used.iter().flat_map(|statement| words(statement)).collect(),
@@ -126,7 +163,12 @@ impl Sieve<'_> {
     /// Refuses code that may affect a table that matters, and passes over any other.
     fn judge(&mut self, code: &Code, used: &[&[Lexeme]]) {
         let (catalog, line) = (self.catalog, code.statement[0].line);
+        let is_idle = |trigger: Trigger| {
+            let is_stamp = self.stamps.iter().any(|(stamp, _)| stamp.is(&trigger));
+            is_stamp || !trigger.fires(catalog, &self.usages[trigger.table])
+        };
         let reached = match &code.runs {
+            _ if Trigger::of(code).is_some_and(is_idle) => None,
             Runs::With(table) if self.usages[*table].is_touched => {
                 Some(catalog.tables[*table].name.as_str())
             }

@@ -33,7 +33,7 @@ pub(super) fn has(lexemes: &[Lexeme], phrases: &str) -> bool {
 }
 
 /// Lists the places outside brackets. Of a pair of brackets, the closing one counts.
-pub(super) fn outside(lexemes: &[Lexeme]) -> impl Iterator<Item = usize> {
+pub(in crate::parse) fn outside(lexemes: &[Lexeme]) -> impl Iterator<Item = usize> {
     let mut depth = 0;
     (0..lexemes.len()).filter(move |&nth| {
         let lexeme = &lexemes[nth];
@@ -44,14 +44,14 @@ pub(super) fn outside(lexemes: &[Lexeme]) -> impl Iterator<Item = usize> {
 }
 
 /// Splits a list at its own commas.
-pub(super) fn items(list: &[Lexeme]) -> Vec<&[Lexeme]> {
+pub(in crate::parse) fn items(list: &[Lexeme]) -> Vec<&[Lexeme]> {
     let mut start = 0;
     let ends = outside(list).filter(|&nth| list[nth].is(",")).chain([list.len()]);
     ends.map(|end| &list[std::mem::replace(&mut start, end + 1)..end]).collect()
 }
 
 /// Splits `(inner) rest`.
-pub(super) fn group(lexemes: &[Lexeme]) -> Option<(&[Lexeme], &[Lexeme])> {
+pub(in crate::parse) fn group(lexemes: &[Lexeme]) -> Option<(&[Lexeme], &[Lexeme])> {
     after_any(lexemes, "(|[")?;
     let end = outside(lexemes).next()?;
     Some((&lexemes[1..end], &lexemes[end + 1..]))
@@ -66,7 +66,7 @@ pub(super) fn words(lexemes: &[Lexeme]) -> Vec<String> {
 }
 
 /// Reads a name with its schema, unless that is `public`.
-pub(super) fn name(lexemes: &[Lexeme]) -> Option<(String, &[Lexeme])> {
+pub(in crate::parse) fn name(lexemes: &[Lexeme]) -> Option<(String, &[Lexeme])> {
     match skip(lexemes, "IF NOT EXISTS|IF EXISTS|ONLY|CONCURRENTLY") {
         [schema, dot, own, rest @ ..] if dot.is(".") => {
             let full = format!("{}.{}", word(schema)?, word(own)?);

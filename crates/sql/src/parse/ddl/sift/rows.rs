@@ -22,7 +22,7 @@ pub(super) struct Write<'l> {
 }
 
 /// Splits a write into its table and what follows that.
-pub(super) fn written(statement: &[Lexeme]) -> Option<(String, &[Lexeme])> {
+pub(in crate::parse) fn written(statement: &[Lexeme]) -> Option<(String, &[Lexeme])> {
     name(skip(after_any(statement, "INSERT|REPLACE|UPDATE|DELETE")?, "IGNORE|INTO|FROM"))
 }
 

@@ -1,0 +1,69 @@
+//! Syntax that only one server accepts. It chooses the engine that an answer is about.
+
+use super::lexer::{self, Class, Lexeme, after, is_any, spelled};
+use super::tree::{Engine, Refusal};
+
+const POSTGRES: &str = "CREATE TYPE|CREATE SEQUENCE|CREATE EXTENSION|CREATE DOMAIN|CREATE POLICY|CREATE UNLOGGED|\
+    AS IDENTITY|BIGSERIAL|SMALLSERIAL|JSONB|TIMESTAMPTZ|WITH TIME ZONE|WITHOUT TIME ZONE|DEFERRABLE|::|\
+    ROW LEVEL SECURITY|LANGUAGE plpgsql|gen_random_uuid";
+const MYSQL: &str = "AUTO_INCREMENT|ENGINE =|UNSIGNED|CHARSET|CHARACTER SET|TINYINT|MEDIUMINT|LONGTEXT|MEDIUMTEXT|\
+    DATETIME|ON UPDATE CURRENT_TIMESTAMP";
+
+/// Finds a sign of one engine at the start of `rest`, a part of a `CREATE` or an `ALTER`. Returns its length too.
+fn in_definition(before: &[Lexeme], rest: &[Lexeme]) -> Option<(Engine, usize)> {
+    let listed = |phrases: &str| {
+        phrases.split('|').find_map(|phrase| Some(rest.len() - after(rest, phrase)?.len()))
+    };
+    let follows = |words: &str| before.last().is_some_and(|last| is_any(last, words));
+    let is_index = || before.iter().take(3).any(|word| word.is("INDEX"));
+    match rest {
+        [name, ..] if name.class == Class::Quoted('`') => Some((Engine::MySql, 1)),
+        [name, ..] if name.class == Class::Quoted('"') && follows("TABLE") => {
+            Some((Engine::Postgres, 1))
+        }
+        [word, ..] if word.is("WHERE") && is_index() => Some((Engine::Postgres, 1)),
+        // MySQL wants a second pair of parentheses around an expression.
+        [call, open, _, _, ..] if is_any(call, "lower upper") && open.is("(") && is_index() => {
+            let is_wrapped = matches!(before, [.., a, b] if is_any(a, "( ,") && b.is("("));
+            (!is_wrapped).then_some((Engine::Postgres, 4))
+        }
+        [key, name, ..] if key.is("COLLATE") && name.text.ends_with("_ci") => {
+            Some((Engine::MySql, 2))
+        }
+        // A column may have any name.
+        _ if follows("( , ADD COLUMN TABLE") => None,
+        _ => listed(POSTGRES)
+            .map(|it| (Engine::Postgres, it))
+            .or(listed(MYSQL).map(|it| (Engine::MySql, it))),
+    }
+}
+
+fn signs(statement: &[Lexeme]) -> Vec<(Engine, &[Lexeme])> {
+    let is_mysql_lock = statement.iter().any(|word| is_any(word, "READ WRITE"));
+    let sign_at = |nth: usize| {
+        let (before, rest) = statement.split_at(nth);
+        let (engine, length) = match after(rest, "LOCK TABLE") {
+            Some(_) if !is_mysql_lock => (Engine::Postgres, 2),
+            _ if is_any(&statement[0], "CREATE ALTER") => in_definition(before, rest)?,
+            _ => return None,
+        };
+        Some((engine, &rest[..length]))
+    };
+    (0..statement.len()).filter_map(sign_at).collect()
+}
+
+/// Says why a file is not meant for `engine`, if all its signs are the other's.
+pub(super) fn foreign(lexemes: &[Lexeme], engine: Engine) -> Option<Refusal> {
+    let parts = lexemes.split(|lexeme| matches!(lexeme.class, Class::Directive(_)));
+    let signs: Vec<_> = parts.flat_map(lexer::statements).flat_map(signs).collect();
+    let &(owner, sign) = signs.first().filter(|_| signs.iter().all(|it| it.0 != engine))?;
+    let (en, zh) = match sign[0].class {
+        Class::Quoted('`') => ("back quotes".to_owned(), "反引号".to_owned()),
+        _ => (format!("`{}`", spelled(sign)), format!("写法 `{}`", spelled(sign))),
+    };
+    Some(Refusal::new(
+        "{0} is left out, as it does not accept {1}’s {2} in line {4}.",
+        "没有给出 {0} 的结果，因为它不接受第 {4} 行里 {1} 的{3}。",
+        &[engine.name(), owner.name(), &en, &zh, &sign[0].line.to_string()],
+    ))
+}

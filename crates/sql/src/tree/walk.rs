@@ -1,0 +1,78 @@
+//! Lists the parts of a statement, however deep they lie.
+
+use super::{Action, Expr, Select, Source};
+
+/// A table, and one of its columns.
+pub(crate) type Place = (usize, usize);
+
+impl Select {
+    pub(crate) fn tables(&self) -> impl Iterator<Item = usize> {
+        self.from.into_iter().chain(self.joins.iter().map(|join| join.table))
+    }
+
+    fn all_expressions(&self) -> impl Iterator<Item = &Expr> {
+        self.expressions().into_iter().chain(self.joins.iter().map(|join| &join.on))
+    }
+}
+
+impl Expr {
+    /// Lists the expression and all its parts, also those in subqueries.
+    pub(crate) fn parts(&self) -> Vec<&Expr> {
+        let inner: Vec<&Expr> = match self {
+            Expr::Apply(_, parts) => parts.iter().collect(),
+            Expr::Query(_, query) => query.all_expressions().collect(),
+            _ => Vec::new(),
+        };
+        std::iter::once(self).chain(inner.into_iter().flat_map(Expr::parts)).collect()
+    }
+}
+
+impl Action {
+    /// Lists the statement's own expressions, each with the column that it is stored in.
+    pub(crate) fn expressions(&self) -> Vec<(&Expr, Option<Place>)> {
+        let (mut stored, mut others): (Vec<(&Expr, Option<Place>)>, Vec<&Expr>) =
+            Default::default();
+        match self {
+            Action::Select(query) => others.extend(query.all_expressions()),
+            Action::Advisory(_, name) => others.extend(name),
+            Action::Insert(insert) => {
+                let place = |column: &usize| Some((insert.table, *column));
+                match &insert.source {
+                    Source::Select(query) => others.extend(query.all_expressions()),
+                    Source::Values(rows) => {
+                        let all = rows.iter().flat_map(|row| row.iter().zip(&insert.columns));
+                        stored.extend(all.filter_map(|(it, to)| Some((it.as_ref()?, place(to)))));
+                    }
+                }
+                if let Some(conflict) = &insert.conflict {
+                    stored.extend(conflict.set.iter().map(|(to, it)| (it, place(to))));
+                    others.push(&conflict.filter);
+                }
+                others.extend(&insert.returning);
+            }
+            Action::Change(change) => {
+                stored.extend(change.set.iter().map(|(to, it)| (it, Some((change.table, *to)))));
+                others.push(&change.filter);
+                others.extend(change.order.iter().map(|order| &order.by).chain(&change.returning));
+            }
+            _ => {}
+        }
+        stored.extend(others.into_iter().map(|expr| (expr, None)));
+        stored
+    }
+
+    /// Lists the statement's queries, from the outermost.
+    pub(crate) fn queries(&self) -> Vec<&Select> {
+        let mut all = match self {
+            Action::Select(query) => vec![query],
+            Action::Insert(insert) if let Source::Select(query) = &insert.source => vec![&**query],
+            _ => Vec::new(),
+        };
+        for part in self.expressions().into_iter().flat_map(|(expr, _)| expr.parts()) {
+            if let Expr::Query(_, query) = part {
+                all.push(query);
+            }
+        }
+        all
+    }
+}
