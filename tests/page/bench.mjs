@@ -312,7 +312,7 @@ async function framesUntil(text) {
   return gaps;
 }
 
-/** One student solves an exercise. Then all others hand in at once, each with a pause of another length. */
+/** One student solves an exercise. Then all others hand that solution in at once. */
 async function handIns(site) {
   const served = await begin();
   const context = await site.browser.newContext({ locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
@@ -323,13 +323,13 @@ async function handIns(site) {
     const student = await site.browser.newPage({ locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
     await student.goto(served.students);
     await student.getByRole("link", { name: "Do it in the simulator" }).click();
-    const [request] = await Promise.all([student.waitForRequest((sent) => sent.postData()?.includes("crash")), breakTheLock(student)]);
+    const [request] = await Promise.all([student.waitForRequest((sent) => sent.postData()?.includes("drop")), breakTheLock(student)]);
     await trainer.getByText("1 solved").waitFor();
     await student.close();
 
     const { drill, solution } = request.postDataJSON();
     const handIn = async (_, nth) => {
-      const body = JSON.stringify({ device: `student${nth}`, drill, solution: `${solution}\n# student ${nth}` });
+      const body = JSON.stringify({ device: `student${nth}`, drill, solution });
       const { status } = await fetch(request.url(), { method: "POST", headers: { "Content-Type": "application/json" }, body });
       if (status !== 204) throw new Error(`a solution got the status ${status}`);
     };

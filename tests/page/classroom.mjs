@@ -63,10 +63,8 @@ export async function breakTheLock(student) {
   const press = (name) => student.getByRole("button", { name }).click();
   for (let hint = 0; hint < 3; hint++) await press("Give me a hint");
   await press("Go to that step");
-  await student.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).click();
-  await press(/^Crash/);
-  await student.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).click();
-  await press(/^Restart/);
+  await student.locator(".stage-place").getByRole("button", { name: /^Envelope.*worker-a to bank/ }).click();
+  await press(/^Lose/);
   await student.locator(".transport").getByRole("button", { name: /end/ }).click();
 }
 

@@ -29,8 +29,8 @@ test("a student breaks it while the server is away, the projector plays the run,
   await sees(trainer, "1 × Solution 1");
   await assertAccessible(trainer, "an exercise");
   await trainer.keyboard.press("ArrowRight");
-  await trainer.getByRole("button", { name: "1 × crash database" }).click();
-  await sees(trainer, "From the class: crash database");
+  await trainer.getByRole("button", { name: "1 × lose “charge #1” worker-a → bank" }).click();
+  await sees(trainer, "From the class: lose “charge #1” worker-a → bank");
   await trainer.locator(".headline", { hasText: "charged twice" }).waitFor();
   await trainer.keyboard.press("ArrowRight");
   await trainer.getByRole("heading", { name: "How two-phase commit works" }).waitFor();
@@ -46,7 +46,7 @@ test("a student breaks it while the server is away, the projector plays the run,
   await sees(trainer, "1 begun · 1 solved");
 
   await trainer.keyboard.press("Escape");
-  await trainer.getByRole("row", { name: /Exercise: break it crash database 1 100/ }).waitFor();
+  await trainer.getByRole("row", { name: /Exercise: break it lose “charge #1” worker-a → bank 1 100/ }).waitFor();
   await trainer.getByRole("row", { name: /hints taken no hint 1 0/ }).waitFor();
   await trainer.getByRole("row", { name: /first picks .*sequence 1 100/ }).waitFor();
   await trainer.getByRole("row", { name: /Exercise: fix it .*token from a sequence.* 1 100/ }).waitFor();

@@ -51,10 +51,10 @@ test("three students hand in by mail, by file and by chat, and a code that was c
   await page.getByText("Hand-ins: 3").waitFor();
   await assertAccessible(page, "the hand-ins");
   const rows = String(await saved(page, "Save as CSV")).replaceAll('"', "").trimEnd().split("\r\n").slice(1);
-  assert.match(rows[0], /^'=Student <b>1,2,1,crash database,3,1,.*token from a sequence/);
-  assert.deepEqual(rows.slice(1), ["学员 2,1,1,crash database,3,0,not solved,", "Student 3,0,0,not solved,,0,not solved,"]);
+  assert.match(rows[0], /^'=Student <b>1,2,1,lose “charge #1” worker-a → bank,3,1,.*token from a sequence/);
+  assert.deepEqual(rows.slice(1), ["学员 2,1,1,lose “charge #1” worker-a → bank,3,0,not solved,", "Student 3,0,0,not solved,,0,not solved,"]);
 
-  await page.getByRole("button", { name: "✓ crash database" }).first().click();
+  await page.getByRole("button", { name: "✓ lose “charge #1” worker-a → bank" }).first().click();
   await page.locator(".headline", { hasText: "charged twice" }).waitFor();
   await trainer.close();
 });

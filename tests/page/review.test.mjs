@@ -23,16 +23,14 @@ test("on a phone, a review is won after a wrong line and all hints, and leads to
   await says("Yes, that line");
   await tap("Next");
 
-  for (const hint of ["a crash", "Watch database", "The moment is", "crash database, and restart it at once"]) {
+  for (const hint of ["a lost message", "Watch what worker-a sends to bank", "The moment is", "There, do this: lose"]) {
     await tap("Give me a hint");
     await says(hint);
   }
   await assertAccessible(page, "breaking it");
   await tap("Go to that step");
-  for (const deed of [/^Crash/, /^Restart/]) {
-    await page.locator(".stage-place").getByRole("button", { name: /^database[:,. ](?!↔)/ }).tap();
-    await tap(deed);
-  }
+  await page.locator(".stage-place").getByRole("button", { name: /^Envelope.*worker-a to bank/ }).tap();
+  await tap(/^Lose/);
   await page.locator(".transport").getByRole("button", { name: /end/ }).tap();
   await says("You broke it.");
   await page.reload();

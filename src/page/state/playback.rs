@@ -191,7 +191,12 @@ impl State {
 
     pub(super) fn go_to_end(&mut self) {
         self.playing = false;
-        if !self.change(run::to_break_or_end) {
+        let mut has_arrived = self.change(run::to_break_or_end);
+        // Another law may break on the way to a review's goal.
+        if has_arrived && self.run().review_task().is_some() && !self.run().breaks_review() {
+            has_arrived = self.change(run::to_end);
+        }
+        if !has_arrived {
             self.notice = Some(Notice::Unending);
         }
         self.tell_if_it_goes_round();

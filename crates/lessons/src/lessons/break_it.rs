@@ -6,7 +6,7 @@
 use crate::catalog::Setup;
 use crate::engine::interference::{self, Interference};
 use crate::engine::{By, Instruction, Rule, Script, Timeline};
-use crate::kernel::{Action, NodeId, Span};
+use crate::kernel::{Action, NodeId};
 use crate::ledger::Law;
 use crate::words::text::fill;
 use crate::words::{Lang, Text, narrate, stage};
@@ -18,7 +18,6 @@ const TWICE: Text = Text::new("Think of a message that comes twice.", "想一想
 const LATE: Text = Text::new("Think of a message that comes late.", "想一想：如果消息迟到了呢？");
 const ORDER: Text =
     Text::new("It takes no fault, only another order.", "不需要故障，换个执行顺序就行。");
-const REBOOT: Text = Text::new("crash {}, and restart it at once", "让 {} 崩溃，再立刻重启它");
 const MACHINE: Text = Text::new("Watch {}.", "留意 {}。");
 const WIRE: Text = Text::new("Watch what {} sends to {}.", "留意 {} 发给 {} 的消息。");
 const MOMENT: Text =
@@ -64,9 +63,8 @@ impl BreakIt {
         }
         let mut gesture =
             interference::list(told, told.len()).into_iter().find(|entry| !entry.is_routine());
-        // The stage offers no other fault that ends by itself. One of no length is a crash and a restart.
+        // The stage offers no other fault that ends by itself.
         if let Some(gesture) = &mut gesture
-            && gesture.lasts != Some(Span::ZERO)
             && !matches!(gesture.action(), Some(Action::Pause(_)))
         {
             gesture.lasts = None;
@@ -105,12 +103,7 @@ impl BreakIt {
                 deed = say(stage::RUN_NEXT_OF, &[node]);
                 (ORDER, say(MACHINE, &[node]))
             }
-            Instruction::Do(Action::Crash { node, .. }) => {
-                if gesture.lasts.is_some() {
-                    deed = say(REBOOT, &[node]);
-                }
-                (CRASH, say(MACHINE, &[node]))
-            }
+            Instruction::Do(Action::Crash { node, .. }) => (CRASH, say(MACHINE, &[node])),
             Instruction::Do(Action::Pause(node)) => (PAUSE, say(MACHINE, &[node])),
             Instruction::Do(Action::Cut(from, to)) => (LOST, say(WIRE, &[from, to])),
             Instruction::Do(Action::Drop(at)) => (LOST, say(WIRE, &[at.from, at.to])),

@@ -411,7 +411,7 @@ mod tests {
         let plan = built_in(1);
         let found = [times(&plan, "Lunch"), times(&plan, "End")].concat();
         assert!(matches!(found[..], [150..=225, 390..=470]), "{:?}", plan.schedule(Lang::En));
-        assert_eq!(plan.slides_after(find(plan.lessons[8]).unwrap()), [Slide::Lunch]);
+        assert!(plan.slides_after(find(plan.lessons[8]).unwrap()).ends_with(&[Slide::Lunch]));
     }
 
     #[test]

@@ -8,7 +8,9 @@ use crate::engine::script::words;
 pub fn script(title: &str, text: &str) -> String {
     let title = title.split_whitespace().collect::<Vec<_>>().join(" ");
     let paragraphs = text.lines().map(str::trim).filter(|line| !line.is_empty());
-    let paragraphs: Vec<_> = paragraphs.map(|line| format!("    {line}\n")).collect();
+    // An invisible sign keeps the word `program` from beginning a program.
+    let end = |line: &str| if words(line) == ["program"] { "\u{34f}\n" } else { "\n" };
+    let paragraphs: Vec<_> = paragraphs.map(|line| format!("    {line}{}", end(line))).collect();
     format!("title {title}\nsay\n{}", paragraphs.join("\n"))
 }
 
@@ -49,10 +51,8 @@ mod tests {
         let text = "run the #1 drill\nzh 你好\nthen run lock/none\nprogram\n<b>x</b>";
         let lesson = Lesson::new("", script(" Our\nday ", text)).unwrap();
         assert!(lesson.is_text());
-        assert_eq!(
-            (lesson.title(Lang::En), lesson.script.task.parts[0].text.say(Lang::En)),
-            ("Our day", text)
-        );
+        let shown = lesson.script.task.parts[0].text.say(Lang::En).replace('\u{34f}', "");
+        assert_eq!((lesson.title(Lang::En), &*shown), ("Our day", text));
     }
 
     #[test]

@@ -45,7 +45,7 @@ struct Sheet {
     /// The solution with the shortest script in each group.
     groups: Vec<Solution>,
     /// For each device, the place of its first pick among the fixes, or the hints that it has taken.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     efforts: BTreeMap<String, usize>,
 }
 

@@ -67,12 +67,12 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
     let (class, good) = (Classroom::with(BREAK), hinted("review-locks"));
     assert_eq!([class.hand_in(0, BREAK, &good), class.hand_in(1, BREAK, "")], ["204"; 2]);
     let before = class.standing();
-    let (healthy, _) = good.split_once("crash").unwrap();
+    let (healthy, _) = good.split_once("drop").unwrap();
     for (bad, refusal) in [
         (healthy.to_owned(), "422"),
-        (good.replace("database 0s", "database 90s"), "422"),
+        (good.replace("drop", "duplicate"), "422"),
         (good.replace("lock/pessimistic", "lock/none"), "422"),
-        (good.replace("database", "<b>nobody</b>"), "422"),
+        (good.replace("worker-a", "<b>nobody</b>"), "422"),
         (hinted("review-queues"), "422"),
         (format!("title Look at me\n{good}"), "422"),
         (format!("{good}say Look at me\n"), "422"),
@@ -90,9 +90,9 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
     assert_eq!(status(&class.0.tell("POST /class/solution", "", &json!([7]))), "422");
     assert_eq!(class.standing(), before);
 
-    assert_eq!(class.hand_in(1, BREAK, &good.replace("database 0s", "database 1us")), "204");
+    assert_eq!(class.hand_in(1, BREAK, &good), "204");
     let row = class.standing().tally.row(Lang::En);
-    assert_eq!(row[1..], ["Exercise: break it", "crash database", "2", "100"]);
+    assert_eq!(row[1..], ["Exercise: break it", "lose “charge #1” worker-a → bank", "2", "100"]);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn a_fix_counts_once_if_the_search_cannot_break_it_and_only_in_its_own_class() {
 #[test]
 fn two_hundred_hand_in_at_once_among_false_solutions_and_none_is_lost() {
     let (class, good) = (&Classroom::with(BREAK), hinted("review-locks"));
-    let bad = good.replace("database 0s", "database 90s");
+    let bad = good.replace("drop", "duplicate");
     std::thread::scope(|scope| {
         for student in 0..220 {
             let (sent, answer) = if student % 11 == 0 { (&bad, "422") } else { (&good, "204") };

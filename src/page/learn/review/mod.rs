@@ -24,6 +24,10 @@ impl Run {
     pub(crate) fn review_task(&self) -> Option<ReviewTask> {
         self.lecture()?.review_task()
     }
+
+    pub(crate) fn breaks_review(&self) -> bool {
+        self.lecture().is_some_and(|lecture| lecture.breaks_review())
+    }
 }
 
 impl State {
@@ -60,7 +64,7 @@ impl State {
     /// Notes what the latest message has won.
     pub(crate) fn note_review(&mut self) {
         let Some([_, has_broken, _]) = self.review_wins() else { return };
-        if !has_broken && self.run().lecture().is_some_and(|lecture| lecture.breaks_review()) {
+        if !has_broken && self.run().breaks_review() {
             self.runs[self.at].teach(|lecture| {
                 lecture.review.iter_mut().for_each(|review| review.has_broken = true)
             });

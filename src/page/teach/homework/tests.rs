@@ -95,15 +95,14 @@ fn a_students_runs_hints_and_first_pick_survive_a_reload_and_reach_the_table() {
 
     let marking =
         collected(&[("", &page.learn.homework.code()), ("", &student("B").learn.homework.code())]);
-    let solved =
-        "'=王 <b>,2,1,Run it at serializable,Move to MySQL, at read committed,1,crash database,2";
+    let solved = "'=王 <b>,2,1,Run it at serializable,Move to MySQL, at read committed,1,lose “charge #1” worker-a → bank,2";
     assert_eq!(rows(&marking), [solved, "B,0,0,not solved,,0,not solved,"]);
 }
 
 #[test]
 fn a_claim_without_a_run_that_meets_the_goal_does_not_count() {
     let honest = hinted("A");
-    let (healthy, _) = honest.work[0].solution.split_once("crash").unwrap();
+    let (healthy, _) = honest.work[0].solution.split_once("drop").unwrap();
     let other_protocol = honest.work[0].solution.replace("lock/pessimistic", "lock/none");
     for (exercise, claim) in
         [(BREAK, healthy), (BREAK, &other_protocol), (BREAK, "done"), (FIX, "mysql")]
@@ -141,7 +140,10 @@ fn a_damaged_code_is_named_and_costs_the_others_nothing() {
         (&codes[1][..200], codes[2].replacen('\n', "\nAAAA", 9).replacen("AAAA", "", 1));
     let mail = [&codes[0], cut, &changed, &codes[3], &codes[0]].concat();
     let marking = collected(&[("mail.txt", &mail), ("photo.png", "\u{fffd}PNG")]);
-    assert_eq!(rows(&marking), ["A,1,1,crash database,0", "D,1,1,crash database,0"]);
+    assert_eq!(
+        rows(&marking),
+        ["A,1,1,lose “charge #1” worker-a → bank,0", "D,1,1,lose “charge” worker-a → bank,0"]
+    );
     let told = troubles(&marking);
     assert!(
         told[0].starts_with("B · mail.txt: Code 2 is cut off")

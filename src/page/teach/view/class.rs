@@ -42,7 +42,7 @@ thread_local! {
 
 /// Returns the link to give to others, without `?present`. In a class it leads to the lasting copy, or else to the server.
 pub(crate) fn link_for_others(fragment: &str) -> String {
-    let own = browser::address_with("");
+    let own = if cfg!(target_arch = "wasm32") { browser::address_with("") } else { String::new() };
     match STUDENTS.with_borrow(Clone::clone) {
         Some(site) => format!("{site}#{fragment}"),
         None => format!("{}#{fragment}", own.split('?').next().unwrap_or_default()),
@@ -51,7 +51,7 @@ pub(crate) fn link_for_others(fragment: &str) -> String {
 
 /// Tells whether [`link_for_others`] works on this computer only.
 pub(crate) fn links_are_local() -> bool {
-    browser::is_local() && STUDENTS.with_borrow(Option::is_none)
+    cfg!(target_arch = "wasm32") && browser::is_local() && STUDENTS.with_borrow(Option::is_none)
 }
 
 fn address(host: &str) -> String {

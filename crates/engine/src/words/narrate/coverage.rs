@@ -170,7 +170,7 @@ fn every_mistake_of_a_script_has_words() {
     for kind in kinds {
         both(|lang| script_error(lang, &kind));
         let (en, zh) = (script_error(Lang::En, &kind), script_error(Lang::Zh, &kind));
-        assert!(en.ends_with('.') && zh.ends_with('。'), "{en} {zh}");
+        assert!(en.ends_with(['.', '?']) && zh.ends_with(['。', '？']), "{en} {zh}");
         assert!(!en.contains("{}") && !zh.contains("{}"), "{en} {zh}");
     }
     let long = ErrorKind::Extra { word: "界".repeat(1_000) };

@@ -123,7 +123,7 @@ fn sentence(mut clause: String) -> String {
     if let Some(first) = clause.get_mut(..1) {
         first.make_ascii_uppercase();
     }
-    clause + "."
+    if clause.ends_with('?') { clause } else { clause + "." }
 }
 
 fn in_chinese(kind: &ErrorKind) -> String {
