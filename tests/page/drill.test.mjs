@@ -47,7 +47,7 @@ test("a student breaks it while the server is away, the projector plays the run,
 
   await trainer.keyboard.press("Escape");
   await trainer.getByRole("row", { name: /Exercise: break it lose “charge #1” worker-a → bank 1 100/ }).waitFor();
-  await trainer.getByRole("row", { name: /hints taken no hint 1 0/ }).waitFor();
+  await trainer.getByRole("row", { name: /hints taken 1 × / }).waitFor();
   await trainer.getByRole("row", { name: /first picks .*sequence 1 100/ }).waitFor();
   await trainer.getByRole("row", { name: /Exercise: fix it .*token from a sequence.* 1 100/ }).waitFor();
 });

@@ -36,10 +36,11 @@ for (const [device, size] of [
     await headlineIs(page, "Order 42 charged twice");
     await button(page, "Why?").click();
     await expect(page.locator(".lab")).toContainText("worker-a");
-    await page.goBack();
+    await page.getByRole("link", { name: "Back to Rush hour" }).click();
     await button(page, "Try the fix").click();
     await expect(page.locator(".rush-next")).toContainText("charged twice. With the change, none among these.");
     await expect(counter(page, 1, "broken")).toHaveText("0");
+    for (const row of [0, 1]) await expect(counter(page, row, "broken")).toBeInViewport();
     await expect(button(page, "Search for a run that breaks it")).toHaveCount(1);
     await assertAccessible(page);
     assert.ok(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));

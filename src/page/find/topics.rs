@@ -189,7 +189,7 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         &["the-job-that-ran-twice", "the-task-that-died-with-its-worker", "slow-is-not-dead"],
     ),
     (
-        "saga timeout, saga deadline, barrier, DTM, empty compensation, late step, Saga 超时, 子事务屏障, 空补偿",
+        "saga timeout, saga deadline, saga gives up, barrier, DTM, empty compensation, late step, Saga 超时, 子事务屏障, 空补偿",
         &["the-saga-that-gave-up", "the-try-that-came-late"],
     ),
     ("inbox, slow webhook, 收件箱, 回调 异步处理", &["shipped-twice"]),

@@ -1,7 +1,7 @@
 //! The fault and the fix that are ready for a protocol, and the lessons that lead to them.
 
 use super::{Rush, RushMessage};
-use crate::engine::rush::{Fault, RushHour};
+use crate::engine::rush::{Fault, Kind, RushHour};
 use crate::kernel::Span;
 use crate::lessons::{self, LessonState};
 use crate::page::route::Route;
@@ -75,21 +75,25 @@ impl Rush {
         RushHour::with_options(self.plan.setup(), &[option]).ok()
     }
 
-    /// Offers the protocol's fault while there is none, and then its fix unless that is in use.
-    pub(super) fn offer(&self) -> Option<Offer> {
+    /// Offers the protocol's fault until it is made or somebody is harmed. The fix follows the harm, or else the end.
+    pub(super) fn offer(&self, now: Option<Span>) -> Option<Offer> {
         let Ready { fault, fix: (title, fix), .. } = self.ready()?;
-        if let Some((button, fault)) = fault.filter(|_| self.plan.faults.is_empty()) {
+        let is_harmed =
+            self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));
+        if let Some((button, fault)) = fault.filter(|_| !is_harmed) {
             let fault: Fault = self.read_option(("fault", fault))?.faults.pop()?;
-            return Some((button, RushMessage::Strike(fault)));
+            if self.plan.faults.iter().all(|made| made.harm != fault.harm) {
+                return Some((button, RushMessage::Strike(fault)));
+            }
         }
         let change = self.read_option(("fix", fix))?.fix.pop()?;
         let is_new = self.plan.fix.is_empty() && self.plan.fixes().contains(&change);
-        is_new.then(|| (*title, RushMessage::Fix(vec![change])))
+        (is_new && (is_harmed || now.is_none())).then(|| (*title, RushMessage::Fix(vec![change])))
     }
 
     /// Chooses what a slide clicker does: the fault, its result, the fix, and then the way back.
     pub(super) fn next_step(&self, now: Option<Span>) -> RushMessage {
-        match self.offer() {
+        match self.offer(now) {
             Some((_, strike @ RushMessage::Strike(_))) => strike,
             _ if now.is_some() => RushMessage::Skip,
             Some((_, fix)) => fix,

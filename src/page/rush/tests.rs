@@ -68,6 +68,10 @@ impl Visitor {
         self.rush().now(self.page.playback.now_ms)
     }
 
+    fn offered(&self) -> Option<RushMessage> {
+        self.rush().offer(self.now()).map(|(_, message)| message)
+    }
+
     fn harmed(&self, row: usize) -> usize {
         let counts = Counts::of(self.rush().dots(row, self.now()), self.now());
         counts.broken().map(|counter| counter.customers).sum()
@@ -79,12 +83,12 @@ fn a_pause_that_is_made_now_harms_later_and_the_clock_waits_while_a_run_is_watch
     let mut visitor = Visitor::at_end_of("the-lock-that-expired", false);
     visitor.enter_rush_hour();
     visitor.wait(5.0);
-    visitor.press(visitor.rush().offer().unwrap().1);
+    visitor.press(visitor.offered().unwrap());
     assert_eq!(visitor.rush().plan.faults[0].to_string(), "at 20100ms pause worker-a 40s");
     visitor.wait(9.0);
-    assert_eq!(visitor.harmed(0), 0);
+    assert!(visitor.harmed(0) == 0 && visitor.offered().is_none());
     visitor.wait(2.0);
-    assert!(visitor.harmed(0) >= 3);
+    assert!(visitor.harmed(0) >= 3 && matches!(visitor.offered(), Some(RushMessage::Fix(_))));
 
     let runs = visitor.page.runs.len();
     let mut titles = Vec::new();
@@ -126,9 +130,17 @@ fn a_fault_after_the_end_is_put_early_and_shown_from_just_before() {
     for (still, now) in [(false, Some(Span::s(16))), (true, None)] {
         let mut visitor = Visitor::at("playground/lock/redis/rush-hour?rate=1", still);
         visitor.wait(60.0);
-        visitor.press(visitor.rush().offer().unwrap().1);
+        visitor.press(visitor.offered().unwrap());
         assert_eq!((visitor.rush().plan.faults[0].at, visitor.now()), (Span::s(20), now));
     }
+}
+
+#[test]
+fn after_a_fault_that_harms_nobody_the_harmful_one_is_still_offered() {
+    let link =
+        "playground/lock/redis/rush-hour?set=fencing=off&rate=1&fault=at+20s+pause+worker-b+40s";
+    let visitor = Visitor::at(link, true);
+    assert!(visitor.harmed(0) == 0 && matches!(visitor.offered(), Some(RushMessage::Strike(_))));
 }
 
 #[test]

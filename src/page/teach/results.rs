@@ -84,12 +84,17 @@ impl Tally {
         self.truth.iter().filter_map(|at| self.votes.get(*at)).map(|count| u64::from(*count)).sum()
     }
 
-    /// Writes the question and its choices that have votes, on one line. It is empty without any.
-    pub(super) fn counted(&self, lang: Lang) -> String {
+    /// Writes the choices that have votes, on one line.
+    pub(super) fn chosen(&self, lang: Lang) -> String {
         let chosen = self.choices.iter().zip(&self.votes).filter(|(_, votes)| **votes > 0);
         let chosen = chosen
             .map(|(choice, votes)| fill(GROUP.say(lang), &[&votes.to_string(), choice.say(lang)]));
-        match chosen.collect::<Vec<_>>().join(" · ") {
+        chosen.collect::<Vec<_>>().join(" · ")
+    }
+
+    /// Writes the question and its choices that have votes, on one line. It is empty without any.
+    pub(super) fn counted(&self, lang: Lang) -> String {
+        match self.chosen(lang) {
             none if none.is_empty() => none,
             chosen => format!("{} · {chosen}", self.asks.say(lang)),
         }

@@ -73,7 +73,7 @@ pub fn prompt(state: &State) -> Vec<String> {
                 );
                 add(HINTS.say(lang), exercise.hints(lang).join("\n"));
             }
-            add(NOTES.say(lang), text);
+            add(ON_PROJECTOR.say(lang), text);
             if slide.is_optional() {
                 add(
                     IF_LATE.say(lang),
@@ -116,7 +116,9 @@ pub fn prompt(state: &State) -> Vec<String> {
     } else {
         add(&part, lecture.text(lang).join("\n"));
     }
-    add(NOTES.say(lang), lecture.notes(lang).join("\n"));
+    if state.attempts().is_none_or(|attempts| attempts.chosen.is_none()) {
+        add(NOTES.say(lang), lecture.notes(lang).join("\n"));
+    }
     for (number, one) in (1..).zip(state.variations()) {
         add(&fill(VARIATION.say(lang), &[format!("{number}")]), one.text.say(lang).into());
     }

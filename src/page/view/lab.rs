@@ -27,10 +27,11 @@ pub(super) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
     let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();
+    let is_own_code = matches!(state.screen, Screen { place: Place::Code(_), is_home: false });
     html! {
         <section class="panel lesson lab" aria-labelledby="lab-title" aria-busy={sheet.is_none().to_string()}>
             <link rel="stylesheet" href="static/lab.css" />
-            if matches!(state.screen, Screen { place: Place::Code(_), is_home: false }) { { crumb(state) } }
+            if is_own_code || state.back_to_rush().is_some() { { crumb(state) } }
             <header class="sheet-head">
                 <h2 id="lab-title" class="lesson-title" tabindex="-1">{ title }</h2>
                 <button type="button" class="quiet" aria-label={ui.close} onclick={on_click(act, Act::Lab(LabAct::Leave))}>

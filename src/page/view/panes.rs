@@ -76,7 +76,8 @@ pub(super) fn use_panes(state: &State) -> Panes {
         dismissed.set(part);
         Message::View(without)
     });
-    let has_band = is_told && code != Code::Whole && !state.is_at_fix();
+    let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
+    let has_band = (is_told || is_watched) && code != Code::Whole && !state.is_at_fix();
     Panes { view, is_called, code, has_band, hide_timeline }
 }
 

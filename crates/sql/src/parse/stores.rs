@@ -24,7 +24,7 @@ pub(super) struct Store<'l> {
 /// Lists what a statement stores. `find` gives the place and the columns of a table.
 pub(super) fn stores<'l>(
     statement: &'l [Lexeme],
-    find: &dyn Fn(&str) -> Option<(usize, Vec<String>)>,
+    find: impl Fn(&str) -> Option<(usize, Vec<String>)>,
 ) -> Vec<Store<'l>> {
     let mut all = Vec::new();
     let mut writes = (0..statement.len()).filter_map(|nth| written(&statement[nth..]));
@@ -77,7 +77,7 @@ impl Lower<'_> {
             let table = find_table(&mut tables.iter().map(|it| it.name.as_str()), name)?;
             Some((table, tables[table].columns.iter().map(|it| it.name.clone()).collect()))
         };
-        for store in stores(statement, &find) {
+        for store in stores(statement, find) {
             let columns = &tables[store.table].columns;
             let column = columns.iter().position(|it| it.is_unread && it.name == store.column);
             let start = store.value.first().and_then(|it| statement.element_offset(it));

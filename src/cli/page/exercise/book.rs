@@ -146,7 +146,7 @@ impl Book {
         let runs = named.iter().map(|(solution, _)| solution.run.clone()).collect();
         let fixes = exercise.fixes();
         let (asks, choices, truth): (_, Vec<_>, _) = match exercise.kind {
-            ExerciseKind::Break => (HINTS, BY_HINTS.map(both).into(), vec![0]),
+            ExerciseKind::Break => (HINTS, BY_HINTS.map(both).into(), Vec::new()),
             ExerciseKind::Fix => (
                 FIRST_PICKS,
                 fixes.iter().map(|fix| Both::of(|lang| fix.title.say(lang).into())).collect(),

@@ -77,7 +77,9 @@ pub(crate) fn next_label(lang: Lang, lecture: &LessonState) -> &'static str {
 }
 
 /// Draws the open task of a review. It takes the focus, so that one Enter too many skips nothing.
-pub(crate) fn task(lang: Lang, lecture: &LessonState) -> Option<Html> {
+///
+/// `is_stepping`: that a step's caption has the place of the sentence with the goal.
+pub(crate) fn task(lang: Lang, lecture: &LessonState, is_stepping: bool) -> Option<Html> {
     let (review, task) = (lecture.review.as_ref()?, lecture.review_task()?);
     let (mut said, mut buttons) = (Vec::new(), Vec::new());
     if task == ReviewTask::Mark {
@@ -86,6 +88,7 @@ pub(crate) fn task(lang: Lang, lecture: &LessonState) -> Option<Html> {
     } else if lecture.breaks_review() {
         said.push(("won", WON.say(lang).into()));
     } else {
+        said.extend(is_stepping.then(|| ("goal", lecture.key(lang, false).into())));
         let hints = review.break_it.hints(lang);
         let given = &hints[..review.hints.min(hints.len())];
         // The last hint repeats those before the moment.

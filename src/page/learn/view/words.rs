@@ -103,7 +103,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             </div>
             if state.film().is_some() { <p class="about-us">{ ABOUT_US.say(lang) }</p> }
             if has_left && !is_cover && !is_trying { { aside(state, lecture, act) } }
-            { review::task(lang, lecture) }
+            { review::task(lang, lecture, is_stepping) }
             { receipt(state) }
             if let Some(asked) = asked { { question(state, lecture, &asked, act) } }
             if !presents { { course(state, lecture) } }

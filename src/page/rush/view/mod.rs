@@ -42,6 +42,7 @@ const HARMED: Text = Text::new(
     "Each red cross is a customer who was harmed. Press one to see why.",
     "每个红叉都是一位受损的用户。点开一个，看看原因。",
 );
+const WATCH: Text = Text::new("Watch one", "看其中一位");
 const TRY: Text = Text::new("Try the fix", "试试修复");
 const LINK: Text = Text::new("Link to this rush hour", "这个高峰时段的链接");
 const COMMAND: Text = Text::new("The command for the same counts", "得到同样结果的命令");
@@ -94,7 +95,7 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
         move || drop(frames)
     });
     use_keys(&send, *guise == DisplayMode::Presented);
-    let offer = use_memo(Rc::clone(&rush.plan), |_| rush.offer());
+    use_sight_of_fix(rush.rows.len());
     let controls =
         use_memo((Rc::clone(&rush.plan), lang), |_| controls::dials(&rush.plan, lang, &send));
     let machines = use_memo(rush.plan.setup().clone(), |_| rush.plan.machines());
@@ -104,9 +105,13 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
     let counted: Vec<_> =
         counted.map(|(nth, played)| (&*played.row, Counts::of(rush.dots(nth, now), now))).collect();
     let is_over = now.is_none() && rush.is_computed();
+    let is_harmed = counted[0].1.broken().next().is_some();
+    let offer = use_memo((Rc::clone(&rush.plan), is_harmed, now.is_none()), |_| rush.offer(now));
+    // The reason comes before the fix.
+    let asks_why = is_harmed && rush.watched.is_none() && rush.rows.len() == 1;
     let sentence = if is_over {
         words::verdict(lang, &counted)
-    } else if counted[0].1.broken().next().is_some() {
+    } else if is_harmed {
         HARMED.say(lang).into()
     } else if rush.plan.faults.is_empty() {
         CALM.say(lang).into()
@@ -118,7 +123,10 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
             RushMessage::Fix(_) => html! { labelled(lang, TRY.say(lang), text.say(lang)) },
             _ => html! { <>{ icon(Icon::Bolt) }{ text.say(lang) }</> },
         };
-        html! { <button type="button" class="primary" data-next="" onclick={send.on_click(message)}>{ text }</button> }
+        html! {
+            <button type="button" class={classes!((!asks_why).then_some("primary"))} data-next={(!asks_why).then_some("")}
+                onclick={send.on_click(message)}>{ text }</button>
+        }
     });
     html! {
         <div class={classes!("rush", format!("rush-{}", guise.name()), is_over.then_some("over"))}>
@@ -129,7 +137,12 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
             </div>
             <div class="rush-next">
                 <p role="status">{ sentence }</p>
-                { offer }
+                <div>
+                    if asks_why {
+                        <button type="button" class="primary" data-next="" onclick={send.on_click(RushMessage::WatchNextBad)}>{ WATCH.say(lang) }</button>
+                    }
+                    { offer }
+                </div>
             </div>
             { Html::clone(&controls) }
             <p class="gloss">{ words::SHARED.say(lang) }{ " " }{ words::limit(lang, &rush.plan) }</p>
@@ -159,6 +172,19 @@ fn head(moment: Moment, guise: DisplayMode, act: &Callback<Act>) -> Html {
             }
         </div>
     }
+}
+
+/// Brings the second row into sight when it is added: on a phone it begins below the first screen.
+#[hook]
+fn use_sight_of_fix(rows: usize) {
+    let before = use_mut_ref(|| rows);
+    use_effect_with(rows, move |rows| {
+        let is_added = *rows > before.replace(*rows);
+        let row = gloo::utils::document().query_selector(".rush-row + .rush-row").ok().flatten();
+        if let Some(row) = row.filter(|_| is_added) {
+            row.scroll_into_view_with_bool(false);
+        }
+    });
 }
 
 /// Listens for Space and N, and in a presentation for a slide clicker's keys.

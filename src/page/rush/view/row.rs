@@ -13,7 +13,7 @@ use crate::page::rush::field::{CLASSES, class, legend};
 use crate::words::{Text, rush as words};
 
 const NOT_SAFE: Text =
-    Text::new("None among these is not the same as safe.", "这批用户没出事，不等于安全。");
+    Text::new("None among these: that does not prove it safe.", "这批用户没出事，不等于安全。");
 const SEARCH: Text = Text::new("Search for a run that breaks it", "搜索能让它出错的运行");
 const HARMED: Text = Text::new("harmed", "受损");
 const WATCH_NEXT: Text = Text::new("Watch the next one", "查看下一位");

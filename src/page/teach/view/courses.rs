@@ -176,9 +176,11 @@ pub(super) fn clock(minutes: usize) -> String {
 
 fn length(lang: Lang, plan: &Plan) -> String {
     let minutes = plan.schedule(lang).last().map_or(0, |(end, ..)| *end);
-    let lessons = if plan.lessons.len() == 1 { "{} lesson ·" } else { "{} lessons ·" };
+    let is_lesson = |id: &&&str| find(id).is_some_and(|lesson| !lesson.is_text());
+    let count = plan.lessons.iter().filter(is_lesson).count();
+    let lessons = if count == 1 { "{} lesson ·" } else { "{} lessons ·" };
     let parts = [
-        (plan.lessons.len(), Text::new(lessons, "{} 课 ·")),
+        (count, Text::new(lessons, "{} 课 ·")),
         (minutes / 60, Text::new("{} h", "{} 小时")),
         (minutes % 60, Text::new("{} min", "{} 分钟")),
     ];

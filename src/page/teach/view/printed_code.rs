@@ -77,7 +77,7 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     Some(html! {
         <section class="printed-fixes">
             <h2>{ FIXES.say(lang) }</h2>
-            <p>{ prose(&words::attack(lang, fix_it, false)) }</p>
+            <p><b>{ prose(&words::goal(lang, fix_it)) }</b>{ " " }{ prose(&words::attack(lang, fix_it, false)) }</p>
             <div class="printed-code">{ for fixes }</div>
         </section>
     })

@@ -53,7 +53,14 @@ fn results(
     slide: Option<usize>,
     act: &Callback<Act>,
 ) -> Html {
-    let row = |tally: &Tally| html! { <tr>{ for tally.row(lang).map(|cell| html! { <td>{ cell }</td> }) }</tr> };
+    let row = |tally: &Tally| {
+        let mut cells = tally.row(lang);
+        // Where nothing is right, the table tells what was chosen.
+        if tally.truth.is_empty() {
+            cells[2] = tally.chosen(lang);
+        }
+        html! { <tr>for cell in cells { <td>{ cell }</td> }</tr> }
+    };
     let table = |cohort: &&Cohort| {
         let (all, mut caption) = (hardest_first(results, cohort), cohort.title(lang));
         let mut rows = all.as_slice();

@@ -149,6 +149,8 @@ pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Optio
         record.sent.is_empty() && record.changes.is_empty() && record.timers.is_empty();
     match (record.rule?, lang) {
         _ if matches!(record.step.action, Action::Restart(_)) => None,
+        // The phone keeps the page for later, which none of its fields shows.
+        ("on_second_link", _) => None,
         ("on_pay_while_busy", Lang::En) => Some(format!("{it} is already busy")),
         ("on_pay_while_busy", Lang::Zh) => Some(format!("{it}正忙着")),
         ("ignore", Lang::En) if done_nothing => {

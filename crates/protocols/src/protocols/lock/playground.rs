@@ -22,7 +22,10 @@ pub(crate) static PLAYGROUND: Playground = Playground {
                 "让持有锁的 worker 暂停 40 秒。",
             ),
             deed: Deed::Pause,
-            targets: |world| claiming(world, |it| it == Claimed::Believed),
+            targets: |world| match world.dialect().unguarded {
+                Some(_) => Vec::new(),
+                None => claiming(world, |it| it == Claimed::Believed),
+            },
         },
         Try {
             text: Text::new("Lose a reply from the bank.", "丢弃银行的一条响应。"),

@@ -48,7 +48,7 @@ pub(super) const HOLD: Switch = Switch {
     values: &[
         choice(
             "at-least",
-            Text::new("Keep the lock for a least time", "锁至少保持一段时间"),
+            Text::new("Keep the lock for a minimum time", "锁至少保持一段时间"),
             Text::new(
                 "ShedLock’s lockAtLeastFor. It must be longer than the clocks differ.",
                 "即 ShedLock 的 lockAtLeastFor，要大于各台机器的时钟偏差。",

@@ -33,7 +33,7 @@ impl Catalog<'_> {
 
     /// Lists the names whose values a statement uses, and `*` if it takes whole rows.
     fn read_in(&self, statement: &[Lexeme]) -> Vec<String> {
-        let stores = stores(statement, &|name| {
+        let stores = stores(statement, |name| {
             let table = self.table(name)?;
             Some((table, self.tables[table].fields.iter().map(|it| it.name.text.clone()).collect()))
         });
