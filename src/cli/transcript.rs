@@ -88,11 +88,5 @@ fn wrapped(text: &str, room: usize) -> Vec<String> {
 
 /// Counts a terminal's cells: two for East Asian letters and emoji, none for combining marks.
 fn width(text: &str) -> usize {
-    let cells = |letter: char| match u32::from(letter) {
-        0x300..=0x36f | 0x200b..=0x200d | 0xfe00..=0xfe0f => 0,
-        0x2e80..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0xff01..=0xff60 => 2,
-        0xffe0..=0xffe6 | 0x1f300..=0x1faff | 0x20000..=0x3ffff => 2,
-        _ => 1,
-    };
-    text.chars().map(cells).sum()
+    unicode_width::UnicodeWidthStr::width(text)
 }

@@ -2,7 +2,7 @@
 
 use super::narrate::{headline_of_calls, step_sentence};
 use super::report::stamp;
-use super::{Lang, Text};
+use super::{Lang, Text, say};
 use crate::engine::compare::{Comparison, Side};
 
 pub const PARTING: Text = Text::new("From here on they differ", "从这里开始不同");
@@ -24,18 +24,17 @@ fn told(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
     let names = side.timeline.world().names();
     let record = step.and_then(|step| Some((step, side.run().record(step as usize)?)));
     let which = which.say(lang);
-    match (record, lang) {
-        (Some((step, record)), _) => {
-            let sentence = step_sentence(lang, &names, &record);
-            let time = stamp(side.run().index().time(step as usize));
-            match lang {
-                Lang::En => format!("{which}, step {step}, {}: {sentence}", time.trim_start()),
-                Lang::Zh => format!("{which}，第 {step} 步，{}：{sentence}", time.trim_start()),
-            }
-        }
-        (None, Lang::En) => format!("{which}: this does not happen."),
-        (None, Lang::Zh) => format!("{which}：没有发生。"),
-    }
+    let Some((step, record)) = record else {
+        return say(lang, "{}: this does not happen.", "{}：没有发生。", &[which]);
+    };
+    let sentence = step_sentence(lang, &names, &record);
+    let time = stamp(side.run().index().time(step as usize));
+    say(
+        lang,
+        "{}, step {}, {}: {}",
+        "{}，第 {} 步，{}：{}",
+        &[which, &step.to_string(), time.trim_start(), &sentence],
+    )
 }
 
 /// The headline of both books after a row of the comparison.

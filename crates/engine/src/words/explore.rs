@@ -6,7 +6,7 @@
 pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
 use super::narrate::list;
 use super::text::fill;
-use super::{Lang, Text};
+use super::{Lang, Text, say};
 use crate::checker::Why;
 use crate::engine::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
 use crate::kernel::NodeId;
@@ -38,25 +38,22 @@ pub fn faults(lang: Lang, faults: Faults) -> String {
 
 /// Names a kind of fault as it is counted: `drop`, `丢失`.
 pub(crate) fn kind(lang: Lang, fault: Fault) -> &'static str {
-    match (lang, fault) {
-        (Lang::En, _) => fault.words().0,
-        (Lang::Zh, Fault::Crash) => "崩溃",
-        (Lang::Zh, Fault::Pause) => "暂停",
-        (Lang::Zh, Fault::Cut) => "网络中断",
-        (Lang::Zh, Fault::Drop) => "丢失",
-        (Lang::Zh, Fault::Duplicate) => "重复",
-        (Lang::Zh, Fault::Delay) => "延迟",
-        (Lang::Zh, Fault::Jump) => "拨快时钟",
-        (Lang::Zh, Fault::Skew) => "时钟速度失准",
-    }
+    let chinese = match fault {
+        Fault::Crash => "崩溃",
+        Fault::Pause => "暂停",
+        Fault::Cut => "网络中断",
+        Fault::Drop => "丢失",
+        Fault::Duplicate => "重复",
+        Fault::Delay => "延迟",
+        Fault::Jump => "拨快时钟",
+        Fault::Skew => "时钟速度失准",
+    };
+    Text::new(fault.words().0, chinese).say(lang)
 }
 
 pub(super) fn counted(lang: Lang, count: u8, fault: Fault) -> String {
-    match lang {
-        Lang::En if count == 1 => format!("1 {}", fault.words().0),
-        Lang::En => format!("{count} {}", fault.words().1),
-        Lang::Zh => format!("{count} 次{}", kind(lang, fault)),
-    }
+    let english = if count == 1 { fault.words().0 } else { fault.words().1 };
+    say(lang, "{0} {1}", "{0} 次{2}", &[&count.to_string(), english, kind(lang, fault)])
 }
 
 /// What a search with these bounds did not try; empty if it tried everything.
@@ -90,10 +87,7 @@ pub fn happened(lang: Lang, happened: &Happened) -> String {
 }
 
 pub(crate) fn sep(lang: Lang) -> &'static str {
-    match lang {
-        Lang::En => ", ",
-        Lang::Zh => "、",
-    }
+    Text::new(", ", "、").say(lang)
 }
 
 pub fn progress(lang: Lang, progress: Progress, per_second: u64) -> String {
@@ -109,15 +103,20 @@ pub fn progress(lang: Lang, progress: Progress, per_second: u64) -> String {
 }
 
 pub fn round(lang: Lang, bounds: &Bounds, faults: u8) -> String {
-    match (lang, bounds.way, faults) {
-        (Lang::En, Way::Asynchronous { .. }, _) => "Trying every order of events.".into(),
-        (Lang::Zh, Way::Asynchronous { .. }, _) => "正在尝试事件的每一种顺序。".into(),
-        (Lang::En, _, 0) => "First the run without faults.".into(),
-        (Lang::Zh, _, 0) => "先试没有故障的运行。".into(),
-        (Lang::En, _, 1) => "Trying every run with 1 fault.".into(),
-        (Lang::En, ..) => format!("Trying every run with up to {faults} faults."),
-        (Lang::Zh, ..) => format!("现在尝试最多 {faults} 个故障的每一种运行。"),
-    }
+    let words = match (bounds.way, faults) {
+        (Way::Asynchronous { .. }, _) => {
+            Text::new("Trying every order of events.", "正在尝试事件的每一种顺序。")
+        }
+        (_, 0) => Text::new("First the run without faults.", "先试没有故障的运行。"),
+        (_, 1) => {
+            Text::new("Trying every run with 1 fault.", "现在尝试最多 1 个故障的每一种运行。")
+        }
+        _ => Text::new(
+            "Trying every run with up to {} faults.",
+            "现在尝试最多 {} 个故障的每一种运行。",
+        ),
+    };
+    fill(words.say(lang), &[faults.to_string()])
 }
 
 /// Says why a search gave up.

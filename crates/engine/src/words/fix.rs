@@ -4,7 +4,7 @@ use super::explore::{faults, quoted, reason, sep, with_commas};
 use super::narrate::{list, setting, span, suggestion};
 use super::survey::counted_runs;
 use super::text::fill;
-use super::{Lang, Text, grid};
+use super::{Lang, Text, grid, say};
 use crate::checker::Why;
 use crate::engine::explore::{Bounds, Fault, Faults, Way};
 use crate::engine::fix::{Breach, Conclusion, Doubt, Ruling, allowed, fault_of};
@@ -20,10 +20,6 @@ pub const UNREADABLE: Text = Text::new(
     "The lesson or the fix could not be read. Please reload the page.",
     "无法读取课程或修复方案，请重新加载页面。",
 );
-
-fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> String {
-    fill(Text::new(en, zh).say(lang), values)
-}
 
 fn joined(lang: Lang, sentences: &[String]) -> String {
     sentences.join(Text::new(" ", "").say(lang))

@@ -33,6 +33,12 @@ pub mod why;
 pub use faultline_kernel::text::{self, Lang, Text};
 pub use ui::Ui;
 
+/// Puts values into a sentence that is given in both languages.
+#[doc(hidden)]
+pub fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> String {
+    text::fill(Text::new(en, zh).say(lang), values)
+}
+
 /// Where a Chinese character and a Latin letter or a digit stand side by side without a blank, which the
 /// house style wants between them; `None`: nowhere.
 #[doc(hidden)]

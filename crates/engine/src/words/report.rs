@@ -7,7 +7,7 @@ use super::narrate::{
     settlement_word, step_sentence, verdict_word,
 };
 use super::text::{self, fill};
-use super::{Lang, Text};
+use super::{Lang, Text, say};
 use crate::engine::Timeline;
 use crate::kernel::{Action, Fate, Span};
 use crate::ledger::{Law, Verdict};
@@ -71,10 +71,7 @@ fn title(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let protocol = protocol_title(lang, entry.arena, entry.id);
     let laws = timeline.broken().into_iter().map(|(law, _)| law);
     let (headline, _) = news_of_run(lang, timeline, laws);
-    match lang {
-        Lang::En => vec![format!("Incident report: {headline} ({protocol})")],
-        Lang::Zh => vec![format!("事故报告：{headline}（{protocol}）")],
-    }
+    vec![say(lang, "Incident report: {} ({})", "事故报告：{}（{}）", &[&headline, protocol])]
 }
 
 fn setup(lang: Lang, timeline: &Timeline) -> Vec<String> {
@@ -123,10 +120,12 @@ fn story(lang: Lang, timeline: &Timeline) -> Vec<String> {
     let mut lines: Vec<String> =
         steps.iter().take(first).flat_map(|step| told(lang, timeline, *step)).collect();
     if omitted > 0 {
-        lines.push(match lang {
-            Lang::En => format!("  … {omitted} steps left out …"),
-            Lang::Zh => format!("  ……此处省略 {omitted} 步……"),
-        });
+        lines.push(say(
+            lang,
+            "  … {} steps left out …",
+            "  ……此处省略 {} 步……",
+            &[&omitted.to_string()],
+        ));
     }
     lines.extend(steps.iter().skip(first + omitted).flat_map(|step| told(lang, timeline, *step)));
     lines
@@ -139,9 +138,13 @@ fn told(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
     let mut lines: Vec<String> =
         sentences.map(|(step, sentence)| format!("  {step:>4}  {sentence}")).collect();
     let broken = index.breaks().iter().filter(|(_, at)| *at as usize == step);
-    lines.extend(broken.map(|(law, _)| match lang {
-        Lang::En => format!("        ! Here a law breaks: {}", law.title.say(lang)),
-        Lang::Zh => format!("        ! 不变量在此被违反：{}", law.title.say(lang)),
+    lines.extend(broken.map(|(law, _)| {
+        say(
+            lang,
+            "        ! Here a law breaks: {}",
+            "        ! 不变量在此被违反：{}",
+            &[law.title.say(lang)],
+        )
     }));
     let misfires = index.misfires().iter().filter(|misfire| misfire.step as usize == step);
     lines.extend(
@@ -157,10 +160,9 @@ fn laws(lang: Lang, timeline: &Timeline) -> Vec<String> {
         // The law of the end is judged at the end: an order left open can still be helped on by hand.
         let ever = (!law.is_of_the_end).then(|| timeline.index().broken_at(law));
         let broken = ever.flatten().filter(|step| *step as usize <= here);
-        let said = match (broken, lang) {
-            (Some(step), Lang::En) => format!("broken at step {step}"),
-            (Some(step), Lang::Zh) => format!("在第 {step} 步被违反"),
-            (None, _) => verdict_word(lang, verdict).to_string(),
+        let said = match broken {
+            Some(step) => say(lang, "broken at step {}", "在第 {} 步被违反", &[&step.to_string()]),
+            None => verdict_word(lang, verdict).to_string(),
         };
         let mark = if broken.is_some() || verdict == Verdict::Broken { " !" } else { "" };
         format!("{}{mark}", labelled(lang, law.title.say(lang), &said))
@@ -190,10 +192,8 @@ fn ledger(lang: Lang, timeline: &Timeline) -> Vec<String> {
 
 /// What tells this run from another: where it was cut off, and the fingerprint of the world there.
 fn identity(lang: Lang, timeline: &Timeline) -> Vec<String> {
-    let place = match lang {
-        Lang::En => format!("  Step {} of {}", timeline.position(), timeline.len()),
-        Lang::Zh => format!("  第 {} 步，共 {} 步", timeline.position(), timeline.len()),
-    };
+    let steps = [timeline.position(), timeline.len()].map(|steps| steps.to_string());
+    let place = fill(Text::new("  Step {} of {}", "  第 {} 步，共 {} 步").say(lang), &steps);
     let fingerprint = Text::new("Fingerprint", "指纹").say(lang);
     let version = Text::new("Version", "版本").say(lang);
     vec![

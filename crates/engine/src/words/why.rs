@@ -2,8 +2,8 @@
 
 use super::narrate::{list, step_sentence};
 use super::report::stamp;
-use super::text::fill;
-use super::{Lang, Text};
+use super::text::{fill, labelled};
+use super::{Lang, Text, say};
 use crate::engine::why::{Account, Link, Part};
 use crate::engine::{By, Instruction, Timeline, news};
 use crate::kernel::{Action, Fate};
@@ -26,20 +26,18 @@ pub struct MessageWords {
 impl MessageWords {
     /// `Because of that: worker-a resumes …`
     pub fn line(&self, lang: Lang) -> String {
-        match (&*self.link, lang) {
-            ("", _) => self.sentence.clone(),
-            (link, Lang::En) => format!("{link}: {}", self.sentence),
-            (link, Lang::Zh) => format!("{link}：{}", self.sentence),
+        if self.link.is_empty() {
+            self.sentence.clone()
+        } else {
+            labelled(lang, &self.link, &self.sentence)
         }
     }
 }
 
 pub fn nothing_to_say(lang: Lang, law: Option<Law>) -> String {
-    match (lang, law.map(|law| law.title.say(lang))) {
-        (Lang::En, None) => "No law is broken.".into(),
-        (Lang::Zh, None) => "没有不变量被违反。".into(),
-        (Lang::En, Some(law)) => format!("“{law}” is not broken."),
-        (Lang::Zh, Some(law)) => format!("“{law}”没有被违反。"),
+    match law {
+        None => say(lang, "No law is broken.", "没有不变量被违反。", &[]),
+        Some(law) => say(lang, "“{}” is not broken.", "“{}”没有被违反。", &[law.title.say(lang)]),
     }
 }
 
@@ -62,34 +60,38 @@ pub fn account(lang: Lang, timeline: &Timeline, account: &Account) -> Vec<Messag
 /// `Why “An order is charged once” broke at step 27`
 pub fn heading(lang: Lang, account: &Account) -> String {
     let law = account.law.title.say(lang);
-    match lang {
-        Lang::En => format!("Why “{law}” broke at step {}", account.step),
-        Lang::Zh => format!("“{law}”为什么在第 {} 步被违反", account.step),
-    }
+    say(
+        lang,
+        "Why “{}” broke at step {}",
+        "“{}”为什么在第 {} 步被违反",
+        &[law, &account.step.to_string()],
+    )
 }
 
 /// What the account leaves out, and how sure it is.
 pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
     let told: Vec<u32> = account.links.iter().map(|link| link.step).collect();
     let more = account.past.iter().filter(|step| !told.contains(step)).count();
-    let past = (more > 0).then(|| match (lang, more) {
-        (Lang::En, 1) => "One earlier step may also have played a part.".to_string(),
-        (Lang::En, _) => format!("{more} earlier steps may also have played a part."),
-        (Lang::Zh, _) => format!("此前还有 {more} 步可能与此有关。"),
-    });
+    let english = if more == 1 {
+        "One earlier step may also have played a part."
+    } else {
+        "{} earlier steps may also have played a part."
+    };
+    let past = (more > 0)
+        .then(|| say(lang, english, "此前还有 {} 步可能与此有关。", &[&more.to_string()]));
     let spare: Vec<String> = account.spare.iter().map(u32::to_string).collect();
-    let spare = (!spare.is_empty()).then(|| match (lang, spare.len()) {
-        (Lang::En, 1) => {
-            format!("Step {} was not needed: without it the law breaks too.", spare[0])
-        }
-        (Lang::En, _) => {
-            format!("If steps {} are all left out together, the law breaks too.", spare.join(", "))
-        }
-        (Lang::Zh, 2..) => format!("同时去掉第 {} 步，不变量同样会被违反。", spare.join("、")),
-        (Lang::Zh, _) => {
-            format!("第 {} 步并非必要：没有它们，不变量同样会被违反。", spare.join("、"))
-        }
-    });
+    let words = match spare.len() {
+        1 => Text::new(
+            "Step {} was not needed: without it the law breaks too.",
+            "第 {} 步并非必要：没有它们，不变量同样会被违反。",
+        ),
+        _ => Text::new(
+            "If steps {} are all left out together, the law breaks too.",
+            "同时去掉第 {} 步，不变量同样会被违反。",
+        ),
+    };
+    let spare = (!spare.is_empty())
+        .then(|| fill(words.say(lang), &[spare.join(super::explore::sep(lang))]));
     let hasty = (!account.thorough).then(|| {
         let text = Text::new(
             "The run is too long to test each cause, so some of these steps may not have been \
@@ -106,18 +108,13 @@ fn connective(lang: Lang, timeline: &Timeline, before: Option<&Link>, link: &Lin
     let Some(before) = before else { return String::new() };
     let goes_on = link.after.contains(&before.step);
     let fault = link.after.iter().rev().find(|step| is_fault(timeline, **step));
-    match (goes_on, fault, lang) {
-        (true, Some(fault), Lang::En) if *fault == before.step => "Because of that".into(),
-        (true, Some(fault), Lang::Zh) if *fault == before.step => "因此".into(),
-        (true, ..) => String::new(),
-        (false, Some(fault), Lang::En) if !is_fault(timeline, link.step) => {
-            format!("Because of step {fault}")
+    match (goes_on, fault) {
+        (true, Some(fault)) if *fault == before.step => say(lang, "Because of that", "因此", &[]),
+        (true, _) => String::new(),
+        (false, Some(fault)) if !is_fault(timeline, link.step) => {
+            say(lang, "Because of step {}", "由于第 {} 步", &[&fault.to_string()])
         }
-        (false, Some(fault), Lang::Zh) if !is_fault(timeline, link.step) => {
-            format!("由于第 {fault} 步")
-        }
-        (false, _, Lang::En) => "Meanwhile".into(),
-        (false, _, Lang::Zh) => "与此同时".into(),
+        (false, _) => say(lang, "Meanwhile", "与此同时", &[]),
     }
 }
 
@@ -185,15 +182,15 @@ fn waiting_banks(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
 
 fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> String {
     let last = link.step == account.step;
-    match (link.part, lang) {
-        (Part::Decisive, _) if last && account.law == Law::A_SERIAL_ORDER_GIVES_THE_RESULT => {
+    match link.part {
+        Part::Decisive if last && account.law == Law::A_SERIAL_ORDER_GIVES_THE_RESULT => {
             let mut run = timeline.clone();
             run.seek(link.step as usize);
             let differences = super::anomaly::in_world(lang, run.world().world());
             let text = Text::new("Here the law breaks. ", "不变量在此被违反。");
             text.say(lang).to_owned() + &differences.unwrap_or_default()
         }
-        (Part::Decisive, _) if last => {
+        Part::Decisive if last => {
             let text = Text::new("Here the law breaks: {}.", "不变量在此被违反：{}。").say(lang);
             let breach = timeline.as_it_stands(account.law).breach.say(lang);
             let mut sentences = vec![fill(text, &[breach])];
@@ -202,27 +199,28 @@ fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> Stri
             }
             sentences.join(Text::new(" ", "").say(lang))
         }
-        (Part::Needed, _) if !account.thorough => String::new(),
-        (Part::Needed, _) if !is_fault(timeline, link.step) => String::new(),
-        (Part::Needed, Lang::En) => "Without this, the law is not broken.".into(),
-        (Part::Needed, Lang::Zh) => "没有这一步，不变量就不会被违反。".into(),
-        (Part::Before(other), Lang::En) => {
-            format!("Had it come after step {other}, the law would not be broken.")
-        }
-        (Part::Before(other), Lang::Zh) => {
-            format!("如果它发生在第 {other} 步之后，不变量就不会被违反。")
-        }
-        (Part::Lost(crash), Lang::En) => {
-            format!(
-                "What it wrote here was not on disk yet, and the crash in step {crash} destroys it."
-            )
-        }
-        (Part::Lost(crash), Lang::Zh) => {
-            format!("它在这里写下的内容还没有落盘，第 {crash} 步的崩溃使其丢失。")
-        }
-        (Part::Standstill, Lang::En) => "From then on it waits.".into(),
-        (Part::Standstill, Lang::Zh) => "此后它一直等待。".into(),
-        (Part::Passage, _) if account.thorough && is_replaceable(timeline, account, link.step) => {
+        Part::Needed if !account.thorough => String::new(),
+        Part::Needed if !is_fault(timeline, link.step) => String::new(),
+        Part::Needed => say(
+            lang,
+            "Without this, the law is not broken.",
+            "没有这一步，不变量就不会被违反。",
+            &[],
+        ),
+        Part::Before(other) => say(
+            lang,
+            "Had it come after step {}, the law would not be broken.",
+            "如果它发生在第 {} 步之后，不变量就不会被违反。",
+            &[&other.to_string()],
+        ),
+        Part::Lost(crash) => say(
+            lang,
+            "What it wrote here was not on disk yet, and the crash in step {} destroys it.",
+            "它在这里写下的内容还没有落盘，第 {} 步的崩溃使其丢失。",
+            &[&crash.to_string()],
+        ),
+        Part::Standstill => say(lang, "From then on it waits.", "此后它一直等待。", &[]),
+        Part::Passage if account.thorough && is_replaceable(timeline, account, link.step) => {
             Text::new(
                 "This plays a part, but without it the law breaks in another way.",
                 "这一步起了作用，但即使没有它，不变量也会以别的方式被违反。",
@@ -230,7 +228,7 @@ fn note(lang: Lang, timeline: &Timeline, account: &Account, link: &Link) -> Stri
             .say(lang)
             .into()
         }
-        (Part::Decisive | Part::Passage, _) => String::new(),
+        Part::Decisive | Part::Passage => String::new(),
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::kernel::NodeId;
 use crate::ledger::Cents;
 use crate::words::narrate::{list, times};
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Choice {
@@ -93,33 +93,19 @@ pub(super) fn comes_before(one: &Choice, other: &Choice) -> bool {
 
 pub(super) fn choice_text(lang: Lang, names: &[String], choice: &Choice) -> String {
     match choice {
-        Choice::Nodes(nodes) if nodes.is_empty() => match lang {
-            Lang::En => "nobody".into(),
-            Lang::Zh => "一个也没有".into(),
-        },
+        Choice::Nodes(nodes) if nodes.is_empty() => say(lang, "nobody", "一个也没有", &[]),
         Choice::Nodes(nodes) => {
             let name = |id: &NodeId| names.get(id.index()).cloned().unwrap_or_default();
             list(lang, &nodes.iter().map(name).collect::<Vec<_>>())
         }
-        Choice::Workers(count) => match (lang, count) {
-            (Lang::En, 0) => "none".into(),
-            (Lang::En, 1) => "one".into(),
-            (Lang::En, 2) => "two".into(),
-            (Lang::En, 3) => "three".into(),
-            (Lang::En, 4) => "four".into(),
-            (Lang::En, 5) => "five".into(),
-            (Lang::En, 6) => "six".into(),
-            (Lang::En, _) => count.to_string(),
-            (Lang::Zh, 0) => "一个也没有".into(),
-            (Lang::Zh, 1) => "一个".into(),
-            (Lang::Zh, 2) => "两个".into(),
-            (Lang::Zh, 3) => "三个".into(),
-            (Lang::Zh, _) => format!("{count} 个"),
-        },
-        Choice::Times(count) => match lang {
-            Lang::En => times(lang, *count),
-            Lang::Zh => format!("{count} 次"),
-        },
+        Choice::Workers(count) => {
+            let english = ["none", "one", "two", "three", "four", "five", "six"].get(*count);
+            let chinese = ["一个也没有", "一个", "两个", "三个"].get(*count);
+            say(lang, english.unwrap_or(&"{}"), chinese.unwrap_or(&"{} 个"), &[&count.to_string()])
+        }
+        Choice::Times(count) => {
+            say(lang, "{0}", "{1} 次", &[&times(lang, *count), &count.to_string()])
+        }
         Choice::Money(amount) => amount.to_string(),
         Choice::None => Text::new("none", "缓存为空").say(lang).into(),
     }

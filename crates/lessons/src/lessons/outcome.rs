@@ -6,7 +6,7 @@ use crate::engine::Timeline;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
@@ -100,10 +100,11 @@ pub(super) fn label(lang: Lang, script: &Script, run: &Timeline) -> String {
         }
         Some(Change::Restart(_)) => {
             let after = run.rules().iter().find_map(|rule| rule.lasts);
-            match (after.map(|after| narrate::span(lang, after)), lang) {
-                (None, _) => Text::new("The crash: for good", "崩溃：不再恢复").say(lang).into(),
-                (Some(after), Lang::En) => format!("The crash: {after}"),
-                (Some(after), Lang::Zh) => format!("崩溃：{after}后恢复"),
+            match after {
+                None => say(lang, "The crash: for good", "崩溃：不再恢复", &[]),
+                Some(after) => {
+                    say(lang, "The crash: {}", "崩溃：{}后恢复", &[&narrate::span(lang, after)])
+                }
             }
         }
         Some(Change::Rules(more)) => {

@@ -8,8 +8,8 @@ use crate::kernel::NodeId;
 use crate::ledger::Booked;
 use crate::ledger::{Account, Books, Cents, Claim, Claimed, Payment, PaymentId};
 use crate::protocols::Role;
-use crate::words::Lang;
 use crate::words::narrate::{span, step_sentence};
+use crate::words::{Lang, Text, say};
 
 const MOST_REASONS: usize = 3;
 
@@ -94,58 +94,60 @@ impl Answer {
     pub(super) fn asks(&self, lang: Lang, names: &[String], moment: &str, about: About) -> String {
         let service = self.service.and_then(|id| names.get(id.index()).cloned());
         let order = self.order.map_or_else(String::new, |order| order.to_string());
-        match lang {
-            Lang::En => {
-                let service = service.unwrap_or_else(|| "the lock service".into());
-                let asks = match about {
-                    About::OnRecord => format!("who will hold the lock according to {service}?"),
-                    About::Believers => "who will believe they hold the lock?".into(),
-                    About::BelieverCount => {
-                        "how many workers will believe they hold the lock?".into()
-                    }
-                    About::Charges => {
-                        format!("how many times will order {order} have been charged?")
-                    }
-                    About::Balance(owner) if self.is_shown => {
-                        format!("which balance will {} see?", capital(owner))
-                    }
-                    About::Balance(owner) => format!("what will be in {owner}’s account?"),
-                    About::Told => format!("how many workers will {service} notify?"),
-                    About::Waits(Claimed::Reserved) => "who will have set money aside?".into(),
-                    About::Waits(_) => "who will be in doubt?".into(),
-                    About::Done => format!("who will have done their part of transfer {order}?"),
-                    About::Leaders => "who will take itself for the leader?".into(),
-                    About::Total => "how much will all accounts hold together?".into(),
-                    About::Cached => "which balance will the cache have?".into(),
-                    About::Reads => "how often will the database have been asked?".into(),
-                    About::Proposals => "how often will the replicas have proposed?".into(),
-                };
-                format!("{moment}, {asks}")
+        let service = service.unwrap_or_else(|| say(lang, "the lock service", "锁服务", &[]));
+        let ask = |en, zh, value: &str| say(lang, en, zh, &[value]);
+        let asks = match about {
+            About::OnRecord => {
+                ask("who will hold the lock according to {}?", "{} 登记的持有者会是谁？", &service)
             }
-            Lang::Zh => {
-                let service = service.unwrap_or_else(|| "锁服务".into());
-                let asks = match about {
-                    About::OnRecord => format!("{service} 登记的持有者会是谁？"),
-                    About::Believers => "谁会认为自己持有锁？".into(),
-                    About::BelieverCount => "会有几个 worker 认为自己持有锁？".into(),
-                    About::Charges => format!("订单 {order} 一共会被扣几次款？"),
-                    About::Balance(owner) if self.is_shown => {
-                        format!("{} 会看到多少余额？", capital(owner))
-                    }
-                    About::Balance(owner) => format!("{owner} 的账户里会有多少钱？"),
-                    About::Told => format!("{service} 会通知几个 worker？"),
-                    About::Waits(Claimed::Reserved) => "哪些银行冻结着钱？".into(),
-                    About::Waits(_) => "哪些银行仍未决？".into(),
-                    About::Done => format!("哪家银行会提交转账 #{order}？"),
-                    About::Leaders => "谁会认为自己是领导者？".into(),
-                    About::Total => "所有账户一共会有多少钱？".into(),
-                    About::Cached => "缓存里的余额会是多少？".into(),
-                    About::Reads => "一共查了几次数据库？".into(),
-                    About::Proposals => "各副本一共提议了几次？".into(),
-                };
-                format!("{moment}，{asks}")
+            About::Believers => {
+                ask("who will believe they hold the lock?", "谁会认为自己持有锁？", "")
             }
-        }
+            About::BelieverCount => ask(
+                "how many workers will believe they hold the lock?",
+                "会有几个 worker 认为自己持有锁？",
+                "",
+            ),
+            About::Charges => ask(
+                "how many times will order {} have been charged?",
+                "订单 {} 一共会被扣几次款？",
+                &order,
+            ),
+            About::Balance(owner) if self.is_shown => {
+                ask("which balance will {} see?", "{} 会看到多少余额？", &capital(owner))
+            }
+            About::Balance(owner) => {
+                ask("what will be in {}’s account?", "{} 的账户里会有多少钱？", owner)
+            }
+            About::Told => {
+                ask("how many workers will {} notify?", "{} 会通知几个 worker？", &service)
+            }
+            About::Waits(Claimed::Reserved) => {
+                ask("who will have set money aside?", "哪些银行冻结着钱？", "")
+            }
+            About::Waits(_) => ask("who will be in doubt?", "哪些银行仍未决？", ""),
+            About::Done => ask(
+                "who will have done their part of transfer {}?",
+                "哪家银行会提交转账 #{}？",
+                &order,
+            ),
+            About::Leaders => {
+                ask("who will take itself for the leader?", "谁会认为自己是领导者？", "")
+            }
+            About::Total => {
+                ask("how much will all accounts hold together?", "所有账户一共会有多少钱？", "")
+            }
+            About::Cached => {
+                ask("which balance will the cache have?", "缓存里的余额会是多少？", "")
+            }
+            About::Reads => {
+                ask("how often will the database have been asked?", "一共查了几次数据库？", "")
+            }
+            About::Proposals => {
+                ask("how often will the replicas have proposed?", "各副本一共提议了几次？", "")
+            }
+        };
+        say(lang, "{}, {}", "{}，{}", &[moment, &asks])
     }
 
     pub(super) fn why(&self, lang: Lang, rehearsal: &Rehearsal) -> String {
@@ -154,18 +156,13 @@ impl Answer {
         let told = self.reasons.iter().filter_map(|step| {
             let sentence = step_sentence(lang, &names, &*timeline.record(*step)?);
             let time = span(lang, timeline.index().time(*step));
-            Some(match lang {
-                Lang::En => format!("At {time}: {sentence}"),
-                Lang::Zh => format!("{time}时：{sentence}"),
-            })
+            Some(say(lang, "At {}: {}", "{}时：{}", &[&time, &sentence]))
         });
         let told: Vec<String> = told.collect();
-        match (told.is_empty(), lang) {
-            (false, Lang::En) => told.join(" "),
-            (false, Lang::Zh) => told.concat(),
-            (true, Lang::En) => "Nothing so far has changed this.".into(),
-            (true, Lang::Zh) => "到目前为止没有任何变化。".into(),
+        if told.is_empty() {
+            return say(lang, "Nothing so far has changed this.", "到目前为止没有任何变化。", &[]);
         }
+        told.join(Text::new(" ", "").say(lang))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::Read;
 use super::lexer::{Lexeme, word};
-use super::tree::Refusal;
+use super::tree::{Cause, Refusal};
 use crate::text::Lang;
 
 #[derive(Default)]
@@ -46,9 +46,7 @@ impl Findings {
         let mut distinct: Vec<Refusal> = Vec::new();
         for refusal in self.refusals {
             let text = refusal.say(Lang::En);
-            let is_one_cause = ["There is no table", "The model has at most"]
-                .iter()
-                .any(|start| text.starts_with(start));
+            let is_one_cause = refusal.cause != Cause::Other;
             if !distinct.iter().any(|known| {
                 (is_one_cause || known.line == refusal.line) && known.say(Lang::En) == text
             }) {

@@ -7,7 +7,7 @@ use sqlparser::ast;
 use super::kind::{Kind, Typed, literal};
 use super::lexer::{Class, Lexeme, after, spelled};
 use super::stores::STAND_IN;
-use super::tree::{Action, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
+use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
 use super::write::with_index_parts;
 use super::{Read, control, only_in, refuse, table_lock, tokens, typo, unmodelled};
 use crate::text::Short;
@@ -130,6 +130,7 @@ pub(super) fn no_table(name: &str) -> Refusal {
         "没有名为 `{}` 的表。请在文件开头的表结构中加上它的 CREATE TABLE。",
         &[&Short(name).to_string()],
     )
+    .because(Cause::MissingTable)
 }
 
 pub(super) fn table_named(schema: &Schema, name: &ast::ObjectName) -> Read<usize> {
@@ -146,7 +147,7 @@ pub(super) fn table_named(schema: &Schema, name: &ast::ObjectName) -> Read<usize
             ),
             None => no_table(whole),
         };
-        refusal.at(parts.first().map_or(0, |part| line_of(part)))
+        refusal.because(Cause::MissingTable).at(parts.first().map_or(0, |part| line_of(part)))
     })
 }
 

@@ -20,6 +20,7 @@ pub(crate) use collation::Collation;
 pub use datum::{Datum, Decimal};
 pub use recipe::{Never, Recipe};
 pub(crate) use recipe::{Program, ROW_COUNT, Step};
+pub(crate) use refusal::Cause;
 pub use refusal::Refusal;
 pub(crate) use schema::{Column, ForeignKey, Index, Schema, Serial, Table, Type};
 pub use statement::Sql;

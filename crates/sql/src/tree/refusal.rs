@@ -22,6 +22,15 @@ pub struct Refusal {
     /// Whether the file is a dump of the other engine, so that an answer can leave this one out.
     #[doc(hidden)]
     pub is_for_other_engine: bool,
+    pub(crate) cause: Cause,
+}
+
+/// The causes that the parser tells apart, since many lines can share them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Cause {
+    MissingTable,
+    SchemaTooLarge,
+    Other,
 }
 
 /// Scripts expect the fingerprints of the first refusal alone.
@@ -40,7 +49,12 @@ impl Refusal {
             zh: fill(zh, values),
             further: Vec::new(),
             is_for_other_engine: false,
+            cause: Cause::Other,
         }
+    }
+
+    pub(crate) fn because(self, cause: Cause) -> Refusal {
+        Refusal { cause, ..self }
     }
 
     /// Refuses a piece of SQL by its name, and says what to write in its place.

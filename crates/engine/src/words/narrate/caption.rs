@@ -15,8 +15,8 @@ use super::units::{it, sentence, subject};
 use crate::engine::Timeline;
 use crate::kernel::Action;
 use crate::protocols::simulation::{Simulation, StepRecord};
-use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text};
+use crate::words::text::labelled;
+use crate::words::{Lang, say};
 use cause::Cause;
 
 /// A longer caption leaves out its cause, and then its consequence.
@@ -95,7 +95,7 @@ fn joined(lang: Lang, clauses: &[String]) -> String {
 
 impl Step<'_> {
     fn say(&self, en: &'static str, zh: &'static str, values: &[&str]) -> String {
-        fill(Text::new(en, zh).say(self.lang), values)
+        say(self.lang, en, zh, values)
     }
 
     /// Lists the counts, commits and events of the step, as clauses without their subject.

@@ -4,7 +4,7 @@ use super::units::{factor, name, quoted, span};
 use crate::kernel::{Action, Jump, Rate};
 use crate::protocols::simulation::StepRecord;
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 /// `None`: the action is no fault.
 pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
@@ -127,8 +127,10 @@ pub(super) fn fault_clause(lang: Lang, names: &[String], record: &StepRecord) ->
 /// A message that does not arrive, and why.
 pub(super) fn lost(lang: Lang, message: &str, from: &str, to: &str, why: Text) -> String {
     let why = why.say(lang);
-    match lang {
-        Lang::En => format!("{message} from {from} to {to} is lost{why}"),
-        Lang::Zh => format!("从 {from} 发往 {to} 的{message}丢失了{why}"),
-    }
+    say(
+        lang,
+        "{} from {} to {} is lost{}",
+        "从 {1} 发往 {2} 的{0}丢失了{3}",
+        &[message, from, to, why],
+    )
 }

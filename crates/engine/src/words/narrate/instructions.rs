@@ -10,7 +10,7 @@ use crate::protocols::gateway::asks_again;
 use crate::protocols::wording::Phrase;
 use crate::protocols::wording::next_statement;
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 /// `pause worker-a for 40 s`
 pub fn instruction_phrase(
@@ -126,10 +126,7 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
         let short = flight.map(|flight| quoted(&phrase(lang, &flight.short)));
         let short = short.unwrap_or_else(|| Text::new("a message", "消息").say(lang).into());
         let [from, to] = [at.from, at.to].map(|node| name(&names, node));
-        match lang {
-            Lang::En => format!("{short} from {from} to {to}"),
-            Lang::Zh => format!("从 {from} 发往 {to} 的{short}"),
-        }
+        say(lang, "{} from {} to {}", "从 {1} 发往 {2} 的{0}", &[&short, &from, &to])
     };
     let what = match first {
         Instruction::Do(Action::Cut(..)) | Instruction::Fire { .. } => {
@@ -159,20 +156,11 @@ fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
 /// Names a message by its place: `message 1 from worker-a to bank`.
 pub(crate) fn message_phrase(lang: Lang, names: &[String], at: InFlight) -> String {
     let node = |id| name(names, id);
-    match lang {
-        Lang::En if at.is_every() => {
-            format!("every message from {} to {}", node(at.from), node(at.to))
-        }
-        Lang::Zh if at.is_every() => {
-            format!("从 {} 发往 {} 的每条消息", node(at.from), node(at.to))
-        }
-        Lang::En => {
-            format!("message {} from {} to {}", ordinal(at.nth), node(at.from), node(at.to))
-        }
-        Lang::Zh => {
-            format!("从 {} 发往 {} 的第 {} 条消息", node(at.from), node(at.to), ordinal(at.nth))
-        }
-    }
+    let words = match at.is_every() {
+        true => Text::new("every message from {} to {}", "从 {} 发往 {} 的每条消息"),
+        false => Text::new("message {2} from {0} to {1}", "从 {} 发往 {} 的第 {} 条消息"),
+    };
+    fill(words.say(lang), &[node(at.from), node(at.to), ordinal(at.nth)])
 }
 
 fn action_phrase(

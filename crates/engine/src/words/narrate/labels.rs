@@ -4,7 +4,7 @@ use super::units::{quoted, span, subject};
 use crate::kernel::Span;
 use crate::protocols::wording::{Phrase, TimerWords};
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 pub fn phrase(lang: Lang, phrase: &Phrase) -> String {
     match phrase {
@@ -29,12 +29,10 @@ pub(super) fn send_clause(
     means: Option<&Phrase>,
     answers: bool,
 ) -> String {
-    match (means, lang, answers) {
-        (Some(Phrase::Words(words, values)), ..) => with(lang, *words, values, Some(to)),
-        (_, Lang::En, true) => format!("answers {}", quoted(text)),
-        (_, Lang::En, false) => format!("sends {} to {to}", quoted(text)),
-        (_, Lang::Zh, true) => format!("返回{}", quoted(text)),
-        (_, Lang::Zh, false) => format!("向 {to} 发送{}", quoted(text)),
+    match means {
+        Some(Phrase::Words(words, values)) => with(lang, *words, values, Some(to)),
+        _ if answers => say(lang, "answers {}", "返回{}", &[&quoted(text)]),
+        _ => say(lang, "sends {} to {}", "向 {1} 发送{0}", &[&quoted(text), to]),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::protocols::Outcome;
 use crate::protocols::agree::event::SEES;
 use crate::protocols::simulation::call_name;
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");
 const ABORTED: Text = Text::new("aborted", "已回滚");
@@ -131,26 +131,21 @@ pub fn payment_outcome(lang: Lang, arena: &Arena, payment: &Payment) -> (String,
 
 /// `once`, `twice`, `3 times`
 pub fn times(lang: Lang, times: u32) -> String {
-    match (lang, times) {
-        (Lang::En, 0) => "not at all".into(),
-        (Lang::En, 1) => "once".into(),
-        (Lang::En, 2) => "twice".into(),
-        (Lang::En, _) => format!("{times} times"),
-        (Lang::Zh, 0) => "零次".into(),
-        (Lang::Zh, 1) => "一次".into(),
-        (Lang::Zh, 2) => "两次".into(),
-        (Lang::Zh, _) => format!(" {times} 次"),
-    }
+    let words = match times {
+        0 => Text::new("not at all", "零次"),
+        1 => Text::new("once", "一次"),
+        2 => Text::new("twice", "两次"),
+        _ => Text::new("{} times", " {} 次"),
+    };
+    fill(words.say(lang), &[times.to_string()])
 }
 
 pub fn drift(lang: Lang, drift: Cents) -> Option<String> {
     let amount = Cents(drift.0.saturating_abs());
-    match (lang, drift.0) {
-        (_, 0) => None,
-        (Lang::En, 1..) => Some(format!("{amount} came out of nowhere")),
-        (Lang::En, _) => Some(format!("{amount} vanished")),
-        (Lang::Zh, 1..) => Some(format!("凭空多出 {amount}")),
-        (Lang::Zh, _) => Some(format!("凭空消失 {amount}")),
+    match drift.0 {
+        0 => None,
+        1.. => Some(say(lang, "{} came out of nowhere", "凭空多出 {}", &[&amount.to_string()])),
+        _ => Some(say(lang, "{} vanished", "凭空消失 {}", &[&amount.to_string()])),
     }
 }
 

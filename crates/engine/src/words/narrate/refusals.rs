@@ -4,15 +4,20 @@ use super::units::{name, ordinal, span};
 use crate::engine::Misfire;
 use crate::kernel::{Action, Refusal};
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 pub fn misfire_sentence(lang: Lang, names: &[String], misfire: &Misfire) -> String {
     let why = refusal(lang, names, &misfire.why);
-    match (lang, misfire.line) {
-        (Lang::En, 0) => format!("A planned change was not possible. {why}"),
-        (Lang::Zh, 0) => format!("计划中的改动未能执行。{why}"),
-        (Lang::En, line) => format!("Line {line} of the script was not possible. {why}"),
-        (Lang::Zh, line) => format!("脚本第 {line} 行未能执行。{why}"),
+    match misfire.line {
+        0 => {
+            say(lang, "A planned change was not possible. {}", "计划中的改动未能执行。{}", &[&why])
+        }
+        line => say(
+            lang,
+            "Line {} of the script was not possible. {}",
+            "脚本第 {} 行未能执行。{}",
+            &[&line.to_string(), &why],
+        ),
     }
 }
 

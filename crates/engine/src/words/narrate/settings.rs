@@ -3,7 +3,7 @@
 use super::units::{list, quoted, span};
 use crate::protocols::settings::{Setting, SettingError, Value};
 use crate::text::labelled;
-use crate::words::Lang;
+use crate::words::{Lang, say};
 
 /// `Fencing tokens: off`
 pub fn setting(lang: Lang, setting: &Setting) -> String {
@@ -24,24 +24,24 @@ pub fn setting_error(lang: Lang, error: &SettingError) -> String {
         let names: Vec<String> = names.iter().map(|name| (*name).to_string()).collect();
         list(lang, &names)
     };
-    match (error, lang) {
-        (SettingError::Unknown { name, known }, Lang::En) => {
-            format!("There is no setting {}. There are: {}.", quoted(name), row(known))
-        }
-        (SettingError::Unknown { name, known }, Lang::Zh) => {
-            format!("没有叫{}的设置。现有设置：{}。", quoted(name), row(known))
-        }
-        (SettingError::NoSuchValue { name, value, values }, Lang::En) => {
-            format!("{name} cannot be {}. It can be: {}.", quoted(value), row(values))
-        }
-        (SettingError::NoSuchValue { name, value, values }, Lang::Zh) => {
-            format!("{name} 不能是{}。它可以是：{}。", quoted(value), row(values))
-        }
-        (SettingError::OutOfRange { name, value, least, most }, Lang::En) => {
-            format!("{name} cannot be {}. It goes from {least} to {most}.", quoted(value))
-        }
-        (SettingError::OutOfRange { name, value, least, most }, Lang::Zh) => {
-            format!("{name} 不能是{}。它的范围是 {least} 到 {most}。", quoted(value))
-        }
+    match error {
+        SettingError::Unknown { name, known } => say(
+            lang,
+            "There is no setting {}. There are: {}.",
+            "没有叫{}的设置。现有设置：{}。",
+            &[&quoted(name), &row(known)],
+        ),
+        SettingError::NoSuchValue { name, value, values } => say(
+            lang,
+            "{} cannot be {}. It can be: {}.",
+            "{} 不能是{}。它可以是：{}。",
+            &[name, &quoted(value), &row(values)],
+        ),
+        SettingError::OutOfRange { name, value, least, most } => say(
+            lang,
+            "{} cannot be {}. It goes from {} to {}.",
+            "{} 不能是{}。它的范围是 {} 到 {}。",
+            &[name, &quoted(value), least, most],
+        ),
     }
 }

@@ -8,8 +8,8 @@ use crate::kernel::{Action, Fate, TimerChange};
 use crate::protocols::simulation::{Arrival, Sent, StepRecord};
 use crate::protocols::wallet;
 use crate::protocols::wording::MessageWords;
-use crate::text::fill;
-use crate::words::{Lang, Text};
+use crate::text::{fill, labelled};
+use crate::words::{Lang, Text, say};
 
 /// From the record alone:
 ///
@@ -18,16 +18,14 @@ use crate::words::{Lang, Text};
 pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
     let cause = cause_clause(lang, names, record);
     let told = events_clause(lang, names, record);
-    let first = match (told, lang) {
-        (None, _) => cause,
-        (Some(told), Lang::En) => format!("{cause}: {told}"),
-        (Some(told), Lang::Zh) => format!("{cause}：{told}"),
+    let first = match told {
+        None => cause,
+        Some(told) => labelled(lang, &cause, &told),
     };
     let first = sentence(lang, &first);
-    match (effects_clause(lang, names, record), lang) {
-        (None, _) => first,
-        (Some(effects), Lang::En) => format!("{first} It {effects}."),
-        (Some(effects), Lang::Zh) => format!("{first}它{effects}。"),
+    match effects_clause(lang, names, record) {
+        None => first,
+        Some(effects) => say(lang, "{} It {}.", "{}它{}。", &[&first, &effects]),
     }
 }
 
@@ -42,10 +40,7 @@ pub(super) fn cause_clause(lang: Lang, names: &[String], record: &StepRecord) ->
     match (&record.fired, &record.command) {
         (Some(timer), _) => fired_clause(lang, &who, timer),
         (_, Some(command)) => command_clause(lang, &who, command, record),
-        _ => match lang {
-            Lang::En => format!("Something happens at {who}"),
-            Lang::Zh => format!("{who} 上发生了一件事"),
-        },
+        _ => say(lang, "Something happens at {}", "{} 上发生了一件事", &[&who]),
     }
 }
 
@@ -57,10 +52,9 @@ fn arrival_clause(lang: Lang, names: &[String], arrived: &Arrival) -> String {
     let (from, to) = (name(names, arrived.at.from), name(names, arrived.at.to));
     let message = quoted(&arrived.text);
     match arrived.fate {
-        Fate::Handled => match lang {
-            Lang::En => format!("{to} gets {message} from {from}"),
-            Lang::Zh => format!("{to} 收到 {from} 发来的{message}"),
-        },
+        Fate::Handled => {
+            say(lang, "{} gets {} from {}", "{0} 收到 {2} 发来的{1}", &[&to, &message, &from])
+        }
         fate => {
             let why = match fate {
                 Fate::NobodyThere => {
@@ -82,11 +76,9 @@ fn command_clause(lang: Lang, who: &str, command: &str, record: &StepRecord) -> 
             &[who, &what],
         );
     }
-    match (lang, command.starts_with("submit ")) {
-        (Lang::En, true) => format!("A customer submits {what} to {who}"),
-        (Lang::Zh, true) => format!("用户向 {who} 提交{what}"),
-        (Lang::En, false) => format!("Someone asks {who}: {}", quoted(command)),
-        (Lang::Zh, false) => format!("有人请求 {who}：{}", quoted(&what)),
+    match command.starts_with("submit ") {
+        true => say(lang, "A customer submits {1} to {0}", "用户向 {} 提交{}", &[who, &what]),
+        false => say(lang, "Someone asks {0}: “{2}”", "有人请求 {}：“{}”", &[who, &what, command]),
     }
 }
 
@@ -101,10 +93,7 @@ fn events_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<St
     if clauses.is_empty() {
         return ignored_clause(lang, &it, record);
     }
-    Some(match lang {
-        Lang::En => clauses.join(", and "),
-        Lang::Zh => clauses.join("，"),
-    })
+    Some(clauses.join(Text::new(", and ", "，").say(lang)))
 }
 
 /// Lists the step's events. Only the first gets the subject.
@@ -138,29 +127,24 @@ fn whose_lock(lang: Lang, names: &[String], record: &StepRecord, verb: &str) -> 
     let from = record.arrived.as_ref()?.at.from;
     let event = record.events.iter().find(|event| event.verb.name == verb && verb == "deletes")?;
     let theirs = event.number("node")? != u64::from(from.0);
-    theirs.then(|| match lang {
-        Lang::En => format!(", though the request came from {}", name(names, from)),
-        Lang::Zh => format!("，而请求来自 {}", name(names, from)),
+    theirs.then(|| {
+        say(lang, ", though the request came from {}", "，而请求来自 {}", &[&name(names, from)])
     })
 }
 
 pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Option<String> {
     let done_nothing =
         record.sent.is_empty() && record.changes.is_empty() && record.timers.is_empty();
-    match (record.rule?, lang) {
-        _ if matches!(record.step.action, Action::Restart(_)) => None,
+    let words = match record.rule? {
+        _ if matches!(record.step.action, Action::Restart(_)) => return None,
         // The phone keeps the page for later, which none of its fields shows.
-        ("on_second_link", _) => None,
-        ("on_pay_while_busy", Lang::En) => Some(format!("{it} is already busy")),
-        ("on_pay_while_busy", Lang::Zh) => Some(format!("{it}正忙着")),
-        ("ignore", Lang::En) if done_nothing => {
-            Some(format!("{it} has nothing more to do about it"))
-        }
-        ("ignore", Lang::Zh) if done_nothing => Some(format!("{it}不必再做什么")),
-        (_, Lang::En) if done_nothing => Some("that changes nothing".into()),
-        (_, Lang::Zh) if done_nothing => Some("没有任何变化".into()),
-        _ => None,
-    }
+        "on_second_link" => return None,
+        "on_pay_while_busy" => Text::new("{} is already busy", "{}正忙着"),
+        _ if !done_nothing => return None,
+        "ignore" => Text::new("{} has nothing more to do about it", "{}不必再做什么"),
+        _ => Text::new("that changes nothing", "没有任何变化"),
+    };
+    Some(fill(words.say(lang), &[it]))
 }
 
 /// Whether an event says the same as this message: "gateway asks worker-a to pay order 42".
@@ -180,10 +164,7 @@ fn effects_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<S
     let crash = matches!(record.step.action, Action::Crash { .. });
     let effects = sends.chain(timer_clauses(lang, record)).filter(|_| !crash);
     let effects: Vec<String> = effects.chain(crash_clause(lang, names, record)).collect();
-    (!effects.is_empty()).then(|| match lang {
-        Lang::En => effects.join(", and "),
-        Lang::Zh => effects.join("，并"),
-    })
+    (!effects.is_empty()).then(|| effects.join(Text::new(", and ", "，并").say(lang)))
 }
 
 /// Lists the timers that were set and are worth saying, as clauses without their subject.
@@ -201,8 +182,6 @@ pub(super) fn crash_clause(lang: Lang, names: &[String], record: &StepRecord) ->
         send_clause(lang, &name(names, unsent.to), wire, means.as_ref(), false)
     });
     let unsent: Vec<String> = unsent.collect();
-    (!unsent.is_empty()).then(|| match lang {
-        Lang::En => format!("crashes before it {}", unsent.join(" and ")),
-        Lang::Zh => format!("没来得及{}就崩溃了", unsent.join("、")),
-    })
+    let all = unsent.join(Text::new(" and ", "、").say(lang));
+    (!unsent.is_empty()).then(|| say(lang, "crashes before it {}", "没来得及{}就崩溃了", &[&all]))
 }

@@ -7,7 +7,7 @@ use crate::engine::undone::Undone;
 use crate::engine::{Instruction, Timeline, Trigger};
 use crate::kernel::{Action, InFlight, Refusal};
 use crate::words::text::fill;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 /// Says what a rule asked for and why the run has not done it, without the rule's line.
 pub fn undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
@@ -35,13 +35,14 @@ pub fn why_refused(
     instruction: &Instruction,
     why: Refusal,
 ) -> String {
-    let said = match lang {
-        Lang::En => why.to_string(),
-        // The rest is advice for somebody who clicks.
-        Lang::Zh => {
-            refusal(lang, &run.world().names(), &why).split('。').next().unwrap_or_default().into()
-        }
-    };
+    // After its first sentence comes advice for somebody who clicks.
+    let chinese = refusal(Lang::Zh, &run.world().names(), &why);
+    let said = say(
+        lang,
+        "{0}",
+        "{1}",
+        &[&why.to_string(), chinese.split('。').next().unwrap_or_default()],
+    );
     match why {
         Refusal::NoSuchCommand(..Action::FIRST_FURTHER) => {
             let command = Vocabulary::of(run.setup()).say(instruction);

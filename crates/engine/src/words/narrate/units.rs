@@ -1,7 +1,7 @@
 //! The small parts of sentences: names, spans of time, lists, quotations.
 
 use crate::kernel::{NodeId, Rate, Span};
-use crate::words::Lang;
+use crate::words::{Lang, Text, say};
 
 /// A span as people say it: `40 s`, `1.5 s`, `5 ms`. Rounded: a message under way for 7.313 ms has
 /// 7.3 ms to go.
@@ -28,10 +28,7 @@ pub fn span(lang: Lang, span: Span) -> String {
     } else {
         (decimal(us, 10_000, 2), "s", "秒")
     };
-    match lang {
-        Lang::En => format!("{number} {en}"),
-        Lang::Zh => format!("{number} {zh}"),
-    }
+    format!("{number} {}", Text::new(en, zh).say(lang))
 }
 
 /// `us` in units of `unit · 10^places` microseconds, rounded to `places` decimals, without trailing
@@ -68,10 +65,8 @@ pub(super) fn quoted(text: &str) -> String {
 
 /// `a, b and c`
 pub fn list(lang: Lang, things: &[String]) -> String {
-    let (comma, and) = match lang {
-        Lang::En => (", ", " and "),
-        Lang::Zh => ("、", " 和 "),
-    };
+    let [comma, and] =
+        [Text::new(", ", "、"), Text::new(" and ", " 和 ")].map(|sign| sign.say(lang));
     match things {
         [] => String::new(),
         [only] => only.clone(),
@@ -80,23 +75,14 @@ pub fn list(lang: Lang, things: &[String]) -> String {
 }
 
 pub(super) fn sentence(lang: Lang, clause: &str) -> String {
-    match lang {
-        Lang::En => format!("{clause}."),
-        Lang::Zh => format!("{clause}。"),
-    }
+    say(lang, "{}.", "{}。", &[clause])
 }
 
 /// In Chinese a space separates a Latin name from what follows.
 pub(super) fn subject(lang: Lang, name: &str) -> String {
-    match lang {
-        Lang::En => name.into(),
-        Lang::Zh => format!("{name} "),
-    }
+    say(lang, "{}", "{} ", &[name])
 }
 
 pub(super) fn it(lang: Lang) -> &'static str {
-    match lang {
-        Lang::En => "it",
-        Lang::Zh => "它",
-    }
+    Text::new("it", "它").say(lang)
 }

@@ -11,7 +11,7 @@ pub use rows::{Row, Standing};
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::span;
 use super::text::fill;
-use super::{Lang, Text};
+use super::{Lang, Text, say};
 use crate::engine::explore::{
     Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, Part, Purpose, SearchPlan, Way,
 };
@@ -271,10 +271,12 @@ pub(crate) fn under(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String 
     };
     let allowed = bounds.faults.at_most(most);
     let kinds: Vec<Fault> = allowed.kinds().collect();
-    let total = match lang {
-        Lang::En => format!("{most} {}", if most == 1 { "fault" } else { "faults" }),
-        Lang::Zh => format!("{most} 个故障"),
-    };
+    let total = say(
+        lang,
+        if most == 1 { "{} fault" } else { "{} faults" },
+        "{} 个故障",
+        &[&most.to_string()],
+    );
     let mut details = Vec::new();
     let what = match kinds[..] {
         [] => return Text::new("without faults", "在没有故障时").say(lang).to_owned(),

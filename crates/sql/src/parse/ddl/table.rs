@@ -9,8 +9,10 @@ use super::super::kind::{Kind, assigned};
 use super::super::lower::{
     Lower, Names, column_named, defined_twice, line_of, lowercase, simple, table_named,
 };
-use super::super::tree::{Collation, Column, Datum, Engine, Expr, Index, Serial, Table, Type};
-use super::super::{Read, collation, forbid, refuse, unmodelled};
+use super::super::tree::{
+    Cause, Collation, Column, Datum, Engine, Expr, Index, Refusal, Serial, Table, Type,
+};
+use super::super::{Read, collation, forbid, unmodelled};
 use super::{Definitions, Reference};
 
 const MAX_TABLES: usize = 32;
@@ -112,11 +114,12 @@ impl Definitions {
     ) -> Read<()> {
         let first = self.schema.tables[table].columns.len();
         if table >= MAX_TABLES || first + columns.len() > MAX_COLUMNS {
-            return refuse(
+            let refusal = Refusal::new(
                 "The model has at most {} tables of {} columns. Keep those of the race.",
                 "模型最多支持 {} 张表，每张表 {} 列。请只保留与竞态有关的部分。",
                 &[&MAX_TABLES.to_string(), &MAX_COLUMNS.to_string()],
             );
+            return Err(refusal.because(Cause::SchemaTooLarge));
         }
         for ast::ColumnDef { name, data_type, options: _ } in columns {
             let line = line_of(name);

@@ -1,9 +1,9 @@
 //! Says what the markers guess, and what the paste still lacks. Code stands between backticks.
 
-use super::super::tree::{Action, Refusal};
+use super::super::tree::{Action, Cause, Refusal};
 use super::layout::{begins, mentions};
 use super::{Argument, Draft, Recipe, Statement, is_any, lexer, usage};
-use crate::text::{Lang, Short, Text, fill};
+use crate::text::{Short, Text, fill};
 
 pub(super) const ROUTINE: Text = Text::new(
     "Each `-- run:` line is one client. The first calls `{}`.",
@@ -128,7 +128,7 @@ impl Draft {
 
     /// Adds the refusals of the marked text, except for the missing tables.
     pub(super) fn note_refusals(&mut self, refusals: &[Refusal]) {
-        let is_new = |refusal: &&Refusal| !refusal.say(Lang::En).starts_with("There is no table");
+        let is_new = |refusal: &&Refusal| refusal.cause != Cause::MissingTable;
         for refusal in refusals.iter().filter(is_new).take(MOST_REFUSALS) {
             let words = if refusal.line == 0 { Text::new("{1}", "{1}") } else { REFUSED };
             self.note(words, &[&refusal.line.to_string(), &refusal.say(self.lang)]);

@@ -35,9 +35,9 @@ impl Step<'_> {
         let label = phrase(self.lang, short);
         let is_data = matches!(short, Phrase::Data(_));
         let is_amount = label.trim_matches(|sign: char| "-.0123456789".contains(sign)).is_empty();
-        let is_name = label.is_ascii()
-            && label.starts_with(|letter: char| letter.is_ascii_uppercase())
-            && !label.starts_with("I ");
+        // A name is not translated.
+        let is_name = phrase(Lang::Zh, short).is_ascii()
+            && label.starts_with(|letter: char| letter.is_ascii_uppercase());
         // A database's answer only repeats the statement's keyword.
         if is_name && self.machine(from) != Machine::Database {
             Label::Name(label)
@@ -65,10 +65,10 @@ impl Step<'_> {
         let goes_back = to.len() == 1 && asker == Some(first.at.to);
         let answers = goes_back && self.serves(first.at.from);
         // The clause is worded for one receiver: “asks each of a and b for its vote”.
-        let to = match (to.len(), lang) {
-            (1, _) | (_, Lang::Zh) => list(lang, &to),
-            (2, Lang::En) => format!("each of {}", list(lang, &to)),
-            (many, Lang::En) => format!("each of {many} machines"),
+        let to = match to.len() {
+            1 => list(lang, &to),
+            2 => self.say("each of {}", "{}", &[&list(lang, &to)]),
+            many => self.say("each of {1} machines", "{0}", &[&list(lang, &to), &many.to_string()]),
         };
         let label = self.label(first.at.from, &first.short, &first.text);
         let told = match (label, &first.means) {
