@@ -12,6 +12,7 @@ mod interrupt;
 mod linearizable;
 mod list;
 mod page;
+mod plain_pages;
 mod progress;
 mod real_python;
 mod report;
@@ -100,6 +101,9 @@ enum Command {
     /// Write the first screen into the built page
     #[command(hide = true)]
     FirstScreen(first_screen::FirstScreen),
+    /// Write a plain page for each lesson into the built site
+    #[command(hide = true)]
+    PlainPages(plain_pages::PlainPages),
 }
 
 #[derive(Subcommand)]
@@ -234,6 +238,7 @@ pub fn main() -> ExitCode {
         Command::Open => served(page::open_page()),
         Command::Serve(serve) => served(serve.run()),
         Command::FirstScreen(screen) => served(screen.write()),
+        Command::PlainPages(pages) => served(pages.write()),
         Command::Linearizable(history) => {
             history.judge().map(|show| (show.outcome(), show.write(&mut out)))
         }

@@ -2,7 +2,7 @@
 
 use super::opening::FIRST_LESSON;
 use super::state::{DisplayMode, State};
-use crate::words::Text;
+use crate::words::{Lang, Text};
 
 pub(super) struct Film {
     pub(super) lesson: &'static str,
@@ -55,6 +55,11 @@ impl Film {
     pub(super) fn of(lesson: &str) -> Option<&'static Film> {
         FILMS.iter().find(|film| film.lesson == lesson)
     }
+
+    /// Lists the words of its beats, each with the step after which it begins.
+    pub(super) fn captions(&self, lang: Lang) -> impl Iterator<Item = (usize, String)> {
+        self.beats.iter().map(move |beat| (beat.from, beat.words.say(lang).into()))
+    }
 }
 
 impl State {
@@ -79,8 +84,10 @@ impl State {
         self.film().is_some() && !self.is_short_of_its_beat()
     }
 
+    /// Plays the run from its start: in a lesson up to the part that is open.
     pub(super) fn play_film(&mut self) {
         self.change(|run| run.seek(0));
-        (self.playing, self.to_beat) = (true, true);
+        let is_lesson = self.run().lecture().is_some();
+        (self.playing, self.to_beat) = (true, is_lesson);
     }
 }

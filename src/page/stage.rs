@@ -28,6 +28,7 @@ use crate::scene::digits::{decimal, tenths};
 use crate::stage::{CardDrawing, Envelope, GridDrawing, Post, StageNeeds, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, narrate, stage as words};
+pub(crate) use motion::END as MOVE_END;
 use motion::{Frame, Motion, Moving};
 use shapes::{layer, shapes};
 use touch::{Target, Touch};
@@ -46,6 +47,9 @@ pub(crate) struct StageProps {
     pub(crate) leg: Option<Leg>,
     #[prop_or_default]
     pub(crate) is_playing: bool,
+    /// The share of the move at which a film holds it, whatever the time.
+    #[prop_or_default]
+    pub(crate) held_at: Option<f64>,
 }
 
 #[component]
@@ -63,7 +67,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
         move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
     });
-    let frame = motion.borrow_mut().frame(redraw);
+    let frame = motion.borrow_mut().frame(props.held_at, redraw);
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =

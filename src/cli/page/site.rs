@@ -112,6 +112,7 @@ pub(super) fn content_type(name: &str) -> &'static str {
         "svg" => "image/svg+xml",
         "png" => "image/png",
         "webmanifest" => "application/manifest+json",
+        "xml" => "application/xml",
         "json" => "application/json",
         "woff2" => "font/woff2",
         "txt" | "md" | "rs" => "text/plain; charset=utf-8",

@@ -15,7 +15,7 @@ use crate::stage::{Cast, Envelope, GridDrawing, Layout, Moment, Point, Post, Sta
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
 const TURN: f64 = 0.5;
-const END: f64 = 0.85;
+pub(crate) const END: f64 = 0.85;
 /// An envelope that is not due yet keeps between these shares of its wire, clear of the machines.
 const CLEAR: (f64, f64) = (0.2, 0.8);
 const FLIGHT_MS: f64 = 450.0;
@@ -176,12 +176,13 @@ impl Motion {
     }
 
     /// Works out what to draw now, and asks for the next frame while there is more to come.
-    pub(super) fn frame(&mut self, redraw: UseForceUpdateHandle) -> Frame {
+    pub(super) fn frame(&mut self, held_at: Option<f64>, redraw: UseForceUpdateHandle) -> Frame {
         // Without a browser, nothing moves and there is no clock.
         let is_timed = self.under_way.is_some() || self.leg.is_some();
         let now_ms = if is_timed { js_sys::Date::now() } else { 0.0 };
         let progress =
             self.under_way.as_ref().map_or(END, |it| (now_ms - it.began_ms) / it.lasts_ms);
+        let progress = held_at.unwrap_or(progress);
         self.under_way.take_if(|_| !(0.0..END).contains(&progress));
         let (picture, mut passed, shares) = match self.leg.as_ref().filter(|_| self.glides) {
             Some(leg) => (&self.now, Span::ZERO, self.gliding(leg, leg.share(now_ms))),
@@ -212,7 +213,8 @@ impl Motion {
             shares.into_iter().map(|(envelope, share)| (envelope.number, share)).collect();
         self.shown = frame.picture.moment.step;
         let runs = self.under_way.is_some() || self.leg.as_ref().is_some_and(|leg| leg.tempo > 0.0);
-        self.next_frame = runs.then(|| request_animation_frame(move |_| redraw.force_update()));
+        self.next_frame = (runs && held_at.is_none())
+            .then(|| request_animation_frame(move |_| redraw.force_update()));
         frame
     }
 

@@ -40,6 +40,26 @@ pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -
     html! { <div class="printed-code">{ rows }</div> }
 }
 
+/// Draws a lesson's line to blame, between its neighbours.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn printed_blame(lang: Lang, lecture: &LessonState) -> Option<Html> {
+    const AROUND: usize = 4;
+    let run = lecture.rehearsed(Side::Mistake);
+    let listings = Listings::of(run.setup());
+    let LineId { role, line } = listings.to_blame(lecture.lesson().id)?;
+    let listing = &listings.roles[role];
+    let near = listing.lines.iter().enumerate().filter(|(nth, _)| nth.abs_diff(line) <= AROUND);
+    let rows = near.map(|(nth, code)| {
+        code_row(
+            if nth == line { "printed-line to-blame" } else { "printed-line" },
+            code.text(lang),
+        )
+    });
+    Some(html! {
+        <div class="printed-code">{ row("printed-role", listing.heading(lang, &run.world().names())) }{ for rows }</div>
+    })
+}
+
 /// Draws the whole code of an exercise. The style sheet chooses the type by its number of lines.
 pub(super) fn exercise_code(lang: Lang, exercise: Exercise) -> Option<Html> {
     let setup = &find(exercise.review)?.script.setup;
@@ -62,7 +82,7 @@ fn diff_row(line: String) -> Html {
 }
 
 /// Draws a lesson's fixes, each with its diff and the author's answer.
-pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
+pub(crate) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
     let (setup, fix_it) = (&lecture.lesson().script.setup, lecture.fix_it()?);
     let fixes = fix_it.fixes.iter().map(|fix| {
         let mut rows = vec![row("printed-role", fix.title.say(lang).into())];
@@ -84,7 +104,7 @@ pub(super) fn printed_fixes(lang: Lang, lecture: &LessonState) -> Option<Html> {
 }
 
 /// Draws the lines that a lesson's cure changes.
-pub(super) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
+pub(crate) fn printed_cure(lang: Lang, lecture: &LessonState) -> Option<Html> {
     lecture.lesson().script.task.cure.as_ref()?;
     let [broken, cured] = [Side::Mistake, Side::Cure].map(|side| lecture.rehearsed(side).setup());
     let lines = diff(broken, cured).lines_under_a_title(lang).into_iter();

@@ -1,8 +1,11 @@
-//! Exports: a picture as a file, a text to paste, or paper. What needs a layout is first drawn out of sight.
+//! Exports: a picture or a film as a file, a text to paste, or paper. What needs a layout is first drawn out of sight.
 
+mod film;
 mod paper;
 mod picture;
 mod text;
+
+use std::cell::Cell;
 
 use wasm_bindgen::JsValue;
 use web_sys::Element;
@@ -11,6 +14,7 @@ use yew::prelude::*;
 use super::busy;
 use crate::lab::Ask;
 use crate::lessons::plan::Plan;
+use crate::page::run::Run;
 use crate::page::teach::view::deck::slides;
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
@@ -19,6 +23,12 @@ use text::Pasteable;
 
 const WRITING: Text = Text::new("Writing the diagram…", "正在生成时序图……");
 const PREPARING: Text = Text::new("Preparing slide {}…", "正在生成第 {} 页……");
+const RECORDING: Text = Text::new("Recording the film: {} %", "正在录制动图：{}%");
+const STOP: Text = Text::new("Stop", "停止");
+const NO_STEPS: Text = Text::new(
+    "A film ends at the current step, and nothing has happened yet. Play the run first.",
+    "动图录到当前这一步为止，而现在还什么都没发生。请先播放。",
+);
 const NO_LINK: Text = Text::new("This run has no link to embed.", "这次运行没有可供嵌入的链接。");
 const FAILED: Text =
     Text::new("The export failed. Reload the page and try again.", "导出失败。请刷新页面后重试。");
@@ -26,9 +36,11 @@ const FAILED: Text =
 pub(crate) enum Export {
     /// A drawing, and the word for it in the file's name.
     Picture(Format, &'static str, Html),
+    /// A run up to its current step, and its title.
+    Film(Run, String),
     Mermaid(Ask),
-    /// The code that embeds this link.
-    Embed(String),
+    /// The code that embeds this link, with this query.
+    Embed(String, &'static str),
     Handout(Html),
     /// A course, after a slide with this agenda, and whether with the speaker's notes.
     Slides(Html, Plan, bool),
@@ -50,9 +62,14 @@ pub(crate) fn use_exports<Choice: Copy + 'static>(
     };
     use_effect_with(presses, {
         let (source, status) = (source.clone(), status.setter());
+        let (press, tell) = (pressed.setter(), status.clone());
+        let stop = Callback::from(move |_| {
+            press.set((presses + 1, None));
+            tell.set(Html::default());
+        });
         move |_| {
             if let Some((export, source)) = export.zip(source.cast()) {
-                busy::spawn(Job { lang, source, status }.finish(export));
+                busy::spawn(Job { lang, source, status, stop }.finish(export));
             }
         }
     });
@@ -82,6 +99,7 @@ struct Job {
     /// The hidden element that it is drawn in, which leaves the page when the dialog closes or another export begins.
     source: Element,
     status: UseStateSetter<Html>,
+    stop: Callback<MouseEvent>,
 }
 
 impl Job {
@@ -108,8 +126,30 @@ impl Job {
                 self.tell(WRITING.say(*lang).into());
                 return Ok(pasteable(text::mermaid(&ask).await?, text::ON_MERMAID));
             }
-            Export::Embed(link) if link.is_empty() => return Ok(NO_LINK.say(*lang).into()),
-            Export::Embed(link) => return Ok(pasteable(text::iframe(&link), text::ON_EMBEDDING)),
+            Export::Embed(link, _) if link.is_empty() => return Ok(NO_LINK.say(*lang).into()),
+            Export::Embed(link, query) => {
+                return Ok(pasteable(text::iframe(&link, query), text::ON_EMBEDDING));
+            }
+            Export::Film(run, _) if run.look().position() == 0 => {
+                return Ok(NO_STEPS.say(*lang).into());
+            }
+            Export::Film(run, title) => {
+                // Each new status draws the whole dialog again.
+                let told = Cell::new(None);
+                let progress = |percent: usize| {
+                    let tens = percent / 10 * 10;
+                    if told.replace(Some(tens)) != Some(tens) {
+                        self.tell(html! {
+                            <p>
+                                { fill(RECORDING.say(*lang), &[tens.to_string()]) }{ " " }
+                                <button type="button" onclick={self.stop.clone()}>{ STOP.say(*lang) }</button>
+                            </p>
+                        });
+                    }
+                };
+                progress(0);
+                film::save(*lang, (&run, &title), source, &progress).await?;
+            }
             Export::Picture(format, subject, _) => picture::save(source, format, subject).await?,
             Export::Handout(_) => {
                 paper::print(source, "static/handout.css", paper::handout(source)).await?;

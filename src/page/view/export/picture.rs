@@ -9,7 +9,7 @@ use crate::page::view::{busy, dom};
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_name = import)]
-    fn import_module(address: &str) -> Promise;
+    pub(super) fn import_module(address: &str) -> Promise;
 
     /// The module `static/drawing.js`.
     type Painter;
@@ -41,9 +41,13 @@ pub(super) async fn save(source: &Element, format: Format, subject: &str) -> Res
         Format::Svg => (painter.svg(&drawing)?, "svg"),
         Format::Png => (painter.png(&drawing).await?, "png"),
     };
-    let (address, name) =
-        (address.as_string().unwrap_or_default(), format!("faultline-{subject}.{extension}"));
-    let link = dom::element("a", &[("href", &address), ("download", &name)])?;
+    download(&address, &format!("faultline-{subject}.{extension}"))
+}
+
+/// Has the browser save the file at an address.
+pub(super) fn download(address: &JsValue, name: &str) -> Result<(), JsValue> {
+    let address = address.as_string().unwrap_or_default();
+    let link = dom::element("a", &[("href", &address), ("download", name)])?;
     link.unchecked_into::<HtmlElement>().click();
     Ok(())
 }

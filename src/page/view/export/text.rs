@@ -36,8 +36,9 @@ pub(super) async fn mermaid(ask: &Ask) -> Result<String, JsValue> {
 }
 
 /// Writes the HTML that embeds a link. A link for others has no query.
-pub(super) fn iframe(link: &str) -> String {
-    let src = link.replacen('#', "?embed#", 1).replace('&', "&amp;").replace('"', "&quot;");
+pub(super) fn iframe(link: &str, query: &str) -> String {
+    let src =
+        link.replacen('#', &format!("?{query}#"), 1).replace('&', "&amp;").replace('"', "&quot;");
     format!(r#"<iframe src="{src}" title="Faultline" width="960" height="540"></iframe>"#)
 }
 

@@ -1,0 +1,135 @@
+//! A lesson's plain page: its damage, its story in pictures, the line to blame, the fixes, the cure and the advice.
+
+use std::sync::Arc;
+
+use yew::prelude::*;
+
+use super::files::{Address, Content};
+use crate::lessons::{Lesson, LessonState, chapters, find};
+use crate::page::run::Run;
+use crate::page::stage::{Stage, StageProps};
+use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
+use crate::page::view::prose::prose;
+use crate::page::view::written;
+use crate::words::text::labelled;
+use crate::words::{Lang, Text, narrate};
+
+const OPEN: Text = Text::new("Open the live lesson", "打开互动课程");
+const HAPPENS: Text = Text::new("What happens", "发生了什么");
+const WORKS: Text = Text::new("How it works", "工作原理");
+const BLAME: Text = Text::new("The line to blame", "出问题的那一行");
+const CURE: Text = Text::new("The cure", "修复");
+const RULE: Text = Text::new("The rule to remember", "记住这一条");
+const NEXT: Text = Text::new("Next lesson", "下一课");
+
+/// The stage on the cover, and beside the story, where it also fits a phone.
+const WIDE: (i32, i32) = (1000, 400);
+const NARROW: (i32, i32) = (400, 470);
+/// So many parts share a picture.
+const PARTS_OF_SCENE: usize = 2;
+
+pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content> {
+    let (lang, id) = (address.lang, lesson.id);
+    let mut run = Run::of_lesson(LessonState::new(Arc::clone(lesson)).ok()?);
+    let mut listed = chapters::all().skip_while(|listed| listed.id != id);
+    let subject = [chapters::position(id)?.chapter.title, listed.next()?.subtitle];
+    let next = listed.next().and_then(|next| find(next.id));
+    let count = run.lecture()?.count();
+    // The last part is the advice, and the others go by the run that they tell of.
+    let mut parts = Vec::new();
+    for number in 1..count {
+        parts.push((turn_to(&mut run, number)?, number));
+    }
+    let mut sections = Vec::new();
+    for (nth, told) in parts.chunk_by(|one, next| one.0 == next.0).enumerate() {
+        let lecture = run.lecture()?;
+        let (blame, fixes) = (printed_blame(lang, &lecture), printed_fixes(lang, &lecture));
+        let (heading, before, after) = match nth {
+            0 if lesson.is_introduction() => (Some(WORKS), None, None),
+            0 => {
+                let blame = blame.map(|code| html! { <><h2>{ BLAME.say(lang) }</h2>{ code }</> });
+                (Some(HAPPENS), None, Some(html! { <>{ blame }{ fixes }</> }))
+            }
+            1 if !lesson.is_introduction() => (Some(CURE), printed_cure(lang, &lecture), None),
+            _ => (None, None, None),
+        };
+        drop(lecture);
+        let scenes: Option<Html> =
+            told.rchunks(PARTS_OF_SCENE).rev().map(|parts| scene(lang, &mut run, parts)).collect();
+        sections.push(html! {
+            <>if let Some(heading) = heading { <h2>{ heading.say(lang) }</h2> }{ before }{ scenes? }{ after }</>
+        });
+    }
+    turn_to(&mut run, count)?;
+    let advice = words(lang, &*run.lecture()?);
+    // An introduction has no damage, and shows the end of its first run.
+    let first_end = parts.iter().rfind(|(told, _)| *told == 0).map_or(count, |(_, number)| *number);
+    turn_to(&mut run, if lesson.has_cover() { 0 } else { first_end })?;
+    let open = html! { <a class="open" href={address.to_live(id)}>{ OPEN.say(lang) }</a> };
+    let main = html! {
+        <>
+            <header>
+                <small>{ subject.map(|text| text.say(lang)).join(" · ") }</small>
+                <h1>{ lesson.title(lang).to_owned() }</h1>
+                <p>{ prose(lesson.teaser(lang)) }</p>
+                { open.clone() }
+                { picture(lang, &run, WIDE) }
+            </header>
+            { Html::from_iter(sections) }
+            <section class="rule"><h2>{ RULE.say(lang) }</h2>{ advice }</section>
+            <footer>
+                { open }
+                if let Some(next) = next {
+                    <a href={address.to_page(next.id)}>{ labelled(lang, NEXT.say(lang), next.title(lang)) }</a>
+                }
+            </footer>
+        </>
+    };
+    Some(Content {
+        title: lesson.title(lang).into(),
+        description: lesson.teaser(lang).replace('`', ""),
+        main,
+    })
+}
+
+/// Goes to the end of a part, and returns the number of its run.
+fn turn_to(run: &mut Run, number: usize) -> Option<usize> {
+    run.teach(|lecture| {
+        lecture.turn_to(number);
+        lecture.arrive();
+        lecture.shown_run()
+    })
+}
+
+/// Draws the words of some parts beside the picture of the last.
+fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
+    let mut told = Vec::new();
+    for (_, number) in parts {
+        turn_to(run, *number)?;
+        told.push(words(lang, &*run.lecture()?));
+    }
+    Some(html! { <div class="scene"><div>{ told }</div>{ picture(lang, run, NARROW) }</div> })
+}
+
+fn words(lang: Lang, lecture: &LessonState) -> Html {
+    html! {
+        <>
+            if lecture.has_slide() { <p class="event">{ prose(lecture.key(lang, false)) }</p> }
+            for paragraph in lecture.text(lang) { <p>{ prose(paragraph) }</p> }
+        </>
+    }
+}
+
+/// Draws the stage at once, as the run goes on to the next part.
+fn picture(lang: Lang, run: &Run, size: (i32, i32)) -> Html {
+    let laws = run.look().broken().into_iter().map(|(law, _)| law);
+    let (verdict, is_bad) = narrate::news_of_run(lang, &run.look(), laws);
+    let (run, act) = (run.clone(), Callback::noop());
+    let stage = written::<Stage>(yew::props!(StageProps { run, lang, size, motion_ms: 0, act }));
+    html! {
+        <figure class={classes!(is_bad.then_some("harmed"))}>
+            <div inert=true>{ Html::from_html_unchecked(stage.into()) }</div>
+            <figcaption>{ verdict }</figcaption>
+        </figure>
+    }
+}

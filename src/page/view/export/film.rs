@@ -1,0 +1,158 @@
+//! Exports a run as a film. A stage out of sight is held at each frame, and `static/film.js` takes its picture.
+
+use std::sync::Arc;
+
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use web_sys::Element;
+use yew::Callback;
+
+use super::picture::{download, import_module};
+use crate::engine::Timeline;
+use crate::lessons::LessonState;
+use crate::page::film::Film;
+use crate::page::run::Run;
+use crate::page::stage::{MOVE_END, Stage, StageProps};
+use crate::page::view::{busy, dom};
+use crate::words::{Lang, narrate};
+
+#[wasm_bindgen]
+extern "C" {
+    /// The module `static/film.js`.
+    type Studio;
+    #[wasm_bindgen(method)]
+    fn camera(this: &Studio) -> Promise;
+
+    type Camera;
+    #[wasm_bindgen(method)]
+    fn shoot(
+        this: &Camera,
+        drawing: &Element,
+        title: &str,
+        verdict: &str,
+        is_bad: bool,
+        words: &str,
+        ms: u32,
+    ) -> Promise;
+    #[wasm_bindgen(method)]
+    fn bytes(this: &Camera) -> usize;
+    #[wasm_bindgen(method, catch)]
+    fn finish(this: &Camera) -> Result<JsValue, JsValue>;
+}
+
+const STAGE: (i32, i32) = (960, 420);
+/// The bytes that the film may have at its start and at its end. While it has more, frames are left out.
+/// The rest of 2 MB is for the frame that passes the limit, and for the last one.
+const BYTES: [f64; 2] = [400_000.0, 1_650_000.0];
+/// The most frames of a film, and of one move.
+const MOST_FRAMES: usize = 480;
+const FRAMES_OF_MOVE: usize = 8;
+const FRAME_MS: u32 = 50;
+/// The rest after each move, and at the end.
+const REST_MS: u32 = 200;
+const END_MS: u32 = 4_000;
+
+/// The texts around the stage.
+#[derive(Default)]
+struct Titles {
+    heading: String,
+    verdict: String,
+    is_bad: bool,
+    words: String,
+}
+
+impl Titles {
+    fn of(lang: Lang, run: &Timeline, title: &str, captions: &[(usize, String)]) -> Titles {
+        let laws = run.broken().into_iter().map(|(law, _)| law);
+        let (verdict, is_bad) = narrate::news_of_run(lang, run, laws);
+        let caption = captions.iter().rfind(|(from, _)| *from <= run.position());
+        let words = caption.map(|(_, words)| words.clone()).unwrap_or_default();
+        Titles {
+            heading: format!("{title} · {}", narrate::span(lang, run.now())),
+            verdict,
+            is_bad,
+            words,
+        }
+    }
+}
+
+/// Records a run from its start to its current step, and saves the file. It stops when `place` leaves the page.
+pub(super) async fn save(
+    lang: Lang,
+    (run, title): (&Run, &str),
+    place: &Element,
+    tell_percent: &dyn Fn(usize),
+) -> Result<(), JsValue> {
+    let studio: Studio = import_module("./static/film.js").await?.unchecked_into();
+    let camera: Camera = studio.camera().await?.unchecked_into();
+    let (captions, last) = (captions(lang, run), run.look().position());
+    let mut run = Run::new(run.look().clone());
+    run.change(|timeline| timeline.seek(0));
+    let easel = dom::element("div", &[("class", "handout")])?;
+    place.append_child(&easel)?;
+    let props = |run: &Run, share: f64| {
+        let (run, act) = (run.clone(), Callback::noop());
+        yew::props!(StageProps { run, lang, size: STAGE, motion_ms: 1, act, held_at: share })
+    };
+    let mut stage =
+        yew::Renderer::<Stage>::with_root_and_props(easel.clone(), props(&run, MOVE_END)).render();
+    let frames = (MOST_FRAMES / last.max(1)).clamp(1, FRAMES_OF_MOVE);
+    let recorded: Result<(), JsValue> = async {
+        let mut before = Titles::default();
+        for step in (0..last).step_by(last.div_ceil(MOST_FRAMES).max(1)).chain([last]) {
+            let done = step as f64 / last.max(1) as f64;
+            tell_percent((100.0 * done) as usize);
+            run.change(|timeline| timeline.seek(step));
+            let after = Titles::of(lang, &run.look(), title, &captions);
+            for frame in if step == 0 { frames } else { 1 }..=frames {
+                stage.update(props(&run, MOVE_END * (frame as f64 / frames as f64)));
+                busy::yew_is_idle().await;
+                let drawing = easel.query_selector("svg")?.filter(|svg| svg.is_connected());
+                let drawing = drawing.ok_or("stopped")?;
+                let ends = step == last && frame == frames;
+                // Words come when their event has happened.
+                let (Titles { heading, verdict, is_bad, words }, ms) = match frame == frames {
+                    true if ends => (&after, END_MS),
+                    true if after.words != before.words => (&after, reading_ms(&after.words)),
+                    true => (&after, REST_MS),
+                    false => (&before, FRAME_MS),
+                };
+                if ends || camera.bytes() as f64 <= BYTES[0] + (BYTES[1] - BYTES[0]) * done {
+                    camera.shoot(&drawing, heading, verdict, *is_bad, words, ms).await?;
+                }
+            }
+            before = after;
+        }
+        Ok(())
+    }
+    .await;
+    stage.destroy();
+    recorded?;
+    download(&camera.finish()?, "faultline-film.gif")
+}
+
+/// Lists a lesson's words for the run that it shows, each with the step from which it stands.
+fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
+    let Some(shown) = run.lecture() else { return Vec::new() };
+    let Ok(mut lecture) = LessonState::new(Arc::clone(shown.lesson())) else { return Vec::new() };
+    // The lesson does not tell of a run that the learner has changed, and a review must not.
+    if !shown.is_on_its_way() || shown.tryout_number().is_some() || shown.review.is_some() {
+        return Vec::new();
+    }
+    let mut captions = Vec::new();
+    for number in 1..=lecture.count() {
+        lecture.turn_to(number);
+        if lecture.shown_run() == shown.shown_run() {
+            captions.push((lecture.target(), lecture.key(lang, false).replace('`', "")));
+        }
+    }
+    if let Some(film) = Film::of(shown.lesson().id).filter(|_| shown.number() == 0) {
+        captions = film.captions(lang).chain(captions.pop()).collect();
+    }
+    captions
+}
+
+/// Estimates the time to read a caption. A Chinese character has three bytes, and takes as long as three letters.
+fn reading_ms(words: &str) -> u32 {
+    (500 + 35 * words.len() as u32).min(END_MS)
+}
