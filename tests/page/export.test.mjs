@@ -1,10 +1,10 @@
-// Into one's own slides and wiki: pictures, Mermaid, the code to embed, and a course on paper.
+// Into one's own slides and wiki: pictures, films, Mermaid, the code to embed, and a course on paper.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { assertAccessible, faultline, here, root, start } from "./harness.mjs";
+import { assertAccessible, expect, faultline, here, root, start } from "./harness.mjs";
 import { goTo, runScript, sheet } from "./visitor.mjs";
 
 const TITLE = 'Q&A; <b>50%%</b> off, $$x$$ "end" 锁';
@@ -87,6 +87,38 @@ test("a phone that shows only the stage exports everything, and awkward texts st
   await page.route("**/wiki.html", (route) => route.fulfill({ contentType: "text/html", body: code }));
   await page.goto(`${site.origin}/wiki.html`);
   await page.frameLocator("iframe").locator(".embed").getByRole("heading", { name: TITLE }).waitFor();
+  await close();
+});
+
+test("a lesson's film loops from the first order to the damage, within 2 MB, and can be stopped", async () => {
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/double-spend", ignores: ["loading"] });
+  await sheet(page, "Share");
+  await page.getByRole("button", { name: "Stage as a film" }).click();
+  await page.getByRole("button", { name: "Stop", exact: true }).click();
+  await expect(page.locator(".export-status")).toBeEmpty();
+
+  const film = await saved(page, "Stage as a film");
+  assert(film.length <= 2_000_000);
+  const { repeats, frames, reds } = await page.evaluate(async (base64) => {
+    const decoder = new ImageDecoder({ type: "image/gif", data: Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)) });
+    await Promise.all([decoder.tracks.ready, decoder.completed]);
+    const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
+    const pen = new OffscreenCanvas(960, 540).getContext("2d");
+    const reds = [];
+    for (const frameIndex of [0, frameCount - 1]) {
+      pen.drawImage((await decoder.decode({ frameIndex })).image, 0, 0);
+      reds.push(new Uint32Array(pen.getImageData(0, 0, 960, 540).data.buffer).filter((pixel) => pixel === 0xff0034a6).length);
+    }
+    return { repeats: String(repetitionCount), frames: frameCount, reds };
+  }, film.toString("base64"));
+  assert.deepEqual([repeats, frames > 100, reds[0], reds[1] > 1000], ["Infinity", true, 0, true]);
+  await close();
+});
+
+test("an embed plays from the run's start to its damage by itself", async () => {
+  const { page, close } = await site.open({ first: true, path: "?embed&play#learn/double-spend/damage" });
+  await expect(page.locator(".s-moving")).toBeAttached();
+  await expect(page.locator(".board.bad")).toContainText("overdrawn");
   await close();
 });
 
