@@ -58,10 +58,10 @@ fn every_shell_gets_completions() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn bash_completes_commands_options_and_arenas() {
+fn bash_completes_commands_options_and_protocols() {
     let script = stdout(&run(&["completions", "bash"]));
     for (before, begun, completed) in
-        [("", "explo", "explore"), ("run", "--cu", "--cured"), ("list", "que", "queue")]
+        [("", "explo", "explore"), ("run", "--cu", "--cured"), ("list", "queue/bu", "queue/bullmq")]
     {
         let press = format!(
             "COMP_WORDS=(faultline {before} {begun}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1))

@@ -30,7 +30,7 @@ test("from the index, every link of every page leads to a file, or to a lesson t
     assert.match(text, /<meta name="description" content="[^"]{15,}"/, address);
     for (const [, link] of text.matchAll(ADDRESSES)) reached.add(new URL(link, address).href);
   }
-  const files = readdirSync(join(dist, "learn"), { recursive: true }).filter((name) => /\.(html|png)$/.test(name));
+  const files = readdirSync(join(dist, "learn"), { recursive: true }).filter((name) => /\.(html|jpg)$/.test(name));
   assert(files.length > 4 * 60);
   assert.deepEqual(files.filter((name) => !reached.has(`${site.url}learn/${name.replace("index.html", "")}`)), []);
 });

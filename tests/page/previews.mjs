@@ -19,8 +19,12 @@ try {
   page.setDefaultTimeout(PATIENCE);
   for (const file of pages) {
     await page.goto(pathToFileURL(join(learn, file)).href);
-    await page.evaluate(() => document.body.classList.add("preview"));
-    await page.screenshot({ path: join(learn, dirname(file), "preview.png") });
+    await page.evaluate(() => {
+      document.body.classList.add("preview");
+      const title = document.querySelector("h1");
+      title.style.zoom = title.clientWidth / title.scrollWidth;
+    });
+    await page.screenshot({ path: join(learn, dirname(file), "preview.jpg"), quality: 80 });
   }
 } finally {
   await browser.close();

@@ -8,7 +8,7 @@ import { here, start } from "./harness.mjs";
 import { sheet } from "./visitor.mjs";
 
 process.env.FONTCONFIG_FILE = join(here, "readme-fonts.conf");
-assert.match(String(execFileSync("fc-match", ["system-ui", "family"])), /Inter/, "install the font Inter: on Debian, fonts-inter");
+assert.match(String(execFileSync("fc-match", ["sans-serif", "family"])), /Inter/, "install the font Inter: on Debian, fonts-inter");
 
 const folder = join(here, "../../docs/pictures");
 mkdirSync(folder, { recursive: true });

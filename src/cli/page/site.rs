@@ -111,6 +111,7 @@ pub(super) fn content_type(name: &str) -> &'static str {
         "wasm" => "application/wasm", // browsers compile while loading only with this type
         "svg" => "image/svg+xml",
         "png" => "image/png",
+        "jpg" => "image/jpeg",
         "webmanifest" => "application/manifest+json",
         "xml" => "application/xml",
         "json" => "application/json",

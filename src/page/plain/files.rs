@@ -89,7 +89,7 @@ fn document(address: Address, content: Content, site: Option<&str>) -> String {
     preview.extend(site.map(|_| ("og:url", public(&address.path()))));
     if address.lesson.is_some() {
         preview.extend([
-            ("og:image", public(&(address.path() + "preview.png"))),
+            ("og:image", public(&(address.path() + "preview.jpg"))),
             ("og:image:width", PREVIEW.0.to_string()),
             ("og:image:height", PREVIEW.1.to_string()),
         ]);
@@ -148,7 +148,7 @@ mod tests {
         assert_eq!(sitemap.matches("<loc>").count(), 3 + 2 * chapters::all().count());
         assert!(sitemap.contains("<loc>https://example.org/a&amp;b/learn/double-spend/zh/</loc>"));
         let preview =
-            format!("https://example.org/a&amp;b/{}", path.replace("index.html", "preview.png"));
+            format!("https://example.org/a&amp;b/{}", path.replace("index.html", "preview.jpg"));
         assert!(page.contains(&preview), "{preview}");
         assert_eq!(all(None).next().unwrap().0, "learn/index.html");
     }

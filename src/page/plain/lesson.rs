@@ -62,9 +62,8 @@ pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content>
     }
     turn_to(&mut run, count)?;
     let advice = words(lang, &*run.lecture()?);
-    // An introduction has no damage, and shows the end of its first run.
-    let first_end = parts.iter().rfind(|(told, _)| *told == 0).map_or(count, |(_, number)| *number);
-    turn_to(&mut run, if lesson.has_cover() { 0 } else { first_end })?;
+    // An introduction has no damage, and shows its end.
+    turn_to(&mut run, if lesson.has_cover() { 0 } else { count })?;
     let open = html! { <a class="open" href={address.to_live(id)}>{ OPEN.say(lang) }</a> };
     let main = html! {
         <>
@@ -111,11 +110,18 @@ fn scene(lang: Lang, run: &mut Run, parts: &[(usize, usize)]) -> Option<Html> {
     Some(html! { <div class="scene"><div>{ told }</div>{ picture(lang, run, NARROW) }</div> })
 }
 
+/// Draws a part's event, and of its text the sentences that do not repeat that.
 fn words(lang: Lang, lecture: &LessonState) -> Html {
+    let event = if lecture.has_slide() { lecture.key(lang, false) } else { "" };
+    let news = |paragraph: &str| -> String {
+        let sentences = paragraph.split_inclusive('。').flat_map(|rest| rest.split_inclusive(". "));
+        sentences.filter(|sentence| !event.contains(sentence.trim())).collect()
+    };
+    let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
     html! {
         <>
-            if lecture.has_slide() { <p class="event">{ prose(lecture.key(lang, false)) }</p> }
-            for paragraph in lecture.text(lang) { <p>{ prose(paragraph) }</p> }
+            if !event.is_empty() { <p class="event">{ prose(event) }</p> }
+            for paragraph in paragraphs { <p>{ prose(&paragraph) }</p> }
         </>
     }
 }

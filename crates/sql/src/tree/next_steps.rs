@@ -2,8 +2,8 @@
 
 use crate::text::Text;
 
-/// The beginnings of some SQL, and the step for it.
-const STEPS: [(&str, Text); 8] = [
+/// The beginnings of some SQL, or after a space an operator within it, and the step for it.
+const STEPS: [(&str, Text); 12] = [
     (
         "WITH",
         Text::new(
@@ -46,6 +46,34 @@ const STEPS: [(&str, Text); 8] = [
             "请先用 INTO 读出另一张表的值，再只对一张表操作。",
         ),
     ),
+    (
+        "CITEXT| ILIKE ",
+        Text::new(
+            "To ignore case, compare `lower(a) = lower(b)` on a TEXT column, and put a unique index on `lower(a)`.",
+            "要忽略大小写，请使用 TEXT 列，用 `lower(a) = lower(b)` 比较，并在 `lower(a)` 上建唯一索引。",
+        ),
+    ),
+    (
+        "EXCLUDE",
+        Text::new(
+            "If it compares only with `=`, write it as a unique index, with the same WHERE.",
+            "如果只用到 `=`，请改写成带同样 WHERE 条件的唯一索引。",
+        ),
+    ),
+    (
+        "INDEX ((",
+        Text::new(
+            "In MySQL, a plain UNIQUE under a `_ci` collation ignores case. For another expression, index a column that the statements set.",
+            "在 MySQL 中，`_ci` 排序规则下普通的 UNIQUE 就不区分大小写。其他表达式请改成由语句赋值的列，再建索引。",
+        ),
+    ),
+    (
+        "GENERATED ALWAYS AS (",
+        Text::new(
+            "Make it an ordinary column, and have each statement that writes the row set it.",
+            "请改成普通列，并由每条写这一行的语句给它赋值。",
+        ),
+    ),
     ("CREATE VIEW", Text::new("Name its tables in its place.", "请直接使用视图背后的表。")),
     ("READ UNCOMMITTED", Text::new("Use READ COMMITTED.", "请改用 READ COMMITTED。")),
 ];
@@ -59,6 +87,26 @@ pub(super) fn next_step(sql: &str) -> Text {
     let begins = |start: &str| {
         let is_whole = |rest: &str| !rest.starts_with(char::is_alphabetic) || start.contains(' ');
         sql.strip_prefix(start).is_some_and(is_whole)
+            || start.starts_with(' ') && sql.contains(start)
     };
     STEPS.iter().find(|(starts, _)| starts.split('|').any(begins)).map_or(OTHERWISE, |it| it.1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cure_that_is_not_modelled_leads_to_one_that_is() {
+        for (sql, step) in [
+            ("citext", "lower(a)"),
+            ("email ILIKE :email", "lower(a)"),
+            ("EXCLUDE", "unique index"),
+            ("INDEX ((lower(`email`)))", "`_ci`"),
+            ("GENERATED ALWAYS AS (IF(a, b, NULL))", "ordinary column"),
+            ("EXCLUDED.total", "plainer SQL"),
+        ] {
+            assert!(next_step(sql).en.contains(step), "{sql}");
+        }
+    }
 }

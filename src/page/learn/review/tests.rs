@@ -131,7 +131,7 @@ fn a_miss_can_be_tried_again_and_another_way_wins_too() {
     learner.acts([pause(1), Act::ToEnd]);
     assert!(!learner.sees(|review| review.has_broken));
     learner.sends(GoToMoment);
-    learner.acts([Act::Step, Act::Step, pause(90), Act::ToEnd]);
+    learner.acts([Act::Back, pause(90), Act::ToEnd]);
     learner.sends(Restart);
     assert!(learner.sees(|review| review.has_broken));
     assert_eq!(learner.0.run().look().len(), 1);
@@ -152,13 +152,13 @@ fn progress_survives_a_reload_and_another_lesson() {
     assert_eq!(progress, (vec![line], 1, true));
 }
 
-/// Searches a review's setup with one fault of any kind, and returns the smallest run's rule as the stage offers it.
-fn rule_found(review: &Lesson) -> String {
+/// Searches a review's setup with one fault of any kind, and returns a script with the smallest run's fault as the stage offers it.
+fn script_found(review: &Lesson) -> String {
     let (setup, goal) = (&review.script.setup, review.fix_it().unwrap().goal.law);
     let mut bounds = Bounds { within: Bounds::outlasting(setup), ..Bounds::timed(1) };
-    // The chapter's lesson has shown a pause and a cut, and the class's exercise is to find something else.
+    // The chapter's lessons have shown holders that are late, and the class's exercise is to find something else.
     if review.id == "review-locks" {
-        bounds = bounds.with(Fault::Pause, 0).with(Fault::Cut, 0);
+        bounds = bounds.with(Fault::Pause, 0).with(Fault::Cut, 0).with(Fault::Delay, 0);
     }
     let (from, law) = (at_the_start(setup, bounds.way), for_good(goal).unwrap_or(goal));
     let Outcome::Broken(found) = explore(&from, &Question::new(bounds, &[law])).finish().outcome
@@ -166,29 +166,30 @@ fn rule_found(review: &Lesson) -> String {
         panic!("the search does not break {}", review.id)
     };
     let script = found.small_script(&from, law, "").unwrap().to_string();
-    let rule = only_rule(&script);
+    // Without an event to follow, the script has its fault at a step.
+    let Some(rule) = rule_at_event(&script) else { return script };
     // The stage pauses for 40 s. To stop a machine for good, it crashes it.
-    match rule.split_once(" pause ").map(|(cue, pause)| (cue, pause.split_once(' '))) {
+    let rule = match rule.split_once(" pause ").map(|(cue, pause)| (cue, pause.split_once(' '))) {
         Some((cue, Some((node, _)))) => format!("{cue} pause {node} 40s"),
         _ => rule.replace(" pause ", " crash "),
-    }
+    };
+    review.source.replace(rule_at_event(&review.source).expect(&rule), &rule)
 }
 
-fn only_rule(script: &str) -> &str {
+fn rule_at_event(script: &str) -> Option<&str> {
     let rules: Vec<&str> = script.lines().filter(|line| line.starts_with("when ")).collect();
-    assert_eq!(rules.len(), 1, "{script}");
-    rules[0]
+    assert!(rules.len() <= 1, "{script}");
+    rules.first().copied()
 }
 
 #[test]
 fn the_hints_are_those_of_the_run_that_a_fresh_search_finds() {
     for review in reviews() {
-        let (rule, learner) = (rule_found(review), Learner::at(review.id));
-        let found = review.source.replace(only_rule(&review.source), &rule);
+        let (found, learner) = (script_found(review), Learner::at(review.id));
         let run = Script::parse(&found).unwrap().play().timeline;
         let derived = BreakIt::new(&run, review.fix_it().unwrap().goal.law).hints(Lang::En);
         let shown = learner.sees(|review| review.break_it.hints(Lang::En));
-        assert_eq!(shown, derived, "{} needs the rule: {rule}", review.id);
+        assert_eq!(shown, derived, "{} needs the fault of: {found}", review.id);
         let hints = learner.sees(|review| review.break_it.hints(Lang::Zh));
         assert_eq!((hints.len(), unspaced(&hints.concat())), (4, None), "{}", review.id);
     }

@@ -125,7 +125,7 @@ fn the_speaker_has_the_count_a_solution_and_the_hints() {
         "4 begun · 3 solved",
         "3 × pause worker-a",
         "One way to break it",
-        "Watch database.",
+        "Watch what worker-a sends to bank.",
         "save 9 minutes",
     ] {
         assert!(told.contains(part), "{part} is not in {told}");

@@ -142,7 +142,7 @@ fn a_damaged_code_is_named_and_costs_the_others_nothing() {
     let marking = collected(&[("mail.txt", &mail), ("photo.png", "\u{fffd}PNG")]);
     assert_eq!(
         rows(&marking),
-        ["A,1,1,lose “charge #1” worker-a → bank,0", "D,1,1,lose “charge” worker-a → bank,0"]
+        ["A,1,1,lose “charge #1” worker-a → bank,0", "D,1,1,lose “charge #1” worker-a → bank,0"]
     );
     let told = troubles(&marking);
     assert!(
