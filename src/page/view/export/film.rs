@@ -115,7 +115,7 @@ pub(super) async fn save(
                     true if ends => (&after, END_MS),
                     true if after.words != before.words => (&after, reading_ms(&after.words)),
                     true => (&after, REST_MS),
-                    false => (&before, FRAME_MS),
+                    false => (if 2 * frame > frames { &after } else { &before }, FRAME_MS),
                 };
                 if ends || camera.bytes() as f64 <= BYTES[0] + (BYTES[1] - BYTES[0]) * done {
                     camera.shoot(&drawing, heading, verdict, *is_bad, words, ms).await?;
