@@ -171,10 +171,10 @@ for (const [what, kept] of [
     await settle(page);
     await expect.poll(() => told(page)).toMatch(/could not be read.* aside, not deleted/);
     await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline-unreadable"))).toBe(kept);
-    await assertNothingIsLost(page, 1);
+    await assertNothingIsLost(page, 0);
     // From now on it is kept again.
     await page.reload();
-    await stepIs(page, 2);
+    await stepIs(page, 1);
     await close();
   });
 }
@@ -314,7 +314,7 @@ test("a panic: who starts afresh begins at the beginning", async () => {
   await page.keyboard.press("ArrowRight");
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Start afresh" }).click()]);
   await settle(page);
-  await stepIs(page, 1);
+  await stepIs(page, 0);
   await context.close();
 });
 

@@ -271,8 +271,8 @@ test("the link to a lesson is there at once, and says that phones cannot open it
   const { page, close } = await site.open({ first: true, path: "#lesson-the-lock-that-expired-0" });
   ignore(page, "drawing", "loading");
   const dialog = await sheet(page, "Share");
-  const link = dialog.getByLabel("Link to this part of the lesson", { exact: true });
-  assert.match(await link.inputValue(), /#learn\/the-lock-that-expired$/);
+  const link = dialog.getByLabel("Link to this lesson", { exact: true });
+  assert.equal(await link.inputValue(), `${site.url}learn/the-lock-that-expired/`);
   await dialog.locator(".local").getByText(/^Only this computer can open these links/).waitFor();
   await close();
 });

@@ -103,7 +103,7 @@ test("a lesson's film loops from the first order to the damage, within 2 MB, and
     const decoder = new ImageDecoder({ type: "image/gif", data: Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)) });
     await Promise.all([decoder.tracks.ready, decoder.completed]);
     const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
-    const pen = new OffscreenCanvas(960, 540).getContext("2d");
+    const pen = new OffscreenCanvas(960, 540).getContext("2d", { willReadFrequently: true });
     const reds = [];
     for (const frameIndex of [0, frameCount - 1]) {
       pen.drawImage((await decoder.decode({ frameIndex })).image, 0, 0);

@@ -21,7 +21,7 @@ test("the map has every lesson with the core in sight, and the Playground every 
   await expect(map.locator(".map-recipes .map-row")).toHaveCount(8);
   const playground = await goTo(page, "playground");
   const protocols = await playground.locator('a[href^="#playground/"]').evaluateAll((links) => links.map((link) => link.hash));
-  assert.equal(new Set(protocols).size, 69);
+  assert.equal(new Set(protocols).size, 70);
   await close();
 });
 

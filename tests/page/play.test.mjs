@@ -169,7 +169,7 @@ test("address and title follow, and Back goes back", async () => {
   await page.goBack();
   await isAt("#playground/lock/redis", "Redis lock · Faultline");
   await page.reload();
-  await expect(faults(page)).toHaveText(["gateway asks again"], { useInnerText: true });
+  await expect(faults(page)).toHaveText(["request: order 42"], { useInnerText: true });
   await page.goForward();
   await page.goForward();
   await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");

@@ -57,7 +57,7 @@ for (const [recipe, books, again, forth, back] of [
     await go(page, forth, 5);
     await headlineIs(page, "Order 42 charged once");
     await expect(page.locator(".laws li.broken")).toHaveCount(0);
-    await expect(page.locator(".lesson .comparison > div")).toHaveCount(2);
+    await expect(page.locator(".stage > .comparison > div")).toHaveCount(2);
     await assertAccessible(page, "the end of a cure");
     await go(page, back, 4);
     await go(page, back, 3);

@@ -47,7 +47,7 @@ test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their o
   await page.getByText("Alice has 100.00. She pays 80.00 and 70.00").waitFor();
   await button(page, "Break it yourself").click();
   await schedule(page, "abab");
-  await drawn(page, "I wait for accounts 1").waitFor();
+  await drawn(page, "I wait for accounts #1").waitFor();
   await drawn(page, "app-b waits").waitFor();
   await drawn(page, "Run INSERT").waitFor();
   await assertAccessible(page, "two transactions on the stage");
@@ -157,7 +157,7 @@ test("the lesson ends with its three cures beside the mistake", async () => {
   await page.getByRole("button", { name: "More", exact: true }).click();
   await lesson.getByText("In your system").waitFor();
   for (const way of ["Check, then debit", "The check in the UPDATE", "SELECT … FOR UPDATE", "Isolation level: serializable"]) {
-    await lesson.getByText(way, { exact: true }).waitFor();
+    await page.locator(".comparison").getByText(way, { exact: true }).waitFor();
   }
   await close();
 });

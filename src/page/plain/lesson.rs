@@ -5,6 +5,7 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use super::files::{Address, Content};
+use crate::engine::script::TryKind;
 use crate::lessons::{Lesson, LessonState, chapters, find};
 use crate::page::run::Run;
 use crate::page::stage::{Stage, StageProps};
@@ -17,6 +18,7 @@ use crate::words::{Lang, Text, narrate};
 const OPEN: Text = Text::new("Open the live lesson", "打开互动课程");
 const HAPPENS: Text = Text::new("What happens", "发生了什么");
 const WORKS: Text = Text::new("How it works", "工作原理");
+const MOVE: Text = Text::new("Your move in the live lesson", "互动课程里由你来操作");
 const BLAME: Text = Text::new("The line to blame", "出问题的那一行");
 const CURE: Text = Text::new("The cure", "修复");
 const RULE: Text = Text::new("The rule to remember", "记住这一条");
@@ -118,10 +120,15 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
         sentences.filter(|sentence| !event.contains(sentence.trim())).collect()
     };
     let paragraphs = lecture.text(lang).into_iter().map(news).filter(|text| !text.is_empty());
+    // Some faults are told only by the task that makes them.
+    let fault = lecture
+        .your_turn(lang)
+        .filter(|_| matches!(lecture.try_kind(), TryKind::Plain | TryKind::Hold));
     html! {
         <>
             if !event.is_empty() { <p class="event">{ prose(event) }</p> }
             for paragraph in paragraphs { <p>{ prose(&paragraph) }</p> }
+            if let Some(task) = fault { <p class="move">{ prose(&labelled(lang, MOVE.say(lang), task)) }</p> }
         </>
     }
 }

@@ -14,8 +14,7 @@ use crate::words::Text;
 const USED: Text = Text::new("{} sent, limit {} per run", "已发起 {} 次，上限 {} 次");
 const USED_UP: Text = Text::new("Limit: {} per run", "已达上限：{} 次");
 const NOT_RUNNING: Text = Text::new("{} is not running", "{} 未在运行");
-const REPEATS: Text =
-    Text::new("The same request again, like a second click", "重发同一请求，相当于再点一次");
+const REPEATS: Text = Text::new("Repeats the request", "重发同一请求，相当于再点一次");
 
 #[derive(Clone, Debug)]
 pub(crate) struct Button {

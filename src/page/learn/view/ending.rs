@@ -16,10 +16,10 @@ use crate::page::view::laws::ask;
 use crate::page::view::on_click;
 use crate::protocols::Arena;
 use crate::words::text::labelled;
-use crate::words::{Lang, Text, Ui};
+use crate::words::{Lang, Text, Ui, rush};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
-const RUSH: Text = Text::new("Rush hour: 1,000 customers", "高峰时段：1,000 位用户");
+const CUSTOMERS: Text = Text::new(": 1,000 customers", "：1,000 位用户");
 const MESSAGES: Text = Text::new("messages", "消息");
 
 /// Draws how the lesson's runs end. The first two are buttons that choose the run in the picture.
@@ -99,8 +99,10 @@ pub(super) fn ways_on(
                     } else {
                         { challenge(lang, lesson, act) }
                     }
-                    if let Some(rush) = Route::rush_after(lecture) {
-                        <button type="button" name="to-rush" onclick={on_click(act, Act::Follow(rush.to_string()))}>{ RUSH.say(lang) }</button>
+                    if let Some(route) = Route::rush_after(lecture) {
+                        <button type="button" name="to-rush" onclick={on_click(act, Act::Follow(route.to_string()))}>
+                            <span>{ rush::TITLE.say(lang) }<small>{ CUSTOMERS.say(lang) }</small></span>
+                        </button>
                     }
                     if has_cure {
                         <button type="button" class="link" onclick={on_click(act, ask(Command::Compare))}>{ Ui::of(lang).side_by_side }</button>

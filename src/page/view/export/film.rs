@@ -9,7 +9,7 @@ use yew::Callback;
 
 use super::picture::{download, import_module};
 use crate::engine::Timeline;
-use crate::lessons::LessonState;
+use crate::lessons::{LessonState, chapters};
 use crate::page::film::Film;
 use crate::page::run::Run;
 use crate::page::stage::{MOVE_END, Stage, StageProps};
@@ -86,6 +86,8 @@ pub(super) async fn save(
     let studio: Studio = import_module("./static/film.js").await?.unchecked_into();
     let camera: Camera = studio.camera().await?.unchecked_into();
     let (captions, last) = (captions(lang, run), run.look().position());
+    let lesson = run.lecture().map(|lecture| lecture.lesson().id);
+    let name = lesson.filter(|id| chapters::position(id).is_some()).unwrap_or("film");
     let mut run = Run::new(run.look().clone());
     run.change(|timeline| timeline.seek(0));
     let easel = dom::element("div", &[("class", "handout")])?;
@@ -128,7 +130,7 @@ pub(super) async fn save(
     .await;
     stage.destroy();
     recorded?;
-    download(&camera.finish()?, "faultline-film.gif")
+    download(&camera.finish()?, &format!("faultline-{name}.gif"))
 }
 
 /// Lists a lesson's words for the run that it shows, each with the step from which it stands.

@@ -24,6 +24,10 @@ use text::Pasteable;
 const WRITING: Text = Text::new("Writing the diagram…", "正在生成时序图……");
 const PREPARING: Text = Text::new("Preparing slide {}…", "正在生成第 {} 页……");
 const RECORDING: Text = Text::new("Recording the film: {} %", "正在录制动图：{}%");
+const FILMED: Text = Text::new(
+    "The film is saved. It ends at the current step: for more of the run, go further first.",
+    "动图已保存，录到当前这一步为止。想录得更长，请先往后播放。",
+);
 const STOP: Text = Text::new("Stop", "停止");
 const NO_STEPS: Text = Text::new(
     "A film ends at the current step, and nothing has happened yet. Play the run first.",
@@ -40,7 +44,7 @@ pub(crate) enum Export {
     Film(Run, String),
     Mermaid(Ask),
     /// The code that embeds this link, with this query.
-    Embed(String, &'static str),
+    Embed(String, String),
     Handout(Html),
     /// A course, after a slide with this agenda, and whether with the speaker's notes.
     Slides(Html, Plan, bool),
@@ -128,7 +132,7 @@ impl Job {
             }
             Export::Embed(link, _) if link.is_empty() => return Ok(NO_LINK.say(*lang).into()),
             Export::Embed(link, query) => {
-                return Ok(pasteable(text::iframe(&link, query), text::ON_EMBEDDING));
+                return Ok(pasteable(text::iframe(&link, &query), text::ON_EMBEDDING));
             }
             Export::Film(run, _) if run.look().position() == 0 => {
                 return Ok(NO_STEPS.say(*lang).into());
@@ -149,6 +153,7 @@ impl Job {
                 };
                 progress(0);
                 film::save(*lang, (&run, &title), source, &progress).await?;
+                return Ok(FILMED.say(*lang).into());
             }
             Export::Picture(format, subject, _) => picture::save(source, format, subject).await?,
             Export::Handout(_) => {

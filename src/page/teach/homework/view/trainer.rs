@@ -83,7 +83,10 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
         let area: HtmlTextAreaElement = event.target_unchecked_into();
         let text = area.value();
         area.set_value("");
-        collect.emit(HomeworkMessage::Collect(String::new(), text));
+        // Text of several lines can come with an event for each, and the first has taken all.
+        if !text.trim().is_empty() {
+            collect.emit(HomeworkMessage::Collect(String::new(), text));
+        }
     });
     let exercises = marking.tasks.iter().filter_map(|id| Exercise::with_id(id));
     let link = link_for_others(&Route::homework(exercises).to_string());
