@@ -358,13 +358,11 @@ const timeToCount = (slider, stop) =>
 
 /** The Redis lock under one pause of 40 s. */
 async function rushHour(site) {
-  const path = "#playground/lock/redis/rush-hour?set=fencing=off&fault=at+20s+pause+worker-a+40s";
+  const path = "#playground/lock/redis/rush-hour?set=fencing=off&fault=at+20s+pause+worker-a+40s&fix=key=per-order";
   const { page, close } = await site.open({ first: true, path });
-  await page.getByRole("button", { name: "Try the fix" }).click();
   console.log("Rush hour of the Redis lock:");
   row("two rows live, a frame (budget p95 16.7 ms)", await played(page, 3 * FRAMES), 1);
   await page.getByRole("combobox").selectOption({ index: 0 });
-  await page.getByRole("button", { name: "Skip to the result" }).click();
   await page.locator(".rush.over").waitFor();
   const [slider, thousand, tenThousand] = [page.getByRole("slider").first(), [], []];
   for (let round = 0; round < SEARCHES; round++) {
@@ -388,7 +386,8 @@ async function homework(site) {
   const area = page.getByPlaceholder("Paste codes here");
   await area.waitFor();
   const began = performance.now();
-  await area.fill(codes.join(""));
+  // As a paste does it: `fill` enters the text line by line.
+  await area.evaluate((area, value) => Object.assign(area, { value }).dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" })), codes.join(""));
   await page.getByText(`Hand-ins: ${HOMEWORKS}`).waitFor();
   console.log(`${HOMEWORKS} hand-ins, until the table has all (budget 10 s): ${((performance.now() - began) / 1000).toFixed(1)} s`);
   await close();
