@@ -23,7 +23,7 @@ use super::message::Message;
 use super::run::Run;
 use super::state::Act;
 use super::view::context::use_send;
-use super::view::focus::{self, marked};
+use super::view::focus;
 use crate::scene::digits::{decimal, tenths};
 use crate::stage::{CardDrawing, Envelope, GridDrawing, Post, StageNeeds, Wire, deadlock, turns};
 use crate::words::text::{fill, labelled};
@@ -89,7 +89,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         }
         let target = Target::Node(card.node);
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
-        marked(target.button(card.class, card.spoken, layers.collect()), next == Some(target))
+        target.button(card.class, card.spoken, layers.collect(), next == Some(target))
     });
     // Where wires cross, a touch meets the last one.
     let mut wires: Vec<_> = layout.wires.iter().enumerate().collect();
@@ -104,13 +104,13 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             words::WALL.say(props.lang),
             &[narrate::groups(props.lang, &survey.names, &wall.partition)],
         );
-        Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()))
+        Target::Wall(nth).button(String::new(), label, shapes(&wall.shapes()), false)
     });
     let envelopes = frame.envelopes.iter().map(|moving| envelope(moving, &touch, &motion, next));
     let turns = turns(survey, layout, moment).into_iter().map(|(node, drawn)| {
         let label = fill(words::RUN_NEXT_OF.say(props.lang), &[survey.name(node)]);
         let turn = Target::Turn(node);
-        marked(turn.button("s-turn".into(), label, shapes(&drawn)), next == Some(turn))
+        turn.button("s-turn".into(), label, shapes(&drawn), next == Some(turn))
     });
     let on = |handle: fn(&Touch, &PointerEvent)| {
         let touch = Rc::clone(&touch);
@@ -204,7 +204,7 @@ struct LinkProps {
 #[component]
 fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Html {
     let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
-    marked(Target::Wire(*nth).button(class.clone(), label.clone(), lines), *is_next)
+    Target::Wire(*nth).button(class.clone(), label.clone(), lines, *is_next)
 }
 
 fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {
@@ -230,7 +230,7 @@ fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target
         let said = format!("{short} {} ({wire})", remark.unwrap_or_default());
         let label = labelled(survey.lang, &fill(words::ENVELOPE.say(survey.lang), &names), &said);
         let target = Target::Message(*number);
-        drawn = marked(target.button("s-envelope".into(), label, drawn), next == Some(target));
+        drawn = target.button("s-envelope".into(), label, drawn, next == Some(target));
     }
     html! { <g key={*number} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }

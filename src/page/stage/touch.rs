@@ -62,10 +62,11 @@ impl Target {
         }
     }
 
-    /// Wraps its drawing into a button. The stage listens for all of them.
-    pub(super) fn button(self, class: String, label: String, drawn: Html) -> Html {
+    /// Wraps its drawing into a button. The stage listens for all of them. `is_next`: that a task asks for it.
+    pub(super) fn button(self, class: String, label: String, drawn: Html, is_next: bool) -> Html {
         html! {
-            <g {class} data-target={self.code()} role="button" tabindex="0" aria-haspopup={(!matches!(self, Target::Turn(_))).then_some("true")}>
+            <g {class} data-target={self.code()} role="button" tabindex="0" aria-haspopup={(!matches!(self, Target::Turn(_))).then_some("true")}
+                data-next={is_next.then_some("")}>
                 <title>{ label }</title>
                 { drawn }
             </g>

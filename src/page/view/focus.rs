@@ -81,11 +81,3 @@ fn focus_without_scrolling(element: &Element) -> Result<JsValue, JsValue> {
     Reflect::set(&options, &"preventScroll".into(), &JsValue::TRUE)?;
     Function::from(Reflect::get(element, &"focus".into())?).call1(element, &options)
 }
-
-/// Marks a drawn element as the next thing to do, if it `is_next`.
-pub(crate) fn marked(mut element: Html, is_next: bool) -> Html {
-    if is_next && let Html::VTag(tag) = &mut element {
-        std::rc::Rc::make_mut(tag).add_attribute(NEXT, "");
-    }
-    element
-}
