@@ -40,7 +40,7 @@ impl Address {
     }
 }
 
-/// What a page has within its frame.
+/// The parts of a page that its frame surrounds.
 pub(super) struct Content {
     pub(super) title: String,
     pub(super) description: String,

@@ -8,7 +8,7 @@ use crate::page::route::Route;
 use crate::words::Text;
 
 struct Ready {
-    /// It lends its setup, and offers the rush hour at its end.
+    /// The lesson that lends its setup, and offers the rush hour at its end.
     lesson: &'static str,
     /// The button and the fault, whose time is that of the press.
     fault: Option<(Text, &'static str)>,

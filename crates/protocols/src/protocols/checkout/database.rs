@@ -80,7 +80,7 @@ impl Stored {
 pub(super) enum Timer {
     /// A session has been idle in its transaction for too long.
     Idle(Session),
-    /// It is this server's turn to read the inbox.
+    /// This server's turn to read the inbox.
     Poll(NodeId),
 }
 
@@ -275,7 +275,7 @@ fn time_poll(cx: &mut Context) {
     }
 }
 
-/// Has a server read the inbox. The other one is next.
+/// Tells a server to read the inbox, and gives the other one the next turn.
 fn wake(shop: NodeId, cx: &mut Context) {
     cx.send(shop, Unread);
     cx.set_timer(Timer::Poll(SHOPS[usize::from(shop == SHOPS[0])]), POLL);

@@ -26,7 +26,7 @@ pub enum Kind {
 /// The outcome of a customer's run. Its times are microseconds since the rush hour began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dot {
-    /// What the customer saw.
+    /// The answer that the customer saw.
     answer: Kind,
     /// `None`: some request is open for ever.
     answered: Option<u64>,

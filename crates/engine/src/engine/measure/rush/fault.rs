@@ -11,7 +11,7 @@ const LONGEST_PAUSE: u64 = 60;
 /// A fault waits for the event of at most so many customers.
 const MOST_WATCHED: usize = 50;
 
-/// What a fault does. Nodes go by name, so that it fits the second row's protocol too.
+/// The effect of a fault. Nodes go by name, so that it fits the second row's protocol too.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Harm {
     Pause(String),

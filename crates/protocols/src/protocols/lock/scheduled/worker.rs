@@ -37,7 +37,7 @@ pub(super) enum Phase {
     Locking,
     Reading,
     Working,
-    /// It has sent the charge so many times.
+    /// The number of times that the charge was sent.
     Charging(u8),
 }
 
@@ -82,7 +82,7 @@ type Context<'a, 'w> = Cx<'a, 'w, Worker>;
 
 impl Actor for Worker {
     type Memory = Phase;
-    /// It counts its runs of the job, which stands for random keys.
+    /// The count of the worker's runs of the job, which stands for random keys.
     type Disk = Clocked<u32>;
     type Timer = Timer;
 
