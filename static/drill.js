@@ -1,11 +1,13 @@
 // A student's exercise: hands in the work until the server has answered, from the simulator or from the phones' page.
-import { device, zh } from "./room.js";
+import { device, say } from "./room.js";
 
 const KEY = "faultline-solution";
 const REFUSALS = [400, 409, 413, 422];
-const says = zh
-  ? { sending: "正在提交你的解法…", solved: "✓ 已完成，你的解法已计入。", refused: "✗ 未能计入。请重新开始，少用几步。" }
-  : { sending: "Handing in your solution…", solved: "✓ Your solution counts.", refused: "✗ Not counted. Start again, with fewer steps." };
+const says = {
+  sending: say("Handing in your solution…", "正在提交你的解法…"),
+  solved: say("✓ Your solution counts.", "✓ 已完成，你的解法已计入。"),
+  refused: say("✗ Not counted. Start again, with fewer steps.", "✗ 未能计入。请重新开始，少用几步。"),
+};
 
 let drill; // the server's latest: { id, open, begun, solved }
 let work = {}; // this tab's: { id, first_pick, hints, solution, isTold, isRefused }; the solution is empty at first

@@ -1,13 +1,29 @@
 // A phone in a class that votes: shows where the trainer is, and votes. Nobody is asked for a name.
 import { hear, outcome } from "./drill.js";
-import { device, follow, redraw, zh } from "./room.js";
+import { device, follow, lang, redraw, say } from "./room.js";
 
-const [lang, says] = zh
-  ? ["zh", { waits: "等待讲师开始。", away: "与讲师的电脑失去连接，正在重试…", none: "这里没有正在进行的课堂。", full: "手机数量已达上限，请举手投票。", sending: "正在提交投票…", voted: "已投票，结束前可以改。", closed: "投票已结束。", late: "投票已结束，你最后的选择未能及时送达。", you: "你的选择：", right: "答对了：", wrong: "答错了。正确答案：", answer: "正确答案：", drill: "在模拟器里做练习", run: "自己试试这次运行", course: "打开整套课程", score: (right, all) => `你的成绩：${all} 题答对 ${right} 题。` }]
-  : ["en", { waits: "Waiting for the trainer to begin.", away: "No connection to the trainer's computer. Trying again…", none: "There is no class here.", full: "This class has no room for another phone. Please raise your hand instead.", sending: "Sending your vote…", voted: "Your vote is in. You can change it until voting is closed.", closed: "Voting is closed.", late: "Voting is closed. Your last choice did not arrive in time.", you: "You said:", right: "Right:", wrong: "Not quite. The answer:", answer: "The answer:", drill: "Do it in the simulator", run: "Try this run yourself", course: "Open the whole course", score: (right, all) => `Your score: ${right} of ${all} right.` }];
-document.documentElement.lang = zh ? "zh-Hans" : "en";
+const says = {
+  waits: say("Waiting for the trainer to begin.", "等待讲师开始。"),
+  away: say("No connection to the trainer's computer. Trying again…", "与讲师的电脑失去连接，正在重试…"),
+  none: say("There is no class here.", "这里没有正在进行的课堂。"),
+  full: say("This class has no room for another phone. Please raise your hand instead.", "手机数量已达上限，请举手投票。"),
+  sending: say("Sending your vote…", "正在提交投票…"),
+  voted: say("Your vote is in. You can change it until voting is closed.", "已投票，结束前可以改。"),
+  closed: say("Voting is closed.", "投票已结束。"),
+  late: say("Voting is closed. Your last choice did not arrive in time.", "投票已结束，你最后的选择未能及时送达。"),
+  you: say("You said:", "你的选择："),
+  right: say("Right:", "答对了："),
+  wrong: say("Not quite. The answer:", "答错了。正确答案："),
+  answer: say("The answer:", "正确答案："),
+  drill: say("Do it in the simulator", "在模拟器里做练习"),
+  run: say("Try this run yourself", "自己试试这次运行"),
+  course: say("Open the whole course", "打开整套课程"),
+  or: say(", or: ", "，或："),
+  score: (right, all) => say(`Your score: ${right} of ${all} right.`, `你的成绩：${all} 题答对 ${right} 题。`),
+};
+document.documentElement.lang = say("en", "zh-Hans");
 
-const space = zh ? "" : " "; // after a colon
+const space = say(" ", ""); // after a colon
 
 const [main, state] = [document.querySelector("main"), document.getElementById("state")];
 
@@ -84,7 +100,7 @@ function draw() {
   }
   if (phase === "counted" && chosen != null) parts.push(element("p", says.you + space + choices[chosen]?.[lang]));
   if (phase === "answered") {
-    const told = truth.map((at) => choices[at][lang]).join(zh ? "，或：" : ", or: ");
+    const told = truth.map((at) => choices[at][lang]).join(says.or);
     const heading = chosen == null ? says.answer : truth.includes(chosen) ? says.right : says.wrong;
     if (told) parts.push(element("p", heading + space + told, { className: heading === says.wrong ? "wrong" : "right" }));
     if (chosen != null && !truth.includes(chosen)) parts.push(element("p", says.you + space + choices[chosen]?.[lang]));

@@ -1,5 +1,8 @@
 // A phone in a class: who it is, and what the trainer shows.
-export const zh = navigator.languages.map((tag) => tag.toLowerCase().split(/[-_]/)[0]).find((tag) => ["en", "zh"].includes(tag)) === "zh";
+export const lang = navigator.languages.map((tag) => tag.toLowerCase().split(/[-_]/)[0]).find((tag) => ["en", "zh"].includes(tag)) ?? "en";
+
+/** Chooses a text in the phone's language. */
+export const say = (en, zh) => ({ en, zh })[lang];
 
 /** One vote a device, by a random name that it keeps. */
 export const device = (() => {

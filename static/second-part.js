@@ -40,17 +40,15 @@
     }
   };
 
-  const say = (en, zh) =>
-    document.documentElement.lang.startsWith("zh")
-      ? `页面的其余部分加载失败。请检查网络，${zh}`
-      : `The rest of the page could not be loaded. Check the connection, ${en}`;
+  const say = (en, zh) => (document.documentElement.lang.startsWith("zh") ? zh : en);
+  const failed = () => say("The rest of the page could not be loaded. Check the connection, ", "页面的其余部分加载失败。请检查网络，");
 
   /** Freezes the page. The program has saved the session, and saves it again when the page is left. */
   const stop = () => {
     hasStopped = document.getElementById("page").inert = true;
     const notice = Object.assign(document.createElement("p"), { className: "toasts wrong" });
     notice.setAttribute("role", "alert");
-    notice.append(say("and reload the page.", "然后重新加载页面。"));
+    notice.append(failed() + say("and reload the page.", "然后重新加载页面。"));
     document.body.append(notice);
   };
 
@@ -62,7 +60,7 @@
     while (!isLoaded) {
       if (!isPage || hasStopped) throw new Error("the program's second part is missing");
       isLoaded = loadAtOnce();
-      if (!isLoaded && !confirm(say("and press OK to try again.", "然后点“确定”重试。"))) stop();
+      if (!isLoaded && !confirm(failed() + say("and press OK to try again.", "然后点“确定”重试。"))) stop();
     }
     const table = Object.values(wasm).findLast((value) => value instanceof WebAssembly.Table); // wasm-split has added it
     return table.get(slot)(...values);

@@ -1,10 +1,14 @@
 // On the whole page of somebody in a class: hands in an exercise, says what the class does, and leads back.
 import { hear, offer, outcome } from "./drill.js";
-import { follow, redraw, zh } from "./room.js";
+import { follow, redraw, say } from "./room.js";
 
-const says = zh
-  ? { votes: "全班正在投票，点此返回", set: "全班正在做练习，点此参加", works: "完成后会自动提交。", over: "全班已继续上课。", back: "返回课堂" }
-  : { votes: "The class is voting: take part", set: "The class has an exercise: take part", works: "Solve it, and it is handed in.", over: "The class has moved on.", back: "Back to the class" };
+const says = {
+  votes: say("The class is voting: take part", "全班正在投票，点此返回"),
+  set: say("The class has an exercise: take part", "全班正在做练习，点此参加"),
+  works: say("Solve it, and it is handed in.", "完成后会自动提交。"),
+  over: say("The class has moved on.", "全班已继续上课。"),
+  back: say("Back to the class", "返回课堂"),
+};
 
 const strip = Object.assign(document.createElement("a"), { className: "strip", href: "static/class.html", hidden: true, ariaLive: "polite" });
 document.body.append(strip);

@@ -11,9 +11,9 @@ const LAYERS: &[(&str, &[Layer])] = &[
     (
         "crates/kernel/src",
         &[
-            ("kernel", &[]),
-            ("sorted", &[]),
             ("text", &[]),
+            ("kernel", &["text"]),
+            ("sorted", &[]),
             ("phrase", &["kernel", "text"]),
             ("services", &["kernel", "sorted", "text"]),
         ],

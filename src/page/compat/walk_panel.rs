@@ -10,7 +10,8 @@ use crate::page::state::{Act, Dialog, State};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::on_click;
 use crate::page::walk::Walk;
-use crate::words::{Lang, Text, Ui, text::labelled};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, Ui};
 
 const KIND: Text = Text::new("As published", "网上常见的写法");
 const KEYS: Text = Text::new(
@@ -77,13 +78,13 @@ fn count_of(lang: Lang, walk: &Walk, at: usize) -> String {
     let way = walk.way();
     let side = way.stops().get(at).map_or(Side::Mistake, |stop| stop.run);
     let (number, most) = (way.number(at), way.presses(side));
-    match (side, number, lang) {
-        (Side::Mistake, 0, Lang::En) => format!("{most} presses lead to the broken law"),
-        (Side::Mistake, 0, Lang::Zh) => format!("再按 {most} 次，就会违反不变量"),
-        (Side::Cure, 0, Lang::En) => format!("The cure: {most} presses to its end"),
-        (Side::Cure, 0, Lang::Zh) => format!("修复后：按 {most} 次到结尾"),
-        (Side::Mistake, ..) => (Ui::of(lang).beat)(number, most),
-        (Side::Cure, _, Lang::En) => format!("The cure: {number} of {most}"),
-        (Side::Cure, _, Lang::Zh) => format!("修复后：第 {number} / {most} 节"),
-    }
+    let text = match (side, number) {
+        (Side::Mistake, 0) => {
+            Text::new("{1} presses lead to the broken law", "再按 {1} 次，就会违反不变量")
+        }
+        (Side::Cure, 0) => Text::new("The cure: {1} presses to its end", "修复后：按 {1} 次到结尾"),
+        (Side::Mistake, _) => return (Ui::of(lang).beat)(number, most),
+        (Side::Cure, _) => Text::new("The cure: {} of {}", "修复后：第 {} / {} 节"),
+    };
+    fill(text.say(lang), &[number.to_string(), most.to_string()])
 }

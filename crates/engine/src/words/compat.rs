@@ -91,11 +91,11 @@ pub fn states(lang: Lang, seen: u64) -> String {
 pub fn broken(lang: Lang, found: &Found, states: u64) -> String {
     let laws: Vec<String> =
         found.laws.iter().map(|law| quoted(lang, law.title.say(lang))).collect();
-    let needed = match (lang, found.faults) {
-        (Lang::Zh, Faults::NONE) => "不需要任何故障".to_owned(),
-        (Lang::Zh, some) => format!("只需 {}", faults(lang, some)),
-        (Lang::En, all) => faults(lang, all),
+    let needed = match found.faults {
+        Faults::NONE => Text::new("{}", "不需要任何故障"),
+        _ => Text::new("{}", "只需 {}"),
     };
+    let needed = fill(needed.say(lang), &[faults(lang, found.faults)]);
     let words = Text::new(
         "{} breaks with {}. No run with fewer faults breaks it. {} states were seen.",
         "{}被违反，{}。故障更少时不会违反。查看了 {} 个状态。",

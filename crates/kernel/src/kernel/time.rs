@@ -7,6 +7,8 @@
 use std::fmt;
 use std::str::FromStr;
 
+use crate::text::Text;
+
 /// A length of simulated time in whole microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span(u64);
@@ -82,14 +84,34 @@ pub enum SpanError {
     TooLong,
 }
 
+impl SpanError {
+    /// Says how a time is written.
+    #[doc(hidden)]
+    pub const fn text(self) -> Text {
+        match self {
+            SpanError::Shape => Text::new(
+                "a time is a number and a unit, such as 40s, 250ms or 1.5s",
+                "时间要写成数字加单位，例如 40s、250ms 或 1.5s。",
+            ),
+            SpanError::Unit => Text::new(
+                "the units of time are us, ms, s, m and h",
+                "时间的单位只有 us、ms、s、m 和 h。",
+            ),
+            SpanError::Negative => Text::new(
+                "a time cannot be negative: leave out the '-'",
+                "时间不能是负数，请去掉“-”。",
+            ),
+            SpanError::TooLong => Text::new(
+                "a time can be at most 1000 hours (3600000s)",
+                "时间最长为 1000 小时（3600000s）。",
+            ),
+        }
+    }
+}
+
 impl fmt::Display for SpanError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            SpanError::Shape => "a time is a number and a unit, such as 40s, 250ms or 1.5s",
-            SpanError::Unit => "the units of time are us, ms, s, m and h",
-            SpanError::Negative => "a time cannot be negative: leave out the '-'",
-            SpanError::TooLong => "a time can be at most 1000 hours (3600000s)",
-        })
+        f.write_str(self.text().en)
     }
 }
 

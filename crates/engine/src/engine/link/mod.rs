@@ -31,6 +31,7 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use super::script::{MOST_BYTES, Script, ScriptErrors};
 use crate::kernel::Fingerprint;
+use crate::text::{Lang, Text, fill};
 
 pub const PREFIX: &str = "run-";
 
@@ -198,34 +199,48 @@ fn length_checksum(length: [u8; 4]) -> [u8; 2] {
     [first, second]
 }
 
-impl fmt::Display for LinkError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl LinkError {
+    /// Says the cause and the remedy. The English has no capital and no full stop.
+    pub(crate) fn say(&self, lang: Lang) -> String {
+        let say = |en, zh, values: &[&str]| fill(Text::new(en, zh).say(lang), values);
         match self {
-            LinkError::NotALink => write!(
-                f,
-                "this is not a link to a run: it does not contain '#{PREFIX}'; copy the whole address"
+            LinkError::NotALink => say(
+                "this is not a link to a run: it does not contain '#{}'; copy the whole address",
+                "这不是运行的链接：这样的链接里有“#{}”。请复制完整的网址。",
+                &[PREFIX],
             ),
-            LinkError::Truncated => f.write_str(
+            LinkError::Truncated => say(
                 "the end of the link is missing: copy the whole address, or ask for the script as a file",
+                "链接的末尾缺失。请复制完整的网址，或向对方索要脚本。",
+                &[],
             ),
-            LinkError::Damaged => f.write_str(
+            LinkError::Damaged => say(
                 "the link is damaged: ask for it again, or for the script as a file",
+                "链接内容已损坏。请对方再发一次，或索要脚本。",
+                &[],
             ),
-            LinkError::TooLarge => write!(
-                f,
+            LinkError::TooLarge => say(
                 "the script is larger than {} KiB: share a shorter run, or the script as a file",
-                MOST_BYTES / 1024
+                "脚本超过 {} KiB。请分享更短的运行，或直接发送脚本。",
+                &[&(MOST_BYTES / 1024).to_string()],
             ),
-            LinkError::OtherFormat(format) => write!(
-                f,
-                "the link has format {format}, but this version only reads format {FORMAT}: reload the page to get the latest version"
+            LinkError::OtherFormat(format) => say(
+                "the link has format {}, but this version only reads format {}: reload the page to get the latest version",
+                "链接的格式是第 {} 版，当前页面只能读第 {} 版。请刷新页面以获得最新版本。",
+                &[&format.to_string(), &FORMAT.to_string()],
             ),
-            LinkError::OtherVersion(shared) => write!(
-                f,
-                "the link was made by version {}, and this is version {VERSION}: the script may run differently",
-                shared.made_by
+            LinkError::OtherVersion(shared) => say(
+                "the link was made by version {}, and this is version {}: the script may run differently",
+                "链接由 Faultline {} 生成，当前版本是 {}：脚本可以播放，但结果可能不一样。",
+                &[&shared.made_by, VERSION],
             ),
         }
+    }
+}
+
+impl fmt::Display for LinkError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.say(Lang::En))
     }
 }
 

@@ -173,6 +173,11 @@ fn every_mistake_of_a_script_has_words() {
         assert!(en.ends_with(['.', '?']) && zh.ends_with(['。', '？']), "{en} {zh}");
         assert!(!en.contains("{}") && !zh.contains("{}"), "{en} {zh}");
     }
+    for lang in Lang::ALL {
+        let units = script_error(lang, &ErrorKind::Time(SpanError::Unit));
+        let named: Vec<&str> = units.split(|letter: char| !letter.is_ascii_alphabetic()).collect();
+        assert!(["us", "ms", "s", "m", "h"].iter().all(|unit| named.contains(unit)), "{units}");
+    }
     let long = ErrorKind::Extra { word: "界".repeat(1_000) };
     assert!(script_error(Lang::Zh, &long).chars().count() < 100);
 }

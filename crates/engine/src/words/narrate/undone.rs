@@ -49,9 +49,12 @@ pub fn why_refused(
             let text = Text::new("{} can be submitted only once", "同一个请求只能提交一次");
             fill(text.say(lang), &[command.trim_start_matches("submit ")])
         }
-        Refusal::NoSuchCommand(_) if lang == Lang::En => {
-            "the run has reached its limit of further requests".into()
-        }
+        Refusal::NoSuchCommand(_) => say(
+            lang,
+            "the run has reached its limit of further requests",
+            "这次运行追加的请求已达上限",
+            &[],
+        ),
         Refusal::NotInFlight(at) => {
             said + &sent_later(lang, run, step, instruction, at).unwrap_or_default()
         }

@@ -1,7 +1,6 @@
 //! The page's labels, in every language.
 
-mod en;
-mod zh;
+mod labels;
 
 use super::Lang;
 
@@ -183,10 +182,7 @@ pub struct Ui {
 impl Ui {
     /// The labels of a language.
     pub fn of(lang: Lang) -> &'static Ui {
-        match lang {
-            Lang::En => &en::EN,
-            Lang::Zh => &zh::ZH,
-        }
+        &labels::LABELS[lang as usize]
     }
 }
 

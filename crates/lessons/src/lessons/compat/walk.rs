@@ -15,7 +15,7 @@ use crate::lessons::outcome::label;
 use crate::lessons::{AS_PUBLISHED, Lesson, Outcome, Side};
 use crate::words::narrate::{headline, step_sentence};
 use crate::words::why::account;
-use crate::words::{Lang, Text};
+use crate::words::{Lang, Text, say};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[deprecated(note = "a recipe is a lesson: play it with `Lecture`")]
@@ -166,14 +166,10 @@ impl Walk {
                     "到此为止两次运行完全相同。从这一步开始，修复起作用了。",
                 );
                 let before = instead.and_then(|step| sentence(Side::Mistake, step as usize));
-                let before = before.map(|said| match lang {
-                    Lang::En => format!("As published: {said}"),
-                    Lang::Zh => format!("常见的写法：{said}"),
-                });
-                let now = sentence(stop.run, stop.step).map(|said| match lang {
-                    Lang::En => format!("With the cure: {said}"),
-                    Lang::Zh => format!("修复后：{said}"),
-                });
+                let before =
+                    before.map(|said| say(lang, "As published: {}", "常见的写法：{}", &[&said]));
+                let now = sentence(stop.run, stop.step)
+                    .map(|said| say(lang, "With the cure: {}", "修复后：{}", &[&said]));
                 let said = before.into_iter().chain(now).collect();
                 Told { said, note: note.say(lang).to_owned() }
             }
@@ -181,10 +177,12 @@ impl Walk {
             What::End => {
                 let books =
                     headline(lang, self.cured.setup().entry.arena, &self.cured.world().books());
-                let note = match lang {
-                    Lang::En => format!("The end: every law holds. {books}."),
-                    Lang::Zh => format!("结束：所有不变量都成立。{books}。"),
-                };
+                let note = say(
+                    lang,
+                    "The end: every law holds. {}.",
+                    "结束：所有不变量都成立。{}。",
+                    &[&books],
+                );
                 Told { said: here(), note }
             }
         }
