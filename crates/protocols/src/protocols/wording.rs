@@ -85,8 +85,22 @@ pub trait Timed {
     fn words(&self) -> TimerWords;
 }
 
+/// The subject of the clause that tells of a timer's end. It decides how a sentence goes on with the node's deeds.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// `{it} gets no reply in time`
+    Node,
+    /// `{it}’s lease is over`
+    NodesOwn,
+    /// `{} expires at {it}`
+    Thing,
+    /// `The money arrives at {it}`
+    Other,
+}
+
 /// A timer, as scripts write it and as people read it. In the words `{}` is what it is of, and `{it}` whose it
-/// is.
+/// is. If either is the subject of `fired`, the English begins with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerWords {
     pub name: String,
@@ -130,6 +144,17 @@ impl TimerWords {
 
     pub fn title(&self) -> Phrase {
         self.title.with([self.of.clone().into()])
+    }
+
+    /// Reads the subject off the placeholders of `fired`. A field for it would break those who build this struct.
+    #[doc(hidden)]
+    pub fn subject(&self) -> Subject {
+        match self.fired.en.split_once("{it}") {
+            _ if self.fired.en.starts_with("{}") => Subject::Thing,
+            Some(("", rest)) if rest.starts_with(' ') => Subject::Node,
+            Some((_, rest)) if rest.starts_with("’s") => Subject::NodesOwn,
+            _ => Subject::Other,
+        }
     }
 
     pub fn set(self, set: Text) -> TimerWords {

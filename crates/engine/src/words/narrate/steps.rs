@@ -7,7 +7,7 @@ use super::units::{it, name, quoted, sentence, subject};
 use crate::kernel::{Action, Fate, TimerChange};
 use crate::protocols::simulation::{Arrival, Sent, StepRecord};
 use crate::protocols::wallet;
-use crate::protocols::wording::MessageWords;
+use crate::protocols::wording::{MessageWords, Subject};
 use crate::text::{fill, labelled};
 use crate::words::{Lang, Text, say};
 
@@ -117,9 +117,9 @@ pub(super) fn event_clauses(
 
 /// Whether the cause has another subject than the node that acts, so that "it" would be anybody: "A
 /// customer submits order 42 to gateway", "lock:order:42 expires at redis".
-pub(super) fn speaks_of_another(record: &StepRecord) -> bool {
+fn speaks_of_another(record: &StepRecord) -> bool {
     record.command.is_some()
-        || record.fired.as_ref().is_some_and(|timer| timer.fired.en.starts_with("{}"))
+        || record.fired.as_ref().is_some_and(|timer| timer.subject() == Subject::Thing)
 }
 
 /// Worded so when the deleted lock was another worker's.

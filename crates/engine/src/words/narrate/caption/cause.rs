@@ -5,9 +5,9 @@ use super::messages::Label;
 use crate::kernel::{Action, Fate};
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::Arrival;
-use crate::protocols::wording::Worded;
+use crate::protocols::wording::{Subject, Worded};
 use crate::words::narrate::labels::{phrase, send_clause};
-use crate::words::narrate::steps::{cause_clause, event_clauses, speaks_of_another};
+use crate::words::narrate::steps::{cause_clause, event_clauses};
 use crate::words::narrate::units::{name, subject};
 use crate::words::text::labelled;
 
@@ -45,12 +45,12 @@ impl Step<'_> {
             )),
             (_, Some(_)) if is_submit && record.node.is_some_and(is_phone) => Cause::Implied,
             (_, Some(_)) if is_submit => Cause::Whole(clause),
-            (Some(_), _) if speaks_of_another(record) && !record.events.is_empty() => {
-                Cause::Implied
-            }
-            (Some(timer), _) if timer.fired.en.starts_with("{it} ") => Cause::Own(clause),
-            (Some(timer), _) if timer.fired.en.contains("{it}’s") => Cause::Moment(clause),
-            (Some(_), _) => Cause::Other(clause),
+            (Some(timer), _) => match timer.subject() {
+                Subject::Node => Cause::Own(clause),
+                Subject::NodesOwn => Cause::Moment(clause),
+                Subject::Thing if !record.events.is_empty() => Cause::Implied,
+                Subject::Thing | Subject::Other => Cause::Other(clause),
+            },
             _ if record.command.is_some() => {
                 Cause::Own(self.say("{} gets a request", "{}收到一个请求", &[&self.who]))
             }
