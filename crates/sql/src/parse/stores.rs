@@ -106,7 +106,7 @@ impl Lower<'_> {
         lowered.is_ok() || store.value[0].is("DEFAULT")
     }
 
-    /// Lists a value's line, and the variables and columns in it. `None` if a variable is unknown.
+    /// Lists a value's line, and the variables and columns in it. `None` if a variable is unknown, or a name is ambiguous.
     fn inputs(&mut self, store: &Store, start: usize) -> Option<Vec<Expr>> {
         let columns = &self.schema.tables[store.table].columns;
         let mut inputs = vec![Expr::Value(Datum::whole(store.value[0].line.into()))];
@@ -117,6 +117,12 @@ impl Lower<'_> {
             let column = column.filter(|_| store.is_assignment);
             if lexeme.class == Class::Variable {
                 inputs.push(self.variable(&lexeme.spelling()).ok()?.0);
+            } else if column.is_some()
+                && self.names.clash == Clash::Error
+                && (nth == 0 || !store.value[nth - 1].is("."))
+                && self.variable(&name).is_ok()
+            {
+                return None;
             } else if let Ok((variable, _)) = self.variable(&name)
                 && (column.is_none() || self.names.clash == Clash::Variable)
             {

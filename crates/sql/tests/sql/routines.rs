@@ -100,6 +100,20 @@ fn the_rest_is_refused_by_name_and_line() {
 }
 
 #[test]
+fn an_ambiguous_name_is_refused_in_a_value_that_nothing_reads() {
+    let with = |value: &str| {
+        let text = format!(
+            "CREATE TABLE t (n INT); CREATE FUNCTION f(n INT) RETURNS void LANGUAGE plpgsql AS
+            $$ BEGIN UPDATE t SET n = {value}; END $$;\n-- run: f(1)"
+        );
+        read(&text, Engine::Postgres)
+    };
+    assert!(with("n - 1").unwrap_err().say(Lang::En).contains("42702"));
+    assert!(with("sqrt(n)").is_err());
+    assert!(with("sqrt(t.n)").is_ok());
+}
+
+#[test]
 fn after_a_handled_deadlock_mysql_commits_each_statement() {
     let text = format!(
         "{TABLES}CREATE PROCEDURE f(a INT, b INT) BEGIN
