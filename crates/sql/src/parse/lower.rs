@@ -372,7 +372,11 @@ impl<'a> Lower<'a> {
         let is_unknown = |it: char| it > 'ÿ' && (it.is_lowercase() || it.is_uppercase());
         if matches!(&value, Datum::Text(text) if self.schema.collation.ignores_case() && text.contains(is_unknown))
         {
-            return unmodelled(format!("{value} COLLATE utf8mb4_0900_ai_ci"));
+            return refuse(
+                "{} has a letter whose case the collation ignores, and the model knows only those of Latin-1. Use Latin letters here, or `COLLATE utf8mb4_bin` for every table.",
+                "排序规则不区分 {} 中字母的大小写，而模型只支持 Latin-1 字母。请在这里改用拉丁字母，或给每张表加上 `COLLATE utf8mb4_bin`。",
+                &[&Short(&value.to_string()).to_string()],
+            );
         }
         Ok(literal(value, self.schema.engine))
     }

@@ -86,14 +86,17 @@ fn a_trigger_is_passed_over_if_it_never_fires_or_sets_only_what_nothing_reads() 
         )
     };
     const REFUSED: &str = "2: `CREATE TRIGGER g` may affect";
+    const IS_READ: &str =
+        "2: `CREATE TRIGGER g` sets `at`, which a statement or a constraint reads";
     let stamps = with("NEW.at := now(); RETURN NEW", "INSERT OR UPDATE");
     let (skips, wipes) =
         (with("RETURN NULL", "UPDATE"), with("DELETE FROM t", "DELETE OR UPDATE OF at"));
     let asks = with("NEW.at := (SELECT max(at) FROM x); RETURN NEW", "UPDATE");
     check(Postgres, &format!("
         {stamps} | INSERT INTO x (n) VALUES (1); UPDATE x SET n = 2, at = now(); UPDATE t SET v = 1000 | rich
-        {stamps} | UPDATE x SET n = 2 WHERE at IS NULL | {REFUSED}
-        {stamps} | UPDATE x SET n = 2; SELECT * INTO :n, :at FROM x | {REFUSED}
+        {stamps} | UPDATE x SET n = 2 WHERE at IS NULL | {IS_READ}
+        {stamps} | UPDATE x SET n = 2; SELECT * INTO :n, :at FROM x | {IS_READ}
+        {stamps} | UPDATE x SET n = 2 RETURNING * | {IS_READ}
         {skips} | UPDATE x SET n = 2 | {REFUSED}
         {asks} | UPDATE x SET n = 2 | {REFUSED}
         {wipes} | UPDATE x SET n = 2 | safe
@@ -108,7 +111,7 @@ fn a_trigger_is_passed_over_if_it_never_fires_or_sets_only_what_nothing_reads() 
             "
         {TOUCH} SET NEW.at = NOW() | UPDATE x SET n = 2 | safe
         {TOUCH} BEGIN SET NEW.at = NOW(); END | UPDATE x SET n = 2 | safe
-        {TOUCH} SET NEW.at = NOW(), NEW.n = 0 | UPDATE x SET n = 2 WHERE n = 1 | {REFUSED}"
+        {TOUCH} SET NEW.at = NOW(), NEW.n = 0 | UPDATE x SET n = 2 WHERE n = 1 | 2: `CREATE TRIGGER g` sets `n`"
         ),
     );
 }

@@ -185,6 +185,15 @@ fn incomplete_files() {
 }
 
 #[test]
+fn a_triggers_function_is_not_offered_as_a_call() {
+    const TOUCH: &str = "CREATE TABLE t (n INT);
+        CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NEW; END $$;";
+    const PAY: &str = "CREATE FUNCTION pay() RETURNS void LANGUAGE sql AS $$ DELETE FROM t $$;";
+    assert_refused(Postgres, TOUCH, 0, "No transaction is marked");
+    assert_refused(Postgres, &format!("{TOUCH} {PAY}"), 0, "The file has: pay.");
+}
+
+#[test]
 fn limits_are_stated() {
     let rows: Vec<String> = (2..=MAX_ROWS + 1).map(|id| format!("({id}, 0)")).collect();
     for (body, line, words) in [

@@ -270,6 +270,9 @@ fn two_spellings_are_refused_if_their_equality_is_in_doubt() {
         assert!(found.starts_with(if is_refused { &refusal } else { "safe" }), "{text}\n{found}");
     }
     assert_eq!(answer(&tags(")", "か", "カ"), Postgres), "safe");
+    let greek = answer(&tags(")", "α", "b"), MySql);
+    assert!(greek.contains("'α' has a letter whose case the collation ignores"), "{greek}");
+    assert_eq!(answer(&tags(") COLLATE=utf8mb4_bin", "α", "b"), MySql), "safe");
     let unlisted = read(&tags(") CHARSET=gbk", "a", "b"), MySql).unwrap();
     assert!(format!("{unlisted:?}").contains("your collation, which is not modelled"));
 }

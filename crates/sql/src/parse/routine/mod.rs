@@ -31,6 +31,11 @@ fn defined(statement: Phrase) -> Option<(String, Phrase)> {
     Some((routine_name(&mut &definition[1..]).ok()?, definition))
 }
 
+/// Tells whether a definition is that of a trigger's function, which no client can call.
+fn is_for_trigger(definition: Phrase) -> bool {
+    definition.iter().any(|lexeme| lexeme.is("TRIGGER"))
+}
+
 /// Splits a `-- run:` line into the name and what follows it.
 fn invoked(head: &Lexeme, engine: Engine) -> Option<(String, Vec<Lexeme>)> {
     let lexemes = lexed(&head.text, head.line, engine).ok()?;
@@ -55,8 +60,7 @@ impl Outline {
         let inputs = parameters.into_iter().filter(|parameter| parameter.is_input);
         let inputs =
             inputs.map(|input| (input.name, spelled(input.of_type).to_lowercase())).collect();
-        let is_trigger = statement.iter().any(|lexeme| lexeme.is("TRIGGER"));
-        (!is_trigger).then_some(Outline { name: title.to_owned(), inputs, body })
+        (!is_for_trigger(statement)).then_some(Outline { name: title.to_owned(), inputs, body })
     }
 }
 
@@ -92,12 +96,9 @@ impl<'l> Routines<'l> {
                 taken.push(name);
             }
         }
-        if taken.is_empty()
-            && of(Section::Transaction).next().is_none()
-            && !routines.definitions.is_empty()
-        {
-            let names: Vec<&str> =
-                routines.definitions.iter().map(|(_, definition)| title(definition)).collect();
+        let definitions = routines.definitions.iter().map(|(_, definition)| *definition);
+        let names: Vec<&str> = definitions.filter(|it| !is_for_trigger(it)).map(title).collect();
+        if taken.is_empty() && of(Section::Transaction).next().is_none() && !names.is_empty() {
             return refuse(
                 "Nothing calls a routine. Add a line `-- run: name(values)` for each client. The file has: {}.",
                 "没有调用任何函数或存储过程。请为每个客户端加一行 `-- run: 名字(参数值)`。文件里有：{}。",

@@ -210,9 +210,25 @@ impl Sieve<'_> {
             Runs::Anyway => catalog.reached(code.statement, self.usages),
         };
         match reached {
-            Some(table) => self.findings.refusals.push(may_touch(&code.title, table).at(line)),
+            Some(table) => {
+                let refusal = self.sets_read_column(code);
+                let refusal = refusal.unwrap_or_else(|| may_touch(&code.title, table));
+                self.findings.refusals.push(refusal.at(line));
+            }
             None => self.passed.code.push(code.title.trim_start_matches("CREATE ").to_owned()),
         }
+    }
+
+    /// Refuses a trigger that would be passed over if nothing read the column that it sets.
+    fn sets_read_column(&self, code: &Code) -> Option<Refusal> {
+        let trigger = Trigger::of(code)?;
+        let set = trigger.only_sets(self.catalog)?;
+        let column = set.iter().find(|column| !self.unread[trigger.table].contains(column))?;
+        Some(Refusal::new(
+            "`{}` sets `{}`, which a statement or a constraint reads, perhaps by `*`. Name only the columns that you need, or set it in your statements and remove the trigger.",
+            "`{}` 会写 `{}`，而有语句或约束读取这一列（也可能是通过 `*`）。请只列出需要的列，或者在语句里给它赋值，并删掉触发器。",
+            &[&code.title, column],
+        ))
     }
 
     /// Lowers a write of the setup, if its table matters.
