@@ -28,6 +28,7 @@ test("the class votes, the votes stand there, the run answers", async () => {
     const trainer = await open(served.trainer, { viewport: { width: 1920, height: 1080 } });
     assert(!trainer.url().includes("#"), "the projector shows the address");
     await trainer.getByText(served.students).first().waitFor();
+    await trainer.getByText("Only this computer can open this address.").waitFor();
     await assertAccessible(trainer, "the invitation");
 
     const phones = [

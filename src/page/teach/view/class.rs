@@ -25,6 +25,11 @@ const NONE_COMES: Text = Text::new(
     "手机连不上？手机和电脑要连同一个 Wi-Fi；电脑防火墙要放行 Faultline；请用相机扫码，不要用微信扫。\
      很多访客网络会隔离设备：换一个网络，或者按 h 统计举手人数。",
 );
+const LOCAL: Text = Text::new(
+    "Only this computer can open this address. For phones, join their network, and start the server again with --class \
+     and no address after it.",
+    "这个地址只有本机能打开。要让手机加入，请让电脑连上它们的网络，再用 --class 重新启动服务器，后面不要写地址。",
+);
 const REMOTE: Text = Text::new(
     "On a call? Paste this address into the chat. It opens on a phone or a computer.",
     "线上授课？把这个地址发到会议聊天里，手机和电脑都能打开。",
@@ -92,7 +97,11 @@ pub(crate) fn Invitation(props: &InvitationProps) -> Html {
     let Some(host) = class.students.get(*chosen).or(class.students.first()) else {
         return html! { <p>{ GONE.say(lang) }</p> };
     };
-    let help = if site_at(host) == *host { REMOTE } else { NONE_COMES };
+    let help = match host {
+        _ if site_at(host) == *host => REMOTE,
+        _ if host.starts_with("127.") => LOCAL,
+        _ => NONE_COMES,
+    };
     let other = |(at, host): (usize, &String)| {
         let set = chosen.setter();
         let choose = Callback::from(move |_: MouseEvent| set.set(at));
