@@ -57,8 +57,10 @@ impl Route {
     pub(crate) fn rush_after(lecture: &LessonState) -> Option<Route> {
         let lesson = lecture.lesson();
         let is_ready = READY.iter().any(|ready| ready.lesson == lesson.id);
-        let plan = RushHour::of(&lesson.script.setup)?;
-        (is_ready && lecture.number() == lecture.count()).then(|| Route::rush(&plan))
+        if !is_ready || lecture.number() != lecture.count() {
+            return None;
+        }
+        RushHour::of(&lesson.script.setup).map(|plan| Route::rush(&plan))
     }
 }
 
