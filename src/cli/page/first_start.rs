@@ -37,7 +37,7 @@ fn cached_or_built(source: &[SourceFile], cache: &Path) -> io::Result<PathBuf> {
     let _lock = lock(&home).map_err(unwritable)?;
     if !is_built() {
         eprintln!(
-            "Building the page in {}.\nThis happens once, needs the network, and takes about five minutes on two cores.",
+            "Building the page in {}.\nThis happens once, needs the network, and takes about ten minutes on two cores.",
             home.display()
         );
         unpack(source, &work).map_err(unwritable)?;
