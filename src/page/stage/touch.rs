@@ -62,7 +62,7 @@ impl Target {
         }
     }
 
-    /// Wraps its drawing into a button. The stage listens for all of them. `is_next`: that a task asks for it.
+    /// Wraps its drawing into a button. The stage listens for all of them. A task asks for the one that `is_next`.
     pub(super) fn button(self, class: String, label: String, drawn: Html, is_next: bool) -> Html {
         html! {
             <g {class} data-target={self.code()} role="button" tabindex="0" aria-haspopup={(!matches!(self, Target::Turn(_))).then_some("true")}

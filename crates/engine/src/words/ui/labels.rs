@@ -19,7 +19,7 @@ fn faults<const NTH: usize>(count: u32) -> String {
     say::<NTH>(if count == 1 { "{} fault" } else { "{} faults" }, "{} 个故障", &[&count])
 }
 
-/// Returns the labels of the `NTH` language. It is a constant, since the functions in [`Ui`] cannot capture it.
+/// Returns the labels of the `NTH` language. `NTH` is a constant, as the functions in [`Ui`] cannot capture a value.
 const fn labels<const NTH: usize>() -> Ui {
     let lang = Lang::ALL[NTH];
     Ui {
