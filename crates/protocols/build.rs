@@ -9,8 +9,20 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-use faultline_kernel::text;
-use faultline_sql::{Engine, Recipe, read};
+/// Stands in for the kernel's module: a dependency of this script would be compiled once more in every build.
+mod text {
+    #[derive(Clone, Copy, Debug, PartialEq)]
+    pub(crate) struct Text {
+        pub(crate) en: &'static str,
+        pub(crate) zh: &'static str,
+    }
+
+    impl Text {
+        pub(crate) const fn new(en: &'static str, zh: &'static str) -> Text {
+            Text { en, zh }
+        }
+    }
+}
 
 fn main() -> io::Result<()> {
     let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
@@ -54,18 +66,20 @@ fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
     Ok(())
 }
 
-/// Lists the files of SQL in the arena Wallet, each with what it means to both engines. So the page runs them
-/// without the parser.
+/// Lists the files of SQL in the arena Wallet, each with its line of `parsed.txt`. So the page runs them without the
+/// parser. A test in `wallet/source.rs` keeps that file current.
 fn recipes() -> io::Result<String> {
     const FOLDER: &str = "src/protocols/wallet/recipes";
     println!("cargo::rerun-if-changed={FOLDER}");
+    let parsed = fs::read_to_string(Path::new(FOLDER).join("parsed.txt"))?;
+    let parsed: BTreeMap<_, _> = parsed.lines().filter_map(|line| line.split_once(' ')).collect();
     let mut list = String::from("&[\n");
     for file in paths(FOLDER)? {
         let name = file.file_name().unwrap_or_default();
         let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".sql")) else { continue };
         let text = fs::read_to_string(&file)?;
-        let [postgres, mysql] = Engine::ALL.map(|engine| Recipe::to_bytes(&read(&text, engine)));
-        let read = format!("[&{postgres:?}, &{mysql:?}]");
+        // A new file has no line until that test has been built and run.
+        let read = parsed.get(name).unwrap_or(&"[&[], &[]]");
         let _ = writeln!(list, "File {{ name: {name:?}, text: {text:?}, read: {read} }},");
     }
     Ok(list + "]")

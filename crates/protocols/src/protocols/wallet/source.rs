@@ -1,5 +1,5 @@
-//! Turns SQL into a [`Recipe`]. The built-in files were read when this program was built, so the page loads the parser only
-//! for other SQL.
+//! Turns SQL into a [`Recipe`]. `recipes/parsed.txt` has what the parser makes of the built-in files, so the page loads the
+//! parser only for other SQL.
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -31,13 +31,12 @@ pub fn connect(parser: Parser) {
 }
 
 fn parse(text: &str, engine: Engine) -> Option<Result<Recipe, Refusal>> {
-    if let Some(file) = FILES.iter().find(|file| file.text == text) {
-        return Recipe::from_bytes(file.read[engine as usize]);
+    if cfg!(not(target_arch = "wasm32")) {
+        return Some(crate::sql::read(text, engine));
     }
-    if cfg!(target_arch = "wasm32") {
-        Recipe::from_bytes(&PARSER.get()?(text, engine)?)
-    } else {
-        Some(crate::sql::read(text, engine))
+    match FILES.iter().find(|file| file.text == text) {
+        Some(file) => Recipe::from_bytes(file.read[engine as usize]),
+        None => Recipe::from_bytes(&PARSER.get()?(text, engine)?),
     }
 }
 
@@ -58,4 +57,34 @@ pub(super) fn recipe(text: &str, engine: Engine) -> Option<Read> {
     kept.truncate(MOST_KEPT - 1);
     kept.insert(0, (text.to_owned(), engine, read.clone()?));
     read
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{env, fs};
+
+    use super::*;
+
+    fn parsed(file: &File) -> [Vec<u8>; 2] {
+        Engine::ALL.map(|engine| Recipe::to_bytes(&crate::sql::read(file.text, engine)))
+    }
+
+    #[test]
+    fn the_page_has_every_recipe_as_it_is_parsed_today() {
+        if env::var_os("UPDATE_GOLDEN").is_some() {
+            let lines = FILES.iter().map(|file| {
+                let [postgres, mysql] = parsed(file).map(|bytes| bytes.escape_ascii().to_string());
+                format!("{} [b\"{postgres}\", b\"{mysql}\"]\n", file.name)
+            });
+            let path = "src/protocols/wallet/recipes/parsed.txt";
+            return fs::write(path, lines.collect::<String>()).unwrap();
+        }
+        for file in FILES {
+            let remedy = "UPDATE_GOLDEN=1 cargo test --lib parsed_today";
+            assert!(parsed(file) == file.read, "{} is out of date: run `{remedy}`", file.name);
+            for (bytes, engine) in file.read.into_iter().zip(Engine::ALL) {
+                assert_eq!(Recipe::from_bytes(bytes), parse(file.text, engine), "{}", file.name);
+            }
+        }
+    }
 }
