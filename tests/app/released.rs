@@ -1,7 +1,9 @@
 //! Links and saved sessions of released versions open whole, and nothing untrue is said of them.
 
 mod of_10e07bc;
+mod of_9e5a4c9;
 mod runs;
+mod visit;
 
 use faultline::catalog::Setup;
 use faultline::engine::{Script, link};

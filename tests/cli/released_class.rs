@@ -1,26 +1,34 @@
-//! A class that the server of 10e07bce saved goes on.
+//! A class that a released server saved goes on.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
 use serde_json::{Value, json};
 
 use crate::common::command::faultline;
 
-const CLASS: &str = include_str!("../data/released/10e07bc/class.json");
+const CLASS_OF_10E07BC: &str = include_str!("../data/released/10e07bc/class.json");
+const CLASS_OF_9E5A4C9: &str = include_str!("../data/released/9e5a4c9/class.json");
 const SECRET: &str = "0123456789abcdef";
 
 /// A server that was started where the class's file was left.
 struct Server {
     process: Child,
     address: SocketAddr,
+    file: PathBuf,
 }
 
 impl Server {
-    fn start(state: &Path, address: SocketAddr) -> Server {
+    fn start(class: &str) -> Server {
+        let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let state = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-class");
+        let file = state.join(format!("faultline/classes/127.0.0.1-{}.json", address.port()));
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(&file, class).unwrap();
+
         let port = address.port().to_string();
         let mut command = faultline(&[
             "serve",
@@ -33,13 +41,19 @@ impl Server {
             &port,
         ]);
         let process = command.env("XDG_STATE_HOME", state).stdout(Stdio::piped()).spawn().unwrap();
-        Server { process, address }
+        Server { process, address, file }
     }
 
     /// Waits for the links, and returns the line after them.
     fn last_line(&mut self) -> String {
         let lines = BufReader::new(self.process.stdout.as_mut().unwrap()).lines();
         lines.map(Result::unwrap).nth(2).expect("the server starts")
+    }
+
+    /// Checks that the file, which the server has written anew, has the exercises of the released one.
+    fn assert_keeps_exercises(&self, released: &str) {
+        let exercises = |class: &str| class.parse::<Value>().unwrap()["room"]["drills"].take();
+        assert_eq!(exercises(&fs::read_to_string(&self.file).unwrap()), exercises(released));
     }
 
     fn get(&self, path: &str, headers: &str) -> Value {
@@ -53,18 +67,13 @@ impl Server {
 impl Drop for Server {
     fn drop(&mut self) {
         let _ = self.process.kill().and_then(|()| self.process.wait());
+        let _ = fs::remove_file(&self.file);
     }
 }
 
 #[test]
 fn a_released_class_goes_on_with_its_secret_slide_scores_and_exercises() {
-    let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    let state = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-class");
-    let file = state.join(format!("faultline/classes/127.0.0.1-{}.json", address.port()));
-    fs::create_dir_all(file.parent().unwrap()).unwrap();
-    fs::write(&file, CLASS).unwrap();
-
-    let mut server = Server::start(&state, address);
+    let mut server = Server::start(CLASS_OF_10E07BC);
     assert!(server.last_line().starts_with("The last class goes on"));
 
     for (phone, right) in [("74c1e370a33ad1dcc5a98d86", 4), ("2cfecb0b0e015a2f6a7420c7", 5)] {
@@ -80,9 +89,21 @@ fn a_released_class_goes_on_with_its_secret_slide_scores_and_exercises() {
     assert_eq!(tally["choices"][0]["en"], "pause worker-a");
     assert_eq!(tally["votes"], json!([1, 1]));
 
-    // The server has written the file anew, with both exercises.
-    let saved = fs::read_to_string(&file).unwrap();
-    let exercises = |class: &str| class.parse::<Value>().unwrap()["room"]["drills"].take();
-    assert_eq!(exercises(&saved), exercises(CLASS));
-    fs::remove_file(file).unwrap();
+    server.assert_keeps_exercises(CLASS_OF_10E07BC);
+}
+
+#[test]
+fn a_released_class_goes_on_with_its_open_vote() {
+    let mut server = Server::start(CLASS_OF_9E5A4C9);
+    assert!(server.last_line().starts_with("The last class goes on"));
+
+    let seen = &server.get("/class/now?device=06ec5a81db8491cf4116cc8e", "")["seen"];
+    assert_eq!(seen["title"]["en"], "How two-phase commit works");
+    assert_eq!((&seen["phase"], &seen["mine"]), (&json!("open"), &json!(1)), "{seen}");
+    assert_eq!(seen["score"], json!([3, 4]));
+
+    let report = server.get("/class/now", &format!("Authorization: Bearer {SECRET}\r\n"));
+    assert_eq!(report["counted"]["counts"], json!([0, 1, 0]), "{report}");
+
+    server.assert_keeps_exercises(CLASS_OF_9E5A4C9);
 }

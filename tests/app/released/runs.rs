@@ -5,7 +5,11 @@ use faultline::words::{Lang, narrate};
 
 /// A script for each run of 10e07bce's built-in scripts: the first, the cured ones, and each `then run`. Its title is
 /// its name, and it expects the fingerprint of its end. Empty lines stand between the scripts.
-const RUNS: &str = include_str!("../../data/released/10e07bc/runs.txt");
+/// A later release adds the runs that are new in it.
+const RUNS: [&str; 2] = [
+    include_str!("../../data/released/10e07bc/runs.txt"),
+    include_str!("../../data/released/9e5a4c9/runs.txt"),
+];
 
 /// Runs that end differently since their model was corrected.
 const CORRECTED: &[&str] = &[];
@@ -13,7 +17,7 @@ const CORRECTED: &[&str] = &[];
 #[test]
 fn every_released_run_ends_as_it_did() {
     let mut changed = Vec::new();
-    for text in RUNS.split("\n\n") {
+    for text in RUNS.iter().flat_map(|runs| runs.split("\n\n")) {
         let script = Script::parse(text).expect(text);
         assert!(text.contains("\nexpect fingerprint "), "{text}");
         let played = script.play();
@@ -26,12 +30,15 @@ fn every_released_run_ends_as_it_did() {
 }
 
 /// On each line a protocol, its customers' requests, and some steps of its run without faults, each with its fingerprint.
-const PLAIN_RUNS: &str = include_str!("../../data/released/10e07bc/plain-runs.tsv");
+const PLAIN_RUNS: &str = concat!(
+    include_str!("../../data/released/10e07bc/plain-runs.tsv"),
+    include_str!("../../data/released/9e5a4c9/plain-runs.tsv")
+);
 
 /// State that a run does not use must not enter its hash; see docs/writing-a-protocol.md.
 #[test]
 fn every_released_protocol_passes_through_the_fingerprints_that_it_had() {
-    assert_eq!(PLAIN_RUNS.lines().count(), 69);
+    assert_eq!(PLAIN_RUNS.lines().count(), 70);
     for line in PLAIN_RUNS.lines() {
         let [protocol, requests, moments @ ..] = &line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line} has too few columns");

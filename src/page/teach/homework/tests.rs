@@ -100,6 +100,23 @@ fn a_students_runs_hints_and_first_pick_survive_a_reload_and_reach_the_table() {
 }
 
 #[test]
+fn released_hand_ins_give_the_table_that_they_gave() {
+    let read =
+        |name| std::fs::read_to_string(format!("tests/data/released/9e5a4c9/{name}")).unwrap();
+    let marking =
+        collected(&[("", &read("hand-ins-in-a-mail.txt")), ("", &read("hand-in-student-2.txt"))]);
+    assert_eq!(marking.csv(Lang::En), read("homework.csv"));
+    assert_eq!(rows(&collected(&[("", &read("hand-in-student-1.txt"))])), rows(&marking)[..1]);
+
+    let session = read("homework-collected.session");
+    let mut kept = saved::restore(&session, State::new(Lang::En, true)).unwrap().teach.marking;
+    while kept.waiting() > 0 {
+        kept.judge_some();
+    }
+    assert_eq!(rows(&kept), rows(&marking));
+}
+
+#[test]
 fn a_claim_without_a_run_that_meets_the_goal_does_not_count() {
     let honest = hinted("A");
     let (healthy, _) = honest.work[0].solution.split_once("drop").unwrap();
