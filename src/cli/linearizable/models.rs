@@ -5,11 +5,11 @@ use serde_json::Value;
 use super::ModelName;
 use super::parse::{Notation, parse};
 use super::report::LinearizabilityReport;
+use crate::linearizability::compiled::CompiledModel;
 use crate::linearizability::models::{
     Account, AccountInput, FencedLock, FifoQueue, Kv, KvInput, LockInput, Mutex, QueueInput,
     Register, RegisterInput, Text,
 };
-use crate::linearizability::{Model, check_while};
 
 /// Reads a history of a model, and judges it.
 pub(super) fn judge(
@@ -109,13 +109,14 @@ struct Task<'t> {
 }
 
 impl Task<'_> {
-    fn judge_as<M: Model>(&self, notation: &Notation<M>) -> Result<LinearizabilityReport, String>
+    fn judge_as<M>(&self, notation: &Notation<M>) -> Result<LinearizabilityReport, String>
     where
+        M: CompiledModel,
         M::Input: PartialEq,
         M::Output: Default,
     {
         let parsed = parse(notation, self.bytes)?;
-        let verdict = check_while(&notation.model, &parsed.history, self.go_on);
+        let verdict = notation.model.check_while(&parsed.history, self.go_on);
         Ok(LinearizabilityReport::of(self.name.id(), parsed, verdict))
     }
 }

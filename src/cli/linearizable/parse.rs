@@ -214,7 +214,7 @@ fn event(line: &[u8]) -> Result<Option<Event>, String> {
 }
 
 fn object(line: &str) -> Result<Event, String> {
-    match serde_json::from_str(line) {
+    match line.parse::<Value>() {
         Ok(Value::Object(mut event)) => {
             for name in ["process", "key", "value"] {
                 event.get_mut(name).map_or(Ok(()), unify)?;

@@ -16,6 +16,9 @@
 
 use std::collections::BTreeMap;
 
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod compiled;
 mod history;
 mod model;
 pub mod models;
