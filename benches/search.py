@@ -28,8 +28,8 @@ SEARCHES: list[tuple[str, list[str], list[str]]] = [
 
 
 def build(tree: Path, target: Path) -> Path:
-    """Builds the command line of a source tree, and returns its path."""
-    command = ["cargo", "build", "--quiet", "--release", "--bin", "faultline", "--target-dir", str(target)]
+    """Builds the fastest command line of a source tree, and returns its path."""
+    command = ["cargo", "build", "--profile", "bench", "--bin", "faultline", "--target-dir", str(target)]
     subprocess.run(command, cwd=tree, check=True)
     return target / "release" / "faultline"
 

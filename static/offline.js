@@ -1,6 +1,6 @@
 // Offline use: a service worker that stores every file of one version of the site and answers with them. It
 // stores a version completely or not at all. A newer one takes over when no page of the older is open, so that
-// versions never mix. `.ci/offline` copies this file to the root of the site and adds VERSION and KEPT, every
+// versions never mix. `tools/offline` copies this file to the root of the site and adds VERSION and KEPT, every
 // file with its hash.
 
 const HERE = new URL("./", location).href;

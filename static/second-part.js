@@ -1,4 +1,4 @@
-// Loads the second part of the page's program. `.ci/split` appends this file to wasm-bindgen's glue code, after RELEASE:
+// Loads the second part of the page's program. `tools/split` appends this file to wasm-bindgen's glue code, after RELEASE:
 // a hash that is in the second part's name, and names the first part's imports. So parts of two releases never link.
 /* global RELEASE, wasm, __wbg_get_imports:writable */
 {

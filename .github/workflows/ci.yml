@@ -1,4 +1,4 @@
-# The parts of .ci/run, side by side. Debian 12 has the versions of the servers that the models follow.
+# The quick tier, and beside it the parts of the thorough one. Debian 12 has the versions of the servers that the models follow.
 name: CI
 on:
   push:
@@ -17,10 +17,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint, test, servers, page]
+        part: [quick, exhaustive, servers, page]
     runs-on: ubuntu-24.04
     container: rust:1.95.0-bookworm
-    timeout-minutes: 45
+    timeout-minutes: 75
     env:
       HOME: /root # Firefox refuses a home folder of another user
     steps:
@@ -99,7 +99,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - run: .ci/setup rust
+      - run: tools/setup rust
       # The site that was tested goes into the program.
       - uses: actions/download-artifact@v8
         with:

@@ -1,72 +1,99 @@
-//! Lists the built-in scripts and listings.
+//! Lists the built-in scripts and listings, and decides which of them the page gets.
+//!
+//! With the name of a file as its argument, it writes the site's `lessons.txt` there instead: see `tools/hooks/lessons`.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
+const SCRIPTS: &str = "src/scripts";
 /// A listing stands beside its protocol.
 const PROTOCOLS: &str = "../protocols/src/protocols";
-/// The page's program has this lesson. `.ci/hooks/lessons` writes the others into `lessons.txt`.
+const GLOSSARY: &str = "../protocols/src/glossary";
+/// The page's program has this lesson, and loads the others with `lessons.txt`.
 const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The listing of that lesson, and the files that it includes.
 const FIRST_LISTINGS: &[&str] = &["lock/redis", "lock/pay"];
 
+/// Names of files without their extension, each with its text.
+type NamedTexts = Vec<(String, String)>;
+
 fn main() -> io::Result<()> {
+    if let Some(file) = env::args_os().nth(1) {
+        return fs::write(file, loaded_later()?);
+    }
+    println!("cargo::rerun-if-changed={SCRIPTS}");
+    println!("cargo::rerun-if-changed={PROTOCOLS}");
     let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
     let is_page = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
     let is_loaded_later = is_page && env::var_os("CARGO_FEATURE_BROWSER").is_some();
-    println!("cargo::rerun-if-changed={PROTOCOLS}");
-    let listings = listings(Path::new(PROTOCOLS), is_loaded_later)?;
-    fs::write(out.join("listings.rs"), format!("&[\n{listings}]"))?;
-    fs::write(out.join("scripts.rs"), scripts(is_page, is_loaded_later)?)
-}
 
-/// Lists the scripts in `src/scripts/`, so that a new one is a new file and nothing else.
-fn scripts(is_page: bool, is_loaded_later: bool) -> io::Result<String> {
-    println!("cargo::rerun-if-changed=src/scripts");
-    let mut list = String::from("&[\n");
-    for file in paths("src/scripts")? {
-        let name = file.file_name().unwrap_or_default();
-        let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".script")) else {
-            continue;
-        };
+    let mut listings = listings()?;
+    listings.retain(|(name, _)| !is_loaded_later || FIRST_LISTINGS.contains(&name.as_str()));
+    fs::write(out.join("listings.rs"), format!("&{listings:#?}"))?;
+
+    let mut list = String::new();
+    for (name, text) in if is_page { scripts_of_page()? } else { read(SCRIPTS, "script")? } {
         // A number before the name is its place among the lessons.
         let id = name.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start_matches('-');
-        let mut text = fs::read_to_string(&file)?;
-        // The page offers lessons and recipes, and shows no comments. Its size counts.
-        if is_page {
-            if !text.contains("\nteaser ") {
-                continue;
-            }
-            text = text
-                .lines()
-                .filter(|line| !line.starts_with('#'))
-                .fold(String::new(), |all, line| all + line + "\n");
-        }
         let protocol = text.lines().find_map(|line| line.strip_prefix("run ")).unwrap_or_default();
         let text = if is_loaded_later && id != FIRST_LESSON { "" } else { &text };
         let _ = writeln!(list, "BuiltIn {{ id: {id:?}, protocol: {protocol:?}, text: {text:?} }},");
     }
-    Ok(list + "]")
+    fs::write(out.join("scripts.rs"), format!("&[\n{list}]"))
 }
 
-/// Lists the `.listing` files below a folder of [`PROTOCOLS`], each under its arena and its own name.
-fn listings(folder: &Path, is_loaded_later: bool) -> io::Result<String> {
-    let mut list = String::new();
-    for path in paths(folder)? {
-        if path.is_dir() {
-            list += &listings(&path, is_loaded_later)?;
-        } else if path.extension().is_some_and(|extension| extension == "listing") {
-            let [arena, stem] =
-                [path.iter().nth(Path::new(PROTOCOLS).iter().count()), path.file_stem()]
-                    .map(Option::unwrap_or_default);
-            let name = format!("{}/{}", arena.display(), stem.display());
-            if !is_loaded_later || FIRST_LISTINGS.contains(&name.as_str()) {
-                let _ = writeln!(list, "({name:?}, {:?}),", fs::read_to_string(&path)?);
-            }
+/// Joins scripts, listings and the glossary, each after a form feed and its name. `src/page/view/texts.rs` loads them.
+fn loaded_later() -> io::Result<String> {
+    let mut all = String::new();
+    for (name, text) in scripts_of_page()? {
+        let _ = write!(all, "\x0c{name}.script\n{text}");
+    }
+    for (name, text) in listings()? {
+        let _ = write!(all, "\x0c{name}.listing\n{}", without_comments(&text));
+    }
+    all += "\x0cglossary.terms\n";
+    all.extend(read(GLOSSARY, "terms")?.iter().map(|(_, text)| without_comments(text)));
+    Ok(all)
+}
+
+/// Reads the lessons and recipes. The page offers no other scripts and shows no comments, and its size counts.
+fn scripts_of_page() -> io::Result<NamedTexts> {
+    let scripts = read(SCRIPTS, "script")?.into_iter();
+    let offered = scripts.filter(|(_, text)| text.contains("\nteaser "));
+    Ok(offered.map(|(name, text)| (name, without_comments(&text))).collect())
+}
+
+fn without_comments(text: &str) -> String {
+    text.lines().filter(|line| !line.starts_with('#')).flat_map(|line| [line, "\n"]).collect()
+}
+
+/// Reads the listings, each under its arena and its own name.
+fn listings() -> io::Result<NamedTexts> {
+    let mut all = Vec::new();
+    for folder in paths(PROTOCOLS)?.iter().filter(|path| path.is_dir()) {
+        for (name, text) in read(folder, "listing")? {
+            all.push((format!("{}/{name}", stem(folder)), text));
         }
     }
-    Ok(list)
+    Ok(all)
+}
+
+/// Reads the files with an extension, in a folder and below it.
+fn read(folder: impl AsRef<Path>, extension: &str) -> io::Result<NamedTexts> {
+    let mut all = Vec::new();
+    for path in paths(folder)? {
+        if path.is_dir() {
+            all.extend(read(&path, extension)?);
+        } else if path.extension().is_some_and(|found| found == extension) {
+            all.push((stem(&path), fs::read_to_string(&path)?));
+        }
+    }
+    Ok(all)
+}
+
+fn stem(path: &Path) -> String {
+    path.file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }
 
 /// Lists the files and folders in a folder, in order.

@@ -125,6 +125,8 @@ fn meant(wanted: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_tiers::sweep;
+
     use super::*;
 
     /// What is offered first: the nearest protocol of a product, or a protocol by its name.
@@ -380,7 +382,7 @@ mod tests {
 
     #[test]
     fn a_title_finds_its_lesson_first() {
-        for lesson in crate::lessons::LESSONS.iter() {
+        for lesson in sweep(crate::lessons::LESSONS.iter()) {
             for title in Lang::ALL.map(|lang| lesson.title(lang)) {
                 assert_eq!(ranking::lessons(&Query::new(title))[0].id, lesson.id, "{title}");
             }

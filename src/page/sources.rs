@@ -1,4 +1,4 @@
-//! The source code of the rules. `.ci/hooks/sources` joins an arena's files into `source/ARENA.txt`, which is
+//! The source code of the rules. `tools/hooks/sources` joins an arena's files into `source/ARENA.txt`, which is
 //! loaded when somebody asks to see a rule.
 
 use super::tokens::{self, Excerpt};
@@ -54,6 +54,8 @@ pub(crate) mod tests {
     use std::sync::LazyLock;
     use std::{env, fs};
 
+    use faultline_tiers::sweep;
+
     use super::*;
     use crate::catalog;
     use crate::engine::script::Script;
@@ -67,7 +69,7 @@ pub(crate) mod tests {
         let root = env!("CARGO_MANIFEST_DIR");
         let site = env::temp_dir().join(format!("faultline-sources-{}", process::id()));
         let mut hook = Command::new("bash");
-        hook.arg(format!("{root}/.ci/hooks/sources"));
+        hook.arg(format!("{root}/tools/hooks/sources"));
         hook.env("TRUNK_SOURCE_DIR", root).env("TRUNK_STAGING_DIR", &site);
         assert!(hook.status().unwrap().success());
         let file = |id: &str| fs::read_to_string(site.join(format!("source/{id}.txt"))).expect(id);
@@ -118,7 +120,7 @@ pub(crate) mod tests {
         run.play(crate::engine::Until::Quiet).unwrap();
         let runs = crate::scripts::BUILT_IN.iter();
         let runs = runs.map(|script| Script::parse(script.text).unwrap().play().timeline);
-        for run in runs.chain([run]) {
+        for run in sweep(runs.chain([run])) {
             let entry = run.setup().entry;
             let sources = read(entry);
             for step in 1..=run.len() {

@@ -177,6 +177,8 @@ fn char_length(text: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_tiers::sweep;
+
     use super::*;
     use crate::catalog;
     use crate::page::sources;
@@ -197,7 +199,7 @@ mod tests {
     fn tokens_are_the_whole_source() {
         let texts = catalog::all().flat_map(|entry| sources::tests::read(entry).texts);
         let more = [SOURCE, "'a' 'b \"", "\"\\\"é", "x'"].map(String::from);
-        for source in texts.chain(more) {
+        for source in sweep(texts.chain(more)) {
             let whole: String = tokens(&source).into_iter().map(|(_, text)| text).collect();
             assert_eq!(whole, source);
         }

@@ -107,6 +107,7 @@ fn a_delay_is_not_called_needed_if_the_crash_blocks_the_transfer_anyway() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_if_looks_far_enough_to_see_the_late_charge_do_harm() {
     let mut session = Session::with(LATE_CHARGE);
     session.ask("what-if", None);
@@ -122,6 +123,7 @@ fn what_if_looks_far_enough_to_see_the_late_charge_do_harm() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_sliders_show_the_values_of_the_run_that_is_open() {
     let mut session = Session::with(LATE_CHARGE);
     session.ask("what-if", None);
@@ -134,6 +136,7 @@ fn the_sliders_show_the_values_of_the_run_that_is_open() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn each_row_of_what_if_differs_from_the_next_and_opens_a_run_that_ends_so() {
     for (script, number) in [(LATE_CHARGE, "Work: 2 s"), (FOUR_FAULTS, "Ask again: 10 s")] {
         let mut session = Session::with(script);
@@ -181,6 +184,7 @@ fn what_if_survives_a_backup_that_has_more_deposits_than_its_primary() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn no_protocol_is_green_with_half_a_transfer() {
     let mut session = Session::with(FOUR_FAULTS);
     session.ask("table", None);
@@ -214,6 +218,7 @@ fn a_payment_is_committed_before_its_server_hears_of_it() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn why_and_what_if_both_blame_the_slow_wire() {
     let mut session = Session::with(SLOW_WIRE);
     let causes = causes(&mut session, "an_order_is_charged_once");
@@ -272,6 +277,7 @@ fn why_says_what_blocks_two_phase_commit_and_ends_on_the_banks() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_if_brings_a_crashed_coordinator_back() {
     let mut session = Session::with(COORDINATOR_CRASHES);
     session.ask("what-if", None);
@@ -288,6 +294,7 @@ fn what_if_brings_a_crashed_coordinator_back() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_if_moves_a_restart_that_was_made_by_hand() {
     let mut session = Session::with(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"));
     session.ask("what-if", None);
@@ -295,6 +302,7 @@ fn what_if_moves_a_restart_that_was_made_by_hand() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_if_crashes_the_coordinator_some_steps_earlier_and_later() {
     let by_rule = "run commit/two-phase\nat 0s submit transfer 7\n\
         when bank-south promises crash transfers\nplay until quiet\n";

@@ -108,6 +108,7 @@ fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn money_that_an_outage_loses_is_not_called_safe() {
     let mut session = Session::new();
     session.act(Act::Follow("play-checkout/webhooks".into()));
@@ -128,6 +129,7 @@ const BLOCKS: &str = "It holds, but it can block";
 /// No lock can settle an order while the bank is down. So a search for that law crashes only workers that
 /// others can replace, whether it starts from a button or from the form.
 #[test]
+#[ignore = "thorough"]
 fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
     for (acquire, title) in [("set-nx-px", BLOCKS), ("setnx-then-expire", "It breaks")] {
         let mut session = Session::new();
@@ -157,6 +159,7 @@ fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_if_shows_from_which_pause_on_alice_pays_twice_and_opens_that_run() {
     let mut session = Session::new();
     session.ask("what-if", None);
@@ -195,6 +198,7 @@ fn what_a_payment_costs_is_drawn_and_can_be_saved() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn without_time_a_lock_is_proved() {
     for (fencing, title) in [("on", "It holds"), ("off", "It breaks")] {
         let mut session = Session::new();
@@ -304,6 +308,7 @@ fn two_settings_are_laid_side_by_side_and_the_other_run_opens_when_it_is_visited
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_par_of_every_challenge_is_one_fault() {
     for lesson in
         faultline::lessons::LESSONS.iter().filter(|lesson| lesson.script.task.challenge.is_some())

@@ -5,6 +5,7 @@ use faultline::lessons::{LESSONS, Side};
 use faultline::page::saved;
 use faultline::page::state::{Act, State};
 use faultline::words::Lang;
+use faultline_tiers::sweep;
 
 use super::session::Session;
 
@@ -20,7 +21,7 @@ fn at_part(id: &str, part: usize) -> Session {
 
 #[test]
 fn side_by_side_shows_the_broken_run_beside_the_cured_one() {
-    for lesson in LESSONS.iter().filter(|lesson| lesson.script.task.cure.is_some()) {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.script.task.cure.is_some())) {
         let mut session = at_part(lesson.id, lesson.script.task.parts.len());
         let outcomes = session.page.run().lecture().and_then(|lecture| lecture.outcomes(Lang::En));
         session.ask("compare", None);
@@ -43,7 +44,7 @@ fn a_question_stands_over_the_run_that_answers_it() {
         assert!(lecture.arrived(), "{}", lecture.lesson().id);
         (lecture.number(), lecture.side(), lecture.position())
     };
-    for lesson in LESSONS.iter() {
+    for lesson in sweep(LESSONS.iter()) {
         let parts = (1..).zip(&lesson.script.task.parts);
         for (number, _) in parts.filter(|(_, part)| part.question.is_some()) {
             let mut session = at_part(lesson.id, number);

@@ -10,6 +10,7 @@ use faultline::ledger::{Law, Verdict};
 use faultline::page::state::{Act, PlayAct};
 use faultline::protocols::settings::Range;
 use faultline::words::{Lang, what_if};
+use faultline_tiers::by_tier;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
@@ -25,7 +26,7 @@ fn pick<'a, T>(rng: &mut Pcg32, all: &'a [T]) -> Option<&'a T> {
 /// Returns the script of each run, with a generator for further choices.
 fn runs() -> impl Iterator<Item = (String, Pcg32)> {
     ARENAS.iter().flat_map(|arena| {
-        (0..RUNS).map(move |seed| {
+        (0..by_tier(2, RUNS)).map(move |seed| {
             let mut rng = Pcg32::seed_from_u64(seed);
             let run = with_faults(with_mistakes(arena, seed, &mut rng), &mut rng);
             (Script::of(&run, "").to_string(), rng)
@@ -133,7 +134,10 @@ fn the_page_and_the_command_line_judge_a_script_alike() {
         red += usize::from(session.is_red());
         recovered += usize::from(!session.is_red() && !shown(&session).index().breaks().is_empty());
     }
-    assert!(red >= 50 && recovered >= 3, "{red} red, {recovered} recovered");
+    assert!(
+        red >= by_tier(1, 50) && recovered >= by_tier(0, 3),
+        "{red} red, {recovered} recovered"
+    );
 }
 
 #[test]
@@ -159,7 +163,10 @@ fn removing_a_fault_does_what_why_has_said() {
             }
         }
     }
-    assert!(needed >= 50 && replaceable >= 20, "{needed} needed, {replaceable} not");
+    assert!(
+        needed >= by_tier(1, 50) && replaceable >= by_tier(0, 20),
+        "{needed} needed, {replaceable} not"
+    );
 }
 
 #[test]
@@ -193,7 +200,7 @@ fn a_number_that_makes_no_difference_was_tried_at_both_ends() {
         }
         claims += 1;
     }
-    assert!(claims >= 50, "{claims}");
+    assert!(claims >= by_tier(1, 50), "{claims}");
 }
 
 #[test]
@@ -222,5 +229,5 @@ fn a_run_that_is_played_again_ends_at_its_outcome() {
             checked += 1;
         }
     }
-    assert!(checked >= 500, "{checked}");
+    assert!(checked >= by_tier(1, 500), "{checked}");
 }

@@ -3,6 +3,8 @@
 use std::io::{Read, Write};
 use std::process::Stdio;
 
+use faultline_tiers::sweep;
+
 use crate::common::command::{faultline, json, run, run_script, run_with_input, stderr, stdout};
 use serde_json::Value;
 
@@ -80,6 +82,7 @@ fn sweep_tells_from_which_pause_on_alice_pays_twice() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn two_numbers_make_a_map() {
     let vary = ["--vary", "pause=20s..40s", "--vary", "lease=30s..31s"];
     let command = [&["sweep", "the-lock-that-expired"], &vary[..]].concat();
@@ -120,6 +123,7 @@ fn sweep_refuses_what_it_cannot_vary() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn rows_of_an_experiment_add_up_to_a_figure() {
     let measure = |seeds| stdout(&run(&["experiment", "lock-tries", "--seeds", seeds, "--csv"]));
     let rows = [measure("1..2"), measure("3..4")].concat();
@@ -303,7 +307,7 @@ fn the_help_and_a_refusal_name_the_same_languages() {
 
 #[test]
 fn a_right_cure_is_no_error_however_it_is_named() {
-    for script in faultline::scripts::BUILT_IN {
+    for script in sweep(faultline::scripts::BUILT_IN) {
         let cures = script.text.lines().filter_map(|line| line.strip_prefix("cure "));
         for setting in cures.filter_map(|cure| cure.trim_start_matches("or ").strip_prefix("set "))
         {

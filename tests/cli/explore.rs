@@ -22,6 +22,7 @@ fn what_a_search_finds_can_be_run() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_search_says_what_it_came_to_and_exits_so() {
     for (arguments, code, verdict, law) in [
         (&["--law", ONCE][..], 0, "holds", Value::Null),
@@ -48,6 +49,7 @@ fn a_search_says_what_it_came_to_and_exits_so() {
 
 /// Behind a cut link the bank books every repeated Confirm, so its states grow without end.
 #[test]
+#[ignore = "thorough"]
 fn once_a_law_is_broken_the_others_get_the_same_bounded_share_on_any_number_of_threads() {
     let [one, four] = ["1", "4"].map(|threads| {
         json(&run(&[
@@ -99,6 +101,7 @@ fn a_search_goes_on_from_a_file() {
 
 /// The script's settings apply even if the protocol is given as well.
 #[test]
+#[ignore = "thorough"]
 fn a_search_from_a_file_keeps_what_the_file_sets() {
     let path = format!("{}/a_search_from_a_file.script", env!("CARGO_TARGET_TMPDIR"));
     let script =
@@ -139,6 +142,7 @@ fn a_search_from_a_script_says_when_its_own_seed_leads_elsewhere() {
 
 /// Without --law, the user need not know which law a mistake breaks.
 #[test]
+#[ignore = "thorough"]
 fn without_a_law_every_mistake_of_the_lock_in_redis_is_told_from_its_cure() {
     const NEVER: &str = "at most 1 fault (1 crash, 1 pause, 1 cut, 1 drop, 1 duplicate, 1 delay), \
                          at most 12 messages under way, within 60s";
@@ -232,6 +236,7 @@ pub(super) fn searched(question: &[&str]) -> (Value, u64) {
 /// The memory limit is close to what a search uses besides the program itself.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "thorough"]
 fn a_search_that_gives_up_at_so_much_memory_has_taken_about_that() {
     let (_, program) = searched(&["lock/redis", "--max-states", "5000"]);
     for (question, bound) in [
@@ -341,6 +346,7 @@ fn of_several_broken_laws_the_first_line_names_the_one_whose_run_is_printed() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn runs_that_a_limit_cut_off_are_counted_and_an_unset_limit_rises() {
     let (code, text) = said("agree/raft --max-pauses 1 --law one_leader_a_term --max-under-way 12");
     assert!(
@@ -353,6 +359,7 @@ fn runs_that_a_limit_cut_off_are_counted_and_an_unset_limit_rises() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
     for mistake in [
         "cache/leases --set order=cache-first",
@@ -368,6 +375,7 @@ fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn random_runs_find_a_script_or_nothing_but_never_a_proof() {
     let (code, text) = said("commit/two-phase --random 500");
     assert!(code == Some(3) && text.starts_with("Nothing found in 500 runs."), "{text}");

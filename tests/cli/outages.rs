@@ -19,6 +19,7 @@ fn row<'r>(report: &'r Value, verdict: &str) -> &'r str {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_database_that_is_down_until_everybody_gives_up_loses_the_payment() {
     for shop in ["checkout/webhooks", "checkout/ask-and-reconcile"] {
         let report = explore(&format!("{shop} --set payment=at-once"));

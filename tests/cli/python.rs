@@ -49,6 +49,7 @@ fn a_pass_says_what_was_tried_and_leaves_the_counts_to_json() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_forgotten_key_is_blamed_on_a_lease_only_if_the_retry_waited_for_one() {
     let [no_lease, long_lease] =
         ["unused-option", "lease-outlives-key"].map(|name| format!("{WORKERS}/judged/{name}.py"));
@@ -107,17 +108,19 @@ fn names_what_was_not_tried(flags: &[&str]) {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_faulty_program_that_passes_is_told_what_was_not_tried() {
     names_what_was_not_tried(&[]);
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn cpython_names_the_same_as_not_tried() {
     names_what_was_not_tried(&["--python", &real_python()]);
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_doubt_leaves_the_laws_as_the_search_found_them() {
     for name in ["key-from-a-short-hash", "body-with-the-hour", "script-by-its-hash"] {
         let told = stdout(&run(&["explore", &format!("{WORKERS}/judged/{name}.py")]));
@@ -186,12 +189,14 @@ fn a_program_that_fails_without_faults_is_told_why() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_refusal_is_told_as_one() {
     let said = said(&run(&["explore", &format!("{WORKERS}/judged/conflict-taken-for-paid.py")]));
     assert!(said.contains("It takes a refusal with HTTP 409"), "{said}");
 }
 
 #[test]
+#[ignore = "thorough"]
 fn no_fault_is_blamed_for_what_a_later_order_does_alone() {
     let file = format!("{WORKERS}/judged/key-from-last-digits.py");
     let marker = "import bank, redis\n\ndef pay(order):\n    if not redis.Redis().get('paid'):\n        \
@@ -212,6 +217,7 @@ fn a_request_that_may_be_a_second_charge_is_a_gap_in_the_run_too() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_pass_comes_without_the_script_of_a_blocking_crash() {
     let file = format!("{WORKERS}/judged/fence-for-all-orders.py");
     let said = said(&run(&["explore", &file]));
@@ -222,7 +228,7 @@ fn a_pass_comes_without_the_script_of_a_blocking_crash() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn what_cpython_finds_plays_and_is_explained_without_it() {
     let python = real_python();
     let found =
@@ -278,6 +284,7 @@ fn holds_lists_the_lines_that_never_ran_and_the_exceptions() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_answer_says_what_it_takes_and_which_cure_fits() {
     let slow = "import bank, time\n\ndef pay(order):\n    if not bank.is_paid(order):\n        time.sleep(15)\n        bank.charge(order)\n";
     let one_key = "import bank\n\ndef pay(order):\n    bank.charge(order, key='order-{order}')\n";

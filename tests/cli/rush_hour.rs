@@ -6,6 +6,7 @@ const PAUSE: [&str; 6] =
     ["rush-hour", "the-lock-that-expired", "--rate", "2", "--fault", "at 20s pause worker-a 40s"];
 
 #[test]
+#[ignore = "thorough"]
 fn a_harmed_customer_is_named_and_their_script_breaks_the_same_law() {
     let output = run(&[&PAUSE[..], &["--json"]].concat());
     assert_eq!(output.status.code(), Some(1));

@@ -32,6 +32,7 @@ pub(super) fn verdicts(output: &Output) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn every_cell_has_the_verdict_of_the_real_servers_and_a_run_that_shows_it() {
     let truth = include_str!("../data/sql/truth.tsv").lines().skip(1);
     let truth: Vec<Vec<&str>> = truth.map(|line| line.split('\t').collect()).collect();
@@ -120,6 +121,7 @@ fn a_search_that_reaches_its_limit_is_not_called_safe() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn files_as_editors_and_blogs_give_them_have_the_grid_of_the_clean_one() {
     let clean = recipe("check-then-debit");
     let utf_16 = format!("\u{feff}{clean}").encode_utf16().flat_map(u16::to_le_bytes).collect();

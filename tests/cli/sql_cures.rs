@@ -106,6 +106,7 @@ fn a_set_of_classes_can_say_which_errors_a_worker_expects() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_law_that_is_blocked_has_one_entry() {
     let worker = "import bank, redis\nclient = redis.Redis()\ndef pay(order):\n    \
         with client.lock(f'lock:{order}', timeout=30):\n        bank.charge(order, key=f'order-{order}')\n";

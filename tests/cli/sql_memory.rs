@@ -64,6 +64,7 @@ fn reduced_cells(name: &str, body: &str) -> String {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn ids_that_are_only_copied_and_looked_up_make_no_states_of_their_own() {
     for body in [
         "INSERT INTO postings VALUES (:id, :n), (:id, -:n);",
@@ -80,6 +81,7 @@ fn ids_that_are_only_copied_and_looked_up_make_no_states_of_their_own() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn ids_stay_apart_if_their_size_or_their_order_can_matter() {
     let takes =
         |query| format!("COMMIT; BEGIN; {query}; UPDATE wallets SET cents = :c WHERE id = 1;");
@@ -104,6 +106,7 @@ fn ids_stay_apart_if_their_size_or_their_order_can_matter() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn ids_stay_apart_in_the_cells_where_innodb_locks_a_gap_between_them() {
     for (body, signs) in [
         (
@@ -126,6 +129,7 @@ fn a_seeded_id_that_the_counter_will_reach_still_collides() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn four_transfers_take_as_many_states_as_with_fixed_ids() {
     let output = with_file(
         "explore",
@@ -139,6 +143,7 @@ fn four_transfers_take_as_many_states_as_with_fixed_ids() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_search_with_little_memory_plays_worlds_again_and_answers_the_same() {
     let sql = FOUR_TRANSFERS.replace("-- run: pay(4)\n", "");
     let with = |memory| {
@@ -150,6 +155,7 @@ fn a_search_with_little_memory_plays_worlds_again_and_answers_the_same() {
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "thorough"]
 fn a_search_stops_near_its_memory_limit_and_says_what_to_do() {
     let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/too-large.sql");
     std::fs::write(path, format!("{FOUR_TRANSFERS}{OBSERVER}")).unwrap();

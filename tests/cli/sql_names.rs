@@ -69,6 +69,7 @@ fn the_proposed_calls_of_a_booking_compete_for_its_seats() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn each_kind_of_paste_runs_with_its_markers_and_loses_nothing() {
     let function = "CREATE FUNCTION book(p INT) RETURNS void AS $$ BEGIN
         UPDATE shows SET seats = seats - 1 WHERE id = p; END $$ LANGUAGE plpgsql;\n";

@@ -14,6 +14,7 @@ fn warnings(name: &str, sql: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_log_of_a_lost_update_is_in_doubt_until_it_has_its_arithmetic() {
     let log = LOG.split("-- run:").next().unwrap();
     for sql in [LOG, log] {

@@ -101,6 +101,7 @@ fn a_variable_of_mysql_keeps_its_value_without_a_row_and_takes_no_two_rows() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn what_never_takes_effect_is_named_although_another_write_commits() {
     for (name, warning) in [
         ("no-rows", "idle_write line 8"),
@@ -115,6 +116,7 @@ fn what_never_takes_effect_is_named_although_another_write_commits() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_write_takes_effect_only_if_it_changes_a_row_and_is_committed() {
     let cases: [(&str, &[&str]); 9] = [
         ("UPDATE t SET v = 0;", &["idle_write line 5"]),
@@ -156,6 +158,7 @@ fn a_search_that_ends_early_claims_nothing_about_every_order() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn why_explains_the_run_that_explore_finds() {
     for (name, flags) in
         [("why-one-order", &[][..]), ("matched-rows", &MYSQL), ("always-fails", &[])]

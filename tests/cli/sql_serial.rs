@@ -168,6 +168,7 @@ fn a_call_that_is_repeated_after_a_lost_reply_must_take_effect_once() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn every_recipe_has_the_same_grid_without_its_rule() {
     let paths = fs::read_dir(RECIPES).unwrap().map(|entry| entry.unwrap().path());
     for path in paths.filter(|path| path.extension() == Some("sql".as_ref())) {

@@ -14,6 +14,7 @@ fn by_level(name: &str, sql: &str) -> Vec<serde_json::Value> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_tried_lock_does_not_protect_a_repeatable_read() {
     let begun = |begin: &str| by_level("try-lock.sql", &TRY_LOCK.replace("BEGIN;", begin));
     assert_eq!(begun("BEGIN;"), ["safe", "broken", "safe_retry"]);

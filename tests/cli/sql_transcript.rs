@@ -61,6 +61,7 @@ fn a_lost_update_is_shown_although_the_rule_holds() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn wide_letters_and_long_texts_keep_their_column() {
     let said = stdout(&run(&["why", FOUR])).replace("张三", "wide").replace("李四", "wide");
     let place = |text| said.lines().rev().find_map(|line| line.find(text)).unwrap();

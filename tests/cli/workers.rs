@@ -12,6 +12,7 @@ fn explore(program: &str) -> std::process::Output {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn one_fault_breaks_what_articles_pass_on_but_not_the_cures() {
     let recipes = "crates/protocols/src/protocols/program/recipes";
     for (program, breaks) in [
@@ -45,6 +46,7 @@ fn one_fault_breaks_what_articles_pass_on_but_not_the_cures() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_program_that_pays_nobody_is_refused_with_its_line() {
     for (program, why) in [
         ("busy-wait", "line 6: this loop waits for time to pass"),

@@ -84,7 +84,7 @@ def main(parts: list[str]) -> int:
     if not names:
         raise RuntimeError(f"no such scenario; there are {', '.join(SCENARIOS)}")
     if not (CLIENTS / ".installed").exists():
-        raise RuntimeError("Celery and BullMQ are missing: run `.ci/setup fidelity`")
+        raise RuntimeError("Celery and BullMQ are missing: run `tools/setup fidelity`")
     if not shutil.which(FAULTLINE):
         raise RuntimeError(f"{FAULTLINE} is missing: run `cargo build`, or set FAULTLINE_BIN")
     logs = Path(tempfile.mkdtemp(prefix="faultline-clients-"))

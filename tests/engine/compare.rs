@@ -110,6 +110,7 @@ fn the_order_of_steps_that_do_not_depend_on_each_other_is_no_difference() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn long_runs_are_compared() {
     let (one, other) = (busy_run(3_000), busy_run(3_500));
     let comparison = compared(&one, &other);

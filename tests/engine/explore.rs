@@ -21,6 +21,7 @@ mod all_of {
     macro_rules! all_of {
         ($($file:ident)*) => {$(
             #[test]
+            #[ignore = "thorough"]
             fn $file() {
                 let differences: Vec<String> =
                     explored::$file::CASES.iter().filter_map(difference).collect();
@@ -32,8 +33,39 @@ mod all_of {
     all_of!(agree cache checkout commit database deadlock etcd files peers queue redis redisson wallet zookeeper);
 }
 
+/// The quick tier's share of [`all_of`]: a mistake is found, and its cure is exhausted.
+mod one_of {
+    use super::{Case, difference, explored};
+
+    fn search(cases: &[Case], titles: [&str; 2]) {
+        for title in titles {
+            let case = cases.iter().find(|case| case.title == title).expect(title);
+            assert_eq!(difference(case), None);
+        }
+    }
+
+    #[test]
+    fn fencing_cures_the_redis_lock() {
+        let mistake = "without fencing one pause charges twice";
+        search(explored::redis::CASES, [mistake, "a fencing token does, with a watchdog too"]);
+    }
+
+    #[test]
+    fn serializable_cures_the_wallet() {
+        let mistake = "two servers that check the same balance overdraw it, without any fault";
+        search(explored::wallet::CASES, [mistake, "serializable ends one of them"]);
+    }
+
+    #[test]
+    fn a_decision_on_disk_cures_two_phase_commit() {
+        let mistake = "a decision that is told before it is on disk is forgotten in a crash";
+        search(explored::commit::CASES, [mistake, "one that is on disk first survives the same"]);
+    }
+}
+
 /// Sleep sets skip orders of events, but no state and no verdict.
 #[test]
+#[ignore = "thorough"]
 fn sleep_sets_come_to_the_same_in_fewer_steps() {
     let without_time = |case: &&Case| {
         matches!((case.bounds)().way, Way::Asynchronous { .. }) && case.counts.0 < 20_000
@@ -305,6 +337,7 @@ fn a_watchdog_that_leaves_traces_lets_go_when_the_work_is_long_done() {
 
 /// However short the lease and however long the work.
 #[test]
+#[ignore = "thorough"]
 fn a_watchdog_that_leaves_traces_keeps_the_lock_for_as_long_as_the_work_takes() {
     for (lock, lease) in [("row", "lease"), ("file", "stale-after")] {
         let text = format!(
@@ -357,6 +390,7 @@ fn raft_takes_in_another_replica_safely_under_any_one_fault() {
 
 /// It is down from the start. Then any other crash stops the ledger, if it counts.
 #[test]
+#[ignore = "thorough"]
 fn a_replica_that_nobody_can_reach_must_not_count() {
     let outcome = |join| {
         let text = format!(
@@ -374,6 +408,7 @@ fn a_replica_that_nobody_can_reach_must_not_count() {
 
 /// They need more faults than a search can try from the start, so it goes on from their middle.
 #[test]
+#[ignore = "thorough"]
 fn the_end_of_a_long_story_is_found_and_its_cure_prevents_it() {
     let figure_8 = "run agree/raft\nset commit older-terms-by-count\nset deposits 1\nseed least\n\
                     at 0s submit deposit 1\n\
@@ -401,6 +436,7 @@ fn the_end_of_a_long_story_is_found_and_its_cure_prevents_it() {
 
 /// Under two cuts, two leaders of Multi-Paxos raise their ballots for ever, so no state repeats.
 #[test]
+#[ignore = "thorough"]
 fn a_run_without_end_is_cut_off_and_counted() {
     let text = "run agree/multi-paxos\nseed least\nsubmit deposit 1\nsubmit deposit 2\nplay 1 step\n\
                 cut replica-a -> replica-b\nplay 20 steps\ncut replica-b -> replica-a\n";
@@ -414,6 +450,7 @@ fn a_run_without_end_is_cut_off_and_counted() {
 
 /// Threads take other ways, and a search that frees its tables takes longer. Neither may lose a part of the search.
 #[test]
+#[ignore = "thorough"]
 fn threads_and_little_memory_search_about_the_same_states() {
     let from = at_the_start(&setup("row", &[], 1), Way::Timed { faults: 2 });
     let search = |threads, bytes| {

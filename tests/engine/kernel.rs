@@ -168,6 +168,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_same_seeds_end_in_the_same_worlds() {
     assert_eq!(thousand_seeds().to_string(), THOUSAND_SEEDS);
 }

@@ -5,6 +5,7 @@ use faultline::engine::script::MOST_BYTES;
 use faultline::engine::{Script, Timeline};
 use faultline::kernel::Fingerprint;
 use faultline::scripts::BUILT_IN;
+use faultline_tiers::by_tier;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -37,7 +38,7 @@ fn every_truncation_is_noticed() {
 #[test]
 fn every_flipped_bit_is_noticed() {
     let link = link::pack(BUILT_IN[0].text, &End::of(&played())).expect("it is small");
-    for at in 0..link.len() * 8 {
+    for at in (0..link.len() * 8).step_by(by_tier(61, 1)) {
         let mut bytes = link.clone().into_bytes();
         bytes[at / 8] ^= 1 << (at % 8);
         let flipped = String::from_utf8_lossy(&bytes);
@@ -87,6 +88,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "thorough"]
     fn what_hardly_deflates_fits(bytes in vec(any::<u8>(), 1000)) {
         let text: String = bytes.iter().map(|byte| char::from(byte % 94 + 33)).collect();
         let text = text.repeat(MOST_BYTES / text.len());

@@ -8,6 +8,7 @@ use faultline::engine::{Instruction, Move, Timeline, Until};
 use faultline::kernel::{Action, NodeId, Span};
 use faultline::ledger::Law;
 use faultline::protocols::lock;
+use faultline_tiers::sweep;
 
 fn breaks(script: &Script, law: Law) -> bool {
     let performance = script.play();
@@ -60,7 +61,7 @@ fn a_run_of_steps_becomes_a_script_that_people_can_read() {
 
 #[test]
 fn a_built_in_script_has_nothing_to_leave_out() {
-    for built_in in faultline::scripts::BUILT_IN {
+    for built_in in sweep(faultline::scripts::BUILT_IN) {
         let script = Script::parse(built_in.text).expect("a script");
         let run = script.play().timeline;
         for (law, _) in run.index().breaks() {
@@ -82,6 +83,7 @@ fn what_breaks_no_law_is_not_made_small() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_wandering_run_is_made_as_small_as_it_can_be() {
     let mut made = 0;
     for seed in 1..=60 {

@@ -8,6 +8,7 @@ use faultline::engine::explore::Fault::{self, Crash, Cut, Delay, Drop, Pause};
 use faultline::engine::explore::{Bounds, Question, RandomRuns, at_the_start};
 use faultline::engine::minimise::minimise;
 use faultline::kernel::NodeId;
+use faultline_tiers::{by_tier, sweep};
 
 use crate::common::setup;
 
@@ -110,7 +111,8 @@ fn assert_nothing_is_found(setup: &Setup) {
 }
 
 fn assert_claim_holds(claim: &(Timeline, Question)) {
-    let (runs, seed) = (from_environment("RANDOM_RUNS", 2_000), from_environment("RANDOM_SEED", 1));
+    let (runs, seed) =
+        (from_environment("RANDOM_RUNS", by_tier(50, 2_000)), from_environment("RANDOM_SEED", 1));
     if let (_, Some(script)) = try_runs(claim, runs, seed) {
         panic!("seed {seed}:\n{script}");
     }
@@ -120,10 +122,11 @@ fn assert_claim_holds(claim: &(Timeline, Question)) {
 fn no_protocol_breaks_what_it_claims() {
     let safe = catalog::all().filter(|entry| !UNSAFE.contains(&entry.id));
     let safe = safe.filter(|entry| !SERIALIZABLE.contains(&entry.id));
-    safe.for_each(|entry| assert_nothing_is_found(&Setup::of(entry)));
+    sweep(safe).for_each(|entry| assert_nothing_is_found(&Setup::of(entry)));
 }
 
 #[test]
+#[ignore = "thorough"]
 fn serializable_sql_breaks_no_law_in_either_engine() {
     for (recipe, engine) in SERIALIZABLE.iter().flat_map(|it| [(it, "postgres"), (it, "mysql")]) {
         let settings = [("engine", engine), ("isolation", "serializable")];
@@ -132,6 +135,7 @@ fn serializable_sql_breaks_no_law_in_either_engine() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn no_protocol_breaks_what_it_claims_with_more_to_do() {
     for protocol in ["two-phase", "paxos-commit", "tcc", "seata-at", "saga", "outbox", "percolator"]
     {
@@ -156,6 +160,7 @@ fn no_protocol_breaks_what_it_claims_with_more_to_do() {
 
 /// A search for one fault does not find this.
 #[test]
+#[ignore = "thorough"]
 fn a_seed_finds_the_same_forgotten_promise_on_any_number_of_threads() {
     let mut claim = claim(&setup("paxos", &[("promise", "in-memory")], 1));
     let alone = try_runs(&claim, 100_000, 1);

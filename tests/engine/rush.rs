@@ -7,6 +7,7 @@ use faultline::kernel::{Action, Span};
 use faultline::ledger::{Cents, Settlement};
 use faultline::protocols::PLAYGROUNDS;
 use faultline::words::{Lang, rush as words};
+use faultline_tiers::sweep;
 
 const PAUSE: &str = "lock/redis?set=fencing=off&fault=at+20s+pause+worker-a+40s";
 
@@ -34,6 +35,7 @@ fn counted(text: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn one_pause_charges_those_twice_who_hold_the_lock_and_the_key_only_lets_them_wait() {
     assert_eq!(
         counted(&format!("{PAUSE}&fix=key=per-order")),
@@ -45,6 +47,7 @@ fn one_pause_charges_those_twice_who_hold_the_lock_and_the_key_only_lets_them_wa
 }
 
 #[test]
+#[ignore = "thorough"]
 fn two_payments_close_together_overdraw_a_wallet_without_any_fault() {
     assert_eq!(
         counted("wallet/check-then-debit?rate=2&fix=guarded-update"),
@@ -62,6 +65,7 @@ fn lost_replies_repeat_a_transfer_unless_the_key_belongs_to_the_order() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_coordinator_that_crashes_after_a_vote_blocks_that_customer_until_it_restarts() {
     let text = "commit/two-phase?rate=2&fault=at+20s+when+bank-south+promises+crash+transfers";
     assert_eq!(
@@ -103,6 +107,7 @@ fn kind_of(run: &Timeline, row: &Row) -> Kind {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
     let mut seen = Vec::new();
     for text in [
@@ -144,7 +149,7 @@ fn offered() -> impl Iterator<Item = (RushHour, bool)> {
 #[test]
 fn without_faults_all_are_answered_and_no_protocol_with_a_guarantee_has_a_red_dot() {
     assert_eq!(offered().count(), 47);
-    for (mut plan, guarantees) in offered() {
+    for (mut plan, guarantees) in sweep(offered()) {
         plan.turn(Dial::Rate, 1);
         for dot in dots(&plan, &plan.rows()[0]) {
             let is_fine = match dot.kind(None) {
@@ -158,7 +163,7 @@ fn without_faults_all_are_answered_and_no_protocol_with_a_guarantee_has_a_red_do
 
 #[test]
 fn every_protocol_takes_every_kind_of_fault_and_its_runs_open() {
-    for (calm, _) in offered() {
+    for (calm, _) in sweep(offered()) {
         let machine = calm.machines().pop().unwrap();
         let dials = "rate=1&seconds=10&loss=10&delay=5&pauses=4";
         let plan = plan(&format!("{}?{dials}&fault=at+3s+crash+{machine}+4s", calm.text()));
@@ -186,6 +191,7 @@ fn a_new_fault_keeps_the_dots_whose_runs_were_over() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_dials_lose_and_delay_their_share_of_the_messages() {
     let plan = plan("lock/redis?rate=5&loss=5&delay=1");
     let (row, mut sent, mut lost, mut late) = (&plan.rows()[0], 0, 0, 0);

@@ -9,6 +9,7 @@ use faultline::kernel::{Action, NodeId, Refusal, Span};
 use faultline::ledger::Verdict;
 use faultline::scripts::BUILT_IN;
 use faultline::text::Lang;
+use faultline_tiers::sweep;
 
 const EVERY_LINE: &str = include_str!("../data/every_line.script");
 
@@ -125,7 +126,7 @@ fn names_fit_into_scripts() {
 
 #[test]
 fn every_timer_can_be_named() {
-    for built_in in BUILT_IN {
+    for built_in in sweep(BUILT_IN) {
         let script = parse(built_in.text);
         let (run, words) = (script.play().timeline, Vocabulary::of(&script.setup));
         let records = (1..=run.len()).filter_map(|step| run.record(step));
@@ -285,6 +286,7 @@ fn delays_without_end_do_not_overflow() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_flood_ends_the_run_early() {
     let text = "run lock/none\nset ask-again 100ms\nset bank-timeout 100ms\n\
                 at 0s submit order 42\nplay until worker-a acquires\nplay 1s\npause bank\n\
@@ -296,6 +298,7 @@ fn a_flood_ends_the_run_early() {
 
 /// Two workers take the lock from each other for ever, each time with a newer token.
 #[test]
+#[ignore = "thorough"]
 fn a_run_without_an_end_is_stopped_early_and_says_what_to_write() {
     let script = "run lock/file\nset mode truncate\nset ask-again 1s\nat 0s submit order 42\nplay until quiet\n";
     let performance = parse(script).play();

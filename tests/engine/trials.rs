@@ -36,6 +36,7 @@ fn without_a_lock_two_workers_charge_without_any_fault() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn as_recommended_only_redis_after_a_crash_and_redlock_after_a_pause_charge_twice() {
     for lock in locks().into_iter().filter(|it| it.set.is_empty() && it.entry.id != "none") {
         for trial in lock.entry.arena.trials.all.iter().map(|trial| trial.name) {
@@ -209,6 +210,7 @@ fn queues() -> Vec<Candidate> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn as_recommended_only_a_popped_task_dies_with_its_worker() {
     for queue in queues().into_iter().filter(|it| it.set.is_empty()) {
         for trial in queue.entry.arena.trials.all.iter().map(|trial| trial.name) {

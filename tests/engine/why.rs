@@ -165,6 +165,7 @@ fn a_law_that_holds_needs_no_account() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn an_account_ends_at_the_breach_and_every_order_in_it_was_needed() {
     let mut accounts = 0;
     for seed in 1..=120 {

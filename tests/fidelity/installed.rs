@@ -1,4 +1,4 @@
-//! Finds the real servers on this computer. `.ci/setup servers` installs them.
+//! Finds the real servers on this computer. `tools/setup servers` installs them.
 
 use std::env;
 use std::path::{Path, PathBuf};

@@ -50,7 +50,7 @@ async function assertNothingIsLost(page, steps = 5) {
   await assertSteps(page);
 }
 
-test("a link that is whole opens beside what was there", async () => {
+test("journey: a link that is whole opens beside what was there", async () => {
   const link = await sharedLink();
   const { page, close } = await site.open(still);
   assert.equal(await follow(page, link), "Opened the run from the link.");

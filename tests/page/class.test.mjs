@@ -72,7 +72,7 @@ test("presenting is in the link, and at 1280 × 720 all lanes are in sight", asy
   await close();
 });
 
-test("a slide clicker walks through the lesson to a question, and back to it from its answer", async () => {
+test("journey: a slide clicker walks through the lesson to a question, and back to it from its answer", async () => {
   const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present", first: true });
   for (let beat = 1; beat <= 5; beat++) {
     await page.keyboard.press("PageDown");

@@ -29,7 +29,7 @@ async function comesIntoSight(part) {
 }
 
 for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone": PHONE })) {
-  test(`on ${name}, a longer pause breaks the longer lease, the key holds, and a reload loses nothing`, async () => {
+  test(`journey: on ${name}, a longer pause breaks the longer lease, the key holds, and a reload loses nothing`, async () => {
     const { page, close } = await open(`${LESSON}/damage`, screen);
     const press = (target) => (screen.touch ? target.tap() : target.click());
     const back = button(page, "Back to the fixes");

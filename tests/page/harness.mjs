@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import axe from "axe-core";
@@ -40,8 +40,9 @@ const OPTIMISE_LATE = "--js-flags=--wasm-tiering-budget=130000000";
 
 const SUB_PATH = "some/where";
 
-export const dist = join(root, "dist");
-export const faultline = join(process.env.CARGO_TARGET_DIR || join(root, "target"), "debug", "faultline");
+// `make journeys` names another site, and `make page` an optimised program.
+export const dist = resolve(root, process.env.FAULTLINE_SITE || "dist");
+export const faultline = resolve(root, process.env.FAULTLINE_BIN || join(process.env.CARGO_TARGET_DIR || "target", "debug", "faultline"));
 
 /** Serves a copy of the built page, or of some of its files, under a sub-path on a free port. */
 export async function serve(filter = () => true) {

@@ -85,7 +85,7 @@ test("a chance is measured, and its curve leads to one of its runs", async () =>
   await close();
 });
 
-test("the double charge is found, opened where it happens, and explained", async () => {
+test("journey: the double charge is found, opened where it happens, and explained", async () => {
   const { page, close } = await site.open(still);
   await button(page, "Find a way to break it").click();
   await title(page, "It breaks").waitFor();

@@ -226,7 +226,7 @@ async function takeItAgain(page, hands, headlines) {
   }
 }
 
-test(`${lessons[0].title}: by keyboard alone`, async () => {
+test(`journey: ${lessons[0].title}: by keyboard alone`, async () => {
   const { page, close } = await site.open();
   // Watched, but fast.
   await tabTo(page, page.getByLabel("Speed"));

@@ -39,7 +39,7 @@ function deploy(title, { whole = true } = {}) {
   const styles = join(folder, "static", "page.css");
   appendFileSync(styles, `\n:root { --version: "${title}"; }\n`);
   copyFileSync(join(root, "static", "offline.js"), join(folder, "static", "offline.js"));
-  execFileSync(join(root, ".ci", "offline"), [folder]);
+  execFileSync(join(root, "tools", "offline"), [folder]);
   if (!whole) appendFileSync(styles, "/* not what was announced */");
 }
 

@@ -24,7 +24,7 @@ test("with motion unwanted the page opens still", async () => {
   await close();
 });
 
-test("a reload comes back to the same step of the same branch, even at once", async () => {
+test("journey: a reload comes back to the same step of the same branch, even at once", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 12);
   const fork = async (step, node, fault) => {
@@ -343,7 +343,7 @@ test("in Chinese no English sentence is left", async () => {
   await close();
 });
 
-test("the language is switched in place and kept", async () => {
+test("journey: the language is switched in place and kept", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 5);
   await page.getByRole("button", { name: "简体中文" }).click();

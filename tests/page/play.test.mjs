@@ -43,7 +43,7 @@ async function visit(how = {}, system) {
 }
 
 for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
-  test(`on ${device}, two-phase commit is blocked by crashing its coordinator`, async () => {
+  test(`journey: on ${device}, two-phase commit is blocked by crashing its coordinator`, async () => {
     const { page, press, stepUntil, toEnd, close } = await visit(how, "2PC");
     await stepUntil(onStage(page, /^bank-south.*Commit or abort/));
     await press(onStage(page, /^transfers, coordinator/));
@@ -54,7 +54,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await close();
   });
 
-  test(`on ${device}, a pause has an order charged twice, unless fencing is on`, async () => {
+  test(`journey: on ${device}, a pause has an order charged twice, unless fencing is on`, async () => {
     const { page, press, stepUntil, toEnd, close } = await visit(how);
     await stepUntil(onStage(page, /^worker-a.*I hold the lock/));
     await press(onStage(page, /^worker-a/));
@@ -69,7 +69,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await close();
   });
 
-  test(`on ${device}, one balance is spent twice`, async () => {
+  test(`journey: on ${device}, one balance is spent twice`, async () => {
     const { page, press, toEnd, close } = await visit(how, /^Deciding on a cached balance/);
     await press(button(page, "Pay 80.00"));
     await toEnd();

@@ -1,5 +1,5 @@
 // Finds the functions that belong into the first part of the page's program: it does all that the first screen can do
-// while the second part and the lessons are missing. `.ci/split` runs it.
+// while the second part and the lessons are missing. `tools/split` runs it.
 // `node tests/page/profile.mjs SITE INSTRUMENTED.wasm PROFILE`
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -21,7 +21,7 @@ async function openEditor(page) {
   await page.waitForFunction(() => !document.querySelector(".code-buttons .primary").disabled);
 }
 
-test("a pasted lock runs line by line, and the search finds what breaks it", async () => {
+test("journey: a pasted lock runs line by line, and the search finds what breaks it", async () => {
   const { page, close } = await site.open({ first: true });
   await expect.poll(() => interpreters(page), "the interpreter is not part of the first visit").toBe(0);
   await openEditor(page);
@@ -51,7 +51,7 @@ test("a program that passes is told what was tried and what was not, and never t
   await close();
 });
 
-test("its scripts for Redis are Lua, and no script can stop the page", async () => {
+test("journey: its scripts for Redis are Lua, and no script can stop the page", async () => {
   const { page, close } = await site.open({ first: true });
   await openEditor(page);
   const lock = readFileSync(`${root}/tests/data/workers/lua-lock.py`, "utf8");
@@ -99,7 +99,7 @@ async function paste(program, press) {
   return visit;
 }
 
-test("a program past a limit names its line", async () => {
+test("journey: a program past a limit names its line", async () => {
   // These two are large only if their shared parts are counted again and again.
   const runs = /shared-tuples|across-a-call/;
   for (const [, program] of files("limits").filter(([name]) => runs.test(name))) {

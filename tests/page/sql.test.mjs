@@ -41,7 +41,7 @@ async function grid(page) {
 const hasLoaded = (page, file) =>
   page.evaluate((file) => performance.getEntriesByType("resource").some((it) => it.name.includes(file)), file);
 
-test("a visitor overdraws the wallet by hand, cures it, and tests SQL of their own", async () => {
+test("journey: a visitor overdraws the wallet by hand, cures it, and tests SQL of their own", async () => {
   const { page, close } = await site.open(FIRST);
   await button(page, "Double spend").click();
   await page.getByText("Alice has 100.00. She pays 80.00 and 70.00").waitFor();
@@ -134,6 +134,23 @@ test("a paste gets its markers with one press, and its run is told in its own na
   await board(page).getByText("update_stock('ticket') #2 committed").waitFor();
   await drawn(page, "“oversold” finds a row").waitFor();
   await expect(page.locator("main")).not.toHaveText(/alice|pay|paid|wallet|money|customer/i, { useInnerText: true });
+  await close();
+});
+
+// The preview's parser is not optimised, and so needs more of the stack.
+test("journey: SQL is read up to the limits of its depth, and refused past them", async () => {
+  const { page, close } = await site.open(FIRST);
+  await goTo(page, "code/sql");
+  const refusal = page.locator(".troubles");
+  for (const [condition, answer] of [
+    [`${"NOT ".repeat(100)}left_over < 0`, refusal],
+    [`${"(".repeat(9)}left_over${" + 0".repeat(50)}${")".repeat(9)} < 0`, cells(page).first()],
+    [`${"(SELECT ".repeat(100)}1${")".repeat(100)} < 0`, refusal],
+  ]) {
+    await editorIn(page).fill(STOCK.replace("left_over < 0", condition));
+    await button(page, "Try every order").click();
+    await expect(answer).toBeVisible();
+  }
   await close();
 });
 

@@ -50,7 +50,7 @@ async function hand(page, touch) {
 }
 
 for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
-  test(`a machine is crashed, an envelope delayed and a wire cut, by ${by}`, async () => {
+  test(`journey: a machine is crashed, an envelope delayed and a wire cut, by ${by}`, async () => {
     const { page, close } = await open(how);
     const { tap } = await hand(page, how.touch);
     await tap(onStage(page, /^transfers, coordinator/));

@@ -22,7 +22,7 @@ const deny = () => Object.defineProperty(window, "localStorage", { get: () => { 
 
 const [BEFORE, AFTER] = ["One right before the check", "One right after the check"];
 
-test("the class votes, the votes stand there, the run answers", async () => {
+test("journey: the class votes, the votes stand there, the run answers", async () => {
   let served = await begin();
   try {
     const trainer = await open(served.trainer, { viewport: { width: 1920, height: 1080 } });

@@ -71,6 +71,7 @@ fn calls_of(program: &str) -> BTreeSet<(Vec<String>, i32)> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn every_command_exits_as_the_manual_says() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual");
     let _ = fs::remove_dir_all(&folder);

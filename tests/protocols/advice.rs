@@ -57,6 +57,7 @@ fn verdicts(sql: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn recommended_sql_holds_in_both_engines_at_every_level_and_its_mistakes_do_not() {
     for file in files() {
         let sql = &file[file.find("CREATE TABLE").expect("a table")..];
@@ -182,6 +183,7 @@ fn broken_by_one_fault(script: &Script) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_cure_that_one_fault_still_breaks_says_what_remains() {
     let mut found = Vec::new();
     for lesson in lessons() {
@@ -196,6 +198,7 @@ fn a_cure_that_one_fault_still_breaks_says_what_remains() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn advice_names_what_its_cure_silently_rests_on() {
     for (lesson, (setting, without), words) in [
         (

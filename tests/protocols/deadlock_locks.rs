@@ -141,6 +141,7 @@ proptest! {
 
     /// Whoever has both locks has them alone, whatever the policy and whatever goes wrong.
     #[test]
+    #[ignore = "thorough"]
     fn two_never_hold_both_locks(seed in 1u64.., which in 0usize..7) {
         let (policy, name, value) = [
             ("wait-die", "begin-anew", "same-timestamp"),

@@ -108,6 +108,7 @@ proptest! {
 
     /// With fencing the customer pays once, whatever else goes wrong; etcd may crash, too.
     #[test]
+    #[ignore = "thorough"]
     fn fencing_charges_once_whatever_happens(seed in 1u64.., from_now: bool) {
         let watch_from = if from_now { "now" } else { "seen" };
         let settings = [("workers", "3"), ("watch-from", watch_from)];

@@ -11,6 +11,7 @@ use crate::common::command::{run, run_script, stdout};
 use faultline::engine::script::{Expectation, Script};
 use faultline::ledger::{Law, Verdict};
 use faultline::scripts::{BUILT_IN, BuiltIn};
+use faultline_tiers::sweep;
 
 /// More cures: the script, the cure's name, and what replaces what.
 const MORE_CURES: &[(&str, &str, (&str, &str))] = &[
@@ -131,7 +132,7 @@ fn every_healthy_run_keeps_every_law_and_the_last_stands_for_the_cure() {
 
 #[test]
 fn every_mistake_is_led_back_to_its_cause_in_every_language() {
-    for (script, law) in breaking() {
+    for (script, law) in sweep(breaking()) {
         for lang in ["en", "zh"] {
             let output = run(&["why", script, "--law", law.name, "--lang", lang]);
             assert_eq!(output.status.code(), Some(1), "{script}: a law is broken");

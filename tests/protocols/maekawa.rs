@@ -161,6 +161,7 @@ fn where_nobody_asks_back_three_wait_in_a_ring() {
 
 /// Among three, no member is in more than two quorums, and nobody is displaced.
 #[test]
+#[ignore = "thorough"]
 fn as_published_in_1985_some_of_four_wait_for_each_other() {
     let published = [("failed", "to-newcomers")];
     assert_eq!(search(3, 3, &published), (Finds::Nothing, 570, 1_150));

@@ -165,6 +165,7 @@ proptest! {
 
     /// Whatever goes wrong, money is moved and not made.
     #[test]
+    #[ignore = "thorough"]
     fn money_is_neither_made_nor_lost(seed in 1u64.., which in 0usize..6) {
         let (protocol, name, value) = [
             ("redis", "persistence", "fsync-always"),

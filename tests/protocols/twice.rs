@@ -97,6 +97,7 @@ fn a_second_payment_is_paid_unless_it_is_the_same_or_the_first_is_closed() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_cures_of_a_second_payment_stand_a_click_at_any_moment_and_a_lost_message() {
     let laws = ["a_purchase_is_paid_once", "an_order_is_shipped_once", "a_status_never_goes_back"];
     let shop = |settings: &str| {
@@ -151,6 +152,7 @@ fn a_quick_job_runs_twice_if_clocks_differ_by_more_than_its_lock_is_held() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn only_a_key_for_the_tick_stands_every_fault_but_a_tick_may_run_never() {
     let job = |settings: &str, law: &str, bounds| {
         search(&format!("lock/scheduled\n{settings}"), &[law], bounds, false)

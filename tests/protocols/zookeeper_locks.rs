@@ -116,6 +116,7 @@ proptest! {
 
     /// With fencing the customer pays once, whatever else goes wrong; ZooKeeper may crash, too.
     #[test]
+    #[ignore = "thorough"]
     fn fencing_charges_once_whatever_happens(seed in 1u64.., which in 0usize..4) {
         let (protocol, name, value) = [
             ("zookeeper-ephemeral", "delete", "own"),

@@ -13,8 +13,8 @@ runs:
     - uses: actions/cache@v6
       with:
         path: ~/.cache/faultline
-        key: tools-${{ runner.os }}-${{ inputs.part }}-${{ hashFiles('.ci/versions', 'Cargo.lock', 'editor/package-lock.json') }}
-    - run: .ci/setup rust
+        key: tools-${{ runner.os }}-${{ inputs.part }}-${{ hashFiles('tools/versions', 'Cargo.lock', 'editor/package-lock.json') }}
+    - run: tools/setup rust
       shell: bash
     - uses: Swatinem/rust-cache@v2
       with:

@@ -353,6 +353,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "thorough"]
     fn fencing_prevents_every_double_charge() {
         assert_eq!(ends("double-charge"), [(0, 3), (0, 3), (0, 3), (0, 0)]);
     }

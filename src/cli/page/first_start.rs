@@ -1,6 +1,6 @@
 //! Builds the page at the first start of a program that has none inside, such as one from `cargo install`.
 //!
-//! The program carries its source, because cargo deletes its checkouts. The recipe is `.ci/preview`, as for `make serve`.
+//! The program carries its source, because cargo deletes its checkouts. The recipe is `tools/preview`, as for `make serve`.
 
 use std::fs::{self, File};
 use std::hash::Hash;
@@ -37,7 +37,7 @@ fn cached_or_built(source: &[SourceFile], cache: &Path) -> io::Result<PathBuf> {
     let _lock = lock(&home).map_err(unwritable)?;
     if !is_built() {
         eprintln!(
-            "Building the page in {}.\nThis happens once, needs the network, and takes about ten minutes on two cores.",
+            "Building the page in {}.\nThis happens once, and needs the network.",
             home.display()
         );
         unpack(source, &work).map_err(unwritable)?;
@@ -82,7 +82,7 @@ fn unpack(source: &[SourceFile], work: &Path) -> io::Result<()> {
 
 fn build(work: &Path) -> io::Result<()> {
     let status = Command::new("bash")
-        .args([".ci/preview", "build", "site"])
+        .args(["tools/preview", "build", "site"])
         .current_dir(work)
         .env("CARGO_TARGET_DIR", work.join("target"))
         .env_remove("RUSTFLAGS") // meant for native code

@@ -1,4 +1,4 @@
-//! The source that the program carries: everything that `.ci/preview` needs to build the page.
+//! The source that the program carries: everything that `tools/preview` needs to build the page.
 //!
 //! A build for debugging reads the folders from the checkout, so that an edit of a style sheet rebuilds nothing.
 
@@ -30,7 +30,7 @@ macro_rules! files {
 
 /// Lists the files by their paths.
 pub(super) fn all() -> Vec<SourceFile> {
-    let mut all = folders!(".ci/" "crates/" "editor/" "examples/" "src/" "static/").concat();
+    let mut all = folders!("crates/" "editor/" "examples/" "src/" "static/" "tools/").concat();
     all.extend(files!("Cargo.lock" "Cargo.toml" "Trunk.toml" "index.html" "rust-toolchain.toml"));
     all.sort();
     all

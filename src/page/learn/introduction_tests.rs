@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use faultline_tiers::sweep;
+
 use crate::engine::interference::{self, Interference};
 use crate::engine::link::End;
 use crate::engine::script::judge;
@@ -53,7 +55,7 @@ fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
 
 #[test]
 fn each_opens_at_its_first_part_and_ends_with_its_healthy_system_to_break() {
-    for lesson in introductions() {
+    for lesson in sweep(introductions()) {
         let mut page = State::new(Lang::En, true);
         page.act(Act::Follow(format!("learn/{}", lesson.id)));
         assert_eq!(place(&page).0, 1, "{}", lesson.id);

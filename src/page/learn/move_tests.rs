@@ -1,5 +1,7 @@
 //! The learner's own moves: a held fault, an order of statements, a fault that no task asks for, and the challenge.
 
+use faultline_tiers::sweep;
+
 use super::LearnMessage::{self, ShowBefore, TakeClosing};
 use super::your_turn::Grip;
 use crate::engine::Instruction;
@@ -178,7 +180,7 @@ fn the_last_screen_shows_the_run_before_the_cure_and_the_one_after() {
 #[test]
 fn every_closing_challenge_goes_to_the_playground_and_its_hints_tick_it_off() {
     let mut unsolved = Vec::new();
-    for lesson in LESSONS.iter().filter(|lesson| lesson.closing().is_some()) {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.closing().is_some())) {
         let last = lesson.part_name(lesson.script.task.parts.len());
         let mut learner = Learner::at(&format!("{}/{last}", lesson.id), true);
         learner.sends(TakeClosing);

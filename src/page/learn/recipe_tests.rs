@@ -1,5 +1,7 @@
 //! Recipes are lessons, also in sessions that were saved before they were.
 
+use faultline_tiers::sweep;
+
 use crate::engine::Instruction;
 use crate::kernel::{Action, NodeId, Span};
 use crate::lessons::{self, AS_PUBLISHED, LESSONS, Side};
@@ -21,7 +23,7 @@ fn place(page: &State) -> (String, usize) {
 #[test]
 fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
     assert_eq!(AS_PUBLISHED.len(), 8);
-    for recipe in AS_PUBLISHED.iter() {
+    for recipe in sweep(AS_PUBLISHED.iter()) {
         assert!(LESSONS.iter().all(|lesson| lesson.id != recipe.id));
         let mut page = fresh();
         page.act(Act::Recipe(recipe.id, false));

@@ -142,6 +142,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "thorough"]
     fn a_cell_plays_its_run_past_two_holders_and_stops_at_the_damage() {
         let mut state = State::new(Lang::En, false);
         act(&mut state, Act::Follow("learn/locks/table".into()));

@@ -1,3 +1,4 @@
+use faultline_tiers::by_tier;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -213,7 +214,7 @@ fn a_progress_file_among_lesson_files_is_not_taken_for_a_lesson() {
 #[test]
 fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
     let fresh = newcomer();
-    for seed in 0..60 {
+    for seed in 0..by_tier(6, 60) {
         let (mut rng, mut from, mut to) = (Pcg32::new(seed, 0), fresh.clone(), fresh.clone());
         for id in chapters::all().map(|listed| listed.id).chain(["unknown", "未知"]) {
             from.done.extend(rng.random_bool(0.3).then(|| id.to_owned()));

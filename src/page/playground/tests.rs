@@ -4,6 +4,8 @@ mod breaking;
 mod cluster;
 mod customers;
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::engine::cures;
 use crate::engine::partition::Partition;
@@ -122,7 +124,7 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
 
 #[test]
 fn each_thing_to_try_ticks_itself_off() {
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {
             let mut page = Page::of(&id(entry));
             assert!(!task.is_done(&page.run()));
@@ -140,7 +142,7 @@ fn a_workload_that_grows_leaves_the_past_as_it_was() {
         };
         (1..=last).map(step).collect::<Vec<_>>()
     };
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         let mut page = Page::of(&id(entry));
         page.0.act(Act::Step);
         page.0.act(Act::Step);

@@ -79,6 +79,7 @@ impl Visitor {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_pause_that_is_made_now_harms_later_and_the_clock_waits_while_a_run_is_watched() {
     let mut visitor = Visitor::at_end_of("the-lock-that-expired", false);
     visitor.enter_rush_hour();
@@ -106,6 +107,7 @@ fn a_pause_that_is_made_now_harms_later_and_the_clock_waits_while_a_run_is_watch
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_clicker_makes_each_lessons_damage_then_its_fix_and_returns_to_the_lesson() {
     for lesson in
         ["the-lock-that-expired", "double-spend", "did-the-charge-go-through", "in-doubt-for-ever"]
@@ -144,6 +146,7 @@ fn after_a_fault_that_harms_nobody_the_harmful_one_is_still_offered() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_worker_that_is_woken_before_its_lease_ends_harms_nobody() {
     let mut visitor = Visitor::at(LINK, false);
     visitor.wait(7.0);
@@ -208,4 +211,13 @@ proptest! {
             prop_assert_eq!(RushHour::read(&plan.text()), Ok(plan));
         }
     }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn released_links_harm_as_many_as_they_did() {
+    let lines = include_str!("../../../tests/data/released/9e5a4c9/links.tsv").lines();
+    let mut links = lines.filter_map(|line| line.split_once("\trush\t")?.1.split('\t').next());
+    let [lock, wallet] = [links.next(), links.next()].map(|link| Visitor::at(link.unwrap(), true));
+    assert_eq!([lock.harmed(0), lock.harmed(1), wallet.harmed(0)], [0, 20, 172]);
 }

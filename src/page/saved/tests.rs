@@ -1,5 +1,6 @@
 //! Saving and restoring a session.
 
+use faultline_tiers::by_tier;
 use proptest::prelude::*;
 
 use super::*;
@@ -275,7 +276,7 @@ fn a_run_that_breaks_the_page_takes_no_progress_with_it() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: by_tier(32, ProptestConfig::default().cases), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn no_session_panics(text in mutated(&save(&session()))) {

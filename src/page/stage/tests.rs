@@ -1,5 +1,7 @@
 //! Machines keep their places.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::engine::Instruction;
 use crate::kernel::{Action, NodeId};
@@ -27,7 +29,7 @@ fn cards(motion: &Motion) -> Vec<Rect> {
 
 #[test]
 fn machines_keep_their_places_through_every_lesson_and_its_cure() {
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         let mut run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, DESKTOP));
         let (names, first) = (motion.survey.names.clone(), cards(&motion));
@@ -43,7 +45,7 @@ fn machines_keep_their_places_through_every_lesson_and_its_cure() {
 
 #[test]
 fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         let run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, PHONE[0]));
         let [cover, question] = PHONE.map(|size| {

@@ -1,5 +1,7 @@
 //! "Your turn": each task can be solved on the stage, and any other gesture is played and judged.
 
+use faultline_tiers::sweep;
+
 use super::tests::{DESKTOP, PHONE, props};
 use super::*;
 use crate::engine::Instruction;
@@ -102,7 +104,7 @@ fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
 #[test]
 fn each_task_is_solved_through_the_menus_of_the_stage() {
     let (mut page, mut unsolved) = (State::new(Lang::En, true), Vec::new());
-    for id in chapters::all().map(|lesson| lesson.id) {
+    for id in sweep(chapters::all().map(|lesson| lesson.id)) {
         for task in tasks(id) {
             for size in [DESKTOP, PHONE[1]] {
                 page.open_part(id, task);

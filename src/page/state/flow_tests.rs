@@ -1,5 +1,7 @@
 //! The flow of time in Play, and the films of the first screen.
 
+use faultline_tiers::{by_tier, is_thorough};
+
 use super::*;
 use crate::engine::Script;
 use crate::kernel::{Action, TimerChange};
@@ -109,7 +111,9 @@ fn messages_that_are_under_way_together_travel_together_and_the_run_stays_the_sa
 #[test]
 fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
     let (mut seen, mut hasty) = (0, Vec::new());
-    for lesson in LESSONS.iter() {
+    for lesson in
+        LESSONS.iter().filter(|lesson| is_thorough() || lesson.id == "the-lock-that-expired")
+    {
         let mut page = at(&format!("learn/{}", lesson.id));
         page.open_part(lesson.id, 1);
         let (first, mut legs) = (position(&page), Vec::new());
@@ -146,7 +150,7 @@ fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
             hasty.extend((ms < 4_000).then(|| format!("{}, step {end}: {ms} ms", lesson.id)));
         }
     }
-    assert!(seen >= 10 && hasty.is_empty(), "of {seen}: {hasty:#?}");
+    assert!(seen >= by_tier(1, 10) && hasty.is_empty(), "of {seen}: {hasty:#?}");
 }
 
 /// The first film, a second into the long wait of its lease.

@@ -1,5 +1,6 @@
 //! Whatever somebody does at the page, in whatever order, nothing panics and nothing is lost.
 
+use faultline_tiers::{by_tier, sweep};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
@@ -33,11 +34,11 @@ fn reloaded(page: &State) -> State {
 
 #[test]
 fn after_every_lesson_every_protocol_opens_with_its_own_work() {
-    for (nth, lesson) in LESSONS.iter().enumerate() {
+    for (nth, lesson) in sweep(LESSONS.iter().enumerate()) {
         let mut page = State::new(Lang::En, true);
         page.done.push("the-herd".into());
         page.act(Act::OpenLesson(lesson.id));
-        for (other, entry) in catalog::all().enumerate() {
+        for (other, entry) in sweep(catalog::all().enumerate()) {
             let is_carried = lesson.is_in(entry.arena);
             page.act(Act::Protocol(playground::id(entry)));
             let script = scripts::whole(&page.run().look());
@@ -132,9 +133,9 @@ fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
 
 #[test]
 fn four_thousand_random_actions_lose_nothing() {
-    for seed in 0..4 {
+    for seed in 0..by_tier(1, 4) {
         let (mut rng, mut page) = (Pcg32::seed_from_u64(seed), State::new(Lang::En, true));
-        for taken in 1..=1_000 {
+        for taken in 1..=by_tier(200, 1_000) {
             let done = page.done.clone();
             if let Some(act) = whim(&mut rng, &page) {
                 page.act(act);

@@ -266,6 +266,7 @@ fn rehearsing_in_a_break_does_not_move_the_presentation() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part() {
     let mut ends = String::new();
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.source.contains("\nvary")) {

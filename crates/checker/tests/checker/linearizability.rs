@@ -16,6 +16,7 @@ use faultline_checker::linearizability::{
     History, Interrupted, Model, Operation, OperationId, Outcome, Refutation, Verdict, check,
     check_while,
 };
+use faultline_tiers::by_tier;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -131,10 +132,10 @@ where
     O::Input: Debug,
     O::Output: Debug,
 {
-    const ROUNDS: u64 = 3_000;
-    let good = (0..ROUNDS).filter(|&seed| agrees_on::<O, M>(model, &scribble(seed, ask))).count();
-    let rare = good.min(ROUNDS as usize - good);
-    assert!(rare > ROUNDS as usize / 20, "{good} of {ROUNDS} are linearizable");
+    let rounds: u64 = by_tier(300, 3_000);
+    let good = (0..rounds).filter(|&seed| agrees_on::<O, M>(model, &scribble(seed, ask))).count();
+    let rare = good.min(rounds as usize - good);
+    assert!(rare > rounds as usize / 20, "{good} of {rounds} are linearizable");
 }
 
 fn small(dice: &mut Pcg32) -> u64 {
@@ -239,6 +240,7 @@ fn works<O: Object, M>(
 }
 
 #[test]
+#[ignore = "thorough"]
 fn objects_that_work_are_linearizable_until_they_make_a_mistake() {
     let never_written = |input: &_, _: &_| (*input == RegisterInput::Read).then_some(Some(9_999));
     works::<Cell, _>(&Register::default(), read_or_write, never_written);

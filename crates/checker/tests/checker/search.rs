@@ -7,6 +7,7 @@ use faultline_checker::checker::{
     Bounds, Checker, Counterexample, Expectation, Model, Outcome, Path, Property, Report, Strategy,
     Verdict, Why,
 };
+use faultline_tiers::by_tier;
 
 const BREADTH_FIRST: Strategy = Strategy::BreadthFirst { symmetry: false };
 const DEPTH_FIRST: Strategy = Strategy::DepthFirst { symmetry: false };
@@ -21,7 +22,7 @@ const TWO_PHASE: [(u64, u64); 5] =
 
 #[test]
 fn two_phase_commit_has_as_many_states_as_tlc_counts() {
-    for (managers, expected) in (3..).zip(TWO_PHASE) {
+    for (managers, expected) in (3..).zip(TWO_PHASE).take(by_tier(3, TWO_PHASE.len())) {
         let report = Checker::new(TwoPhase::new(managers)).run();
         assert_eq!(counts(&report), expected, "{managers} managers");
         assert!(report.holds());
@@ -32,6 +33,7 @@ fn two_phase_commit_has_as_many_states_as_tlc_counts() {
 
 /// A large model, on all threads.
 #[test]
+#[ignore = "thorough"]
 fn two_phase_commit_has_as_many_states_as_tlc_counts_with_eight_managers() {
     let report = Checker::new(TwoPhase::new(8)).run();
     assert_eq!(counts(&report), (1_745_408, 18_507_778));
@@ -159,6 +161,7 @@ fn the_way_to_a_broken_claim_is_a_run_and_a_shortest_one() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_number_of_threads_and_of_slices_changes_nothing() {
     for seed in 0..4 {
         let (maze, _) = maze(seed);

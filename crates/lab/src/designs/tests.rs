@@ -1,4 +1,4 @@
-//! After a change, read the new `golden.txt` cell by cell: `UPDATE_GOLDEN=1 cargo test --lib designs` writes it.
+//! After a change, read the new `golden.txt` cell by cell: `UPDATE_GOLDEN=1 make exhaustive ONLY=designs` writes it.
 
 use std::sync::LazyLock;
 
@@ -28,6 +28,7 @@ fn cells() -> Vec<(&'static Table, &'static Design, &'static Fault, &'static Cel
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_tables_are_as_they_were_last_read() {
     let mut text = String::new();
     for (table, design, fault, cell) in cells() {
@@ -47,6 +48,7 @@ fn the_tables_are_as_they_were_last_read() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn each_cell_opens_a_run_that_has_its_fault_and_ends_as_the_cell_says() {
     for (table, design, fault, cell) in cells() {
         let script = words::script(table, design, fault, cell);
@@ -61,6 +63,7 @@ fn each_cell_opens_a_run_that_has_its_fault_and_ends_as_the_cell_says() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn playing_on_neither_spoils_a_tick_nor_ends_a_blockage() {
     for (table, _, _, cell) in cells() {
         let mut run = cell.script.play().timeline;
@@ -73,6 +76,7 @@ fn playing_on_neither_spoils_a_tick_nor_ends_a_blockage() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_tick_that_rests_on_an_assumption_has_a_star_and_a_footnote() {
     let queues = FILLED.iter().find(|job| job.table.chapter == "queues").unwrap();
     let sheet = queues.sheet(Lang::En, &Working::default());
@@ -85,6 +89,7 @@ fn a_tick_that_rests_on_an_assumption_has_a_star_and_a_footnote() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_cell_that_says_charged_twice_stops_at_the_second_charge() {
     let is_twice = |cell: &Cell| cell.harm == Harm::Damage && cell.payment.times() == 2;
     for (.., cell) in cells().into_iter().filter(|(table, ..)| table.chapter == "locks") {

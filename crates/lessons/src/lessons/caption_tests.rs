@@ -1,5 +1,7 @@
 //! The captions of the lessons' runs are one short sentence, cause first. `--nocapture` prints them, to be read.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::words::narrate::{caption, has_balances, phrase};
 
@@ -51,7 +53,7 @@ fn a_blocked_run_says_what_is_the_matter() {
 
 #[test]
 fn no_cover_says_that_nothing_happens() {
-    for lesson in LESSONS.iter().filter(|lesson| lesson.has_cover()) {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.has_cover())) {
         let mut lecture = lecture(lesson.id);
         lecture.turn_to(0);
         lecture.arrive();
@@ -64,7 +66,7 @@ fn no_cover_says_that_nothing_happens() {
 #[test]
 fn every_step_has_one_short_sentence_without_wire_text() {
     let (mut flawed, mut lengths) = (Vec::new(), Vec::new());
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         for script in std::iter::once(&lesson.script).chain(&lesson.later_runs()) {
             let mut run = script.play().timeline;
             for step in 1..=run.len().min(70) {

@@ -3,6 +3,8 @@
 mod core_path;
 mod wording;
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::engine::script::Part;
 use crate::engine::{By, Instruction, Until};
@@ -10,7 +12,7 @@ use crate::kernel::{Action, Fingerprint, NodeId, Span};
 use crate::words::text::Said;
 
 fn lectures() -> impl Iterator<Item = LessonState> {
-    with_recipes().map(|lesson| match LessonState::new(Arc::clone(lesson)) {
+    sweep(with_recipes()).map(|lesson| match LessonState::new(Arc::clone(lesson)) {
         Ok(lecture) => lecture,
         Err(halt) => panic!("{}: {halt:?}", lesson.id),
     })
@@ -137,7 +139,7 @@ fn the_herd_says_what_it_costs() {
 
 #[test]
 fn each_question_has_its_truth_among_its_choices_and_is_answered_at_the_next_page() {
-    for lesson in LESSONS.iter() {
+    for lesson in sweep(LESSONS.iter()) {
         let mut asked = 0;
         let choices = |lecture: &LessonState| lecture.question(Lang::En).map(|asked| asked.choices);
         for wanted in 0..9 {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use faultline_tiers::sweep;
+
 use super::rehearsal::Rehearsal;
 use super::*;
 use crate::engine::{By, Instruction, Timeline};
@@ -126,7 +128,7 @@ fn unfounded(text: &str, shown: &Shown) -> Vec<String> {
 #[test]
 fn every_time_and_amount_is_in_the_run() {
     let mut unfounded_in = Vec::new();
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         let parts = &lesson.script.task.parts;
         let mut shown = |at: usize| {

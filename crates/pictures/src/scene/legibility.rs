@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use faultline_tiers::sweep;
+
 use super::labels::{Face, LINE, Label, TEXT, width};
 use super::*;
 use crate::engine::Script;
@@ -79,7 +81,7 @@ pub(super) fn clash(scene: &Scene) -> Option<String> {
 #[test]
 fn no_two_labels_touch_in_any_part() {
     let mut failures = Vec::new();
-    for lesson in lessons::with_recipes() {
+    for lesson in sweep(lessons::with_recipes()) {
         let mut state = open(lesson.id, |_| 0);
         for number in 0..=state.count() {
             state.turn_to(number);

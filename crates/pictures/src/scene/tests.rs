@@ -1,5 +1,7 @@
 //! The layout of runs with every kind of fault.
 
+use faultline_tiers::sweep;
+
 use super::labels::Rect;
 use super::*;
 use crate::catalog::{self, Setup};
@@ -254,7 +256,7 @@ fn no_label_is_cut_off_at_an_edge() {
 #[test]
 fn every_story_can_be_read() {
     let viewport = Viewport { width: 1040.0, height: 628.0, lang: Lang::En, fit: true };
-    for script in scripts::BUILT_IN {
+    for script in sweep(scripts::BUILT_IN) {
         let timeline = Script::parse(script.text).unwrap().play().timeline;
         let scene = Scene::of(&timeline, &viewport);
         let marks = scene.marks.iter().map(|mark| &mark.label);

@@ -2,6 +2,8 @@
 //!
 //! A step is drawn with the messages that led to it, and a label sits on its own arrow or is left out.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::catalog::{self, Setup};
 use crate::engine::why::why;
@@ -20,7 +22,7 @@ const PLACES: [Viewport; 3] = [
 /// Checks every script in every place: at its end, and at each stop with the steps since the last in focus.
 fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
     let mut failures = Vec::new();
-    for script in BUILT_IN {
+    for script in sweep(BUILT_IN) {
         let played = Script::parse(script.text).unwrap().play();
         let mut timeline = played.timeline;
         let parts = played.stops.windows(2).map(|pair| (pair[1], Some(pair[0] + 1..pair[1] + 1)));
@@ -87,7 +89,7 @@ fn a_part_shows_its_news_and_every_kind_of_its_events() {
 
 #[test]
 fn what_why_names_is_drawn() {
-    for script in BUILT_IN {
+    for script in sweep(BUILT_IN) {
         let mut timeline = Script::parse(script.text).unwrap().play().timeline;
         let Some((law, step)) = timeline.index().breaks().first().copied() else { continue };
         timeline.seek(step as usize);
@@ -135,7 +137,7 @@ fn a_label_touches_its_own_arrow_and_no_other() {
 #[test]
 fn a_strip_names_the_damage_and_every_kind_of_fault() {
     let mut nameless = Vec::new();
-    for script in BUILT_IN {
+    for script in sweep(BUILT_IN) {
         let timeline = Script::parse(script.text).unwrap().play().timeline;
         for (width, lang) in [(390.0, Lang::En), (390.0, Lang::Zh), (1014.0, Lang::En)] {
             let scene = Scene::of(&timeline, &Viewport { width, height: 52.0, lang, fit: true });
@@ -183,7 +185,7 @@ fn undisturbed(entry: &'static catalog::Entry) -> Timeline {
 #[test]
 fn correct_work_is_never_red() {
     let mut red = Vec::new();
-    for entry in catalog::all().filter(|entry| !entry.knobs.run_programs()) {
+    for entry in sweep(catalog::all().filter(|entry| !entry.knobs.run_programs())) {
         let timeline = undisturbed(entry);
         // Some protocols are wrong without any fault.
         if timeline.index().breaks().is_empty() {

@@ -6,6 +6,8 @@ mod logs;
 mod queue_cards;
 mod wallet_cards;
 
+use faultline_tiers::sweep;
+
 use super::pen::{DANGER, WRONG};
 use super::*;
 use crate::engine::Timeline;
@@ -230,7 +232,7 @@ fn an_unsynced_write_is_marked_until_the_crash_takes_it() {
 
 #[test]
 fn cards_keep_their_places_and_every_message_is_in_sight() {
-    for script in BUILT_IN {
+    for script in sweep(BUILT_IN) {
         let mut show = Show::of(script.text, Lang::En, DESKTOP);
         let moments = show.moments();
         assert!(Layout::of(&show.survey.cast, DESKTOP) == show.layout, "{}: cards move", script.id);
@@ -266,7 +268,7 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
 #[test]
 fn no_text_in_a_lessons_memories_and_disks_is_cut() {
     let mut cut = std::collections::BTreeSet::new();
-    for lesson in crate::lessons::LESSONS.iter() {
+    for lesson in sweep(crate::lessons::LESSONS.iter()) {
         for (lang, room) in Lang::ALL.into_iter().flat_map(|lang| [(lang, DESKTOP), (lang, PHONE)])
         {
             let mut show = Show::of(&lesson.source, lang, room);
@@ -293,7 +295,9 @@ fn no_text_in_a_lessons_memories_and_disks_is_cut() {
 #[test]
 fn correct_work_is_never_red() {
     let mut red = Vec::new();
-    for entry in crate::protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten() {
+    for entry in
+        sweep(crate::protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten())
+    {
         let run = format!("run {}/{}\n", entry.arena.id, entry.id);
         let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;
         let mut show = Show::of(&format!("{run}at 0s {request}\nplay 10s"), Lang::En, DESKTOP);

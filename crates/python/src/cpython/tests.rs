@@ -73,7 +73,7 @@ impl Worker {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn calls_carry_lines_variables_and_output() {
     let mut worker = Worker::new(
         "import bank
@@ -111,7 +111,7 @@ if __name__ == '__main__':
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn what_differs_between_workers_is_asked_for() {
     let mut worker = Worker::new(
         "import bank, datetime, os, random, socket
@@ -131,7 +131,7 @@ def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn a_renewing_thread_keeps_its_timer() {
     let mut worker = Worker::new(
         "import bank, threading
@@ -157,7 +157,7 @@ def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn branches_of_a_long_history_do_not_disturb_each_other() {
     let mut worker = Worker::new(
         "import asyncio, bank
@@ -186,7 +186,7 @@ async def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn what_is_not_simulated_is_a_gap_that_cannot_be_caught() {
     let cases = [
         ("import psycopg2", "psycopg2 is not simulated"),
@@ -219,7 +219,7 @@ fn what_is_not_simulated_is_a_gap_that_cannot_be_caught() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn a_history_has_a_limit() {
     let mut worker =
         Worker::new("import bank\ndef pay(order):\n  while not bank.is_paid(order): pass");
@@ -233,7 +233,7 @@ fn a_history_has_a_limit() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn a_program_that_does_not_repeat_itself_is_a_gap() {
     let mut worker = Worker::new(
         "import bank, posix\ndef pay(order):\n  bank.charge(order, key=posix.getpid())",
@@ -247,7 +247,7 @@ fn a_program_that_does_not_repeat_itself_is_a_gap() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn what_cannot_start_says_why() {
     let error = CPython::start(Path::new("/nonexistent/python"), None, "", 0).err().unwrap();
     assert!(error.starts_with("there is no '/nonexistent/python'"), "{error}");
@@ -261,7 +261,7 @@ fn what_cannot_start_says_why() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn redis_py_repeats_commands_and_keeps_its_channel_to_watch() {
     let text = "import redis, redis.backoff, redis.retry
 r = redis.Redis(db=1, socket_timeout=3, retry=redis.retry.Retry(redis.backoff.FullJitterBackoff(), 2))
@@ -291,7 +291,7 @@ def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn a_lock_reads_the_clock_only_for_its_blocking_timeout() {
     let text = "import redis
 def pay(order):
@@ -307,7 +307,7 @@ def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn requests_and_stripe_retry_as_they_do() {
     let text = "import requests, stripe
 def pay(order):
@@ -334,7 +334,7 @@ def pay(order):
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn asyncio_keeps_a_deadline_over_several_requests() {
     let text = "import asyncio, httpx, redis.asyncio
 async def charge():

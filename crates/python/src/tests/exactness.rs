@@ -165,7 +165,7 @@ fn read(file: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn common_python_runs_as_in_cpython() {
     let gaps = compare(&read(include_str!("exact.txt")));
     assert!(gaps.is_empty(), "{}", gaps.join("\n"));
@@ -183,7 +183,7 @@ fn the_rest_is_a_gap_that_nothing_catches() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn generated_expressions_give_the_same_or_a_gap() {
     let mut generator = Generator { random: Pcg64::seed_from_u64(52) };
     let snippets: Vec<String> = (0..GENERATED).flat_map(|_| generator.snippets()).collect();
@@ -193,7 +193,7 @@ fn generated_expressions_give_the_same_or_a_gap() {
 }
 
 #[test]
-#[ignore = "needs Python: make test-all"]
+#[ignore = "thorough: needs Python"]
 fn an_attribute_is_missing_only_if_cpython_has_none() {
     let values = [
         "None",

@@ -30,6 +30,7 @@ fn replies_that_repeat_take_few_runs() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn guesses_change_no_result() {
     for text in [
         COUNTS,

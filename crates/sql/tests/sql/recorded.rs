@@ -6,6 +6,7 @@ use faultline_sql::{
     Abort, Answer, Datum, Engine, Level, Recipe, Server, Session, Sql, read, read_setup,
     read_statement,
 };
+use faultline_tiers::by_tier;
 use serde_json::{Value, json};
 
 use super::search::verdict;
@@ -98,7 +99,7 @@ fn recorded_runs_replay_alike() {
     let traces = gunzip(&file("tests/data/sql/traces.jsonl.gz"));
     assert_eq!(traces.lines().count(), 2736);
     let mut known: HashMap<_, (Recipe, Server, HashMap<String, Sql>)> = HashMap::new();
-    for line in traces.lines() {
+    for line in traces.lines().step_by(by_tier(23, 1)) {
         let trace: Trace = serde_json::from_str(line).unwrap();
         let key = (trace.setup.join(";"), engine(&trace.engine), level(&trace.level));
         let (recipe, start, statements) =

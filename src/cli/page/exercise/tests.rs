@@ -96,6 +96,7 @@ fn a_false_oversized_or_malformed_solution_is_refused_and_changes_no_count() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_fix_counts_once_if_the_search_cannot_break_it_and_only_in_its_own_class() {
     let fix = "review-balance/fix";
     let class = Classroom::with(fix);
@@ -115,6 +116,7 @@ fn a_fix_counts_once_if_the_search_cannot_break_it_and_only_in_its_own_class() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn two_hundred_hand_in_at_once_among_false_solutions_and_none_is_lost() {
     let (class, good) = (&Classroom::with(BREAK), hinted("review-locks"));
     let bad = good.replace("drop", "duplicate");

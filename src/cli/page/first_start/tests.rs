@@ -11,7 +11,8 @@ impl Cache {
     /// Returns the index.html of a source that has only a recipe.
     fn page(&self, recipe: &str) -> io::Result<String> {
         let recipe = format!("mkdir -p site; exec >site/index.html; {recipe}");
-        let site = cached_or_built(&[(".ci/preview".into(), recipe.into_bytes().into())], &self.0)?;
+        let site =
+            cached_or_built(&[("tools/preview".into(), recipe.into_bytes().into())], &self.0)?;
         fs::read_to_string(site.join("index.html"))
     }
 }

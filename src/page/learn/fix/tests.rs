@@ -1,5 +1,7 @@
 use std::cell::Cell;
 
+use faultline_tiers::sweep;
+
 use super::FixMessage::{self, Attack, Bring, Choose, Stop, Write};
 use crate::engine::Instruction;
 use crate::engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
@@ -83,7 +85,7 @@ impl State {
 
 #[test]
 fn fix_it_lies_between_the_damage_and_the_cure_in_both_directions() {
-    for lesson in LESSONS.iter().filter(|lesson| lesson.fix_it().is_some()) {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.fix_it().is_some())) {
         let address = format!("learn/{}/fix", lesson.id);
         let mut page = at(&address);
         assert!(page.run().lecture().unwrap().question(Lang::En).is_none(), "{address}");

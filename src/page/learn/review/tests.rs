@@ -1,3 +1,5 @@
+use faultline_tiers::{by_tier, sweep};
+
 use super::ReviewMessage::{self, GoToMoment, Hint, Mark, Restart};
 use crate::catalog::Setup;
 use crate::engine::explore::{Bounds, Fault, Outcome, Question, at_the_start, explore, for_good};
@@ -67,7 +69,7 @@ impl Learner {
 
 #[test]
 fn every_review_is_won_by_its_line_its_hints_and_a_fix_that_holds() {
-    for review in reviews() {
+    for review in reviews().take(by_tier(1, usize::MAX)) {
         let mut learner = Learner::at(review.id);
         learner.sends(Mark(learner.sees(|shown| shown.listings.to_blame(review.id)).unwrap()));
         learner.acts([NEXT]);
@@ -106,7 +108,7 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
         "one-click-too-many",
         "the-job-that-ran-twice",
     ];
-    for lesson in lessons::LESSONS.iter() {
+    for lesson in sweep(lessons::LESSONS.iter()) {
         let Some(fix_it) = lesson.fix_it() else { continue };
         let told = lesson.script.play().timeline;
         let task = BreakIt::new(&told, fix_it.goal.law);
@@ -183,6 +185,7 @@ fn rule_at_event(script: &str) -> Option<&str> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_hints_are_those_of_the_run_that_a_fresh_search_finds() {
     for review in reviews() {
         let (found, learner) = (script_found(review), Learner::at(review.id));
@@ -203,7 +206,7 @@ fn no_lesson_and_none_of_its_fixes_shows_the_code_of_a_review() {
         lines.map(|line| line.code.replace(char::is_numeric, "")).collect()
     };
     let unseen: Vec<_> = reviews().map(|review| code(&review.script.setup)).collect();
-    for lesson in lessons::LESSONS.iter() {
+    for lesson in sweep(lessons::LESSONS.iter()) {
         let mut shown = vec![lesson.script.setup.clone()];
         shown.extend(lesson.later_runs().into_iter().map(|run| run.setup));
         let fixes = lesson.fix_it().into_iter().flat_map(|fix_it| fix_it.fixes);

@@ -1,5 +1,7 @@
 //! "Break it yourself": the lesson's system, its tasks, and no waiting for nothing.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::lessons::with_cures;
 use crate::page::message::Message;
@@ -43,7 +45,7 @@ fn the_first_task_after_any_cover_does_the_damage_of_its_lesson() {
         page.do_task(0);
         end(&page.run()) != end(&lesson.script.play().timeline)
     };
-    let others: Vec<_> = with_cures().filter(differs).map(|lesson| lesson.id).collect();
+    let others: Vec<_> = sweep(with_cures()).filter(differs).map(|lesson| lesson.id).collect();
     assert_eq!(others, [""; 0]);
 }
 
@@ -135,7 +137,7 @@ fn a_task_that_begins_again_can_be_undone() {
 
 #[test]
 fn to_the_end_stops_when_only_heartbeats_are_left() {
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         let mut page = Page::of(&id(entry));
         page.0.act(Act::ToEnd);
         page.0.act(Act::ToEnd);

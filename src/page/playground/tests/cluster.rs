@@ -184,6 +184,7 @@ fn a_fault_in_the_past_makes_a_branch_that_goes_on_and_live_returns_to_the_last_
 }
 
 #[test]
+#[ignore = "thorough"]
 fn steady_deposits_stop_at_their_limit_and_their_script_plays_the_same_run() {
     for id in ["raft", "multi-paxos"] {
         let mut page = Page::live(id, 3);

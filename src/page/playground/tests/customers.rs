@@ -1,5 +1,7 @@
 //! The customers' buttons: their order, their limits, and why they are disabled.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::engine::Script;
 use crate::page::run::Run;
@@ -89,7 +91,7 @@ fn a_disabled_button_says_why() {
 
 #[test]
 fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
-    for lesson in crate::lessons::LESSONS.iter() {
+    for lesson in sweep(crate::lessons::LESSONS.iter()) {
         let setup = &lesson.script.setup;
         for (nth, button) in Button::all(setup).iter().enumerate() {
             let mut page = Page::of("lock/redis");

@@ -1,3 +1,5 @@
+use faultline_tiers::by_tier;
+
 use crate::lessons::plan::{Plan, Slide};
 use crate::page::notice::Notice;
 use crate::page::saved::{restore, save};
@@ -34,7 +36,7 @@ fn screen(page: &State) -> String {
 }
 
 fn walk_there_and_back(class: Option<Class>) {
-    for (_, plan) in built_in() {
+    for (_, plan) in built_in().take(by_tier(1, usize::MAX)) {
         let mut page = State { class: class.clone(), ..presenting(plan) };
         let mut seen = Vec::new();
         while page.notice != Some(Notice::LastLesson) {

@@ -80,6 +80,7 @@ mod tests {
 
     /// Long before the second charge.
     #[test]
+    #[ignore = "thorough"]
     fn the_pause_decides_that_alice_pays_twice() {
         let script = include_str!("../../expired-lock.script");
         let lost = lost(script).unwrap();

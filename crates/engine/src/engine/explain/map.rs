@@ -37,6 +37,7 @@ mod tests {
     use crate::engine::Script;
 
     #[test]
+    #[ignore = "thorough"]
     fn a_pause_does_harm_only_if_it_outlasts_the_lease() {
         let text = include_str!("../../expired-lock.script");
         let run = Script::parse(text).unwrap().play().timeline;

@@ -160,6 +160,7 @@ fn database(world: &World, bank: NodeId) -> &Database {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_commit_protocol_takes_only_steps_that_tcommit_allows() {
     for (protocol, settings, bounds, refines) in CASES {
         let entry = catalog::find("commit", protocol).expect("it is in the catalog");

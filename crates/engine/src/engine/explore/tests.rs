@@ -42,6 +42,7 @@ fn worlds() -> impl Iterator<Item = World> {
 
 /// Independent turns lead to the same state in either order, and neither prevents the other.
 #[test]
+#[ignore = "thorough"]
 fn independent_turns_commute() {
     let mut pairs = 0;
     for world in worlds() {
@@ -96,6 +97,7 @@ fn no_time_goes_by_without_time() {
 
 /// Sleep sets skip orders of turns, but no state.
 #[test]
+#[ignore = "thorough"]
 fn sleep_sets_see_the_same_moments() {
     for world in worlds() {
         let bounds = Bounds::asynchronous(2).with(Fault::Crash, 1).with(Fault::Drop, 1);

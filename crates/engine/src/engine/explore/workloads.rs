@@ -92,6 +92,8 @@ impl Bounds {
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
+    use faultline_tiers::sweep;
+
     use super::*;
     use crate::catalog;
     use crate::engine::explore::{Outcome, SearchPlan, explore};
@@ -107,7 +109,7 @@ mod tests {
     #[test]
     fn a_listed_mistake_is_never_called_safe() {
         let mut missed = Vec::new();
-        for entry in catalog::all() {
+        for entry in sweep(catalog::all()) {
             let switches = entry.knobs.switches.iter();
             let values = switches.flat_map(|it| it.values.iter().map(|value| (it.name, value)));
             for (switch, value) in values.filter(|(_, value)| value.is_mistake) {
@@ -137,7 +139,9 @@ mod tests {
         let workloads = catalog::all().flat_map(|entry| {
             entry.descriptor().workloads.iter().map(move |workload| (entry, workload))
         });
-        for (entry, workload) in workloads.filter(|(_, workload)| !workload.mistake.is_empty()) {
+        for (entry, workload) in
+            sweep(workloads.filter(|(_, workload)| !workload.mistake.is_empty()))
+        {
             let (switch, value) = workload.mistake.split_once(' ').expect("a switch and its value");
             let values =
                 entry.knobs.switches.iter().find(|it| it.name == switch).expect("it exists").values;

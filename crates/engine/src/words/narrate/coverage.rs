@@ -1,5 +1,7 @@
 //! Nothing that a protocol, a script or a link can show is left without words in either language.
 
+use faultline_tiers::sweep;
+
 use super::tests::{both, is_chinese, names, through_every_fault};
 use super::*;
 use crate::catalog::{self, Setup};
@@ -18,7 +20,7 @@ use crate::words::Lang;
 fn setups() -> Vec<Setup> {
     let mut setups = Vec::new();
     // A program's own code and variables are the same in every language.
-    for entry in catalog::all().filter(|entry| !entry.knobs.run_programs()) {
+    for entry in sweep(catalog::all().filter(|entry| !entry.knobs.run_programs())) {
         setups.push(Setup::of(entry));
         for switch in entry.knobs.switches {
             for value in switch.values {

@@ -1,5 +1,7 @@
 //! Every knob, law, verb, refusal and protocol has words in every language, and Chinese is Chinese.
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
@@ -273,7 +275,7 @@ pub(super) fn through_every_fault(setup: Setup) -> Timeline {
 
 #[test]
 fn every_step_has_a_sentence() {
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         let (en, zh) = (sentences(Lang::En, entry), sentences(Lang::Zh, entry));
         assert!(en.len() > 10, "{en:#?}");
         for (en, zh) in en.iter().zip(&zh) {
@@ -287,7 +289,7 @@ fn every_step_has_a_sentence() {
 /// Nothing is said of a message but what its own definition says.
 #[test]
 fn a_message_is_told_in_its_own_words() {
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         let mut timeline = through_every_fault(Setup::of(entry));
         let names = timeline.world().names();
         for step in 1..=timeline.len() {

@@ -3,6 +3,8 @@
 mod programs;
 mod traps;
 
+use faultline_tiers::sweep;
+
 use super::chapters::CHAPTERS;
 use crate::engine::Script;
 use crate::engine::explore::Mistake;
@@ -63,7 +65,7 @@ fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> b
 #[test]
 fn every_fix_gets_the_answer_that_its_lesson_expects_and_ends_on_a_picture_of_it() {
     let mut wrong = Vec::new();
-    for (id, (script, fix_it)) in all() {
+    for (id, (script, fix_it)) in sweep(all()) {
         for fix in &fix_it.fixes {
             let ruling = Trial::of_offered(&script, &fix_it, fix, false).finish();
             let mut note = |what: &str| wrong.push(format!("{id} {}: {what}", fix.name));
@@ -87,7 +89,7 @@ fn every_fix_gets_the_answer_that_its_lesson_expects_and_ends_on_a_picture_of_it
 #[test]
 fn to_change_nothing_misses_the_goal_on_the_same_run_and_in_the_search() {
     let mut wrong = Vec::new();
-    for (id, (script, fix_it)) in all() {
+    for (id, (script, fix_it)) in sweep(all()) {
         let run = Trial::new(&script, &fix_it, &script.setup, false);
         let search = Trial::unjudged(&script, &fix_it, &script.setup, false);
         for (ruling, grade) in [(run.finish(), Grade::Fails), (search.finish(), Grade::Broken)] {

@@ -39,6 +39,7 @@ fn sql(old: &str, new: &str) -> Ruling {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn checking_the_lock_again_is_broken_and_a_key_holds() {
     let checks_again = "if bank.is_paid(order): return True
     if client.get('lock') != me: return False

@@ -124,6 +124,7 @@ fn an_expiry_does_not_tie_with_leases() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_harder_attack_fells_fencing_in_redis_and_the_key_stands() {
     let harder = |change| trial(LOCK, PAYS_ONCE, &[change], true).finish();
     assert_says(&harder("set fencing on"), &["order charged twice", "to worker-a; crash redis"]);

@@ -61,6 +61,8 @@ impl LessonState {
 
 #[cfg(test)]
 mod tests {
+    use faultline_tiers::sweep;
+
     use super::*;
     use crate::lessons::{with_cures, with_recipes};
     use crate::listings::Listings;
@@ -74,7 +76,7 @@ mod tests {
     #[test]
     fn every_lesson_with_damage_shows_the_line_to_blame_and_the_whole_timeline() {
         let mut lacking = Vec::new();
-        for lesson in with_cures() {
+        for lesson in sweep(with_cures()) {
             let mut lecture = LessonState::new(lesson.clone()).unwrap();
             let has_culprit = Listings::of(&lesson.script.setup).to_blame(lesson.id).is_some();
             let (mut blames, mut has_timeline) = (false, false);

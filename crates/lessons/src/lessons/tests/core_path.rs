@@ -1,5 +1,7 @@
 //! The core lessons: short, in the learner's hands, fair, and with an end.
 
+use faultline_tiers::sweep;
+
 use super::super::*;
 use crate::engine::script::{Show, TryKind};
 
@@ -79,7 +81,7 @@ fn each_ends_with_the_code_of_its_rule() {
 
 #[test]
 fn each_and_every_introduction_has_a_closing_challenge_that_can_be_won() {
-    for lesson in core().chain(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
+    for lesson in sweep(core().chain(LESSONS.iter().filter(|lesson| lesson.is_introduction()))) {
         let Closing { text, law, solution } = lesson.closing().expect(lesson.id);
         let played = solution.play();
         assert!(

@@ -1,5 +1,7 @@
 //! The lessons' prose: each part has a sentence of its own, code is marked, and nothing explains the screen.
 
+use faultline_tiers::sweep;
+
 use super::super::*;
 use crate::text::Said;
 
@@ -55,7 +57,7 @@ fn no_story_explains_the_screen() {
 
 #[test]
 fn the_line_before_a_later_run_names_no_setting() {
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         let mut lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         while lecture.turn_to(lecture.number() + 1) {
             let change = lecture.change(Lang::En).unwrap_or_default();

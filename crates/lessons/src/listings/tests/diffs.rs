@@ -1,5 +1,7 @@
 //! The diffs of fixes.
 
+use faultline_tiers::sweep;
+
 use crate::catalog::{self, Setup};
 use crate::engine::Script;
 use crate::listings::diff;
@@ -27,7 +29,7 @@ fn an_inserted_line_is_shown_with_its_neighbours() {
 
 #[test]
 fn any_other_protocol_is_named_and_only_sql_takes_more_than_ten_rows() {
-    for old in catalog::all() {
+    for old in sweep(catalog::all()) {
         for new in catalog::all().filter(|new| new.arena == old.arena) {
             let diff = diff(&Setup::of(old), &Setup::of(new));
             let rows: usize = diff.roles.iter().map(|role| role.rows.len()).sum();

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::{env, fs};
 
+use faultline_tiers::is_thorough;
+
 use super::{FILES, runs};
 use crate::catalog::{self, Entry, Setup};
 use crate::engine::{Script, Timeline};
@@ -182,13 +184,17 @@ fn printed(listings: &Listings) -> String {
     listings.settings.iter().map(ToString::to_string).chain(lines).collect::<Vec<_>>().join("\n")
 }
 
-/// Audits an arena. `LISTINGS=redis,redlock` chooses protocols, and writes their traces to `target/listings/`.
+/// Audits an arena, or its first protocol in the quick tier.
+///
+/// `LISTINGS=redis,redlock` chooses protocols, and writes their traces to `target/listings/`.
 fn audit(arena: &str) {
     let chosen = env::var("LISTINGS").ok();
     let is_chosen =
         |id: &str| chosen.as_ref().is_none_or(|ids| ids.split(',').any(|one| one == id));
     let (mut audit, scripts) = (Audit::default(), runs::scripts());
-    for entry in catalog::all().filter(|entry| entry.arena.id == arena && is_chosen(entry.id)) {
+    let entries = catalog::all().filter(|entry| entry.arena.id == arena && is_chosen(entry.id));
+    let is_whole = is_thorough() || chosen.is_some();
+    for entry in entries.take(if is_whole { usize::MAX } else { 1 }) {
         let scripts = scripts.iter().filter(|(_, script)| {
             (script.setup.entry.arena.id, script.setup.entry.id) == (arena, entry.id)
         });
@@ -207,13 +213,15 @@ fn audit(arena: &str) {
                 .for_each(|(name, run)| audit.run(&FILES, name, run));
         }
         if chosen.is_some() {
-            fs::create_dir_all("target/listings").unwrap();
-            fs::write(format!("target/listings/{}.txt", entry.id), &audit.trace).unwrap();
+            let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/listings");
+            fs::create_dir_all(folder).unwrap();
+            fs::write(format!("{folder}/{}.txt", entry.id), &audit.trace).unwrap();
         }
         audit.badges.clear();
         audit.trace.clear();
     }
-    let idle = audit.declared.iter().filter(|(_, has_happened)| !**has_happened);
+    // Protocols share files, so only all of them together reach every line.
+    let idle = audit.declared.iter().filter(|(_, has_happened)| is_whole && !**has_happened);
     let idle =
         idle.map(|(((file, line), value), _)| format!("{file}:{line}: no run marks this {value}"));
     let untruths = audit.untruths.iter().map(|(untruth, place)| format!("{untruth} ({place})"));

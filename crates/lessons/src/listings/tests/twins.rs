@@ -1,5 +1,7 @@
 //! A twin behaves as its protocol does.
 
+use faultline_tiers::sweep;
+
 use super::{FILES, runs};
 use crate::catalog::{self, Setup};
 use crate::engine::explore::{Bounds, Outcome, Question, Team, at_the_start, explore};
@@ -50,6 +52,7 @@ fn comparable_laws(setup: &Setup) -> Vec<Law> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_search_judges_the_lock_of_every_script_and_cure_like_its_twin() {
     let (mut seen, mut different) = (Vec::new(), Vec::new());
     for (name, script) in runs::scripts().into_iter().filter(|(name, _)| !name.starts_with("tests"))
@@ -71,6 +74,7 @@ fn the_search_judges_the_lock_of_every_script_and_cure_like_its_twin() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn one_fault_breaks_a_lock_that_is_checked_again_and_its_twin() {
     let looks = [("fencing", "off"), ("recheck", "on"), ("release", "get-then-delete")];
     let lock = setup("lock", "redis", &looks);
@@ -85,7 +89,7 @@ fn one_fault_breaks_a_lock_that_is_checked_again_and_its_twin() {
 #[test]
 fn the_search_judges_every_recipe_like_its_twin_in_every_database() {
     let recipes = catalog::all().filter(|entry| *entry.arena == wallet::ARENA);
-    for recipe in recipes.filter(|entry| entry.id != wallet::OWN) {
+    for recipe in sweep(recipes.filter(|entry| entry.id != wallet::OWN)) {
         for engine in wallet::ENGINE.values {
             for level in wallet::ISOLATION.values {
                 let settings = [("engine", engine.name), ("isolation", level.name)];
@@ -103,6 +107,7 @@ fn the_search_judges_every_recipe_like_its_twin_in_every_database() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_twin_of_the_redis_lock_pays_under_all_its_switches() {
     let mut setups = vec![setup("lock", "redis", &[])];
     for switch in setups[0].entry.knobs.switches {

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use faultline_tiers::sweep;
+
 use super::*;
 use crate::lessons::{self, LessonState, with_cures, with_recipes};
 
@@ -46,7 +48,7 @@ impl Show {
 
 #[test]
 fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
-    for lesson in with_cures() {
+    for lesson in sweep(with_cures()) {
         let mut show = Show::cover(lesson.id);
         assert_eq!(show.damage().is_empty(), show.run.index().breaks().is_empty(), "{}", lesson.id);
     }
@@ -54,7 +56,7 @@ fn every_cover_marks_the_damage_if_its_lesson_breaks_a_law() {
 
 #[test]
 fn the_stage_is_red_exactly_when_the_ledger_is() {
-    for lesson in with_recipes() {
+    for lesson in sweep(with_recipes()) {
         let lecture = LessonState::new(Arc::clone(lesson)).unwrap();
         for (nth, run) in lecture.timelines().iter().enumerate() {
             let mut show = Show::of_run(run.clone());

@@ -1,5 +1,6 @@
 //! Walks at random through real and packed worlds side by side.
 
+use faultline_tiers::{by_tier, sweep};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -42,7 +43,7 @@ fn compare(setup: &Setup, walks: u64) -> u64 {
 #[test]
 fn packed_worlds_step_as_the_kernel_does_in_every_protocol_and_with_every_switch() {
     let mut steps = 0;
-    for entry in catalog::all() {
+    for entry in sweep(catalog::all()) {
         steps += compare(&Setup::of(entry), 20);
         for switch in entry.knobs.switches {
             for value in &switch.values[1..] {
@@ -52,7 +53,7 @@ fn packed_worlds_step_as_the_kernel_does_in_every_protocol_and_with_every_switch
             }
         }
     }
-    assert!(steps > 100_000, "only {steps} steps were compared");
+    assert!(steps > by_tier(1_000, 100_000), "only {steps} steps were compared");
 }
 
 #[test]

@@ -33,6 +33,7 @@ fn ordinary_errors_are_no_gaps() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn instructions_count_and_cost_more_with_long_strings() {
     let scripts = [
         "while true do pcall(function() while true do end end) end",
@@ -57,6 +58,7 @@ fn the_work_of_the_library_counts() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn commands_count() {
     assert_gaps("5,000,000 steps", &["while not redis.call('get', 'a') do end"]);
     let reads = "redis.call('set', 'a', ('x'):rep(15e5)) return redis.call('mget', 'a', 'a', 'a')";
@@ -67,6 +69,7 @@ fn commands_count() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_script_runs_thousands_of_commands() {
     for command in [
         "'incr', 'n'",
@@ -89,6 +92,7 @@ fn a_script_runs_thousands_of_commands() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn loaded_code_and_its_compiling_count() {
     let scripts = [
         "loadstring('while true do end')()",
