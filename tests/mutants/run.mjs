@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { asked, rules } from "./rules.mjs";
 
 const COPY = "target/mutants/project";
-const PARTS = ["Cargo.toml", "Cargo.lock", "Trunk.toml", "benches", "crates", "index.html", "rust-toolchain.toml", "src", "static", "tests"];
+const PARTS = ["Cargo.toml", "Cargo.lock", "Trunk.toml", "benches", "build.rs", "crates", "index.html", "rust-toolchain.toml", "src", "static", "tests"];
 
 const QUESTION = `
 /// Whether the rule of this name is gone.
@@ -25,7 +25,7 @@ for (const rule of rules) {
   writeFileSync(file, asked(rule, readFileSync(file, "utf8")));
 }
 
-const fast = { CARGO_PROFILE_RELEASE_LTO: "off", CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16" };
+const fast = { CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16" };
 const build = ["build", "--quiet", "--release", "--bin", "faultline", "--target-dir", "../build"];
 const built = spawnSync("cargo", build, { cwd: COPY, env: { ...process.env, ...fast }, stdio: "inherit" });
 if (built.status !== 0) process.exit(2);

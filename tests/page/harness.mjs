@@ -261,7 +261,8 @@ export async function assertAccessible(page, what = "the page") {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate(() => {
     for (const animation of document.getAnimations()) animation.finish(); // colours on their way have any contrast
-    return window.axe.run();
+    // No default rule reads style sheets, and axe would inline those that the preview imports, against the page's policy.
+    return window.axe.run({ preload: { assets: ["media"] } });
   });
   const lines = violations.map((v) => `${v.id}: ${v.help}\n    ${v.nodes.map((n) => n.html).join("\n    ")}`);
   assert.deepEqual(lines, [], `${what} has accessibility violations`);

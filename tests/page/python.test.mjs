@@ -119,6 +119,14 @@ test("journey: a program past a limit names its line", async () => {
   await close();
 });
 
+test("journey: Python and Lua that are nested up to their limits run", async () => {
+  const nested = (open, close, depth) => `${open.repeat(depth)}1${close.repeat(depth)}`;
+  const lines = [nested("abs(", ")", 70), nested("(", ")", 140), `redis.Redis().eval("return ${nested("(", ")", 180)}", 0)`, "bank.charge(order)"];
+  const { page, close } = await paste(`import bank, redis\n\ndef pay(order):\n    ${lines.join("\n    ")}\n`, "Watch it run");
+  await ran(page).waitFor();
+  await close();
+});
+
 test("code from a blog runs like the clean file", async () => {
   for (const [, program] of files("pasted")) {
     const { page, close } = await paste(program, "Watch it run");

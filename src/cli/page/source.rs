@@ -31,7 +31,7 @@ macro_rules! files {
 /// Lists the files by their paths.
 pub(super) fn all() -> Vec<SourceFile> {
     let mut all = folders!("crates/" "editor/" "examples/" "src/" "static/" "tools/").concat();
-    all.extend(files!("Cargo.lock" "Cargo.toml" "Trunk.toml" "index.html" "rust-toolchain.toml"));
+    all.extend(files!("Cargo.lock" "Cargo.toml" "Trunk.toml" "build.rs" "index.html" "rust-toolchain.toml"));
     all.sort();
     all
 }
