@@ -1,4 +1,4 @@
-//! Playback speed, and the time that a single step takes on the stage. Play has its own [flow](super::flow).
+//! Playback speed, and the time that a single step takes on the stage. Play has its own `flow`.
 
 use crate::kernel::Span;
 
