@@ -46,6 +46,25 @@ fn the_engine_that_is_left_out_can_be_asked_for() {
 }
 
 #[test]
+fn an_engine_that_cannot_read_the_file_is_named_with_the_reason() {
+    for (name, reason) in [
+        ("json-note", "MySQL is left out, as it does not accept PostgreSQL’s `JSONB` in line 3."),
+        ("demo-call-marked", "PostgreSQL is left out, as "),
+        ("../pg-dump", "MySQL is left out, as line "),
+    ] {
+        let answer = stdout(&explore(name, &[]));
+        assert!(answer.contains(reason) && !answer.contains("all the same"), "{answer}");
+    }
+}
+
+#[test]
+fn a_slip_gets_no_verdict_and_a_whole_row_gets_its_own() {
+    let code = |name: &str| explore(&format!("../slips/{name}"), &[]).status.code();
+    let slips = ["missing-comma", "unknown-name", "wrong-type", "unknown-result"];
+    assert_eq!((slips.map(code), code("whole-row")), ([Some(2); 4], Some(1)));
+}
+
+#[test]
 fn other_spellings_of_mysql_run() {
     for name in ["at-at-autocommit", "set-from-query"] {
         assert_eq!(verdicts(&explore(name, &["--set", "engine=mysql", "--json"])), ["safe"; 3]);

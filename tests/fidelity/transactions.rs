@@ -17,6 +17,7 @@ mod real_mysql;
 pub(crate) mod recipes;
 pub(crate) mod routines;
 pub(crate) mod schemas;
+pub(crate) mod slips;
 
 use faultline::services::sql::Engine;
 

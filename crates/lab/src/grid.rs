@@ -3,20 +3,15 @@
 use super::ask::Command;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Line, Place, Sheet, Tone};
-use crate::engine::grid::{Cell, Limits, Verdict, cells};
+use crate::engine::grid::{Cell, Limits, Verdict, cells, why_one_engine};
 use crate::engine::{Script, Timeline};
 use crate::protocols::wallet::{self, ENGINE, ISOLATION};
-use crate::words::text::fill;
 use crate::words::{Lang, Text, grid as say, transcript};
 
 const GLOSS: Text =
     Text::new("Select a cell to watch its shortest run.", "点开任意一格，可以看到最短的那次运行。");
 const SEARCHING: Text =
     Text::new("Trying every order of the statements …", "正在尝试语句的所有执行顺序……");
-const ONE_ENGINE: Text = Text::new(
-    "Only {} is shown, because the file is written in its dialect.",
-    "这个文件用的是 {} 特有的写法，所以只显示它的结果。",
-);
 const STOP: Text = Text::new("Stop here", "停止搜索");
 
 pub(super) struct Grid {
@@ -127,8 +122,8 @@ impl Job for Grid {
             return sheet.with(Block::Buttons(vec![stop]));
         }
         sheet = sheet.saying(Tone::Quiet, GLOSS.say(lang));
-        if let [only] = engines[..] {
-            sheet = sheet.saying(Tone::Plain, fill(ONE_ENGINE.say(lang), &[only.title.say(lang)]));
+        if let Some(why) = why_one_engine(&self.cells) {
+            sheet = sheet.saying(Tone::Plain, why.say(lang));
         }
         self.explain(lang, sheet)
     }

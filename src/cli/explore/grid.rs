@@ -18,6 +18,7 @@ use crate::cli::{Outcome, counted, interrupt, write_json};
 use crate::engine::explore::{self, SearchPlan, Way, at_the_start};
 use crate::engine::grid::{
     Cell, Gap, Limit, Limits, Search, Verdict, answered_and_not, cells, engine_left_out,
+    why_one_engine,
 };
 use crate::engine::script::{Expectation, Lined};
 use crate::engine::{Script, Timeline};
@@ -174,9 +175,10 @@ impl Explore {
             ));
         }
         let is_chosen = self.chosen().settings.iter().any(|name| name == ENGINE.name);
-        if let Some((why, name)) = engine_left_out(&cells).filter(|_| !is_chosen) {
-            let why = why.say(Lang::En);
-            notes.push(format!("{why} To run it all the same, add --set engine={name}."));
+        if !is_chosen && let Some(why) = why_one_engine(&cells) {
+            let remedy = engine_left_out(&cells)
+                .map(|(_, name)| format!(" To run it all the same, add --set engine={name}."));
+            notes.push(why.say(Lang::En) + &remedy.unwrap_or_default());
         }
         notes.push(self.scope(&cells));
         Ok(GridReport {

@@ -8,7 +8,7 @@ use faultline::services::sql::{Answer, Call, Engine, Level, Next, Recipe, Sessio
 use super::comparison::{Answers, Comparison, Difference, confirmed};
 use super::real::Real;
 
-const FOLDER: &str =
+pub(super) const FOLDER: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/crates/protocols/src/protocols/wallet/recipes");
 
 pub(super) fn compare_all(real: &mut Real) {

@@ -32,13 +32,16 @@ pub(super) fn check_engine(text: &str, engine: Engine) -> Read<()> {
     let found =
         (1..).zip(text.lines()).find_map(|(number, line)| Some((number, owner(line.trim())?)));
     let Some((line, owner)) = found.filter(|(_, owner)| *owner != engine) else { return Ok(()) };
-    let mut refusal = Refusal::new(
+    let refusal = Refusal::new(
         "This schema was written for {0}. Choose {0} as the engine.",
         "这份表结构是为 {0} 生成的。请把数据库选为 {0}。",
         &[owner.name()],
     );
-    refusal.is_for_other_engine = true;
-    Err(refusal.at(line))
+    Err(refusal.at(line).leaving_out(Refusal::new(
+        "{} is left out, as line {} shows that the schema was written for {}.",
+        "没有给出 {} 的结果，因为从第 {} 行可以看出，这份表结构是为 {} 生成的。",
+        &[engine.name(), &line.to_string(), owner.name()],
+    )))
 }
 
 /// Turns each `COPY` into an `INSERT`, and removes psql's commands.

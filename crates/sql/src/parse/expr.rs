@@ -32,6 +32,9 @@ fn either(left: Expr, right: Expr) -> Expr {
 impl Lower<'_> {
     pub(super) fn expr(&mut self, expr: &ast::Expr) -> Read<Typed> {
         self.spend(1)?;
+        if let Some(value) = self.stand_in(expr)? {
+            return Ok((value, Kind::Any));
+        }
         match expr {
             ast::Expr::Nested(inner) => self.expr(inner),
             ast::Expr::Value(value) => {
@@ -190,19 +193,24 @@ impl Lower<'_> {
             let found =
                 Expr::Apply(Op::Gt, vec![Expr::Variable(ROW_COUNT), Expr::Value(Datum::whole(0))]);
             return Ok((found, Kind::truth(self.schema.engine)));
-        } else if is_bare && let Ok(variable) = self.variable(&lowercase(name)) {
+        }
+        let tables =
+            self.scope.relations.iter().map(|relation| &self.schema.tables[relation.table]);
+        let columns = tables.flat_map(|table| &table.columns[..table.shown()]);
+        let meant = typo::meant(&lowercase(name), columns.map(|column| &*column.name));
+        // Whoever writes `:amount` elsewhere means a column by `amount`.
+        let is_slip = meant.is_some() && self.names.marked.contains(&lowercase(name));
+        if is_bare
+            && !is_slip
+            && let Ok(variable) = self.variable(&lowercase(name))
+        {
             // As in the body of a procedure.
             self.bare_variables.push(name.span.start.column);
             return Ok(variable);
         }
         let full =
             qualifier.map_or(String::new(), |table| format!("{}.", table.value)) + &name.value;
-        let tables =
-            self.scope.relations.iter().map(|relation| &self.schema.tables[relation.table]);
-        let columns = tables.flat_map(|table| &table.columns[..table.shown()]);
-        if is_bare
-            && let Some(meant) = typo::meant(&lowercase(name), columns.map(|column| &*column.name))
-        {
+        if is_bare && let Some(meant) = meant {
             return Err(Refusal::new(
                 "There is no column `{}` here. Did you mean `{}`?",
                 "这里没有列 `{}`。是不是想写 `{}`？",

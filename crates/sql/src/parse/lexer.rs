@@ -309,10 +309,23 @@ impl<'t> Lexer<'t> {
 
 pub(super) fn unreadable<T>(near: &str) -> Read<T> {
     refuse(
-        "The SQL cannot be read at `{}`. Check the spelling, and the semicolon before it.",
-        "SQL 在 `{}` 处无法解析。请检查拼写，以及前面是否漏了分号。",
+        "The SQL cannot be read at `{}`. Check the spelling, and the comma or semicolon before it.",
+        "SQL 在 `{}` 处无法解析。请检查拼写，以及前面是否漏了逗号或分号。",
         &[&crate::text::Short(near).to_string()],
     )
+}
+
+/// Refuses SQL at the start of `rest`.
+pub(super) fn unexpected<T>(rest: &[Lexeme]) -> Read<T> {
+    let Some(first) = rest.first() else { return unreadable("END") };
+    unreadable(&spelled(&rest[..rest.len().min(4)])).map_err(|refusal| refusal.at(first.line))
+}
+
+/// Turns lexemes into spaces, so that the others keep their places.
+pub(super) fn blank(lexemes: &mut [Lexeme]) {
+    for lexeme in lexemes {
+        (lexeme.class, lexeme.text) = (Class::Sign, String::new());
+    }
 }
 
 /// Makes `SET name` of MySQL's `SET @@name`, `SET @@session.name` and `SET SESSION autocommit`.

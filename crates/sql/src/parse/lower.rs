@@ -6,7 +6,7 @@ use sqlparser::ast;
 
 use super::kind::{Kind, Typed, literal};
 use super::lexer::{Class, Lexeme, after, spelled};
-use super::stores::STAND_IN;
+use super::stores::StandIn;
 use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
 use super::write::with_index_parts;
 use super::{Read, control, only_in, refuse, table_lock, tokens, typo, unmodelled};
@@ -29,6 +29,8 @@ pub(super) struct Names {
     pub clash: Clash,
     pub arguments: Vec<(String, Datum)>,
     pub variables: Vec<(String, Kind)>,
+    /// The variables that a transaction writes with their colon somewhere.
+    pub marked: Vec<String>,
     /// The timing of all that was lowered with these names.
     pub timing: Cell<Timing>,
 }
@@ -74,7 +76,7 @@ pub(super) struct Lower<'a> {
     /// Whether the statement is one function call.
     pub may_sleep: bool,
     /// The values for unread columns that are not modelled.
-    pub stand_ins: Vec<Expr>,
+    pub stand_ins: Vec<StandIn>,
 }
 
 pub(super) fn defined_twice(name: &str) -> Refusal {
@@ -156,13 +158,16 @@ pub(super) fn column_named(schema: &Schema, table: usize, name: &ast::Ident) -> 
     let columns = &table.columns[..table.shown()];
     columns.iter().position(|column| column.name == lowercase(name)).ok_or_else(|| {
         let known: Vec<&str> = columns.iter().map(|column| column.name.as_str()).collect();
-        Refusal::new(
-            "`{}` has no column `{}`. It has: {}.",
-            "表 `{}` 没有列 `{}`。它的列有：{}。",
-            &[&table.name, &Short(&name.value).to_string(), &known.join(", ")],
-        )
-        .at(line_of(name))
+        no_column(&table.name, &name.value, &known).at(line_of(name))
     })
+}
+
+pub(super) fn no_column(table: &str, name: &str, known: &[&str]) -> Refusal {
+    Refusal::new(
+        "`{}` has no column `{}`. It has: {}.",
+        "表 `{}` 没有列 `{}`。它的列有：{}。",
+        &[table, &Short(name).to_string(), &known.join(", ")],
+    )
 }
 
 /// Lowers one statement, and returns it with the kinds of its result's columns.
@@ -177,7 +182,7 @@ pub(super) fn command(
     let mut lower = Lower::new(schema, names);
     let lowered = lower.action(lexemes, widths).or_else(|refusal| {
         lower = Lower::new(schema, names);
-        let plainer = lower.with_stand_ins(lexemes);
+        let plainer = lower.with_stand_ins(lexemes)?;
         if lower.stand_ins.is_empty() { Err(refusal) } else { lower.action(&plainer, widths) }
     });
     let (action, kinds) = lowered.map_err(|it| it.at(line))?;
@@ -323,14 +328,7 @@ impl<'a> Lower<'a> {
     /// Looks up a variable, which may be written with its `:` or `@`.
     pub(super) fn variable(&self, written: &str) -> Read<Typed> {
         let name = written.strip_prefix([':', '@']).unwrap_or(written);
-        let stand_in = name
-            .strip_prefix(STAND_IN)
-            .and_then(|nth| self.stand_ins.get(nth.parse::<usize>().ok()?));
-        if let Some(value) = stand_in {
-            return Ok((value.clone(), Kind::Any));
-        } else if let Some((_, value)) =
-            self.names.arguments.iter().find(|(known, _)| known == name)
-        {
+        if let Some((_, value)) = self.names.arguments.iter().find(|(known, _)| known == name) {
             return self.value(value.clone());
         }
         match self.names.variables.iter().position(|(known, _)| known == name) {

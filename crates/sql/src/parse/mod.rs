@@ -4,8 +4,8 @@
 //! statements among them. `sqlparser` parses each. Its structs are taken apart field by field, so a
 //! clause that is not modelled is refused and cannot be overlooked.
 //!
-//! The tree has names and types resolved, so the page's program needs no parser: the protocols' `build.rs` lowers the
-//! built-in files, and `faultline-sql` is loaded for any other text.
+//! The tree has names and types resolved, so the page's program needs no parser: the built-in files are stored
+//! as trees, and `faultline-sql` is loaded for any other text.
 
 mod clauses;
 mod clock;
@@ -34,6 +34,7 @@ mod stores;
 mod table_lock;
 mod tokens;
 mod typo;
+mod uncomputed;
 mod write;
 
 use findings::Findings;
@@ -88,10 +89,10 @@ pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
     let foreign = dialect::foreign(&lexemes, engine);
     match recipe(&text, &lexemes, &origins, engine) {
         Ok(recipe) => Ok(Recipe { foreign, ..recipe }),
-        Err(mut refusal) => {
-            refusal.is_for_other_engine |= foreign.is_some();
-            Err(refusal)
-        }
+        Err(refusal) => Err(match foreign {
+            Some(reason) => refusal.leaving_out(reason),
+            None => refusal,
+        }),
     }
 }
 
@@ -134,7 +135,9 @@ fn recipe(
     recipe.passed_over.extend(routines.example_notes());
     later.take(collation::settle(&mut recipe, setup, &lexemes[setup.len()..]), 0);
     findings.add_unless_following(later, &used);
-    findings.verdict().map(|()| recipe)
+    findings.verdict()?;
+    ddl::slips(setup, &lexer::statements(&routines.other_setup()), &used, engine)?;
+    Ok(recipe)
 }
 
 /// Lowers the transactions, each for its calls. Fails if the directives themselves cannot be read.

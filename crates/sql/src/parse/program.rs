@@ -101,6 +101,11 @@ pub(super) fn program(
 ) -> Read<Program> {
     let names = Names {
         arguments,
+        marked: body
+            .iter()
+            .filter(|name| name.class == Class::Variable)
+            .map(|name| name.text.clone())
+            .collect(),
         variables: vec![(ROW_COUNT_NAME.to_owned(), Kind::Int)],
         ..Names::default()
     };

@@ -1,14 +1,26 @@
 //! Finds the values that a statement stores, without parsing them. Those for unread columns need not be modelled.
 
+use sqlparser::ast;
+
 use super::ddl::{group, is_harmless, items, outside, written};
-use super::kind::assigned;
-use super::lexer::{Class, Lexeme, after, is_any, word};
-use super::lower::{Clash, Lower, find_table};
-use super::tokens;
+use super::kind::{Kind, assigned};
+use super::lexer::{Class, Lexeme, after, blank, is_any, word};
+use super::lower::{Lower, find_table, lowercase};
 use super::tree::{Datum, Expr, Op, Recipe, Refusal};
+use super::uncomputed::{self, SetupNames, TypeFamily};
+use super::{Read, tokens};
 
 /// The beginning of the variables that stand in for values.
-pub(super) const STAND_IN: &str = "\0";
+const STAND_IN: &str = "\0";
+
+/// A value for an unread column that is checked, but not computed.
+#[derive(Clone)]
+pub(super) struct StandIn {
+    line: u32,
+    /// The place of its first lexeme in the statement.
+    start: usize,
+    operands: Vec<ast::Expr>,
+}
 
 /// A value that an `INSERT` or an `UPDATE` gives to a column.
 pub(super) struct Store<'l> {
@@ -71,7 +83,7 @@ pub(super) fn stores<'l>(
 
 impl Lower<'_> {
     /// Replaces the values that are not modelled and go into unread columns. Every lexeme keeps its place.
-    pub(super) fn with_stand_ins(&mut self, statement: &[Lexeme]) -> Vec<Lexeme> {
+    pub(super) fn with_stand_ins(&mut self, statement: &[Lexeme]) -> Read<Vec<Lexeme>> {
         let (tables, mut replaced) = (&self.schema.tables, statement.to_vec());
         let find = |name: &str| {
             let table = find_table(&mut tables.iter().map(|it| it.name.as_str()), name)?;
@@ -83,57 +95,78 @@ impl Lower<'_> {
             let start = store.value.first().and_then(|it| statement.element_offset(it));
             if let Some((column, start)) = column.zip(start)
                 && is_harmless(store.value)
-                && !self.can_store(&store, column)
-                && let Some(inputs) = self.inputs(&store, start)
+                && self.needs_stand_in(&store, column)
             {
-                let blank = |it: &mut Lexeme| (it.class, it.text) = (Class::Sign, String::new());
-                replaced[start..][..store.value.len()].iter_mut().for_each(blank);
+                let (line, engine) = (store.value[0].line, self.schema.engine);
+                let operands = uncomputed::operands(store.value, engine, &SetupNames::default())?;
+                blank(&mut replaced[start..][..store.value.len()]);
                 replaced[start].class = Class::Variable;
                 replaced[start].text = format!("{STAND_IN}{}", self.stand_ins.len());
-                self.stand_ins.push(Expr::Apply(Op::StandIn, inputs));
+                self.stand_ins.push(StandIn { line, start, operands });
             }
         }
-        replaced
+        Ok(replaced)
     }
 
-    fn can_store(&self, store: &Store, column: usize) -> bool {
-        let mut lower = Lower::new(self.schema, self.names);
+    /// Tells whether the model cannot store a value that a server may. One of a wrong type is left to be refused.
+    fn needs_stand_in(&self, store: &Store, column: usize) -> bool {
+        let (mut lower, engine) = (Lower::new(self.schema, self.names), self.schema.engine);
         let lowered = lower
             .enter(store.table, None, !store.is_assignment)
-            .and_then(|()| tokens::expression(store.value, self.schema.engine))
-            .and_then(|value| lower.expr(&value))
-            .and_then(|value| assigned(value, self.kind_of(store.table, column)));
-        lowered.is_ok() || store.value[0].is("DEFAULT")
+            .and_then(|()| tokens::expression(store.value, engine))
+            .and_then(|value| lower.expr(&value));
+        let Ok(value) = lowered else { return !store.value[0].is("DEFAULT") };
+        let kind = self.kind_of(store.table, column);
+        let may_fit = match (&value.0, kind) {
+            // `slips` checks a constant against the type as it was declared.
+            _ if matches!(store.value, [Lexeme { class: Class::Text | Class::Number, .. }]) => true,
+            // A column whose type is not modelled has the kind of JSON.
+            (_, Kind::Text | Kind::Json) => true,
+            (Expr::Value(Datum::Text(text)), Kind::Time) => {
+                TypeFamily::Date.takes_text(text, engine)
+            }
+            (Expr::Value(Datum::Text(text)), Kind::Bool) => {
+                TypeFamily::Bool.takes_text(text, engine)
+            }
+            _ => false,
+        };
+        may_fit && assigned(value, kind).is_err()
     }
 
-    /// Lists a value's line, and the variables and columns in it. `None` if a variable is unknown, or a name is ambiguous.
-    fn inputs(&mut self, store: &Store, start: usize) -> Option<Vec<Expr>> {
-        let columns = &self.schema.tables[store.table].columns;
-        let mut inputs = vec![Expr::Value(Datum::whole(store.value[0].line.into()))];
-        for (nth, lexeme) in store.value.iter().enumerate() {
-            let is_call = store.value.get(nth + 1).is_some_and(|next| next.is("("));
-            let name = word(lexeme).filter(|_| !is_call).unwrap_or_default();
-            let column = columns.iter().position(|it| !name.is_empty() && it.name == name);
-            let column = column.filter(|_| store.is_assignment);
-            if lexeme.class == Class::Variable {
-                inputs.push(self.variable(&lexeme.spelling()).ok()?.0);
-            } else if column.is_some()
-                && self.names.clash == Clash::Error
-                && (nth == 0 || !store.value[nth - 1].is("."))
-                && self.variable(&name).is_ok()
-            {
-                return None;
-            } else if let Ok((variable, _)) = self.variable(&name)
-                && (column.is_none() || self.names.clash == Clash::Variable)
-            {
-                self.bare_variables.push((start + nth + 1) as u64);
-                inputs.push(variable);
-            } else if let Some(column) = column {
-                let is_proposed = nth > 1 && is_any(&store.value[nth - 2], "excluded new VALUES");
-                inputs.push(Expr::Column(column + if is_proposed { columns.len() } else { 0 }));
+    /// Lowers `expr` if it stands in for a value: to its line, and the variables and columns in it.
+    pub(super) fn stand_in(&mut self, expr: &ast::Expr) -> Read<Option<Expr>> {
+        let ast::Expr::Value(ast::ValueWithSpan { value: ast::Value::Placeholder(name), .. }) =
+            expr
+        else {
+            return Ok(None);
+        };
+        let nth = name.split_once(STAND_IN).and_then(|(_, nth)| nth.parse::<usize>().ok());
+        let Some(value) = nth.and_then(|nth| self.stand_ins.get(nth)).cloned() else {
+            return Ok(None);
+        };
+        let mut inputs = vec![Expr::Value(Datum::whole(value.line.into()))];
+        let earlier = self.bare_variables.len();
+        for operand in &value.operands {
+            match self.expr(operand) {
+                Ok((input, _)) => inputs.push(input),
+                Err(_) if self.is_row_or_error(operand) => {}
+                Err(refusal) => return Err(refusal),
             }
         }
-        Some(inputs)
+        // The value was parsed alone, so its places count from its own start.
+        self.bare_variables[earlier..].iter_mut().for_each(|place| *place += value.start as u64);
+        Ok(Some(Expr::Apply(Op::StandIn, inputs)))
+    }
+
+    /// Tells whether an operand is a whole row or record, or the error that a handler of PL/pgSQL has caught.
+    fn is_row_or_error(&self, operand: &ast::Expr) -> bool {
+        let [name] = uncomputed::name_parts(operand) else { return false };
+        let name = lowercase(name);
+        let records = self.names.variables.iter().filter_map(|(field, _)| field.split_once('.'));
+        let tables = self.scope.relations.iter().map(|relation| relation.name.as_str());
+        let mut known =
+            records.map(|(record, _)| record).chain(tables).chain(["sqlerrm", "sqlstate"]);
+        !self.is_mysql() && known.any(|known| known == name)
     }
 }
 

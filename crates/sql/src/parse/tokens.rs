@@ -43,11 +43,11 @@ fn check_depth(lexemes: &[Lexeme]) -> Read<()> {
     }
     let (mut outer, mut group) = (Vec::new(), Group::default());
     for lexeme in lexemes {
-        if lexeme.is("(") {
+        if lexeme.is("(") || lexeme.is("[") {
             outer.push(std::mem::take(&mut group));
         } else if lexeme.is(",") && !outer.is_empty() {
             (group.chain, group.inner) = (0, 0);
-        } else if lexeme.is(")") {
+        } else if lexeme.is(")") || lexeme.is("]") {
             let depth = std::mem::replace(&mut group, outer.pop().unwrap_or_default()).deepest;
             group.inner = group.inner.max(depth);
         } else if lexeme.is(",") {
@@ -101,8 +101,20 @@ fn token(lexeme: &Lexeme) -> Read<Token> {
     })
 }
 
+/// Makes a token of SQL that is only checked, and so may have arrays and text in dollar quotes.
+fn any_token(lexeme: &Lexeme) -> Read<Token> {
+    match lexeme.class {
+        Class::Body => Ok(Token::SingleQuotedString(String::new())),
+        _ if lexeme.is("[") => Ok(Token::LBracket),
+        _ if lexeme.is("]") => Ok(Token::RBracket),
+        _ => token(lexeme),
+    }
+}
+
+type MakeToken = fn(&Lexeme) -> Read<Token>;
+
 /// Makes tokens whose column is their lexeme's place, from 1.
-fn tokens(lexemes: &[Lexeme], engine: Engine) -> Read<Vec<TokenWithSpan>> {
+fn tokens(lexemes: &[Lexeme], engine: Engine, token: MakeToken) -> Read<Vec<TokenWithSpan>> {
     const REWRITTEN: [(&str, Engine, &str); 3] = [
         ("FOR NO KEY UPDATE", Engine::Postgres, "FOR UPDATE OF \0"),
         ("FOR KEY SHARE", Engine::Postgres, "FOR SHARE OF \0"),
@@ -139,6 +151,7 @@ fn tokens(lexemes: &[Lexeme], engine: Engine) -> Read<Vec<TokenWithSpan>> {
 fn parse<T>(
     lexemes: &[Lexeme],
     engine: Engine,
+    token: MakeToken,
     rule: fn(&mut Parser) -> Result<T, ParserError>,
 ) -> Read<T> {
     check_depth(lexemes)?;
@@ -149,7 +162,7 @@ fn parse<T>(
     let mut parser = Parser::new(dialect)
         .with_recursion_limit(MAX_RECURSION)
         .with_options(ParserOptions::new().with_trailing_commas(false))
-        .with_tokens_with_locations(tokens(lexemes, engine)?);
+        .with_tokens_with_locations(tokens(lexemes, engine, token)?);
     let column = match rule(&mut parser) {
         Ok(tree) if parser.peek_token_ref().token == Token::EOF => return Ok(tree),
         Ok(_) => Some(parser.peek_token_ref().span.start.column as usize),
@@ -164,9 +177,17 @@ fn parse<T>(
 }
 
 pub(super) fn statement(lexemes: &[Lexeme], engine: Engine) -> Read<ast::Statement> {
-    parse(lexemes, engine, |parser| parser.parse_statement())
+    parse(lexemes, engine, token, |parser| parser.parse_statement())
 }
 
 pub(super) fn expression(lexemes: &[Lexeme], engine: Engine) -> Read<ast::Expr> {
-    parse(lexemes, engine, |parser| parser.parse_expr())
+    parse(lexemes, engine, token, |parser| parser.parse_expr())
+}
+
+pub(super) fn any_statement(lexemes: &[Lexeme], engine: Engine) -> Read<ast::Statement> {
+    parse(lexemes, engine, any_token, |parser| parser.parse_statement())
+}
+
+pub(super) fn any_expression(lexemes: &[Lexeme], engine: Engine) -> Read<ast::Expr> {
+    parse(lexemes, engine, any_token, |parser| parser.parse_expr())
 }

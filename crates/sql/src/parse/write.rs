@@ -5,7 +5,7 @@ use sqlparser::ast;
 use super::clauses::Clauses;
 use super::ddl::{group, index_filter, items};
 use super::kind::{Kind, assigned};
-use super::lexer::{Class, Lexeme, after, is_any, word};
+use super::lexer::{Class, Lexeme, after, blank, is_any, word};
 use super::lower::{Lower, column_named, defined_twice, lowercase, simple, table_named};
 use super::tree::{Action, Assignments, Change, Conflict, Engine, Expr, Index, Insert, Op, Source};
 use super::{Read, forbid, refuse, unmodelled};
@@ -25,8 +25,7 @@ pub(super) fn with_index_parts(statement: &[Lexeme]) -> Vec<Lexeme> {
             && is_any(case, "lower upper")
             && let Some((column, start)) = word(column).zip(statement.element_offset(&part[0]))
         {
-            let blank = |it: &mut Lexeme| (it.class, it.text) = (Class::Sign, String::new());
-            lexemes[start..][..part.len()].iter_mut().for_each(blank);
+            blank(&mut lexemes[start..][..part.len()]);
             lexemes[start].class = Class::Quoted('"');
             lexemes[start].text = format!("{}({column})", case.text.to_lowercase());
         }
@@ -159,7 +158,7 @@ impl Lower<'_> {
                 &[&values.to_string(), &places.len().to_string()],
             )
         };
-        let ast::SetExpr::Values(ast::Values { explicit_row: _, value_keyword: _, rows }) =
+        let ast::SetExpr::Values(ast::Values { explicit_row: _, value_keyword, rows }) =
             clauses.body
         else {
             let (mut select, kinds) = self.query(query)?;
@@ -170,6 +169,9 @@ impl Lower<'_> {
             return Ok(Source::Select(Box::new(select)));
         };
         forbid(&[(!clauses.is_bare(), "VALUES … ORDER BY / LIMIT / FOR")])?;
+        if *value_keyword {
+            self.only_in(Engine::MySql, "INSERT … VALUE")?;
+        }
         let mut lowered = Vec::new();
         for row in rows {
             let mut values = Vec::new();

@@ -23,6 +23,9 @@ pub struct Refusal {
     #[doc(hidden)]
     pub is_for_other_engine: bool,
     pub(crate) cause: Cause,
+    /// The sentence that names the engine which is left out for this, with the reason.
+    #[doc(hidden)]
+    pub left_out: Option<Box<Refusal>>,
 }
 
 /// The causes that the parser tells apart, since many lines can share them.
@@ -50,11 +53,17 @@ impl Refusal {
             further: Vec::new(),
             is_for_other_engine: false,
             cause: Cause::Other,
+            left_out: None,
         }
     }
 
     pub(crate) fn because(self, cause: Cause) -> Refusal {
         Refusal { cause, ..self }
+    }
+
+    /// Marks the file as written for the other engine.
+    pub(crate) fn leaving_out(self, reason: Refusal) -> Refusal {
+        Refusal { is_for_other_engine: true, left_out: Some(Box::new(reason)), ..self }
     }
 
     /// Refuses a piece of SQL by its name, and says what to write in its place.

@@ -125,7 +125,7 @@ fn an_unread_column_takes_any_value_that_has_no_effects() {
         {X} | INSERT INTO x (n) VALUES (1); UPDATE x SET note = note -> 'a', rate = rate * amount; {RICH} | rich
         {X} | INSERT INTO x (note) VALUES (to_jsonb(:amount)); DELETE FROM x WHERE note IS NULL | 4: `TO_JSONB(…)`
         {X} | INSERT INTO x (day) VALUES (audit(:amount)) | 4: `AUDIT(…)`
-        {X} | INSERT INTO x (day) VALUES (md5(:typo)) | 4: `MD5(…)`
+        {X} | INSERT INTO x (day) VALUES (md5(:typo)) | 4: `:typo` has no value
         {X} | INSERT INTO x (note) VALUES (to_jsonb((SELECT v FROM t FOR UPDATE))) | 4: `TO_JSONB(…)`
         CREATE TABLE x (n TEXT UNIQUE) | INSERT INTO x VALUES (md5('a')) | 4: `MD5(…)`"));
 }

@@ -12,6 +12,7 @@ mod remedies;
 mod routines;
 mod schemas;
 mod search;
+mod slips;
 mod values;
 
 use std::path::Path;

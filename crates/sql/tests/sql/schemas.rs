@@ -129,8 +129,8 @@ fn what_a_write_evaluates_may_call_only_harmless_functions() {
     const REFUSED: &str = "2: A write to `x` can call";
     check(Postgres, &format!("
         CREATE TABLE x (n INT, m INT DEFAULT ticket()) | {ADD} | {REFUSED} `ticket`
-        CREATE TABLE x (n INT, m INT DEFAULT ticket()) | UPDATE x SET n = 1 | safe
-        CREATE TABLE x (n INT, m INT DEFAULT ticket()) | INSERT INTO x (n, m) VALUES (1, 1) | safe
+        CREATE TABLE x (n INT, m INT DEFAULT public.ticket()) | UPDATE x SET n = 1 | safe
+        CREATE TABLE x (n INT, m INT DEFAULT public.ticket()) | INSERT INTO x (n, m) VALUES (1, 1) | safe
         CREATE TABLE x (n INT, m TEXT DEFAULT md5(random()::varchar(9))) | {ADD} | safe
         CREATE TABLE x (n INT, m TEXT DEFAULT app.md5('a')) | {ADD} | {REFUSED} `app.md5`
         CREATE FUNCTION md5() RETURNS int AS $$ DELETE FROM y $$; CREATE TABLE x (n INT, m INT DEFAULT md5()) | {ADD} | {REFUSED}

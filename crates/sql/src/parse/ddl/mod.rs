@@ -10,7 +10,7 @@ use sqlparser::ast;
 
 pub(super) use index::index_filter;
 pub(super) use sift::ignored::IgnoredReference;
-pub(super) use sift::{group, is_harmless, items, name, outside, written};
+pub(super) use sift::{group, is_harmless, items, name, outside, slips, written};
 
 use super::findings::Findings;
 use super::kind::Kind;

@@ -2,9 +2,10 @@
 
 use super::super::findings::Findings;
 use super::super::kind::Kind;
-use super::super::lexer::ROW_COUNT_NAME;
+use super::super::lexer::{ROW_COUNT_NAME, spelled};
 use super::super::lower::{Clash, Names};
 use super::super::tree::{Datum, Engine, Expr, Program, ROW_COUNT, Schema, Step, Type};
+use super::super::uncomputed::{SetupNames, TypeFamily};
 use super::handlers::Frame;
 use super::header::{Header, Language, Parameter};
 use super::phrase::{Phrase, eat, mentions};
@@ -19,6 +20,7 @@ const MAX_STEPS: usize = 1000;
 pub(super) struct Builder<'b> {
     pub schema: &'b Schema,
     pub setup: Phrase<'b>,
+    pub setup_names: SetupNames,
     pub header: &'b Header<'b>,
     pub needed: Needed,
     /// The names in scope. Its variables have the same slots as `variables`.
@@ -35,7 +37,7 @@ pub(super) struct Builder<'b> {
     pub line: u32,
     findings: Findings,
     /// Whether a refusal has left variables unknown, so that further ones would only follow from it.
-    is_lost: bool,
+    pub is_lost: bool,
 }
 
 /// Lowers a call that gives `values` to the parameters.
@@ -59,6 +61,7 @@ pub(super) fn program(
         let mut builder = Builder {
             schema,
             setup,
+            setup_names: SetupNames::of(setup),
             header,
             needed: Needed::of(&statements),
             names: Names { clash, ..Names::default() },
@@ -77,6 +80,9 @@ pub(super) fn program(
             builder
                 .parameter(parameter, value, &statements)
                 .map_err(|refusal| refusal.at(parameter.line))?;
+        }
+        if !header.result_type.is_empty() {
+            builder.check_type(header.result_type)?;
         }
         builder.call(&body)?;
         std::mem::take(&mut builder.findings).verdict().map(|()| builder)
@@ -153,7 +159,8 @@ impl<'b> Builder<'b> {
             _ => {}
         }
         if value.is_empty() || !self.needed.has(name) {
-            return Ok(());
+            TypeFamily::check_constant(value, (name, parameter.of_type), self.schema.engine)?;
+            return self.check_unread(value);
         }
         let (slot, value) = (self.target(name)?, self.computed(value)?);
         let changes = statements.iter().any(|statement| match statement {
@@ -234,6 +241,11 @@ impl<'b> Builder<'b> {
             Statement::Declare(name, of_type) => self.declare(name, of_type),
             Statement::Assign(name, value) => self.set(name, value),
             Statement::Sql(query) => self.query(query),
+            Statement::Output(value) if value.is_empty() && self.header.needs_return() => refuse(
+                "This RETURN needs a value, as the function returns `{}`.",
+                "函数的返回类型是 `{}`，所以这个 RETURN 需要一个值。",
+                &[&spelled(self.header.result_type)],
+            ),
             Statement::Output(value) => self.output(value),
             Statement::Block(block) => self.block(block),
             Statement::Leave(label) => self.leave(label),

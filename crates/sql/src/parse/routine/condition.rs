@@ -1,9 +1,9 @@
 //! The errors that a routine raises, and those that its handlers name.
 
-use super::super::lexer::{Class, after, spelled};
+use super::super::lexer::{Class, Lexeme, after, spelled};
 use super::super::tree::Engine;
-use super::phrase::{Phrase, begins, cut, eat, unexpected};
-use super::{Read, unmodelled};
+use super::phrase::{self, Phrase, begins, cut, eat, is_any, unexpected};
+use super::{Read, refuse, unmodelled};
 
 pub(super) const CASE_NOT_FOUND: &str = "20000";
 pub(super) const NO_DATA_FOUND: &str = "P0002";
@@ -70,6 +70,9 @@ pub(super) fn list(rest: &mut Phrase, engine: Engine) -> Read<Vec<Condition>> {
         };
         match (engine, name.text.to_uppercase().as_str()) {
             (Engine::Postgres, "OTHERS") => add(&[""], 0),
+            (Engine::Postgres, _) if name.class == Class::Word && name.text.len() == 5 => {
+                return unexpected(rest);
+            }
             (Engine::Postgres, _) => {
                 let state = postgres_state(&name.text).map_err(|refusal| refusal.at(name.line))?;
                 add(&[state.strip_suffix("000").unwrap_or(state)], 0);
@@ -94,6 +97,44 @@ pub(super) fn list(rest: &mut Phrase, engine: Engine) -> Read<Vec<Condition>> {
         *rest = later;
     }
     Ok(conditions)
+}
+
+/// The options of `RAISE … USING` and `SIGNAL … SET`.
+const OPTIONS: &str = "MESSAGE DETAIL HINT ERRCODE COLUMN CONSTRAINT DATATYPE TABLE SCHEMA MESSAGE_TEXT MYSQL_ERRNO \
+    CLASS_ORIGIN SUBCLASS_ORIGIN CONSTRAINT_NAME SCHEMA_NAME TABLE_NAME COLUMN_NAME";
+
+/// Lists the values that a `RAISE`, `SIGNAL` or `RESIGNAL` reports.
+pub(super) fn reported(sentence: Phrase) -> Read<Vec<Phrase>> {
+    let has_level = begins(&sentence[1..], "DEBUG LOG INFO NOTICE WARNING EXCEPTION");
+    let rest = &sentence[1 + usize::from(has_level)..];
+    let (head, options) = cut(rest, "USING SET").unwrap_or((rest, &[]));
+    let is_text = |lexeme: &Lexeme| matches!(lexeme.class, Class::Text | Class::Body);
+    let mut values = Vec::new();
+    if head.first().is_some_and(is_text) {
+        values = phrase::list(head, ",");
+        if let Some(stray) = values[0].iter().position(|lexeme| !is_text(lexeme)) {
+            return unexpected(&head[stray..]);
+        }
+        let gaps = values[0].iter().map(|text| text.text.replace("%%", "").matches('%').count());
+        if gaps.sum::<usize>() != values.len() - 1 {
+            return refuse(
+                "RAISE needs one value for each `%` of its text. Check the values, and the commas between them.",
+                "RAISE 文本里的每个 `%` 都需要恰好一个值。请检查各个值，以及它们之间的逗号。",
+                &[],
+            );
+        }
+    } else if after(head, "SQLSTATE VALUE").or(after(head, "SQLSTATE")).unwrap_or(head).len() > 1 {
+        return unexpected(head);
+    }
+    for option in phrase::list(options, ",") {
+        match option {
+            [name, sign, _, ..] if is_any(name, OPTIONS) && is_any(sign, "= :=") => {
+                values.push(&option[2..])
+            }
+            _ => return unexpected(option),
+        }
+    }
+    Ok(values)
 }
 
 /// Reads the SQLSTATE of a `RAISE`, `SIGNAL` or `RESIGNAL`; `None` if it raises an error again.

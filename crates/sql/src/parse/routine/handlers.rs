@@ -4,7 +4,7 @@ use super::super::tree::{Expr, Step};
 use super::builder::Builder;
 use super::condition::{Condition, NOT_FOUND};
 use super::phrase::{Phrase, begins, mentions};
-use super::syntax::{Block, Handler, Statement, flattened};
+use super::syntax::{Block, Body, Handler, Statement, flattened};
 use super::unread;
 use super::{Read, refuse, unmodelled};
 
@@ -76,11 +76,44 @@ impl<'b> Builder<'b> {
             }
         }
         self.skips.extend(self.frames.pop().into_iter().flat_map(|frame| frame.exits));
+        for handler in &block.handlers {
+            if handler.only_gives_up() && !self.is_lost {
+                self.check_report(&handler.body).map_err(|refusal| refusal.at(handler.line))?;
+            }
+        }
         for (_, declaration) in &block.declarations {
             if let Statement::Declare(name, _) = declaration {
                 self.forget(name);
             }
         }
+        Ok(())
+    }
+
+    /// Checks the values of a handler that only gives up, and so may not have been lowered.
+    fn check_report(&mut self, body: &Body) -> Read<()> {
+        let outer = self.variables.len();
+        for statement in flattened(body) {
+            let values = match statement {
+                Statement::Declare(name, of_type) => {
+                    self.check_type(of_type)?;
+                    self.add(name, None);
+                    continue;
+                }
+                Statement::Assign(name, value) => {
+                    if !name.starts_with('@') {
+                        self.check_declared(name)?;
+                    }
+                    if unread::is_diagnostic(value) { continue } else { vec![&value[..]] }
+                }
+                Statement::Output(value) => vec![&value[..]],
+                Statement::Sql(query) if query.is_output() => query.output_values()?,
+                Statement::If(branches, _) => branches.iter().map(|(test, _)| &test[..]).collect(),
+                _ => continue,
+            };
+            values.into_iter().try_for_each(|value| self.check_unread(value))?;
+        }
+        self.variables.truncate(outer);
+        self.names.variables.truncate(outer);
         Ok(())
     }
 

@@ -57,6 +57,8 @@ pub(super) struct Header<'l> {
     /// Whether PostgreSQL skips the call if an argument is NULL.
     is_strict: bool,
     returns_one: bool,
+    /// The type after `RETURNS` or `RETURNS SETOF`; empty if there is none.
+    pub result_type: Phrase<'l>,
     /// With the columns of `RETURNS TABLE`, which are variables too.
     pub parameters: Vec<Parameter<'l>>,
     pub language: Language,
@@ -118,6 +120,7 @@ impl<'l> Header<'l> {
             is_function: definition[0].is("FUNCTION"),
             is_strict: false,
             returns_one: false,
+            result_type: &[],
             parameters: parameters(&mut rest)?,
             language: Language::MySql,
             body: Vec::new(),
@@ -134,13 +137,16 @@ impl<'l> Header<'l> {
         let owner =
             if header.language == Language::MySql { Engine::MySql } else { Engine::Postgres };
         if owner != engine {
-            let mut refusal = Refusal::new(
+            let refusal = Refusal::new(
                 "`{0}` is written for {1}. Choose {1} as the engine.",
                 "`{0}` 是为 {1} 编写的。请把数据库选为 {1}。",
                 &[header.title, owner.name()],
             );
-            refusal.is_for_other_engine = true;
-            return Err(refusal);
+            return Err(refusal.leaving_out(Refusal::new(
+                "{} is left out, as `{}` is written for {}.",
+                "没有给出 {} 的结果，因为 `{}` 是为 {} 编写的。",
+                &[engine.name(), header.title, owner.name()],
+            )));
         }
         header.name_numbers();
         Ok(header)
@@ -182,12 +188,15 @@ impl<'l> Header<'l> {
                 .first()
                 .and_then(name_of)
                 .is_some_and(|name| name != "void" && name != "setof");
+            eat(rest, "SETOF");
+            let start = *rest;
             while let [_, later @ ..] = rest
                 && !begins(rest, AFTER_TYPE)
                 && !begins(later, ":")
             {
                 *rest = after(rest, "CHARACTER SET").unwrap_or(later);
             }
+            self.result_type = &start[..start.len() - rest.len()];
         } else if let [set, setting, _, _, later @ ..] = rest
             && set.is("SET")
             && setting.text.eq_ignore_ascii_case("search_path")

@@ -1,7 +1,7 @@
 //! Finds, cuts and makes runs of lexemes.
 
-pub(super) use super::super::lexer::is_any;
-use super::super::lexer::{self, Class, Lexeme, after, spelled, unreadable};
+use super::super::lexer::{self, Class, Lexeme, after};
+pub(super) use super::super::lexer::{is_any, unexpected};
 use super::super::tree::Engine;
 use super::Read;
 
@@ -18,11 +18,6 @@ pub(super) fn mentions(phrase: Phrase, words: &str) -> bool {
 /// Passes `words` if they come next, and tells whether they did.
 pub(super) fn eat(rest: &mut Phrase, words: &str) -> bool {
     after(rest, words).map(|later| *rest = later).is_some()
-}
-
-pub(super) fn unexpected<T>(rest: Phrase) -> Read<T> {
-    let Some(first) = rest.first() else { return unreadable("END") };
-    unreadable(&spelled(&rest[..rest.len().min(4)])).map_err(|refusal| refusal.at(first.line))
 }
 
 pub(super) fn expect(rest: &mut Phrase, words: &str) -> Read<()> {

@@ -196,6 +196,7 @@ impl<'b> Builder<'b> {
     pub(super) fn query(&mut self, query: &Query) -> Read<()> {
         let is_postgres = self.is_postgres();
         if query.is_output() {
+            query.output_values()?.into_iter().try_for_each(|value| self.check_unread(value))?;
             return self.count_fixed(if is_postgres { 1 } else { -1 });
         } else if let (Some(value), [name]) = (query.bare_items(), &query.into[..])
             && !needs_server(value)

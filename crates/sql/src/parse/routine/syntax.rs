@@ -1,6 +1,6 @@
 //! The blocks, branches and statements of a routine's body. SQL and expressions stay lexemes.
 
-use super::super::lexer::{Lexeme, after, spelled};
+use super::super::lexer::{Lexeme, after, is_phrase, spelled};
 use super::super::tokens::too_deep;
 use super::super::tree::{Engine, MAX_NESTING};
 use super::condition::{self, Condition};
@@ -17,7 +17,7 @@ pub(super) enum Statement {
     Declare(String, Vec<Lexeme>),
     Assign(String, Vec<Lexeme>),
     Sql(Query),
-    /// Values that only the caller or the log gets.
+    /// A value that only the caller or the log gets. Empty after a plain `RETURN`.
     Output(Vec<Lexeme>),
     /// Conditions with their branches, and the `ELSE`.
     If(Vec<(Vec<Lexeme>, Body)>, Body),
@@ -271,11 +271,12 @@ fn simple(sentence: Phrase, engine: Engine) -> Read<Vec<Statement>> {
     } else if eat(&mut rest, if is_mysql { "DO" } else { "PERFORM" }) {
         vec![query(&written("SELECT {}", &[rest], line))?]
     } else if eat(&mut rest, "GET") {
-        until(&mut rest, "DIAGNOSTICS")?;
+        _ = eat(&mut rest, "CURRENT") || eat(&mut rest, "STACKED");
+        expect(&mut rest, "DIAGNOSTICS")?;
         let items = after(rest, "CONDITION").and_then(|rest| rest.get(1..)).unwrap_or(rest);
         let Some(all) = assignments(items) else { return unexpected(items) };
         let value = |item: Phrase| {
-            if begins(item, "ROW_COUNT") {
+            if is_phrase(item, "ROW_COUNT") {
                 written("ROW_COUNT()", &[], line)
             } else {
                 item.to_vec()
@@ -283,7 +284,9 @@ fn simple(sentence: Phrase, engine: Engine) -> Read<Vec<Statement>> {
         };
         all.into_iter().map(|(name, item)| Statement::Assign(name, value(item))).collect()
     } else if begins(sentence, if is_mysql { "SIGNAL RESIGNAL" } else { "RAISE" }) {
-        let mut statements = vec![Statement::Output(sentence[1..].to_vec())];
+        let values = condition::reported(sentence)?.into_iter();
+        let mut statements: Vec<_> =
+            values.map(|value| Statement::Output(value.to_vec())).collect();
         if !begins(&sentence[1..], "DEBUG LOG INFO NOTICE WARNING") {
             statements.push(Statement::Raise(condition::raised(sentence)?));
         }

@@ -1,8 +1,12 @@
-//! Values that decide nothing, such as a message for the caller. They are not computed, so they may
+//! Values that decide nothing, such as a message for the caller. They are checked but not computed, so they may
 //! use JSON and formatting that the model lacks.
 
-use super::super::lexer::Class;
-use super::phrase::{Phrase, begins, find, is_any, name_of, unexpected, until};
+use super::super::lexer::{Class, blank};
+use super::super::lower::{line_of, lowercase};
+use super::super::{ddl, uncomputed};
+use super::builder::Builder;
+use super::header::Language;
+use super::phrase::{Phrase, begins, find, is_any, name_of, unexpected, until, written};
 use super::syntax::{Query, Statement};
 use super::{Read, unmodelled};
 
@@ -40,7 +44,70 @@ pub(super) fn queries(value: Phrase) -> Read<Vec<Phrase>> {
     Ok(queries)
 }
 
+/// The items of `GET DIAGNOSTICS` that are not modelled.
+const DIAGNOSTICS: &str = "RETURNED_SQLSTATE MESSAGE_TEXT MYSQL_ERRNO NUMBER COLUMN_NAME CONSTRAINT_NAME TABLE_NAME \
+    SCHEMA_NAME PG_DATATYPE_NAME PG_CONTEXT PG_EXCEPTION_DETAIL PG_EXCEPTION_HINT PG_EXCEPTION_CONTEXT";
+
+pub(super) fn is_diagnostic(value: Phrase) -> bool {
+    matches!(value, [item] if is_any(item, DIAGNOSTICS))
+}
+
+/// Tells whether a value is a query without its `SELECT`, which PL/pgSQL allows.
+pub(super) fn has_from(value: Phrase) -> bool {
+    find(value, "FROM").is_some() && find(value, "DISTINCT").is_none()
+}
+
+impl Builder<'_> {
+    /// Refuses an unread value that is no expression, or names an unknown variable. Its queries are lowered elsewhere.
+    pub(super) fn check_unread(&self, value: Phrase) -> Read<()> {
+        if value.is_empty() {
+            return Ok(());
+        }
+        let mut plain = value.to_vec();
+        for query in queries(value).unwrap_or_default() {
+            let Some(start) = value.element_offset(&query[0]) else { continue };
+            let in_array = usize::from(start > 0 && value[start - 1].is("ARRAY"));
+            blank(&mut plain[start - in_array..start + query.len()]);
+            plain.splice(start..start + 3, written("(NULL)", &[], query[0].line));
+        }
+        let is_implied = |name: &str| {
+            self.header.language == Language::PlPgSql
+                && ["found", "sqlerrm", "sqlstate"].contains(&name)
+        };
+        for operand in uncomputed::operands(&plain, self.schema.engine, &self.setup_names)? {
+            let parts = uncomputed::name_parts(&operand);
+            let name = parts.iter().map(lowercase).collect::<Vec<_>>().join(".");
+            if !parts.is_empty() && !is_implied(&name) {
+                self.check_declared(&name).map_err(|refusal| refusal.at(line_of(&parts[0])))?;
+            }
+        }
+        let mut marked =
+            value.iter().filter(|name| name.class == Class::Variable && !name.is_user_variable);
+        marked.try_for_each(|variable| self.check_declared(&variable.text))
+    }
+}
+
 impl Query {
+    /// Lists the values of a statement that only hands them to the caller, without their labels.
+    pub(super) fn output_values(&self) -> Read<Vec<Phrase<'_>>> {
+        let ends_value = |last| {
+            is_any(last, ") ]")
+                || last.class != Class::Sign
+                    && !is_any(last, "IS NOT AND OR FROM LIKE ZONE DIV MOD")
+        };
+        let unlabelled = ddl::items(&self.sql[1..]).into_iter().map(|item| match item {
+            [] => unexpected(&self.sql),
+            [value @ .., word, _] if word.is("AS") => Ok(value),
+            [.., last, label]
+                if ends_value(last) && name_of(label).is_some() && !label.is("END") =>
+            {
+                Ok(&item[..item.len() - 1])
+            }
+            _ => Ok(item),
+        });
+        unlabelled.collect()
+    }
+
     /// Returns the items of a `SELECT` that has no other clause.
     pub(super) fn bare_items(&self) -> Option<Phrase<'_>> {
         let is_bare = begins(&self.sql, "SELECT VALUES")

@@ -150,21 +150,25 @@ impl Builder<'_> {
         if self.record(owner).is_none() {
             self.target(owner)?;
         }
-        if self.needed.has(name) || unread::queries(value).is_err() {
+        if self.needed.has(name) || unread::queries(value).is_err() || unread::has_from(value) {
             let slot = self.target(name)?;
             let value = self.value(value, Some(slot))?;
             if value.0 != Expr::Variable(slot) {
                 self.assign(slot, value)?;
             }
-        } else {
+        } else if !unread::is_diagnostic(value) {
+            self.check_declared(name)?;
             self.output(value)?;
         }
         if name.starts_with('@') { self.count_fixed(0) } else { Ok(()) }
     }
 
-    /// Runs the queries in a value that nothing reads.
+    /// Runs the queries in a value that nothing reads, and checks the rest.
     pub(super) fn output(&mut self, value: Phrase) -> Read<()> {
         self.count_query(value);
-        unread::queries(value)?.into_iter().try_for_each(|query| self.value(query, None).map(drop))
+        for query in unread::queries(value)? {
+            self.value(query, None)?;
+        }
+        self.check_unread(value)
     }
 }

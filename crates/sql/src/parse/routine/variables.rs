@@ -26,6 +26,14 @@ pub(super) struct Record {
     pub is_row: bool,
 }
 
+fn undeclared<T>(name: &str) -> Read<T> {
+    refuse(
+        "`{}` is not a declared variable. Declare it, or check its spelling.",
+        "`{}` 不是已声明的变量。请先声明，或检查拼写。",
+        &[name],
+    )
+}
+
 impl<'b> Builder<'b> {
     pub(super) fn slot(&self, name: &str) -> Option<usize> {
         self.names.variables.iter().position(|(known, _)| known == name)
@@ -68,11 +76,7 @@ impl<'b> Builder<'b> {
             Some(slot) => Ok(slot),
             None if name.starts_with('@') => Ok(self.add(name, None)),
             None if self.record(name).is_some() => unmodelled(format!("{name} := …")),
-            None => refuse(
-                "`{}` is not a declared variable. Declare it, or check its spelling.",
-                "`{}` 不是已声明的变量。请先声明，或检查拼写。",
-                &[name],
-            ),
+            None => undeclared(name),
         }
     }
 
@@ -97,10 +101,39 @@ impl<'b> Builder<'b> {
             }
         } else if is_phrase(of_type, "RECORD") {
             self.records.push(Record { name: name.to_owned(), is_row: false });
+        } else if self.needed.has(name) {
+            self.add(name, Some(scalar?));
         } else {
-            self.add(name, if self.needed.has(name) { Some(scalar?) } else { None });
+            self.check_type(of_type)?;
+            self.add(name, None);
         }
         Ok(())
+    }
+
+    /// Refuses a type that does not exist. It need not be modelled.
+    pub(super) fn check_type(&self, of_type: Phrase) -> Read<()> {
+        let mut rest = of_type;
+        let name = path(&mut rest)?;
+        if !begins(rest, "%") {
+            self.setup_names.check_type(of_type)
+        } else if is_phrase(rest, "% TYPE") && self.check_declared(&name).is_ok() {
+            Ok(())
+        } else {
+            self.scalar(of_type).map(drop)
+        }
+    }
+
+    /// Refuses a name that is no variable, record or field.
+    pub(super) fn check_declared(&self, name: &str) -> Read<()> {
+        let is_known = |name: &str| {
+            // The fields of a type that is not modelled are unknown.
+            let owner = name.split('.').next().unwrap_or(name);
+            self.slot(name).or(self.slot(owner)).is_some()
+                || self.record(name).is_some()
+                || self.names.arguments.iter().any(|(argument, _)| argument == name)
+        };
+        let parameter = name.strip_prefix(&format!("{}.", self.header.name));
+        if is_known(name) || parameter.is_some_and(is_known) { Ok(()) } else { undeclared(name) }
     }
 
     fn scalar(&self, of_type: Phrase) -> Read<Type> {

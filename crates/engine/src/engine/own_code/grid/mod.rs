@@ -88,13 +88,22 @@ pub fn cells(setup: Setup, fixed: &[String], limits: Limits) -> Vec<Cell> {
 
 /// Says why the cells lack an engine that could run the file, and returns that engine's name in settings.
 pub fn engine_left_out(cells: &[Cell]) -> Option<(Refusal, &'static str)> {
+    let other = missing_engine(cells)?;
+    Some((refusals::left_out(&other)?, other.settings.choice_of(&wallet::ENGINE)))
+}
+
+/// Says why the cells lack an engine, whether or not it could run the file.
+#[doc(hidden)]
+pub fn why_one_engine(cells: &[Cell]) -> Option<Refusal> {
+    let other = missing_engine(cells)?;
+    refusals::left_out(&other).or_else(|| Some(*refusals::refusal(&other)?.left_out?))
+}
+
+fn missing_engine(cells: &[Cell]) -> Option<Setup> {
     let engine = |setup: &Setup| setup.settings.choice_of(&wallet::ENGINE);
     let is_missing =
         |it: &Setup| cells.iter().all(|cell| engine(&cell.worst().setup) != engine(it));
-    let other = varied(cells.first()?.worst().setup.clone(), &wallet::ENGINE, &[])
-        .into_iter()
-        .find(is_missing)?;
-    Some((refusals::left_out(&other)?, engine(&other)))
+    varied(cells.first()?.worst().setup.clone(), &wallet::ENGINE, &[]).into_iter().find(is_missing)
 }
 
 /// Returns the row of the engine that has all its verdicts and that of the other, if the other cannot tell at any level.

@@ -4,7 +4,7 @@ use crate::catalog::Setup;
 use crate::protocols::wallet::{self, ENGINE, Refusal};
 use crate::text::Lang;
 
-fn refusal(setup: &Setup) -> Option<Refusal> {
+pub(super) fn refusal(setup: &Setup) -> Option<Refusal> {
     wallet::refusal(setup.open().world()).cloned()
 }
 

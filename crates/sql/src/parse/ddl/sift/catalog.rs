@@ -18,6 +18,9 @@ const IDLE_ACTIONS: &str = "OWNER TO|DISABLE KEYS|ENABLE KEYS|REPLICA IDENTITY|C
     DISABLE ROW LEVEL SECURITY";
 const OBJECTS: &str = "TABLE|INDEX|SEQUENCE|TYPE|DOMAIN|VIEW|FUNCTION|PROCEDURE|AGGREGATE|TRIGGER|POLICY|RULE|EVENT|SCHEMA|\
     DATABASE|EXTENSION|ROLE|USER|PUBLICATION|STATISTICS|COLLATION|SERVER|TEXT SEARCH";
+/// The words that can come first, if a definition does not begin with one of the objects.
+const BEFORE_OBJECT: &str = "OR REPLACE|UNIQUE|UNLOGGED|TEMP|TEMPORARY|GLOBAL|LOCAL|MATERIALIZED|RECURSIVE|CONSTRAINT|\
+    FULLTEXT|SPATIAL|FOREIGN|DEFINER|ALGORITHM|SQL SECURITY|CAST|OPERATOR|TRANSFORM|SUBSCRIPTION|ACCESS METHOD";
 /// Parts of the settings that are meant for the transactions, or that change what the setup stores.
 const WEIGHTY: [&str; 7] = [
     "isolation",
@@ -124,6 +127,12 @@ impl<'l> Catalog<'l> {
         find_table(&mut self.tables.iter().map(|table| table.name.as_str()), name)
     }
 
+    /// Finds a table's place and the names of its columns.
+    pub(super) fn columns_of(&self, name: &str) -> Option<(usize, Vec<String>)> {
+        let table = self.table(name)?;
+        Some((table, self.tables[table].fields.iter().map(|it| it.name.text.clone()).collect()))
+    }
+
     pub(super) fn labels(&self, name: &str) -> Option<&[Lexeme]> {
         let place = find_table(&mut self.enums.iter().map(|(name, _)| name.as_str()), name)?;
         Some(&self.enums[place].1)
@@ -190,6 +199,9 @@ impl<'l> Catalog<'l> {
             after_any(statement, "CREATE|ALTER|DROP")?;
             let place =
                 (1..statement.len().min(20)).find(|&nth| begins(&statement[nth..], OBJECTS))?;
+            if place > 1 && !begins(&statement[1..], BEFORE_OBJECT) {
+                return None;
+            }
             self.define(statement, &statement[place..])?;
         }
         Some(())
@@ -233,7 +245,12 @@ impl<'l> Catalog<'l> {
             ("CREATE" | "ALTER", "SEQUENCE") => self.sequences.define(&own, rest),
             ("CREATE", "TYPE") if begins(rest, "AS ENUM") => {
                 self.enums.retain(|(known, _)| *known != own);
-                self.enums.push((own, first_group(rest)?.0.to_vec()));
+                let labels = first_group(rest)?.0;
+                self.enums.push((own, labels.to_vec()));
+                return items(labels).iter().all(|label| label.len() <= 1).then_some(());
+            }
+            ("CREATE", "TYPE") if !rest.is_empty() && !begins(rest, "AS (|AS RANGE|(") => {
+                return None;
             }
             ("ALTER", "TYPE") => {
                 let label = skip(after(rest, "ADD VALUE")?, "IF NOT EXISTS").get(..1)?;

@@ -1,43 +1,29 @@
 //! The expressions that a write makes the server evaluate: defaults, generated columns, checks, indexes and domains.
 
+use super::super::super::uncomputed::is_built_in;
 use super::Sieve;
 use super::catalog::{Code, Runs};
 use super::lexer::{Lexeme, is_any};
 use super::phrase::{begins, word, words};
-use super::tree::Refusal;
+use super::tree::{Engine, Refusal};
 
 /// Keywords and types that a bracket can follow.
 const SYNTAX: &str = "DEFAULT AS CHECK IDENTITY WHERE WITH INCLUDE AND OR NOT IN ANY ALL SOME CASE WHEN THEN ELSE \
     BETWEEN LIKE ILIKE FROM FOR TO ZONE ROW CAST varying varchar char character bit numeric decimal time timestamp \
     timestamptz interval";
-/// PostgreSQL's functions, and those of common extensions, that read no table, write none and take no lock.
-const HARMLESS: &str = "now current_timestamp current_time localtimestamp localtime clock_timestamp statement_timestamp \
-    transaction_timestamp timezone date date_trunc date_part extract age make_date make_interval to_char to_date \
-    to_timestamp nextval random uuid gen_random_uuid gen_random_bytes uuid_generate_v1 uuid_generate_v1mc \
-    uuid_generate_v4 uuidv4 uuidv7 current_setting txid_current pg_current_xact_id auth.uid auth.jwt auth.role \
-    coalesce nullif greatest least num_nulls num_nonnulls abs ceil ceiling floor round trunc mod power sqrt sign \
-    lower upper initcap length char_length octet_length trim btrim ltrim rtrim lpad rpad left right substr substring \
-    position strpos replace regexp_replace translate reverse repeat split_part concat concat_ws format unaccent \
-    md5 sha256 digest encode decode to_hex to_tsvector setweight to_json to_jsonb json_typeof jsonb_typeof \
-    json_build_object jsonb_build_object json_build_array jsonb_build_array jsonb_array_length jsonb_extract_path_text \
-    array_length array_to_string cardinality int4range int8range numrange daterange tsrange tstzrange isempty \
-    point st_point st_makepoint st_setsrid";
-/// Further such functions of either engine, which a transaction or a trigger may call for a value.
-const HARMLESS_IN_VALUES: &str = "values array distinct if ifnull convert json_object json_array json_set json_insert \
-    json_replace json_remove json_extract json_unquote json_merge_patch json_array_append jsonb_set jsonb_insert \
-    jsonb_strip_nulls row_to_json array_append date_format date_add date_sub unix_timestamp from_unixtime utc_timestamp \
-    sysdate curdate rand sha1 sha2 hex inet_aton inet6_aton inet_client_addr uuid_to_bin exp ln pow";
 
 /// Tells whether computing a value reads no table, takes no lock and draws no id.
 pub(in crate::parse) fn is_harmless(value: &[Lexeme]) -> bool {
     let is_safe = |name: &Lexeme| {
-        word(name).is_none()
-            || [SYNTAX, HARMLESS, HARMLESS_IN_VALUES].iter().any(|all| is_any(name, all))
+        word(name).is_none_or(|name| Engine::ALL.iter().any(|&engine| is_built_in(&name, engine)))
+            || is_any(name, SYNTAX)
+            || is_any(name, "VALUES ARRAY DISTINCT")
     };
     let is_foreign =
         |it: &[Lexeme]| it[1].is(".") && it[3].is("(") && !is_any(&it[0], "pg_catalog public");
-    !value.iter().any(|word| is_any(word, "SELECT nextval INSERT UPDATE DELETE COMMIT"))
-        && value.windows(2).all(|pair| !pair[1].is("(") || is_safe(&pair[0]))
+    !value.iter().any(|word| {
+        is_any(word, "SELECT nextval last_insert_id pg_notify INSERT UPDATE DELETE COMMIT")
+    }) && value.windows(2).all(|pair| !pair[1].is("(") || is_safe(&pair[0]))
         && !value.windows(4).any(is_foreign)
 }
 
@@ -111,7 +97,7 @@ impl Sieve<'_> {
         let routine = Runs::Named(own);
         let is_defined = self.catalog.code.iter().any(|code| code.runs == routine);
         // MySQL allows only its built-in functions in these places.
-        let is_known = self.is_mysql() || HARMLESS.split(' ').any(|known| known == name);
+        let is_known = self.is_mysql() || is_built_in(&name, Engine::Postgres);
         (is_defined || !is_known).then_some((name, phrase[nth].line))
     }
 }

@@ -1,7 +1,8 @@
 //! Schemas as tools write them: keeps what can affect the transactions, and passes over the rest.
 //!
 //! `catalog` sorts the statements into a `draft` of each table, its `rows`, and code. `usage` finds what the
-//! transactions need. `define` hands that to the model, and `passed` lists what is left.
+//! transactions need. `define` hands that to the model, and `passed` lists what is left. `slips` checks that a
+//! server would accept it.
 
 mod catalog;
 mod define;
@@ -13,6 +14,7 @@ mod phrase;
 mod respell;
 mod rows;
 mod sequence;
+mod slips;
 mod taken;
 mod triggers;
 mod unread;
@@ -26,6 +28,7 @@ use phrase::{begins, has, words};
 pub(in crate::parse) use phrase::{group, items, name, outside};
 use rows::Write;
 pub(in crate::parse) use rows::written;
+pub(in crate::parse) use slips::slips;
 use tree::{Collation, Command, Engine, MAX_ROWS, Recipe, Refusal, Schema, Shared};
 use triggers::Trigger;
 use unread::Columns;

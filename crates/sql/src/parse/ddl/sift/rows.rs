@@ -44,9 +44,13 @@ impl<'l> Catalog<'l> {
         let all = || (draft.fields.iter().map(|field| field.name.text.clone()).collect(), rest);
         let (columns, source) =
             group(rest).map_or_else(all, |(list, source)| (words(list), source));
+        // Rows are written anew, which would mend a missing comma between the names.
+        let has_plain_list =
+            group(rest).is_none_or(|(list, _)| items(list).iter().all(|name| name.len() <= 1));
         let (mut rows, mut rest) = (Vec::new(), statement);
-        let mut next = after_any(skip(source, "OVERRIDING SYSTEM VALUE"), "VALUES|VALUE")
-            .filter(|values| !has(values, "SELECT"));
+        let keywords = if self.is_mysql { "VALUES|VALUE" } else { "VALUES" };
+        let mut next = after_any(skip(source, "OVERRIDING SYSTEM VALUE"), keywords)
+            .filter(|values| has_plain_list && !has(values, "SELECT"));
         while let Some((row, later)) = next.and_then(group) {
             rows.push(items(row));
             (rest, next) = (later, after_any(later, ","));

@@ -4,7 +4,8 @@ use super::catalog::{Catalog, Code, Runs};
 use super::evaluated::is_harmless;
 use super::lexer::{self, Class, Lexeme, after, is_any, is_phrase};
 use super::phrase::{
-    after_any, begins, behind, first_group, has, items, name, skip, unqualified, word, words,
+    after_any, begins, behind, compose, first_group, has, items, name, skip, unqualified, word,
+    words,
 };
 use super::tree::Engine;
 use super::usage::Usage;
@@ -12,21 +13,24 @@ use super::usage::Usage;
 /// The clauses of a `CREATE TRIGGER`.
 pub(super) struct Trigger<'l> {
     pub table: usize,
-    line: u32,
+    pub line: u32,
     /// From `BEFORE` or `AFTER` up to `ON`.
     events: &'l [Lexeme],
     /// All that follows the table.
     action: &'l [Lexeme],
 }
 
+/// A column of the new row, and its value.
+type NewValue = (String, Vec<Lexeme>);
+
 /// Reads `NEW.column = value`, if the value has no effects.
-fn assigned_column(assignment: &[Lexeme]) -> Option<String> {
+fn assigned_column(assignment: &[Lexeme]) -> Option<NewValue> {
     let [column, sign, value @ ..] = after(assignment, "NEW .")? else { return None };
-    word(column).filter(|_| is_any(sign, "= :=") && is_harmless(value))
+    (is_any(sign, "= :=") && is_harmless(value)).then_some((word(column)?, value.to_vec()))
 }
 
 /// Lists the columns that a body sets, if it does nothing else.
-fn assigned_columns(body: &[Lexeme], engine: Engine) -> Option<Vec<String>> {
+fn assigned_columns(body: &[Lexeme], engine: Engine) -> Option<Vec<NewValue>> {
     let mut statements = lexer::statements(skip(body, "BEGIN"));
     statements.pop_if(|last| is_phrase(last, "END"));
     if engine == Engine::Postgres {
@@ -42,8 +46,17 @@ impl<'l> Trigger<'l> {
         let on = rest.iter().position(|lexeme| lexeme.is("ON"))?;
         let (line, events, action) =
             (code.statement[0].line, &rest[..on], name(&rest[on + 1..])?.1);
-        (code.title.starts_with("CREATE TRIGGER") && begins(events, "BEFORE|AFTER"))
-            .then_some(Trigger { table, line, events, action })
+        let mut kinds = after_any(events, "BEFORE|AFTER")?.split(|lexeme| lexeme.is("OR"));
+        let is_event = |event: &[Lexeme]| {
+            matches!(after_any(event, "INSERT|UPDATE|DELETE|TRUNCATE"), Some([]))
+                || begins(event, "UPDATE OF")
+        };
+        (code.title.starts_with("CREATE TRIGGER") && kinds.all(is_event)).then_some(Trigger {
+            table,
+            line,
+            events,
+            action,
+        })
     }
 
     pub(super) fn is(&self, other: &Trigger) -> bool {
@@ -74,6 +87,11 @@ impl<'l> Trigger<'l> {
 
     /// Lists the columns of the new row that the trigger sets, if it does nothing else.
     pub(super) fn only_sets(&self, catalog: &Catalog) -> Option<Vec<String>> {
+        Some(self.assignments(catalog)?.into_iter().map(|(column, _)| column).collect())
+    }
+
+    /// Lists those columns with their values.
+    pub(super) fn assignments(&self, catalog: &Catalog) -> Option<Vec<NewValue>> {
         let is_early = begins(self.events, "BEFORE") && !self.is_for("DELETE|TRUNCATE");
         let action = after(self.action, "FOR EACH ROW").filter(|_| is_early)?;
         if catalog.is_mysql {
@@ -85,12 +103,21 @@ impl<'l> Trigger<'l> {
         let runs = Runs::Named(unqualified(&function).to_owned());
         match catalog.code.iter().rfind(|code| code.runs == runs) {
             Some(code) => {
-                let body = code.statement.iter().find(|lexeme| lexeme.class == Class::Body)?;
-                let body = lexer::lexemes(&body.text, Engine::Postgres).ok()?;
-                assigned_columns(&body, Engine::Postgres)
+                let value = |option: &str| behind(code.statement, option)?.first();
+                let is = |option, text| {
+                    value(option).is_some_and(|to| to.text.eq_ignore_ascii_case(text))
+                };
+                let body = value("AS").filter(|body| body.class == Class::Body)?;
+                if !is("RETURNS", "trigger") || !is("LANGUAGE", "plpgsql") {
+                    return None;
+                }
+                let mut lexemes = lexer::lexemes(&body.text, Engine::Postgres).ok()?;
+                lexemes.iter_mut().for_each(|lexeme| lexeme.line += body.line - 1);
+                assigned_columns(&lexemes, Engine::Postgres)
             }
             None if unqualified(&function) == "moddatetime" => {
-                Some(vec![first_group(arguments)?.0.first()?.text.to_lowercase()])
+                let column = first_group(arguments)?.0.first()?;
+                Some(vec![(column.text.to_lowercase(), compose(column, "now()", &[]))])
             }
             None => None,
         }

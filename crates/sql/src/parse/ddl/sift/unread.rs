@@ -2,8 +2,8 @@
 
 use super::super::super::stores::{Store, stores};
 use super::catalog::Catalog;
-use super::lexer::{Lexeme, is_any};
-use super::phrase::{begins, has, word, words};
+use super::lexer::{Class, Lexeme, is_any};
+use super::phrase::{begins, behind, has, name, word, words};
 
 /// For each table, the names of some of its columns.
 pub(super) type Columns = Vec<Vec<String>>;
@@ -23,7 +23,13 @@ impl Catalog<'_> {
         }
         let reading = self.writes.iter().filter(|it| it.rows.is_empty() || !it.rest.is_empty());
         for statement in used.iter().copied().chain(reading.map(|write| write.statement)) {
-            let read = self.read_in(statement);
+            let mut read = self.read_in(statement);
+            if read.iter().filter(|name| *name == "*").count() == 1
+                && let Some(fields) = self.fields_read(statement, used)
+            {
+                read.retain(|name| name != "*");
+                read.extend(fields);
+            }
             for table in self.tables_in(statement) {
                 unread[table].retain(|name| !read.iter().any(|it| it == name || it == "*"));
             }
@@ -31,12 +37,42 @@ impl Catalog<'_> {
         unread
     }
 
+    /// Lists the fields that `used` reads of the record which a statement fills with `*`. `None` if any column may count.
+    fn fields_read(&self, statement: &[Lexeme], used: &[&[Lexeme]]) -> Option<Vec<String>> {
+        let query = behind(statement, "RETURNING").or(behind(statement, "SELECT"))?;
+        let record = word(behind(query, "INTO STRICT|INTO")?.first()?)?;
+        let order = behind(query, "BY").unwrap_or_default();
+        let mut keys = order.iter().take_while(|lexeme| !lexeme.is("LIMIT"));
+        if !has(query, "* INTO|* FROM")
+            || has(query, "DISTINCT|SELECT")
+            || keys.any(|position| position.class == Class::Number)
+        {
+            return None;
+        }
+        // The fields of a table's row are filled by position, so only its own columns keep their names.
+        let is_own_row = |of_type: &[Lexeme]| {
+            let table = name(of_type).and_then(|(table, _)| self.table(&table));
+            table.as_slice() == self.tables_in(statement) && !has(query, ", *|* ,")
+        };
+        let (mut fields, mut is_declared) = (Vec::new(), false);
+        for other in used {
+            for nth in (0..other.len()).filter(|&nth| word(&other[nth]).as_ref() == Some(&record)) {
+                match (&other[..nth], &other[nth + 1..]) {
+                    (_, [dot, field, ..]) if dot.is(".") => fields.push(word(field)?),
+                    ([.., before], _) if is_any(before, "INTO STRICT RETURN") => {}
+                    (_, later) if begins(later, "RECORD") || is_own_row(later) => {
+                        is_declared = true
+                    }
+                    _ => return None,
+                }
+            }
+        }
+        is_declared.then_some(fields)
+    }
+
     /// Lists the names whose values a statement uses, and `*` if it takes whole rows.
     fn read_in(&self, statement: &[Lexeme]) -> Vec<String> {
-        let stores = stores(statement, |name| {
-            let table = self.table(name)?;
-            Some((table, self.tables[table].fields.iter().map(|it| it.name.text.clone()).collect()))
-        });
+        let stores = stores(statement, |name| self.columns_of(name));
         // Without INTO, nothing comes of a query's values.
         let is_shown =
             begins(statement, "SELECT") && !has(statement, "INTO|DISTINCT|GROUP|HAVING|ORDER");
