@@ -33,15 +33,34 @@ async function forgetOlder() {
 }
 
 addEventListener("fetch", (event) => {
-  const { method, url, mode } = event.request;
+  const { method, url } = event.request;
   const path = url.slice(HERE.length).replace(/[?#].*/, "") || "index.html";
-  if (method === "GET" && url.startsWith(HERE) && path in KEPT) event.respondWith(answer(path, mode, event.request));
+  if (method === "GET" && url.startsWith(HERE) && path in KEPT) event.respondWith(answer(path, event));
 });
 
-async function answer(path, mode, request) {
-  if (mode === "navigate" && registration.waiting && (await clients.matchAll()).length < 2) {
-    registration.waiting.postMessage("take over");
-    return new Response("", { headers: { Refresh: "0" } }); // reload
+/** The empty page that was given last, and its time. */
+let blank = { id: "", at: 0 };
+/** A browser that does not list the empty page gets no other one within this time, and so stays with the old version. */
+const BLANK_MS = 3000;
+
+/**
+ * Tells whether a page that opens while a new version waits should be empty, and load again. A tab that is opening is
+ * not listed yet, so a second tab looks like a reload of the first. Once the empty page is there, the list tells them apart.
+ */
+async function loadsAgain({ resultingClientId: id }) {
+  const pages = await clients.matchAll({ includeUncontrolled: true });
+  const ours = pages.filter(({ url }) => url.startsWith(HERE));
+  const isAlone = ours.every((page) => page.id === blank.id);
+  if (isAlone) registration.waiting?.postMessage("take over");
+  else if (ours.length > 1 || Date.now() - blank.at < BLANK_MS) return false;
+  blank = { id, at: Date.now() };
+  return true;
+}
+
+async function answer(path, event) {
+  const { request } = event;
+  if (request.mode === "navigate" && registration.waiting && (await loadsAgain(event))) {
+    return new Response("", { headers: { Refresh: "0" } });
   }
   const cache = await caches.open(NAME);
   const kept = await cache.match(HERE + path);

@@ -21,6 +21,9 @@ jobs:
     runs-on: ubuntu-24.04
     container: rust:1.95.0-bookworm
     timeout-minutes: 75
+    permissions:
+      contents: read
+      pages: read
     env:
       HOME: /root # Firefox refuses a home folder of another user
     steps:
@@ -33,7 +36,13 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
+      - if: matrix.part == 'page' && github.ref == 'refs/heads/main' && github.event_name == 'push'
+        id: site
+        uses: actions/configure-pages@v5 # tells the address at which the site is published
+        continue-on-error: true # without GitHub Pages, the tests still run
       - run: .ci/run ${{ matrix.part }}
+        env:
+          SITE_URL: ${{ steps.site.outputs.base_url }}
       - if: matrix.part == 'page'
         uses: actions/upload-pages-artifact@v5
         with:

@@ -58,7 +58,7 @@ const versions = (page) =>
     getComputedStyle(document.documentElement).getPropertyValue("--version").replaceAll('"', "") || "Faultline",
   ]);
 
-/** Reloads, and waits until the program runs, which takes both its parts. A new version's page comes in two turns. */
+/** Reloads, and waits until the program runs, which takes both its parts. A new version's page comes in three turns. */
 async function reload(page) {
   await page.reload();
   await page.locator("#page:not(.skeleton)").waitFor();
@@ -143,6 +143,19 @@ test("while another page of the old version is open, both stay with it", async (
   await other.close();
   await reload(page);
   assert.deepEqual(await versions(page), ["Second", "Second"]);
+  await context.close();
+});
+
+test("a second tab that opens while a new version waits leaves the first with its own", async () => {
+  const context = await browser.newContext(STILL);
+  const first = await visit(context);
+  deploy("Second");
+  assert.equal(await update(first), "installed");
+  const second = await context.newPage();
+  await second.goto(server.url, { waitUntil: "commit" });
+  await second.locator("#page:not(.skeleton)").waitFor();
+  assert.deepEqual(await versions(second), ["Faultline", "Faultline"]);
+  assert.doesNotMatch(await first.evaluate(async () => (await fetch("static/page.css")).text()), /Second/);
   await context.close();
 });
 

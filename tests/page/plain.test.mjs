@@ -16,6 +16,12 @@ after(() => Promise.all([site?.stop(), browser?.close()]));
 
 const ADDRESSES = /(?:href|src|property="og:image" content)="([^"]*)"/g;
 
+/** Turns a link to the address that the site was built for, if any, into one to its copy under test. */
+function served(link) {
+  const published = readFileSync(join(dist, ".stamp"), "utf8").trim();
+  return published ? link.replace(published.replace(/\/?$/, "/"), site.url) : link;
+}
+
 test("from the index, every link of every page leads to a file, or to a lesson that exists", async () => {
   const scripts = readdirSync(join(dist, "../crates/lessons/src/scripts")).map((name) => name.replace(/^\d+-|\.script$/g, ""));
   const reached = new Set([`${site.url}learn/`]);
@@ -28,7 +34,7 @@ test("from the index, every link of every page leads to a file, or to a lesson t
     assert(!lesson || scripts.includes(lesson), address);
     if (!address.startsWith(`${site.url}learn/`) || !address.endsWith("/")) continue;
     assert.match(text, /<meta name="description" content="[^"]{15,}"/, address);
-    for (const [, link] of text.matchAll(ADDRESSES)) reached.add(new URL(link, address).href);
+    for (const [, link] of text.matchAll(ADDRESSES)) reached.add(new URL(served(link), address).href);
   }
   const files = readdirSync(join(dist, "learn"), { recursive: true }).filter((name) => /\.(html|jpg)$/.test(name));
   assert(files.length > 4 * 60);
