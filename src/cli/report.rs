@@ -71,6 +71,12 @@ pub(super) struct StepReport {
     pub(super) command: Option<String>,
     pub(super) sent: Vec<SentReport>,
     pub(super) events: Vec<EventReport>,
+    /// The receivers of what the node could no longer send, as it crashed in the middle of this step.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) crashes_before: Vec<String>,
+    /// For `crash … sending N`: the step in which it strikes, or `null` if it never does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) strikes_at: Option<Option<usize>>,
 }
 
 #[derive(Serialize)]
@@ -228,6 +234,9 @@ impl Steps<'_> {
             fired: record.fired.as_ref().map(ToString::to_string),
             command: record.command.clone(),
             sent: sent.collect(),
+            crashes_before: record.unsent.iter().map(|unsent| name(unsent.to)).collect(),
+            strikes_at: matches!(record.step.action, Action::CrashSending { .. })
+                .then(|| self.timeline.strikes_at(step)),
             events: record.events.iter().map(|event| self.event(event)).collect(),
         }
     }

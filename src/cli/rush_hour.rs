@@ -68,6 +68,8 @@ struct RushReport {
     customers: usize,
     /// Whether the limit on customers has ended it early.
     stopped_at_limit: bool,
+    /// What each customer does, in words.
+    workload: String,
     /// The row as it is, and the one with the fix.
     rows: Vec<RowReport>,
 }
@@ -80,9 +82,16 @@ struct RowReport {
     waited: usize,
     declined: usize,
     never_answered: usize,
+    /// The numbers of those among them who were charged.
+    charged_but_never_told: Vec<usize>,
     broken: Vec<BreachReport>,
+    /// The waits of those who got an answer.
     median_wait_us: Option<u64>,
     p99_wait_us: Option<u64>,
+    /// The waits of all customers; `null` if endless.
+    median_wait_of_all_us: Option<u64>,
+    p99_wait_of_all_us: Option<u64>,
+    endless_waits: usize,
     messages_per_payment: Option<f64>,
 }
 
@@ -143,9 +152,10 @@ impl Rush {
         match played {
             Played::One(run, _) => write!(out, "{}", Script::of(run, "")),
             Played::All(plan, rows) if self.json => {
+                let workload = words::workload(self.lang, &rows[0].0);
                 let rows = rows.iter().map(|(row, dots)| RowReport::of(row, dots)).collect();
                 let (customers, stopped_at_limit) = (plan.customers(), plan.is_cut_short());
-                write_json(out, &RushReport { customers, stopped_at_limit, rows })
+                write_json(out, &RushReport { customers, stopped_at_limit, workload, rows })
             }
             Played::All(plan, rows) => write_text(self.lang, plan, rows, out),
         }
@@ -159,29 +169,35 @@ impl Played {
             Played::All(_, rows) => rows.last().map_or(&[][..], |(_, dots)| dots),
             Played::One(_, dot) => std::slice::from_ref(dot),
         };
-        let is_broken = dots.iter().any(|dot| matches!(dot.kind(None), Kind::Broken(_)));
-        if is_broken { Outcome::Bad } else { Outcome::Good }
+        if dots.iter().any(|dot| dot.kind(None).is_harm()) { Outcome::Bad } else { Outcome::Good }
     }
 }
 
 impl RowReport {
     fn of(row: &Row, dots: &[Dot]) -> RowReport {
         let counts = Counts::of(dots, None);
-        let broken = counts.broken().filter_map(|counter| {
+        let broken = counts.harmed().filter_map(|counter| {
             let Kind::Broken(law) = counter.kind else { return None };
             let (law, cost_cents) = (row.laws.get(usize::from(law))?.name, counter.cost.0);
             Some(BreachReport { law, cost_cents, customers: numbers(dots, counter.kind) })
         });
+        let in_us = |waits: [Option<Span>; 2]| waits.map(|wait| wait.map(Span::as_us));
+        let [median_wait_us, p99_wait_us] = in_us(counts.waits_of_answered);
+        let [median_wait_of_all_us, p99_wait_of_all_us] = in_us(counts.waits.unwrap_or_default());
         RowReport {
             protocol: format!("{}/{}", row.setup.entry.arena.id, row.setup.entry.id),
             faults: row.faults.iter().map(ToString::to_string).collect(),
             paid_at_once: counts.customers(Kind::AtOnce),
             waited: counts.customers(Kind::Waited),
             declined: counts.customers(Kind::Declined),
-            never_answered: counts.customers(Kind::Unanswered),
+            never_answered: counts.customers(Kind::Unanswered) + counts.customers(Kind::Untold),
+            charged_but_never_told: numbers(dots, Kind::Untold),
             broken: broken.collect(),
-            median_wait_us: counts.waits.map(|(median, _)| median).map(Span::as_us),
-            p99_wait_us: counts.waits.map(|(_, slowest)| slowest).map(Span::as_us),
+            median_wait_us,
+            p99_wait_us,
+            median_wait_of_all_us,
+            p99_wait_of_all_us,
+            endless_waits: counts.endless_waits,
             messages_per_payment: counts.tenths_of_messages().map(|tenths| tenths as f64 / 10.0),
         }
     }
@@ -200,7 +216,12 @@ fn write_text(
 ) -> io::Result<()> {
     let entry = plan.setup().entry;
     let protocol = narrate::protocol_title(lang, entry.arena, entry.id);
-    writeln!(out, "{} · {protocol}\n{}", words::TITLE.say(lang), words::SHARED.say(lang))?;
+    writeln!(
+        out,
+        "{} · {protocol}\n{}",
+        words::TITLE.say(lang),
+        words::workload(lang, &rows[0].0)
+    )?;
     let mut counted = Vec::new();
     for (nth, (row, dots)) in rows.iter().enumerate() {
         let ((title, changes), counts) = (words::heading(lang, plan, nth), Counts::of(dots, None));
@@ -211,7 +232,8 @@ fn write_text(
         for counter in &counts.counters {
             let kind = words::kind(lang, row, counter.kind);
             write!(out, "{:>8}  {kind}", words::count(counter.customers))?;
-            if let (Kind::Broken(_), [first, ..]) = (counter.kind, &numbers(dots, counter.kind)[..])
+            if counter.kind.is_harm()
+                && let [first, ..] = numbers(dots, counter.kind)[..]
             {
                 write!(out, ", {} (--customer {first})", words::money(counter.cost))?;
             }

@@ -73,6 +73,14 @@ fn write_step(out: &mut impl Write, step: &StepReport) -> io::Result<()> {
     for event in &step.events {
         write!(out, "  ! {}", event.text)?;
     }
+    if !step.crashes_before.is_empty() {
+        write!(out, "  ! crashes before it sends to {}", step.crashes_before.join(", "))?;
+    }
+    match step.strikes_at {
+        Some(Some(later)) => write!(out, ": strikes at step {later}")?,
+        Some(None) => write!(out, ": never strikes")?,
+        None => {}
+    }
     match (step.by, step.line) {
         (_, Some(line)) => writeln!(out, "{}", line_words(line)),
         ("hand", None) => writeln!(out, " (by hand)"),

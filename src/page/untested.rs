@@ -1,11 +1,12 @@
 //! The faults of somebody's own script that have not happened. The run says nothing about them, so it gets no tick.
 //!
-//! Built-in lessons and free play are left alone: nobody has written their lines.
+//! Built-in lessons are left alone: the user has not written their lines. In free play, only a crash can be left to strike.
 
 use super::place::{Editor, Place};
 use super::run::Run;
 use crate::engine::undone::Undone;
-use crate::engine::{Move, Rule, Script, Timeline, Until};
+use crate::engine::{Instruction, Move, Rule, Script, Timeline, Until};
+use crate::kernel::Action;
 use crate::lessons::{Lesson, Side};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, narrate};
@@ -45,10 +46,22 @@ impl Run {
                 (&script.rules[..], is_changed.then(|| origin.aftermath().to_vec()))
             }
             (None, None) if self.place == Place::Code(Editor::Script) => (run.rules(), None),
-            (None, None) => return Vec::new(),
+            (None, None) => return unstruck(lang, &run),
         };
         list(lang, &run, written, &aftermath.unwrap_or_default())
     }
+}
+
+/// Lists the crashes that were armed by hand, and have not struck.
+fn unstruck(lang: Lang, run: &Timeline) -> Vec<Untested> {
+    let is_armed =
+        |fault: &Undone| matches!(fault.instruction, Instruction::Do(Action::CrashSending { .. }));
+    let untested = |fault: Undone| Untested {
+        line: 0,
+        what: narrate::undone(lang, run, &fault),
+        is_final: fault.is_final(run),
+    };
+    run.undone().into_iter().filter(is_armed).map(untested).collect()
 }
 
 /// Lists the faults of a script that never happen, even if its runs are played on to their ends.

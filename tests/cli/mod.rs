@@ -2,6 +2,7 @@
 
 mod code;
 mod commands;
+mod crash_sending;
 mod explore;
 mod fixes;
 mod hints;

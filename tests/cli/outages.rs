@@ -81,3 +81,13 @@ fn a_law_has_one_verdict_and_it_is_that_of_the_headline() {
         assert!(text(&about_the_end["otherwise"]).contains(otherwise), "{about_the_end}");
     }
 }
+
+#[test]
+#[ignore = "thorough"]
+fn no_law_is_said_to_hold_beside_a_run_that_breaks_it() {
+    let report = explore("commit/three-phase");
+    let mut rows = report["laws"].as_array().expect("rows").iter();
+    let money = rows.find(|row| row["law"] == "money_is_conserved").expect("its row");
+    assert_eq!(money["verdict"], "broken");
+    assert!(text(&money["faults"]).starts_with("with 2 cuts"), "{money}");
+}

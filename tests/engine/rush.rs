@@ -99,6 +99,7 @@ fn kind_of(run: &Timeline, row: &Row) -> Kind {
         (Some(law), _) => {
             Kind::Broken(row.laws.iter().position(|known| *known == law).unwrap() as u8)
         }
+        (None, None) if payments[0].times() > 0 => Kind::Untold,
         (None, None) => Kind::Unanswered,
         _ if has(Settlement::Declined) => Kind::Declined,
         (None, Some((step, _))) if run.index().time(*step as usize) > AT_ONCE => Kind::Waited,
@@ -154,7 +155,7 @@ fn without_faults_all_are_answered_and_no_protocol_with_a_guarantee_has_a_red_do
         for dot in dots(&plan, &plan.rows()[0]) {
             let is_fine = match dot.kind(None) {
                 Kind::Broken(_) => !guarantees,
-                kind => kind != Kind::Unanswered,
+                kind => kind < Kind::Unanswered,
             };
             assert!(is_fine, "{}: {dot:?}", plan.text());
         }

@@ -4,6 +4,7 @@
 
 pub(crate) mod races;
 pub(crate) mod statements;
+pub(crate) mod stories;
 pub(crate) mod wait;
 
 use std::process::Command;

@@ -79,6 +79,11 @@ fn main() -> ExitCode {
             listings::races::an_event_or_a_charge_that_comes_twice_is_booked_once,
             listings::races::a_paid_order_ships_once_whichever_events_tell_of_it,
             listings::races::a_job_is_credited_once_even_if_its_claim_runs_out,
+            listings::stories::an_event_that_always_fails_is_set_aside_and_stops_no_other,
+            listings::stories::only_the_expiry_of_the_current_payment_cancels_an_order,
+            listings::stories::an_order_keeps_its_one_payment_and_a_second_is_refunded,
+            listings::stories::reconciliation_reports_what_it_cannot_match,
+            listings::stories::a_late_copy_of_a_refused_step_books_nothing,
             listings::wait::wait_confirms_a_lock_only_on_the_same_connection,
         },
         needing! { [memcached]:
@@ -127,6 +132,7 @@ fn main() -> ExitCode {
             transactions::printed::printed_answers_replay_in_postgresql,
             transactions::every_interleaving_of_the_recipes_runs_as_in_postgresql,
             transactions::routines::routines_run_as_in_postgresql,
+            transactions::slips::no_slip_that_postgresql_rejects_is_read,
             transactions::clock::times_and_modes_are_as_in_postgresql,
         },
         // Only `make fidelity` names a MySQL. Elsewhere these are not listed, so CI ignores nothing.

@@ -38,7 +38,7 @@ for (const [device, size] of [
     await expect(page.locator(".lab")).toContainText("worker-a");
     await page.getByRole("link", { name: "Back to Rush hour" }).click();
     await button(page, "Try the fix").click();
-    await expect(page.locator(".rush-next")).toContainText("charged twice. With the change, none among these.");
+    await expect(page.locator(".rush-next")).toContainText(/charged twice\. \d+ wait\. With the change, none of these is harmed/);
     await expect(counter(page, 1, "broken")).toHaveText("0");
     for (const row of [0, 1]) await expect(counter(page, row, "broken")).toBeInViewport();
     await expect(button(page, "Search for a run that breaks it")).toHaveCount(1);
@@ -89,7 +89,7 @@ test("the keyboard opens one bad run after the other, and any other dot", async 
 test("a trainer presents it from a lesson's last slide with a clicker, and returns there", async () => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "?present#teach/in-doubt-for-ever/advice" });
   await button(page, "Rush hour").click();
-  for (const told of ["No money is harmed", "money stays locked", "With the change, none among these"]) {
+  for (const told of ["No money is harmed", "money stays locked", "With the change, none of these is harmed"]) {
     await expect(page.locator(".rush-present .rush-next")).toContainText(told);
     await page.keyboard.press("PageDown");
   }

@@ -256,3 +256,17 @@ fn advice_keeps_its_conditions_in_both_languages() {
         assert_says(lesson, words);
     }
 }
+
+#[test]
+fn what_the_advice_warns_of_does_happen() {
+    for name in
+        ["saga-gives-up-after-the-credit", "saga-refunds-in-parallel", "minority-entry-commits"]
+    {
+        let report = json(&run(&["run", &format!("tests/data/caveats/{name}.script"), "--json"]));
+        let expected = report["expectations"].as_array().expect("its expectations");
+        assert!(!expected.is_empty() && expected.iter().all(|one| one["met"] == true), "{name}");
+    }
+    assert_says("the-saga-that-gave-up", ["overdraws him", "让他透支"]);
+    assert_says("the-saga-that-gave-up", ["both have the money", "同时在两个人手里"]);
+    assert_says("the-job-that-ran-twice", ["after midnight charges again", "过了零点重跑"]);
+}

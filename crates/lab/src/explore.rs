@@ -64,7 +64,9 @@ struct Shown {
 
 impl Shown {
     fn of(found: &Found, from: &Timeline, law: Law) -> Option<Shown> {
-        let script = found.small_script(from, law, "").ok()?;
+        // A law that the search was not asked about breaks in the run of the one that it was.
+        let searched = if found.laws.contains(&law) { law } else { *found.laws.first()? };
+        let script = found.small_script(from, searched, "").ok()?;
         let run = script.play().timeline;
         let step = run.index().broken_at(law).unwrap_or(run.len() as u32);
         Some(Shown { script: script.to_string(), step })

@@ -135,7 +135,7 @@ impl Picture<'_> {
     /// The step's events, in a word each.
     fn said(&self, step: usize) -> String {
         let events = self.run.index().events_between(step, step).iter();
-        let said = events.map(|(_, event)| event.verb.label.say(self.lang));
+        let said = events.map(|(_, event)| event.label().say(self.lang));
         said.collect::<Vec<_>>().join(" · ")
     }
 }

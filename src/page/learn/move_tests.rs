@@ -168,6 +168,32 @@ fn a_fault_that_no_task_asks_for_plays_on_and_is_told() {
 }
 
 #[test]
+fn a_fault_is_not_blamed_for_what_happens_anyway() {
+    let mut learner = Learner::at("the-lock-that-expired/first-charge", false);
+    let crash = Action::Crash { node: learner.node("redis"), keep: 0 };
+    learner.acts(Act::Give(vec![Instruction::Do(crash)], None));
+    learner.acts(Act::ToEnd);
+    let story = learner.0.run().lecture().unwrap().story_of_change(Lang::En).unwrap();
+    assert!(story.starts_with("That makes no difference") && story.ends_with("twice."), "{story}");
+}
+
+#[test]
+fn an_election_without_a_deposit_is_judged_by_who_leads() {
+    let mut learner = Learner::at("how-raft-works/leading", true);
+    let (crash, before) =
+        (Action::Crash { node: learner.node("replica-c"), keep: 0 }, learner.0.run().look().now());
+    learner.acts(Act::Give(vec![Instruction::Do(crash)], None));
+    let report = learner.report().unwrap();
+    assert_eq!(report.verdict, "Nothing breaks.");
+    assert_eq!(report.story, "Result: 2 of 3 replicas up, and replica-a leads.");
+    assert!(learner.0.run().look().now() > before);
+
+    let ending = Learner::at("how-raft-works/summary", true);
+    let outcomes = ending.0.run().lecture().unwrap().before_and_after(Lang::En).unwrap();
+    assert_eq!(outcomes[1].headline, "2 of 3 replicas up, and replica-b leads");
+}
+
+#[test]
 fn the_last_screen_shows_the_run_before_the_cure_and_the_one_after() {
     let mut learner = Learner::at("the-lock-that-expired/advice", true);
     for is_before in [true, false] {

@@ -5,7 +5,6 @@ use crate::engine::partition::Partition;
 use crate::engine::{By, Instruction, Timeline};
 use crate::kernel::{Action, NodeId, Rng, Span, Step};
 use crate::ledger::Claimed;
-use crate::protocols::agree::BY_MAJORITY;
 use crate::protocols::agree::event::OVERWRITES;
 use crate::protocols::card::Machine;
 use crate::protocols::settings::{Quantity, Range};
@@ -50,8 +49,6 @@ const NO_LEADER: Text = Text::new(
 
 /// The time for which an overwrite, a restart or a time-out stays in the caption.
 const LATELY: Span = Span::ms(400);
-/// The locks that workers agree on among themselves.
-const PEER_LOCKS: [&str; 3] = ["ricart-agrawala", "lamport", "maekawa"];
 /// A replica's patience with its leader. The second timer starts when the first has ended.
 const TIME_OUTS: [&str; 2] = ["leader-silent", "election-timeout"];
 
@@ -64,7 +61,7 @@ fn of_kind(world: &Simulation, kind: Machine) -> Vec<NodeId> {
 }
 
 pub(super) fn is_peer_lock(entry: &Entry) -> bool {
-    entry.arena.id == "lock" && PEER_LOCKS.contains(&entry.id)
+    entry.descriptor().is_peer_lock
 }
 
 /// Lists the replicas of a run, or the workers of a peer lock. Empty unless there are several.
@@ -134,8 +131,7 @@ pub(crate) struct Quorum<'r> {
 
 impl<'r> Quorum<'r> {
     pub(crate) fn of(run: &'r Timeline) -> Option<Quorum<'r>> {
-        let entry = run.setup().entry;
-        (entry.arena.id == "agree" && BY_MAJORITY.contains(&entry.id)).then(|| {
+        run.setup().entry.descriptor().needs_majority.then(|| {
             // A score takes long, and only these settings change who belongs to the cluster.
             let changed = run.setup().settings.changed();
             let may_change = changed.iter().any(|set| ["joins", "membership"].contains(&set.name));

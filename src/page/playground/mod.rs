@@ -69,12 +69,12 @@ fn playground(entry: &Entry) -> Option<&'static Playground> {
     PLAYGROUNDS.iter().copied().find(|it| it.arena == entry.arena)
 }
 
-/// Opens a protocol with its own defaults. A peer lock has three workers, since two make no ring.
+/// Opens a protocol with the settings that its descriptor has for the Playground.
 pub(crate) fn opening(entry: &'static Entry) -> Timeline {
     let mut setup = Setup::of(entry);
-    if cluster::is_peer_lock(entry) {
-        // It is within their range.
-        let _ = setup.settings.set("workers", "3");
+    for (name, value) in entry.descriptor().opens_with {
+        // The descriptors' test checks that it has them.
+        let _ = setup.settings.set(name, value);
     }
     under_way(setup, Vec::new())
 }

@@ -61,7 +61,7 @@ impl Field {
             wanted.min_by_key(distance).filter(|nth| distance(nth) <= FINGER)
         };
         let is_small = self.radius() < 4 * UNITS;
-        let bad = nearest(|kind| matches!(kind, Kind::Broken(_))).filter(|_| is_small);
+        let bad = nearest(|kind| kind.is_harm()).filter(|_| is_small);
         bad.or_else(|| nearest(|_| true))
     }
 
@@ -100,7 +100,7 @@ pub(super) fn class(kind: Kind) -> usize {
         Kind::Waited => 2,
         Kind::Declined => 3,
         Kind::Unanswered => 4,
-        Kind::Broken(_) => 5,
+        Kind::Untold | Kind::Broken(_) => 5,
     }
 }
 

@@ -68,6 +68,8 @@ pub(crate) enum RushMessage {
     /// End the fault at this place of the plan now.
     Mend(usize),
     ClearFaults,
+    /// Turn off a cure that has prevented the harm, and show the fault again.
+    DropCure(Change),
     Fix(Vec<Change>),
     TogglePlay,
     Skip,
@@ -263,6 +265,13 @@ impl State {
                 rush.replan(|plan| plan.faults[nth] = Fault { lasts: Some(lasts), ..outage });
             }
             RushMessage::ClearFaults => rush.replan(|plan| plan.faults.clear()),
+            RushMessage::DropCure(change) => {
+                rush.replan(|plan| plan.change(&[change]));
+                if !self.still {
+                    let fault = rush.plan.faults.last().map(|fault| fault.at);
+                    rush.clock = Clock::playing(fault.unwrap_or_default().minus(LEAD));
+                }
+            }
             RushMessage::Fix(changes) => rush.replan(|plan| plan.fix = changes),
             RushMessage::TogglePlay => {
                 rush.clock = match now {
@@ -280,7 +289,7 @@ impl State {
                 watched = rush.next(now, |other_row, other| (other_row, other) == (row, kind));
             }
             RushMessage::WatchNextBad => {
-                watched = rush.next(now, |_, kind| matches!(kind, Kind::Broken(_)));
+                watched = rush.next(now, |_, kind| kind.is_harm());
             }
             RushMessage::Search(row) => {
                 let Some(played) = rush.rows.get(row) else { return };

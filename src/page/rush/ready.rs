@@ -12,10 +12,16 @@ struct Ready {
     lesson: &'static str,
     /// The button and the fault, whose time is that of the press.
     fault: Option<(Text, &'static str)>,
+    /// The buttons and the settings that turn off the cures which would prevent the harm.
+    mistakes: &'static [(Text, &'static str)],
     fix: (Text, &'static str),
 }
 
 const KEY: (Text, &str) = (Text::new("one key per order", "每个订单一个幂等键"), "key=per-order");
+const NEW_KEYS: (Text, &str) = (
+    Text::new("Run it with a new key for each attempt", "每次尝试换一个键再运行"),
+    "key=per-attempt",
+);
 
 const READY: [Ready; 4] = [
     Ready {
@@ -24,11 +30,19 @@ const READY: [Ready; 4] = [
             Text::new("Pause worker-a for 40 s", "让 worker-a 暂停 40 秒"),
             "at 0s pause worker-a 40s",
         )),
+        mistakes: &[
+            (Text::new("Run it without fencing", "关闭栅栏令牌再运行"), "fencing=off"),
+            NEW_KEYS,
+        ],
         fix: KEY,
     },
     Ready {
         lesson: "double-spend",
         fault: None,
+        mistakes: &[(
+            Text::new("Run it at read committed", "改用读已提交再运行"),
+            "isolation=read-committed",
+        )],
         fix: (Text::new("the check in the UPDATE", "把检查放进 UPDATE"), "guarded-update"),
     },
     Ready {
@@ -37,6 +51,7 @@ const READY: [Ready; 4] = [
             Text::new("Lose the bank’s replies for 5 s", "让银行的响应丢失 5 秒"),
             "at 0s cut bank-north transfers 5s",
         )),
+        mistakes: &[NEW_KEYS],
         fix: KEY,
     },
     Ready {
@@ -45,6 +60,7 @@ const READY: [Ready; 4] = [
             Text::new("Crash the coordinator after a vote", "在投票之后让协调者崩溃"),
             "at 0s when bank-south promises crash transfers",
         )),
+        mistakes: &[],
         fix: (Text::new("restart it automatically", "自动重启协调者"), "restart=12s"),
     },
 ];
@@ -77,9 +93,10 @@ impl Rush {
         RushHour::with_options(self.plan.setup(), &[option]).ok()
     }
 
-    /// Offers the protocol's fault until it is made or somebody is harmed. The fix follows the harm, or else the end.
+    /// Offers the protocol's fault until it is made or somebody is harmed. If it ends without harm, offers to turn a
+    /// cure off. Only harm leads to the fix.
     pub(super) fn offer(&self, now: Option<Span>) -> Option<Offer> {
-        let Ready { fault, fix: (title, fix), .. } = self.ready()?;
+        let Ready { fault, mistakes, fix, .. } = self.ready()?;
         let is_harmed =
             self.dots(0, now).iter().any(|dot| matches!(dot.kind(now), Kind::Broken(_)));
         if let Some((button, fault)) = fault.filter(|_| !is_harmed) {
@@ -88,9 +105,16 @@ impl Rush {
                 return Some((button, RushMessage::Strike(fault)));
             }
         }
-        let change = self.read_option(("fix", fix))?.fix.pop()?;
-        let is_new = self.plan.fix.is_empty() && self.plan.fixes().contains(&change);
-        (is_new && (is_harmed || now.is_none())).then(|| (*title, RushMessage::Fix(vec![change])))
+        let changes = self.plan.fixes();
+        let if_new = |&(button, change): &(Text, &str)| {
+            let change = self.read_option(("fix", change))?.fix.pop()?;
+            (self.plan.fix.is_empty() && changes.contains(&change)).then_some((button, change))
+        };
+        if is_harmed {
+            return if_new(fix).map(|(title, fix)| (title, RushMessage::Fix(vec![fix])));
+        }
+        let (button, mistake) = mistakes.iter().find_map(if_new)?;
+        (now.is_none() && self.is_computed()).then_some((button, RushMessage::DropCure(mistake)))
     }
 
     /// Chooses what a slide clicker does: the fault, its result, the fix, and then the way back.
@@ -98,7 +122,8 @@ impl Rush {
         match self.offer(now) {
             Some((_, strike @ RushMessage::Strike(_))) => strike,
             _ if now.is_some() => RushMessage::Skip,
-            Some((_, fix)) => fix,
+            Some((_, change)) => change,
+            None if !self.is_computed() => RushMessage::Skip,
             None => RushMessage::Leave,
         }
     }

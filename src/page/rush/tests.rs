@@ -74,7 +74,7 @@ impl Visitor {
 
     fn harmed(&self, row: usize) -> usize {
         let counts = Counts::of(self.rush().dots(row, self.now()), self.now());
-        counts.broken().map(|counter| counter.customers).sum()
+        counts.harmed().map(|counter| counter.customers).sum()
     }
 }
 
@@ -134,6 +134,19 @@ fn a_fault_after_the_end_is_put_early_and_shown_from_just_before() {
         visitor.wait(60.0);
         visitor.press(visitor.offered().unwrap());
         assert_eq!((visitor.rush().plan.faults[0].at, visitor.now()), (Span::s(20), now));
+    }
+}
+
+#[test]
+fn the_main_button_shows_harm_before_it_offers_a_fix() {
+    for protocol in ["lock/redis", "commit/card"] {
+        let mut visitor = Visitor::at(&format!("playground/{protocol}/rush-hour?rate=1"), true);
+        let mut harmed = Vec::new();
+        while let Some(offer) = visitor.offered() {
+            visitor.press(offer);
+            harmed.push((visitor.harmed(0) > 0, visitor.rush().rows.len()));
+        }
+        assert_eq!((harmed, visitor.harmed(1)), (vec![(false, 1), (true, 1), (true, 2)], 0));
     }
 }
 

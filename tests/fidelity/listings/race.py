@@ -99,6 +99,9 @@ class Database:
     def status_of(self, order: int) -> str:
         return self.run("SELECT status FROM orders WHERE id = %s", order).status
 
+    def trade_of(self, order: int) -> str | None:
+        return self.run("SELECT trade FROM orders WHERE id = %s", order).trade
+
 
 class Table:
     """A table with a unique key. Each method is one statement."""
@@ -142,7 +145,7 @@ def server(db: Database, name: str) -> Callable[[str], None]:
         "me": name,
         "tx": Transfer(7),
         "Transfer": Transfer,
-        "Event": lambda key: SimpleNamespace(id=key, key=key, status="paid", amount=100, cancelled=False),
+        "Event": lambda key: SimpleNamespace(id=key, key=key, trade="42-1", status="paid", amount=100, cancelled=False),
         "account": SimpleNamespace(
             book=runs(DEBIT + ", frozen = frozen - 100"), free=runs("UPDATE accounts SET frozen = frozen - 100")
         ),

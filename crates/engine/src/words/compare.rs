@@ -1,6 +1,6 @@
 //! The differences between two runs, in sentences.
 
-use super::narrate::{headline_of_calls, step_sentence};
+use super::narrate::{headline_of_calls, step_sentence, without_requests};
 use super::report::stamp;
 use super::{Lang, Text, say};
 use crate::engine::compare::{Comparison, Side};
@@ -45,7 +45,9 @@ pub fn books(
     (of_left, of_right): (u32, u32),
 ) -> [String; 2] {
     [(left, of_left), (right, of_right)].map(|(side, step)| {
-        headline_of_calls(lang, side.arena(), side.timeline.world().calls(), &side.books(step))
+        let (run, books) = (side.timeline, side.books(step));
+        without_requests(lang, run, step as usize, &books)
+            .unwrap_or_else(|| headline_of_calls(lang, side.arena(), run.world().calls(), &books))
     })
 }
 

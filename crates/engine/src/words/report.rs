@@ -251,7 +251,7 @@ mod tests {
         let mut timeline = run();
         timeline.seek(0);
         let report = incident_report(Lang::En, &timeline);
-        assert!(report.contains("Order 42 not charged yet") && !report.contains(" ! "), "{report}");
+        assert!(report.contains("No payment was requested") && !report.contains(" ! "), "{report}");
     }
 
     #[test]

@@ -4,22 +4,34 @@ use super::explore::with_commas;
 use super::text::{Short, fill, labelled};
 use super::{Lang, Text, Ui, narrate};
 use crate::engine::rush::{
-    AT_ONCE, Counts, Fault, Harm, Kind, MOST_CUSTOMERS, MOST_FAULTS, OptionError, Row, RushHour,
+    AT_ONCE, Counts, Fault, Harm, Kind, LONGEST_GAP, MOST_CUSTOMERS, MOST_FAULTS, OptionError, Row,
+    RushHour,
 };
 use crate::engine::script::{Change, changed};
 use crate::kernel::Span;
 use crate::ledger::Cents;
 
 pub const TITLE: Text = Text::new("Rush hour", "高峰时段");
-pub const SHARED: Text = Text::new(
-    "Each customer is one real run. They share the faults, not the servers’ capacity.",
-    "每位用户都是一次真实的运行。他们遇到同样的故障，但不争用服务器的处理能力。",
+const SHARED: Text = Text::new(
+    "Customers share only the faults: each is one real run, with its own data, locks, failover and scheduled job.",
+    "用户之间只共享故障：每位用户是一次真实的运行，数据、锁、主从切换和定时任务都各自独立。",
 );
+const ONE_REQUEST: Text =
+    Text::new("Each pays once, and nobody clicks twice.", "每人只付一笔，没有人重复点击。");
+const REQUESTS: Text = Text::new(
+    "Each sends {} requests within {}, so races are far more common than in real traffic.",
+    "每人都在 {1}内发出 {0} 个请求，所以竞态比真实流量里常见得多。",
+);
+const OVERSPENDS: Text = Text::new("Each has {}, and asks for {}.", "每人余额 {}，却一共要付 {}。");
+const FIRST_CHOICE: Text = Text::new("All go to {} first.", "请求都先发给 {}。");
 
 const AS_IT_IS: Text = Text::new("As it is", "现状");
 const SAME_CUSTOMERS: Text = Text::new("The same customers", "同一批用户");
 const RESTART: Text = Text::new("Restart a crashed machine after {}", "机器崩溃 {}后自动重启");
-const WAITS: Text = Text::new("Median wait {}, slowest 1 % {}", "等待中位数 {}，最慢的 1% 等了 {}");
+const WAITS: Text = Text::new("Median wait {}, 99 % within {}", "等待中位数 {}，P99 {}");
+const SOME_ENDLESS: Text =
+    Text::new("Median wait {}, over 1 % wait for ever", "等待中位数 {}，超过 1% 永远等不到答复");
+const MOST_ENDLESS: Text = Text::new("Over half wait for ever", "超过一半永远等不到答复");
 const MESSAGES: Text = Text::new("{} messages a payment", "每笔支付 {} 条消息");
 const NEAR_MISSES: Text =
     Text::new("{} times two at once, at no cost", "{} 次两个 worker 同时处理，未造成损失");
@@ -32,15 +44,18 @@ const CUT_SHORT: Text = Text::new(
     "{}后停止：已达到 {} 位用户的上限。",
 );
 const DAMAGE: Text = Text::new("{} of {} customers: {}.", "{}/{} 位用户：{}。");
-const COST: Text = Text::new("That costs {}.", "涉及金额 {}。");
+const COST: Text = Text::new("That concerns {}.", "涉及金额 {}。");
 const NO_DAMAGE: Text =
     Text::new("No money is harmed among these {}.", "这 {} 位用户中没有出现资损。");
-const FIX_DAMAGE: Text = Text::new("With the change: {}.", "改动后：{} 位。");
+const FIX_DAMAGE: Text = Text::new("With the change, {0}: {2}.", "改动后有 {0} 位出现资损：{2}。");
 const FIX_NO_DAMAGE: Text =
-    Text::new("With the change, none among these.", "改动后，这批用户中一个也没有。");
-const FIX_NEITHER: Text = Text::new("Nor with the change.", "改动后也没有。");
-const WAIT: Text = Text::new("{} wait.", "{} 位等了很久。");
-const NO_ANSWER: Text = Text::new("{} get no answer.", "{} 位没有得到答复。");
+    Text::new("With the change, none of these is harmed.", "改动后，这批用户没有出现资损。");
+/// The other outcomes that a closing sentence names, each with its English for one customer.
+const DISAPPOINTMENTS: [(Kind, &str, Text); 3] = [
+    (Kind::Unanswered, "1 gets no answer.", Text::new("{} get no answer.", "{} 位没有得到答复。")),
+    (Kind::Declined, "1 is declined.", Text::new("{} are declined.", "{} 位被拒绝。")),
+    (Kind::Waited, "1 waits.", Text::new("{} wait.", "{} 位等了很久。")),
+];
 
 const NOT_OFFERED: Text = Text::new(
     "Rush hour runs the built-in protocols of Lock, Commit, Wallet and Checkout, such as lock/redis, but not “{}”.",
@@ -92,6 +107,7 @@ pub fn kind(lang: Lang, row: &Row, kind: Kind) -> String {
         Kind::Waited => Text::new("waited over {}", "等待超过 {}"),
         Kind::Declined => Text::new("declined", "被拒绝"),
         Kind::Unanswered => Text::new("never answered", "始终没有答复"),
+        Kind::Untold => Text::new("charged, but never told", "已扣款却没有得到答复"),
         Kind::Broken(law) => match row.laws.get(usize::from(law)) {
             Some(law) if !law.costs_only_time() => law.breach,
             _ => Text::new("money stays locked", "资金一直被锁住"),
@@ -149,8 +165,10 @@ pub fn rounded(lang: Lang, time: Span) -> String {
 
 /// Lists what a row's protocol costs in time and messages, and what else is to know about the row.
 pub fn small_print(lang: Lang, row: &Row, counts: &Counts) -> Vec<String> {
-    let waits = counts.waits.map(|(median, slowest)| {
-        fill(WAITS.say(lang), &[rounded(lang, median), rounded(lang, slowest)])
+    let waits = counts.waits.map(|waits| match waits.map(|wait| Some(rounded(lang, wait?))) {
+        [Some(median), Some(nearly_all)] => fill(WAITS.say(lang), &[median, nearly_all]),
+        [Some(median), None] => fill(SOME_ENDLESS.say(lang), &[median]),
+        [None, _] => MOST_ENDLESS.say(lang).to_owned(),
     });
     let messages = counts
         .tenths_of_messages()
@@ -169,29 +187,47 @@ pub fn limit(lang: Lang, plan: &RushHour) -> Option<String> {
 
 /// Sums up the rows. Without damage it speaks of these customers only, and never of safety.
 pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
-    let harmed = |counts: &Counts| counts.broken().map(|counter| counter.customers).sum::<usize>();
     let mut sentences = Vec::new();
     let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));
-    let Some((row, first)) = rows.first() else { return String::new() };
-    let breaches: Vec<_> = first.broken().map(|counter| kind(lang, row, counter.kind)).collect();
-    if breaches.is_empty() {
-        say(NO_DAMAGE, &[count(first.total())]);
-    } else {
-        let breaches = breaches.join(Text::new(", or ", "，或").say(lang));
-        say(DAMAGE, &[count(harmed(first)), count(first.total()), breaches]);
-    }
-    let cost = Cents(first.broken().map(|counter| counter.cost.0).sum());
-    match rows.get(1).map(|(_, fixed)| harmed(fixed)) {
-        None if cost.0 > 0 => say(COST, &[money(cost)]),
-        None => {}
-        Some(0) => say(if harmed(first) == 0 { FIX_NEITHER } else { FIX_NO_DAMAGE }, &[]),
-        Some(left) => say(FIX_DAMAGE, &[count(left)]),
-    }
-    let last = rows.last().map_or(first, |(_, counts)| counts);
-    for (kind, text) in [(Kind::Waited, WAIT), (Kind::Unanswered, NO_ANSWER)] {
-        if last.customers(kind) > 1 && harmed(last) == 0 {
-            say(text, &[count(last.customers(kind))]);
+    for ((row, counts), (damage, none)) in
+        rows.iter().zip([(DAMAGE, NO_DAMAGE), (FIX_DAMAGE, FIX_NO_DAMAGE)])
+    {
+        let harms: Vec<_> = counts.harmed().map(|counter| kind(lang, row, counter.kind)).collect();
+        let harms = harms.join(Text::new("; or ", "；或").say(lang));
+        match counts.harmed().map(|counter| counter.customers).sum() {
+            0 => say(none, &[count(counts.total())]),
+            harmed => say(damage, &[count(harmed), count(counts.total()), harms]),
         }
+        let cost = Cents(counts.harmed().map(|counter| counter.cost.0).sum());
+        if rows.len() == 1 && cost.0 > 0 {
+            say(COST, &[money(cost)]);
+        }
+        for (kind, one, many) in DISAPPOINTMENTS {
+            match counts.customers(kind) {
+                0 => {}
+                1 => say(Text::new(one, many.zh), &[count(1)]),
+                customers => say(many, &[count(customers)]),
+            }
+        }
+    }
+    sentences.join(Text::new(" ", "").say(lang))
+}
+
+/// Says what each customer does, and what customers do not share. The counts hold only for that.
+pub fn workload(lang: Lang, row: &Row) -> String {
+    let mut sentences = vec![SHARED.say(lang).to_owned()];
+    let mut say = |text: Text, values: &[String]| sentences.push(fill(text.say(lang), values));
+    match row.requests() {
+        1 => say(ONE_REQUEST, &[]),
+        requests => say(REQUESTS, &[count(requests), narrate::span(lang, LONGEST_GAP)]),
+    }
+    let books = row.setup.open().books();
+    let asked = Cents(books.payments.iter().map(|payment| payment.amount.0).sum());
+    if let Some(account) = books.accounts.first().filter(|account| account.balance < asked) {
+        say(OVERSPENDS, &[money(account.balance), money(asked)]);
+    }
+    if let Some(machine) = row.first_choice() {
+        say(FIRST_CHOICE, &[machine.to_owned()]);
     }
     sentences.join(Text::new(" ", "").say(lang))
 }

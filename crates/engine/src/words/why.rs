@@ -125,7 +125,7 @@ fn is_fault(timeline: &Timeline, step: u32) -> bool {
             record.step.action,
             Action::Elapse | Action::Deliver(_) | Action::Fire { .. } | Action::Command(_)
         );
-        lost || !natural
+        lost || !natural || record.crashed_mid_step().is_some()
     })
 }
 

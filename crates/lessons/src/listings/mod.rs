@@ -40,10 +40,18 @@ pub struct Listings {
     pub assumptions: Vec<Text>,
     /// Lessons by id, each with a piece of the line that causes its damage.
     blames: Vec<(&'static str, &'static str)>,
-    /// Reviews by id, each with a piece of a line that is not to blame, and the reason.
-    clears: Vec<(&'static str, &'static str, Text)>,
+    /// Reviews by id, each with a piece of a line that is not to blame, and the answer to a mark on it.
+    clears: Vec<(&'static str, &'static str, MarkAnswer)>,
     /// The name of the template of a twin in Python.
     twin: Option<&'static str>,
+}
+
+/// The answer to a learner who marks a line that is not a review's mistake.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum MarkAnswer {
+    Innocent(Text),
+    /// The line is a risk, too.
+    Conceded(Text),
 }
 
 /// One role's code.
@@ -152,7 +160,7 @@ impl Listings {
     }
 
     /// Finds the reason why a line is not the mistake in a review.
-    pub fn why_clear(&self, lesson: &str, line: LineId) -> Option<Text> {
+    pub fn why_clear(&self, lesson: &str, line: LineId) -> Option<MarkAnswer> {
         self.clears.iter().find_map(|(id, piece, reason)| {
             (*id == lesson && self.line_with(piece) == Some(line)).then_some(*reason)
         })

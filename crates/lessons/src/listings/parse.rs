@@ -2,7 +2,7 @@
 
 use super::cue::{Cue, matches};
 use super::files::File;
-use super::{Line, Listing, Listings, Mark, Variable};
+use super::{Line, Listing, Listings, Mark, MarkAnswer, Variable};
 use crate::catalog::Setup;
 use crate::kernel::NodeId;
 use crate::protocols::settings::Value;
@@ -125,9 +125,11 @@ impl Reader<'_> {
                 }
             }
             "blame" => self.listings.blames.push((subject, detail)),
-            "clear" => {
+            "clear" | "concede" => {
                 let (piece, reason) = detail.split_once(" => ")?;
-                self.listings.clears.push((subject, piece, bilingual(reason)?));
+                let answer =
+                    if word == "clear" { MarkAnswer::Innocent } else { MarkAnswer::Conceded };
+                self.listings.clears.push((subject, piece, answer(bilingual(reason)?)));
             }
             "language" if rest == "java" => self.is_java = true,
             "serial" => {

@@ -114,6 +114,10 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         .any(|(_, broken)| *broken as usize == step);
     let log = plan.timeline.branch().log();
     let (kind, node, said) = match partition::at(log, step, &plan.machines) {
+        // A crash that was announced is marked where it strikes.
+        None if plan.timeline.strikes_at(step).is_some_and(|at| at <= plan.position) => {
+            return None;
+        }
         None => reading(plan, &record)?,
         // All its cuts have one mark.
         Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
@@ -135,7 +139,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     let on_disk = said.as_ref().filter(|_| is_durable).map(|it| fill(plan.words.on_disk, &[it]));
     // A coordinator's write is the decision itself.
     let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
-    let last = record.events.iter().skip(1).last().map(|it| it.verb.label.say(plan.words.lang));
+    let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.words.lang));
     let texts = [on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let time = super::clock(plan.words.lang, plan.index.time(step));
@@ -244,7 +248,7 @@ pub(super) fn jump_text(jump: Jump) -> String {
 /// The step's events in words.
 fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
     let verbs: Vec<_> =
-        record.events.iter().map(|event| event.verb.label.say(plan.words.lang)).collect();
+        record.events.iter().map(|event| event.label().say(plan.words.lang)).collect();
     (!verbs.is_empty()).then(|| verbs.join(" · "))
 }
 

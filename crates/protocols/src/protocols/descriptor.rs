@@ -21,6 +21,12 @@ pub struct Descriptor {
     pub only_costly: &'static [&'static str],
     pub dialect: Option<&'static Dialect>,
     pub(super) assumptions: &'static [Assumption],
+    /// The names and values of the settings with which the Playground opens it. Scripts have the defaults.
+    pub opens_with: &'static [(&'static str, &'static str)],
+    /// Whether its workers agree on the lock among themselves.
+    pub is_peer_lock: bool,
+    /// Whether it gets nowhere without a majority of its replicas.
+    pub needs_majority: bool,
 }
 
 impl Descriptor {
@@ -32,6 +38,9 @@ impl Descriptor {
             only_costly: &[],
             dialect: None,
             assumptions: &[],
+            opens_with: &[],
+            is_peer_lock: false,
+            needs_majority: false,
         }
     }
 
@@ -53,6 +62,22 @@ impl Descriptor {
 
     pub(super) const fn only_costly(self, only_costly: &'static [&'static str]) -> Descriptor {
         Descriptor { only_costly, ..self }
+    }
+
+    pub(super) const fn opening_with(
+        self,
+        opens_with: &'static [(&'static str, &'static str)],
+    ) -> Descriptor {
+        Descriptor { opens_with, ..self }
+    }
+
+    /// Makes it a peer lock. It opens with three workers, since two make no ring.
+    pub(super) const fn among_peers(self) -> Descriptor {
+        Descriptor { is_peer_lock: true, ..self.opening_with(&[("workers", "3")]) }
+    }
+
+    pub(super) const fn by_majority(self) -> Descriptor {
+        Descriptor { needs_majority: true, ..self }
     }
 
     fn all() -> impl Iterator<Item = (&'static Arena, &'static Descriptor)> {
@@ -149,6 +174,9 @@ mod tests {
                 settings.set(switch, value).expect(setting);
                 matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake)
             };
+            for (name, value) in descriptor.opens_with {
+                Settings::defaults(entry.knobs).set(name, value).expect(name);
+            }
             let shown = descriptor.workloads.iter().map(|workload| workload.mistake);
             let named = shown.chain(descriptor.only_costly.iter().copied());
             others.extend(named.filter(|setting| !setting.is_empty() && !is_mistake(setting)));

@@ -27,6 +27,23 @@ impl Event {
     pub fn number(&self, name: &str) -> Option<u64> {
         self.numbers.iter().find(|(known, _)| *known == name).map(|(_, number)| *number)
     }
+
+    /// Returns its word on the timeline.
+    #[doc(hidden)]
+    pub fn label(&self) -> Text {
+        match self.number("rows") {
+            Some(0) => Text::new("changes no row", "影响 0 行"),
+            _ => self.verb.label,
+        }
+    }
+}
+
+impl StepRecord {
+    /// Returns the node that has crashed before it could send all its messages.
+    #[doc(hidden)]
+    pub fn crashed_mid_step(&self) -> Option<NodeId> {
+        if self.unsent.is_empty() { None } else { self.node }
+    }
 }
 
 /// A message as it printed.

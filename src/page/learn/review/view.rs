@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::ReviewMessage;
 use crate::lessons::break_it::BreakIt;
 use crate::lessons::{FIX_IT, LessonState, Review, ReviewTask};
+use crate::listings::MarkAnswer;
 use crate::page::learn::fix;
 use crate::page::message::Message;
 use crate::page::route::Route;
@@ -125,8 +126,10 @@ fn answer_to_mark(lang: Lang, id: &str, review: &Review) -> Option<(&'static str
     if review.is_right(line) {
         return Some(("won", RIGHT.say(lang).into()));
     }
-    let reason = review.listings.why_clear(id, line).unwrap_or(LOOK_ON);
-    Some(("missed", fill(WRONG.say(lang), &[reason.say(lang)])))
+    Some(match review.listings.why_clear(id, line).unwrap_or(MarkAnswer::Innocent(LOOK_ON)) {
+        MarkAnswer::Innocent(reason) => ("missed", fill(WRONG.say(lang), &[reason.say(lang)])),
+        MarkAnswer::Conceded(answer) => ("hinted", answer.say(lang).into()),
+    })
 }
 
 #[derive(Properties, PartialEq)]

@@ -29,7 +29,7 @@ const LEFT_BEHIND: Text = Text::new(
 const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_UNDONE: Text = Text::new("until back", "直到恢复");
-const EARLIER: Text = Text::new("{} earlier ones are in the script.", "更早的 {} 项见脚本。");
+const EARLIER: Text = Text::new("{} more in the script.", "另有 {} 项，见脚本。");
 const LENGTHS: [Span; 6] =
     [Span::ms(100), Span::s(1), Span::s(5), Span::s(15), Span::s(40), Span::s(120)];
 const MOST_LISTED: usize = 20;
@@ -41,14 +41,16 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     let all = interference::list(&run, run.len());
     let mut own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
     // More deposits would hide the faults.
-    let mut deposits = 0..MOST_DEPOSITS;
-    own.retain(|(_, made)| {
-        made.action().and_then(Action::further).is_none() || deposits.next().is_some()
-    });
+    let is_deposit = |made: &Interference| made.action().and_then(Action::further).is_some();
+    let older_deposits =
+        own.iter().filter(|(_, made)| is_deposit(made)).skip(MOST_DEPOSITS).count();
+    let mut dropped = 0..older_deposits;
+    own.retain(|(_, made)| !is_deposit(made) || dropped.next().is_none());
     if own.is_empty() && !state.run().can_undo() && run.branch().parent.is_none() {
         return html! { <p class="gloss stage-hint">{ HINT.say(lang) }</p> };
     }
     let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
+    let unlisted = earlier.len() + older_deposits;
     let has_requests = own.iter().any(|(_, made)| {
         matches!(made.action(), Some(Action::Command(_) | Action::Fire { .. }) | None)
     });
@@ -61,7 +63,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
                 <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
             </div>
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
-            if !earlier.is_empty() { <p class="gloss">{ fill(EARLIER.say(lang), &[earlier.len().to_string()]) }</p> }
+            if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
             <LeftBehind run={state.run().clone()} />
         </section>
@@ -104,7 +106,8 @@ fn line(lang: Lang, run: &Timeline, all: &[Interference], nth: usize, act: &Call
     let unending = if it.is_repaired_by(&all[nth + 1..]) { UNTIL_UNDONE } else { FOR_GOOD };
     let (when, step) = match &it.source {
         Source::Hand(steps, _) => {
-            (narrate::span(lang, run.index().time(steps.start)), Some(steps.end - 1))
+            let step = run.strikes_at(steps.start).unwrap_or(steps.end - 1);
+            (narrate::span(lang, run.index().time(step)), Some(step))
         }
         Source::Rule(Trigger::At(time), _) => (narrate::span(lang, *time), None),
         Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),

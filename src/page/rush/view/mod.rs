@@ -99,14 +99,18 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
     let controls =
         use_memo((Rc::clone(&rush.plan), lang), |_| controls::dials(&rush.plan, lang, &send));
     let machines = use_memo(rush.plan.setup().clone(), |_| rush.plan.machines());
+    let workload =
+        use_memo((rush.plan.setup().clone(), lang), |_| words::workload(lang, &rush.rows[0].row));
 
     let moment = Moment { rush, now, lang, send: &send };
     let counted = rush.rows.iter().enumerate();
     let counted: Vec<_> =
         counted.map(|(nth, played)| (&*played.row, Counts::of(rush.dots(nth, now), now))).collect();
     let is_over = now.is_none() && rush.is_computed();
-    let is_harmed = counted[0].1.broken().next().is_some();
-    let offer = use_memo((Rc::clone(&rush.plan), is_harmed, now.is_none()), |_| rush.offer(now));
+    let is_harmed = counted[0].1.harmed().next().is_some();
+    let offer = use_memo((Rc::clone(&rush.plan), counted[0].1.harmed().count(), is_over), |_| {
+        rush.offer(now)
+    });
     // The reason comes before the fix.
     let asks_why = is_harmed && rush.watched.is_none() && rush.rows.len() == 1;
     let sentence = if is_over {
@@ -145,7 +149,7 @@ fn RushScreen(ScreenProps { rush, now_ms, guise }: &ScreenProps) -> Html {
                 </div>
             </div>
             { Html::clone(&controls) }
-            <p class="gloss">{ words::SHARED.say(lang) }{ " " }{ words::limit(lang, &rush.plan) }</p>
+            <p class="gloss">{ String::clone(&workload) }{ " " }{ words::limit(lang, &rush.plan) }</p>
         </div>
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn row(moment: Moment, nth: usize, counts: &Counts) -> Html {
     let (title, changes) = words::heading(lang, &rush.plan, nth);
     let mut kinds: Vec<Kind> = rush.dots(nth, now).iter().map(|dot| dot.kind(now)).collect();
     kinds.resize(rush.arrived(now), Kind::UnderWay);
-    let is_unharmed = counts.broken().next().is_none();
+    let is_unharmed = counts.harmed().next().is_none();
     let watched = rush.watched.filter(|(row, _)| *row == nth).map(|(_, customer)| customer);
     html! {
         <section class="panel rush-row" aria-label={title}>
@@ -72,14 +72,14 @@ fn counters(Moment { rush, now, lang, send }: Moment, nth: usize, counts: &Count
         .into_iter()
         .filter(|counter| counter.kind != Kind::Declined || counter.customers > 0);
     let mut all: Vec<Html> = answers
-        .chain(counts.broken().copied())
+        .chain(counts.harmed().copied())
         .map(|one| counter(one, words::kind(lang, &rush.rows[nth].row, one.kind)))
         .collect();
-    if counts.broken().next().is_none() {
+    if counts.harmed().next().is_none() {
         // The second row names what the first one suffers from.
         let first = rush.dots(0, now).iter().map(|dot| dot.kind(now));
         let text = match first.max() {
-            Some(kind @ Kind::Broken(_)) => words::kind(lang, &rush.rows[0].row, kind),
+            Some(kind) if kind.is_harm() => words::kind(lang, &rush.rows[0].row, kind),
             _ => HARMED.say(lang).into(),
         };
         all.push(counter(empty(Kind::Broken(0)), text));

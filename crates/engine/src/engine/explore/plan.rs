@@ -103,6 +103,8 @@ pub struct Finding {
     pub cut_off: CutOff,
     /// Whether its run only happens in the simulation, and so is no breach.
     pub(crate) is_artefact: bool,
+    /// All laws that its run breaks, if it has other bounds than the searches for the other laws.
+    pub(crate) also_breaks: Vec<Law>,
 }
 
 impl Finding {
@@ -219,12 +221,14 @@ impl SearchPlan {
 
     fn end_current(&mut self) -> Option<Finding> {
         let (part, search) = self.current.take()?;
-        Some(Finding {
-            part,
-            answer: search.answer(),
-            cut_off: search.cut_off(),
-            is_artefact: false,
-        })
+        let answer = search.answer();
+        let also_breaks = match (&answer.outcome, part.purpose) {
+            (Outcome::Broken(found), Purpose::Mistake(_) | Purpose::World { .. }) => {
+                found.all_broken(&part.from)
+            }
+            _ => Vec::new(),
+        };
+        Some(Finding { part, answer, also_breaks, cut_off: search.cut_off(), is_artefact: false })
     }
 
     /// Keeps a finding, and plans the searches that follow from it.

@@ -72,6 +72,13 @@ impl Found {
         Ok(script.with_line_numbers())
     }
 
+    /// Lists the laws that the run breaks, also those that the search was not asked about.
+    pub(super) fn all_broken(&self, from: &Timeline) -> Vec<Law> {
+        let Some(law) = self.laws.first() else { return Vec::new() };
+        let Ok(script) = self.small_script(from, *law, "") else { return Vec::new() };
+        script.play().timeline.broken().into_iter().map(|(law, _)| law).collect()
+    }
+
     /// Writes the run as a script without what the breach of `law` does not need.
     #[doc(hidden)]
     pub fn small_script(

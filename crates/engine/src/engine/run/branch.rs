@@ -167,6 +167,7 @@ impl Branch {
     pub(super) fn push(&mut self, entry: Entry, record: &StepRecord, world: &Simulation) {
         let now = self.index.time(self.len()) + entry.step.wait;
         self.director.follow(&entry, record.events.iter(), now);
+        self.director.strike(record.crashed_mid_step(), now);
         self.director.slow.follow(record);
         self.log.push(entry);
         self.index.push(entry.by, record, world, &self.director);
@@ -185,6 +186,7 @@ impl Branch {
             let events = self.index.events_between(number, number).iter();
             let events = events.map(|(_, event)| event);
             director.follow(&self.log[number - 1], events, self.index.time(number));
+            director.strike(self.index.crashed_in(number), self.index.time(number));
             if director.slow.is_concerned_by(self.log[number - 1].step.action) {
                 self.record(number).iter().for_each(|record| director.slow.follow(record));
             }

@@ -5,7 +5,7 @@ use litemap::LiteMap;
 use super::branch::{By, Entry};
 use super::instruction::{Instruction, Rule, Trigger};
 use super::slow::SlowWires;
-use crate::kernel::{Action, Span, Step};
+use crate::kernel::{Action, NodeId, Span, Step};
 use crate::protocols::simulation::{Event, Simulation};
 use crate::sorted;
 
@@ -37,6 +37,8 @@ pub struct Director {
     planned: u32,
     /// Rules that wait for an event, and how often it has happened.
     waiting: Vec<(Rule, u32)>,
+    /// The crashes that wait for their node to send.
+    armed: Vec<(NodeId, Planned)>,
     pub(super) slow: SlowWires,
 }
 
@@ -69,13 +71,15 @@ impl Director {
             agenda,
             planned: self.planned,
             waiting: waiting.collect(),
+            armed: self.armed,
             slow: SlowWires::default(),
         }
     }
 
-    /// The rules whose event or time has not come.
+    /// The rules whose event or time has not come, and the crashes that have not struck.
     pub fn to_come(&self) -> impl Iterator<Item = (u32, &Instruction)> {
-        let agenda = self.agenda.values().map(|it| (it.line, &it.instruction));
+        let armed = self.armed.iter().map(|(_, crash)| crash);
+        let agenda = self.agenda.values().chain(armed).map(|it| (it.line, &it.instruction));
         agenda.chain(self.waiting.iter().map(|(rule, _)| (rule.line, &rule.instruction)))
     }
 
@@ -122,11 +126,22 @@ impl Director {
             By::Hand { lasts } => (lasts, 0),
             By::Rule(line) => (self.next_one_is_done(), line),
         };
-        if let (Some(lasts), Some(inverse)) = (lasts, Instruction::Do(entry.step.action).inverse())
-        {
+        let instruction = Instruction::Do(entry.step.action);
+        if let Action::CrashSending { node, .. } = entry.step.action {
+            self.armed.push((node, Planned { instruction, lasts, line }));
+        } else if let (Some(lasts), Some(inverse)) = (lasts, instruction.inverse()) {
             self.plan(now + lasts, inverse, None, line);
         }
         self.notice(events, now);
+    }
+
+    /// Starts the length of the crash that has struck a node in the last step. A node obeys the one that was armed last.
+    pub(super) fn strike(&mut self, crashed: Option<NodeId>, now: Span) {
+        if let Some(nth) = self.armed.iter().rposition(|(node, _)| Some(*node) == crashed)
+            && let (node, Planned { lasts: Some(lasts), line, .. }) = self.armed.remove(nth)
+        {
+            self.plan(now + lasts, Instruction::Do(Action::Restart(node)), None, line);
+        }
     }
 
     /// Returns how long it lasts.

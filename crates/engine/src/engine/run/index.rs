@@ -64,6 +64,8 @@ pub struct Index {
     /// The steps at which all was settled that had broken a law about the end, as when a node has come back.
     recoveries: Vec<(Law, u32)>,
     misfires: Vec<Misfire>,
+    /// The steps in the middle of which a node crashed.
+    mid_step_crashes: Vec<(u32, NodeId)>,
     /// The steps that matter to somebody who looks at the whole run.
     news: Vec<(u32, News)>,
     fresh: FreshSteps,
@@ -87,6 +89,7 @@ impl Index {
             breaks: Vec::new(),
             recoveries: Vec::new(),
             misfires: Vec::new(),
+            mid_step_crashes: Vec::new(),
             news: Vec::new(),
             fresh: FreshSteps::default(),
             score,
@@ -239,6 +242,15 @@ impl Index {
         &self.score
     }
 
+    pub(super) fn mid_step_crashes(&self) -> &[(u32, NodeId)] {
+        &self.mid_step_crashes
+    }
+
+    /// Returns the node that crashed in the middle of a step.
+    pub(super) fn crashed_in(&self, step: usize) -> Option<NodeId> {
+        Some(between(&self.mid_step_crashes, step, step, |(step, _)| *step).first()?.1)
+    }
+
     pub fn misfires(&self) -> &[Misfire] {
         &self.misfires
     }
@@ -265,6 +277,7 @@ impl Index {
         let step = self.len() as u32;
         self.events.extend(record.events.iter().cloned().map(|event| (step, event)));
         self.follow_messages(step, record);
+        self.mid_step_crashes.extend(record.crashed_mid_step().map(|node| (step, node)));
         let score = world.score();
         for law in world.laws() {
             // A node that is away may still settle what is open. But what it has not promised by now, nobody will do.
@@ -310,6 +323,7 @@ impl Index {
             breaks: self.breaks.iter().filter(|(_, at)| keep(at)).copied().collect(),
             recoveries: self.recoveries.iter().filter(|(_, at)| keep(at)).copied().collect(),
             misfires: self.misfires.iter().filter(|one| keep(&one.step)).cloned().collect(),
+            mid_step_crashes: between(&self.mid_step_crashes, 0, step, |(at, _)| *at).to_vec(),
             news: self.news.iter().filter(|(at, _)| keep(at)).copied().collect(),
             fresh: self.fresh.until(step),
             score,

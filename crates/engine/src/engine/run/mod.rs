@@ -20,3 +20,4 @@ mod unanswered;
 pub mod undone;
 
 pub use outcome::is_precursor;
+mod mid_step;

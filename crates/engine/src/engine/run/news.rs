@@ -27,7 +27,12 @@ impl News {
     /// `None` if nobody would miss the step.
     pub(super) fn of(record: &StepRecord, before: &Score, after: &Score) -> Option<News> {
         let says = |verbs: &[&str]| record.events.iter().any(|it| verbs.contains(&it.verb.name));
-        if says(&REFUSALS) || !told(before).eq(told(after)) || !shown(before).eq(shown(after)) {
+        if matches!(record.step.action, Action::CrashSending { .. }) {
+            None
+        } else if says(&REFUSALS)
+            || !told(before).eq(told(after))
+            || !shown(before).eq(shown(after))
+        {
             Some(News::Money)
         } else if is_fault(record.step.action) || !record.unsent.is_empty() {
             Some(News::Fault)

@@ -9,12 +9,22 @@ use crate::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
 use crate::text::Text;
 
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
+/// “Half done” would be untrue of a transfer of which one part was done twice.
+const UNEVEN: Text = Text::new("debits and credits differ", "扣款与入账不一致");
 
 impl Timeline {
     /// Words a broken law for what is still wrong at the current step.
     #[doc(hidden)]
     pub fn as_it_stands(&self, law: Law) -> Law {
-        if self.lacks_only_answers(law) { Law { breach: UNANSWERED, ..law } } else { law }
+        let is_repeated =
+            || self.world().books().payments.iter().any(|payment| payment.times() > 1);
+        if self.lacks_only_answers(law) {
+            Law { breach: UNANSWERED, ..law }
+        } else if law == Law::A_TRANSFER_IS_ATOMIC && is_repeated() {
+            Law { breach: UNEVEN, ..law }
+        } else {
+            law
+        }
     }
 
     fn lacks_only_answers(&self, law: Law) -> bool {

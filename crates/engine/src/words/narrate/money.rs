@@ -3,16 +3,23 @@
 use super::units::span;
 use crate::catalog::Arena;
 use crate::engine::Timeline;
-use crate::kernel::Span;
-use crate::ledger::{Books, Cents, Law, Payment, PaymentId, Settlement};
+use crate::kernel::{NodeId, Span};
+use crate::ledger::{Books, Cents, Claimed, Law, Payment, PaymentId, Settlement};
 use crate::protocols::Outcome;
 use crate::protocols::agree::event::SEES;
-use crate::protocols::simulation::call_name;
+use crate::protocols::card::Machine;
+use crate::protocols::lock::event::SUBMITS;
+use crate::protocols::simulation::{Health, call_name};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, say};
 
 const BLOCKED: Text = Text::new("blocked for {}, then {}", "阻塞了 {}，之后{}");
 const ABORTED: Text = Text::new("aborted", "已回滚");
+const NO_REQUEST: Text = Text::new("No payment was requested", "没有人发起付款");
+const LEADS: Text =
+    Text::new("{} of {} replicas up, and {} leads", "{}/{} 个副本在运行，{} 是领导者");
+const NO_LEADER: Text =
+    Text::new("{} of {} replicas up, and no leader", "{}/{} 个副本在运行，没有领导者");
 
 /// `Order 42 charged twice`, and the money that was created or lost. Nothing is said of a payment that nobody has
 /// asked for, unless there is no other.
@@ -38,9 +45,6 @@ fn headline_with(
     books: &Books,
     blocked_for: &dyn Fn(&Payment) -> Option<Span>,
 ) -> String {
-    let is_begun = |payment: &Payment| {
-        payment.settlement != Settlement::NotSubmitted || !payment.bookings.is_empty()
-    };
     let is_any = books.payments.iter().any(is_begun);
     let told = books.payments.iter().filter(|payment| !is_any || is_begun(payment));
     let payments = told.map(|payment| {
@@ -75,9 +79,39 @@ pub fn news_of_run(
 ) -> (String, bool) {
     let (arena, world) = (run.setup().entry.arena, run.world());
     let books = world.books();
-    let told =
-        headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment));
+    let told = without_requests(lang, run, run.position(), &books).unwrap_or_else(|| {
+        headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment))
+    });
     with_breach(lang, arena, told, &books, &mut broken.into_iter().map(|law| run.as_it_stands(law)))
+}
+
+fn is_begun(payment: &Payment) -> bool {
+    payment.settlement != Settlement::NotSubmitted || !payment.bookings.is_empty()
+}
+
+/// Says how a run stands in which nobody has asked for a payment by `step`. `None` if somebody has.
+pub fn without_requests(lang: Lang, run: &Timeline, step: usize, books: &Books) -> Option<String> {
+    // A scheduled job answers nobody, so its order is in no book until it is charged.
+    let mut events = run.index().events_between(1, step).iter();
+    if books.payments.iter().any(is_begun) || events.any(|(_, event)| *event.verb == SUBMITS) {
+        return None;
+    }
+    let world = run.branch().world(step);
+    let is_up = |node: &NodeId| world.health(*node) == Some(Health::Up);
+    let machines = (0..).map(NodeId).zip(world.machines());
+    let replicas: Vec<NodeId> =
+        machines.filter_map(|(node, kind)| (kind == Machine::Replica).then_some(node)).collect();
+    let leaders = run.index().claims(step).iter().filter_map(|claim| match claim.kind {
+        Claimed::Leads(term) if claim.lane == claim.whose => Some((term, claim.lane)),
+        _ => None,
+    });
+    let counts = [replicas.iter().copied().filter(is_up).count(), replicas.len()];
+    let [up, all] = counts.map(|count| count.to_string());
+    Some(match leaders.filter(|(_, leader)| is_up(leader)).max() {
+        _ if replicas.len() < 2 => NO_REQUEST.say(lang).to_owned(),
+        Some((_, leader)) => fill(LEADS.say(lang), &[&up, &all, &world.names()[leader.index()]]),
+        None => fill(NO_LEADER.say(lang), &[up, all]),
+    })
 }
 
 fn with_breach(

@@ -2,6 +2,7 @@
 
 use super::money::times;
 use super::refusals::refusal;
+use crate::engine::branch::{By, Entry};
 use crate::engine::script::Vocabulary;
 use crate::engine::undone::Undone;
 use crate::engine::{Instruction, Timeline, Trigger};
@@ -22,7 +23,9 @@ pub fn undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
 
 /// Gives the reason alone, as a clause.
 pub fn why_undone(lang: Lang, run: &Timeline, undone: &Undone) -> String {
-    let Some((step, why)) = undone.refused else { return why_not_due(lang, run, undone) };
+    let Some((step, why)) = undone.refused else {
+        return why_not_struck(lang, run, undone).unwrap_or_else(|| why_not_due(lang, run, undone));
+    };
     let why = why_refused(lang, run, step, &undone.instruction, why);
     fill(Text::new("at step {}, {}", "在第 {} 步，{}").say(lang), &[step.to_string(), why])
 }
@@ -95,6 +98,30 @@ fn sent_later(
         _ => return Some(told),
     };
     Some(told + &fill(text.say(lang), &[names.action(&fault)]))
+}
+
+/// Says why an armed crash has not struck. `None` for any other instruction.
+fn why_not_struck(lang: Lang, run: &Timeline, undone: &Undone) -> Option<String> {
+    let Instruction::Do(crash @ Action::CrashSending { node, sends }) = undone.instruction else {
+        return None;
+    };
+    let is_its = |entry: &Entry| {
+        entry.step.action == crash && (undone.line == 0 || entry.by == By::Rule(undone.line))
+    };
+    let (armed, index) =
+        (1 + run.branch().log()[..run.position()].iter().rposition(is_its)?, run.index());
+    let later = &index.messages()[index.sent_between(armed, run.position())];
+    let sent = later.iter().filter(|line| line.from == node && line.nth_send.is_some()).count();
+    let text = if sent > sends.into() {
+        Text::new("another crash of {0} took its place", "{0} 的另一次崩溃取代了它")
+    } else {
+        Text::new(
+            "it strikes at message {3} after step {1}, and {0} has sent {2} since then. Give the instruction earlier, and count every message from there",
+            "它要等第 {1} 步之后的第 {3} 条消息，而 {0} 此后只发出了 {2} 条。请更早下达这条指令，并从那时起数上每一条消息",
+        )
+    };
+    let [armed, sent, fatal] = [armed, sent, usize::from(sends) + 1].map(|count| count.to_string());
+    Some(fill(text.say(lang), &[Vocabulary::of(run.setup()).name(node), armed, sent, fatal]))
 }
 
 fn why_not_due(lang: Lang, run: &Timeline, undone: &Undone) -> String {

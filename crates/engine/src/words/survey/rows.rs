@@ -96,7 +96,15 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> Row<'_> {
             (Standing::Undecided, Text::new("not searched yet", "尚未搜索").say(lang).to_owned())
         }
     };
-    Row::new(law, standing, faults)
+    let searched = Row::new(law, standing, faults);
+    match survey.breaches().find(|(finding, _)| finding.also_breaks.contains(&law)) {
+        Some((finding, _)) => Row {
+            otherwise: vec![searched.as_clause(lang)],
+            shown_by: Some(finding),
+            ..Row::new(law, Standing::Broken, with(lang, finding))
+        },
+        None => searched,
+    }
 }
 
 /// Adds to a law's row the crashes that were tried alone. They change its standing where they change the headline.

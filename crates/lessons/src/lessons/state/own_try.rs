@@ -5,7 +5,7 @@ use super::LessonState;
 use super::fixing::Tryout;
 use super::your_turn::does_harm;
 use crate::engine::script::TryKind;
-use crate::engine::{By, Timeline, turns};
+use crate::engine::{By, Timeline, Until, turns};
 use crate::kernel::Refusal;
 use crate::protocols::simulation::Event;
 use crate::words::text::fill;
@@ -13,6 +13,7 @@ use crate::words::{Lang, Text, narrate};
 
 /// A try may take so many steps more than the lesson's run.
 const SPARE_STEPS: usize = 300;
+const HEARTBEAT_STEPS: u32 = 8;
 const MOST_TOLD: usize = 2;
 
 const COUNTS: Text = Text::new("That counts: the same damage.", "这样也行：后果相同。");
@@ -33,6 +34,10 @@ const SAFE: Text = Text::new(
 const HOLDS: Text = Text::new("Nothing breaks.", "没有出问题。");
 const BREAKS: Text = Text::new("That breaks it.", "这样会出问题。");
 const CHANGE: Text = Text::new("Your change has done this:", "你的操作带来的后果：");
+const NO_DIFFERENCE: Text = Text::new(
+    "That makes no difference: the result is the same without it.",
+    "这不影响结果：没有你的操作，结果也一样。",
+);
 const OTHER_FAULTS: Text =
     Text::new("The lesson’s later faults happened, too.", "本课后面的故障也照常发生了。");
 const MISSED: Text = Text::new("This step no longer happens: {}", "这一步不再发生：{}");
@@ -79,9 +84,7 @@ impl Effects {
             let time = narrate::span(lang, run.index().time(*step as usize));
             story.push(fill(AT.say(lang), &[time, tell(event)]));
         }
-        let broken = run.broken().into_iter().map(|(law, _)| law);
-        let (news, _) = narrate::news_of_run(lang, run, broken);
-        story.push(fill(RESULT.say(lang), &[news]));
+        story.push(fill(RESULT.say(lang), &[result(lang, run)]));
         story.join(Text::new(" ", "").say(lang))
     }
 }
@@ -152,12 +155,24 @@ impl LessonState {
         let (told, stop) = (self.rehearsals[self.told_run()].timeline(), self.pages[self.at].step);
         let (here, steps) = (run.position(), told.len() + SPARE_STEPS);
         let is_healthy = told.broken().is_empty() && self.told_run() > 0;
+        let mut untouched = self.without_wanted(stop);
+        untouched.play_out_within(steps);
+        if run.len() == stop + 1 && run.is_quiet() {
+            // Only heartbeats are left, if anything. They show that the others go on.
+            let _ = run.play(Until::Steps(HEARTBEAT_STEPS));
+        }
+        let has_requests = |run: &Timeline| {
+            narrate::without_requests(Lang::En, run, run.position(), &run.world().books()).is_none()
+        };
         let verdict = match run.play_out_within(steps) {
+            Some(_) if !is_order && result(Lang::En, &run) == result(Lang::En, &untouched) => {
+                NO_DIFFERENCE
+            }
             Some(_) if is_healthy => BREAKS,
             Some(_) if has_damage_of(&run, told) && is_order => FOUND,
             Some(_) if has_damage_of(&run, told) => COUNTS,
             Some(_) => OTHER,
-            None if run.is_unsettled() => UNDECIDED,
+            None if run.is_unsettled() && has_requests(&run) => UNDECIDED,
             None if is_healthy => HOLDS,
             None if is_order => SAFE,
             None if run.branch().log().get(stop).is_some_and(|made| self.is_too_short(made)) => {
@@ -167,8 +182,6 @@ impl LessonState {
         };
         let end = Some(run.telling_step()).filter(|step| *step > stop).unwrap_or(run.len());
         let end = if is_order { run.len() } else { end };
-        let mut untouched = self.without_wanted(stop);
-        untouched.play_out_within(steps);
         let effects =
             if is_order { Effects::default() } else { Effects::of(&run, end, &untouched) };
         let mut later = run.branch().log()[..end].iter().skip(stop);
@@ -233,11 +246,29 @@ impl LessonState {
         let (run, told) = (self.timeline(), self.rehearsals[self.shown_run()].timeline());
         let has_ended = run.position() == run.len() && run.is_quiet();
         (has_ended || run.first_damage(run.position()).is_some()).then(|| {
+            if comes_to(told, &result(Lang::En, run)) {
+                return Effects::default().told(lang, Some(NO_DIFFERENCE), run);
+            }
             let mut effects = Effects::of(run, run.position(), told);
             effects.missed.take_if(|_| !has_ended);
             effects.told(lang, Some(CHANGE), run)
         })
     }
+}
+
+fn result(lang: Lang, run: &Timeline) -> String {
+    narrate::news_of_run(lang, run, run.broken().into_iter().map(|(law, _)| law)).0
+}
+
+/// Tells whether a run has a result, in English, at its end or at its first damage.
+fn comes_to(run: &Timeline, wanted: &str) -> bool {
+    let mut run = run.clone();
+    run.play_out_within(SPARE_STEPS);
+    let damage = run.first_damage(run.len()).map(|(_, step)| step);
+    [run.len()].into_iter().chain(damage).any(|step| {
+        run.seek(step);
+        result(Lang::En, &run) == wanted
+    })
 }
 
 /// Tells whether some node waits for the moment of its next statement.

@@ -23,9 +23,32 @@ fn prose(lesson: &Lesson) -> Vec<&str> {
 #[test]
 fn every_part_has_a_slide_in_both_languages() {
     for lesson in all() {
-        for Part { text, slide, .. } in &lesson.script.task.parts {
+        for (from_end, Part { text, slide, .. }) in
+            lesson.script.task.parts.iter().rev().enumerate()
+        {
+            // The closing rule is what people copy, so it has room for its condition.
+            let most = if from_end == 0 { 36 } else { 24 };
             let words = slide.own.split_whitespace().count();
-            assert!((3..=24).contains(&words) && slide.say(Lang::Zh) != slide.own, "{text:?}");
+            assert!((3..=most).contains(&words) && slide.say(Lang::Zh) != slide.own, "{text:?}");
+        }
+    }
+}
+
+#[test]
+fn a_closing_rule_keeps_its_safe_half() {
+    for (id, halves) in [
+        ("one-click-too-many", ["reuse it, also after a decline", "被拒绝之后也继续用它"]),
+        ("the-balance-that-came-back", ["instead of deleting", "而不是删除"]),
+        ("the-sum-that-was-checked-twice", ["update one common row", "先更新同一行"]),
+        ("the-job-that-ran-twice", ["its invoice’s key", "用账单号作幂等键"]),
+        ("the-saga-that-gave-up", ["after that, retry", "否则只能重试"]),
+        ("how-raft-heals", ["retry with the same id", "重试要带同一个 ID"]),
+        ("shipped-twice", ["only if the status changed", "状态确实改变了才发货"]),
+        ("the-lock-that-was-released-before-the-commit", ["check the balance", "检查余额"]),
+        ("the-task-that-died-with-its-worker", ["idempotency key", "幂等键"]),
+    ] {
+        for (lang, half) in Lang::ALL.into_iter().zip(halves) {
+            assert!(find(id).unwrap().advice(lang).contains(half), "{id}: {half}");
         }
     }
 }

@@ -9,8 +9,8 @@ use crate::text::Text;
 pub(super) const DESCRIPTORS: &[Descriptor] = &[
     Descriptor::of("primary-backup").speaking(&VIEWS),
     Descriptor::of("chain-replication").speaking(&CHAIN),
-    Descriptor::of("multi-paxos").speaking(&BALLOTS),
-    Descriptor::of("zab").speaking(&EPOCHS),
+    Descriptor::of("multi-paxos").by_majority().speaking(&BALLOTS),
+    Descriptor::of("zab").by_majority().speaking(&EPOCHS),
 ];
 
 static VIEWS: Dialect = Dialect {

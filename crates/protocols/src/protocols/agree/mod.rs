@@ -99,10 +99,6 @@ fn outcome(deposit: &Payment) -> Outcome {
     Outcome { text, is_bad }
 }
 
-/// The protocols that get nowhere without a majority of their replicas.
-#[doc(hidden)]
-pub const BY_MAJORITY: [&str; 4] = ["paxos", "multi-paxos", "raft", "zab"];
-
 pub const AMOUNT: Cents = Cents::whole(100);
 
 /// A link between replicas in one data centre.

@@ -94,6 +94,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
     redis_failover::DESCRIPTORS,
     file::DESCRIPTORS,
     sql::DESCRIPTORS,
+    peers::DESCRIPTORS,
     etcd::DESCRIPTORS,
     scheduled::DESCRIPTORS,
 ];

@@ -92,8 +92,11 @@ struct Scan {
 impl Scan {
     fn step(&mut self, timeline: &Timeline, step: u32, record: &StepRecord) -> Vec<(u32, Tie)> {
         let mut ties: Vec<(u32, Tie)> = Vec::new();
-        let at_node = record.node.and_then(|node| self.nodes.insert(node, step));
-        ties.extend(at_node.map(|last| (last, Tie::Node)));
+        // A node knows nothing of a crash that is yet to strike.
+        if !matches!(record.step.action, Action::CrashSending { .. }) {
+            let at_node = record.node.and_then(|node| self.nodes.insert(node, step));
+            ties.extend(at_node.map(|last| (last, Tie::Node)));
+        }
         ties.extend(triggered(timeline, step).map(|event| (event, Tie::Rule)));
         self.message(timeline, step, record, &mut ties);
         self.fault(step, record, &mut ties);
@@ -148,7 +151,7 @@ impl Scan {
     }
 
     fn fault(&mut self, step: u32, record: &StepRecord, ties: &mut Vec<(u32, Tie)>) {
-        if let (false, Some(node)) = (record.unsent.is_empty(), record.node) {
+        if let Some(node) = record.crashed_mid_step() {
             ties.extend(self.crashes.insert(node, step).map(|fault| (fault, Tie::Fault)));
             self.timers.retain(|(of, _), _| *of != node);
             self.lost.extend(record.unsent.iter().map(|unsent| (step, node, unsent.to)));

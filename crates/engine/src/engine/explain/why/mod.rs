@@ -67,7 +67,11 @@ pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
     let causes = Causes::of(timeline, found.step as usize);
     let decisive = decisive::decisive(timeline, law, found.step);
     let mut counterfactuals = Counterfactuals::new(timeline, law, found);
-    let (needed, spare) = counterfactuals.instructions();
+    let (mut needed, spare) = counterfactuals.instructions();
+    for step in &mut needed {
+        let strike = timeline.strikes_at(*step as usize).map(|strike| strike as u32);
+        *step = strike.filter(|strike| *strike <= found.step).unwrap_or(*step);
+    }
     let still = standstill::standstills(timeline, law, found.step);
     let past = causes.past(&[&decisive[..], &needed, &still].concat(), |_, _| true);
     let teller = Teller { timeline, law, causes: &causes, past: &past, decisive, needed, still };
@@ -84,11 +88,12 @@ impl Account {
             self.spare.clear();
         }
         for link in &mut self.links {
-            let action = run.branch().log()[link.step as usize - 1].step.action;
+            let given = run.armed_at(link.step as usize).unwrap_or(link.step as usize);
+            let action = run.branch().log()[given - 1].step.action;
             if link.part == Part::Needed
                 && !matches!(action, Action::Command(_) | Action::Fire { .. })
             {
-                match removals.breaks_without_entry(link.step) {
+                match removals.breaks_without_entry(given as u32) {
                     Some(true) => link.part = Part::Passage,
                     Some(false) => {}
                     None => self.thorough = false,

@@ -80,8 +80,10 @@ impl Teller<'_> {
         }
     }
 
+    /// Returns a step's action, or the crash that strikes in it.
     fn action(&self, step: u32) -> Option<Action> {
-        self.timeline.branch().log().get(step as usize - 1).map(|entry| entry.step.action)
+        let given = self.timeline.armed_at(step as usize).unwrap_or(step as usize);
+        self.timeline.branch().log().get(given - 1).map(|entry| entry.step.action)
     }
 
     fn is_command(&self, step: u32) -> bool {

@@ -10,7 +10,7 @@ use crate::sorted;
 pub struct Counter {
     pub kind: Kind,
     pub customers: usize,
-    /// The money that a broken law has cost them.
+    /// The money that their harm concerns.
     pub cost: Cents,
 }
 
@@ -18,8 +18,12 @@ pub struct Counter {
 pub struct Counts {
     /// The kinds that occur, in their order.
     pub counters: Vec<Counter>,
-    /// The median of the waits for an answer, and their 99th percentile.
-    pub waits: Option<(Span, Span)>,
+    /// The median of the waits for an answer, and their 99th percentile. An endless one is `None`.
+    pub waits: Option<[Option<Span>; 2]>,
+    /// The same two among the customers who got an answer.
+    pub waits_of_answered: [Option<Span>; 2],
+    /// The number of customers who never get an answer.
+    pub endless_waits: usize,
     /// The runs in which two held the lock, without damage.
     pub near_misses: usize,
     /// The messages and payments of those who are no longer under way.
@@ -38,21 +42,26 @@ impl Counts {
                 counts.counters.insert(place, Counter { kind, customers: 0, cost: Cents(0) });
             }
             counts.counters[place].customers += 1;
-            if matches!(kind, Kind::Broken(_)) {
+            if kind.is_harm() {
                 counts.counters[place].cost.0 += dot.cost;
             }
             if kind != Kind::UnderWay {
                 waits.extend(dot.wait);
+                counts.endless_waits += usize::from(dot.wait.is_none());
                 counts.near_misses += usize::from(dot.is_near_miss);
                 counts.messages += u64::from(dot.messages);
                 counts.payments += u64::from(dot.payments);
             }
         }
         sorted::sort(&mut waits);
-        let percentile = |nth: usize| {
-            Some(Span::us(*waits.get((waits.len() * nth).div_ceil(100).checked_sub(1)?)?))
+        let percentiles = |among: usize| {
+            [50, 99].map(|nth| {
+                waits.get((among * nth).div_ceil(100).checked_sub(1)?).copied().map(Span::us)
+            })
         };
-        counts.waits = percentile(50).zip(percentile(99));
+        let all = waits.len() + counts.endless_waits;
+        counts.waits = (all > 0).then(|| percentiles(all));
+        counts.waits_of_answered = percentiles(waits.len());
         counts
     }
 
@@ -65,9 +74,9 @@ impl Counts {
         self.counters.iter().map(|counter| counter.customers).sum()
     }
 
-    /// Lists the counters of the broken laws, the most serious first.
-    pub fn broken(&self) -> impl Iterator<Item = &Counter> {
-        self.counters.iter().filter(|counter| matches!(counter.kind, Kind::Broken(_)))
+    /// Lists the counters of the red dots.
+    pub fn harmed(&self) -> impl Iterator<Item = &Counter> {
+        self.counters.iter().filter(|counter| counter.kind.is_harm())
     }
 
     /// Returns the messages for each payment, in tenths.

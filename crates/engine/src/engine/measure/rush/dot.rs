@@ -19,8 +19,17 @@ pub enum Kind {
     /// Every request was answered, and none was paid.
     Declined,
     Unanswered,
+    /// A payment was made, and its customer never heard of it.
+    Untold,
     /// The law at this place of [`Row::laws`](super::Row::laws) is broken, and that costs money.
     Broken(u8),
+}
+
+impl Kind {
+    /// Tells whether its dot is red.
+    pub fn is_harm(self) -> bool {
+        self >= Kind::Untold
+    }
 }
 
 /// The outcome of a customer's run. Its times are microseconds since the rush hour began.
@@ -35,7 +44,7 @@ pub struct Dot {
     ends: u64,
     /// The longest wait for an answer, if each request had one.
     pub(super) wait: Option<u64>,
-    /// The cents that the broken law has cost.
+    /// The cents that the harm concerns.
     pub(super) cost: i64,
     /// Whether two held the lock, and no damage came of it.
     pub(super) is_near_miss: bool,
@@ -54,8 +63,10 @@ impl Dot {
         let place = |law| run.world().laws().iter().position(|known| known == law).unwrap_or(0);
         let wait = answers.longest_wait();
         let is_paid = |payment: &Awaited| payment.settlement == Settlement::Acknowledged;
+        let untold = || books.payments.iter().filter(|payment| is_untold(payment));
         Dot {
             answer: match wait {
+                None if untold().next().is_some() => Kind::Untold,
                 None => Kind::Unanswered,
                 Some(_) if !answers.payments.iter().any(is_paid) => Kind::Declined,
                 Some(wait) if wait > AT_ONCE => Kind::Waited,
@@ -67,7 +78,10 @@ impl Dot {
             }),
             ends: since_start(run.now()),
             wait: wait.map(Span::as_us),
-            cost: damage.map_or(0, |(law, _)| cost(*law, books)),
+            cost: match damage {
+                Some((law, _)) => cost(*law, books),
+                None => untold().map(|payment| payment.amount.0.abs()).sum(),
+            },
             is_near_miss: damage.is_none() && broken.iter().any(|(law, _)| is_precursor(*law)),
             messages: run.index().messages().len() as u32,
             payments: answers.requests.len() as u32,
@@ -88,6 +102,10 @@ impl Dot {
     pub(super) fn is_over_before(&self, time: Span) -> bool {
         self.ends < time.as_us()
     }
+}
+
+fn is_untold(payment: &Payment) -> bool {
+    payment.times() > 0 && matches!(payment.settlement, Settlement::Open | Settlement::GivenUp)
 }
 
 fn is_pending(payment: &Payment) -> bool {

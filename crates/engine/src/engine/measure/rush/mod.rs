@@ -16,6 +16,7 @@ pub use counts::{Counter, Counts};
 pub use dot::{AT_ONCE, Dot, Kind};
 pub use fault::{Fault, Harm};
 pub use options::{Dial, OptionError};
+pub(crate) use row::LONGEST_GAP;
 pub use row::Row;
 
 use crate::catalog::{self, Entry, Setup};
@@ -62,6 +63,11 @@ impl RushHour {
 
     pub fn setup(&self) -> &Setup {
         &self.setup
+    }
+
+    /// Changes the settings of both rows, and keeps dials and faults.
+    pub fn change(&mut self, changes: &[Change]) {
+        self.setup = changed(&self.setup, changes);
     }
 
     pub fn dial(&self, dial: Dial) -> u32 {

@@ -5,13 +5,13 @@ use super::{Dial, Dot, Draw, Fault, Harm, RushHour, draw};
 use crate::catalog::Setup;
 use crate::engine::script::{Change, changed};
 use crate::engine::{Instruction, Rule, Timeline, Trigger};
-use crate::kernel::{Action, NodeId, Seed, Span};
+use crate::kernel::{Action, NodeId, Rng, Seed, Span, Step};
 use crate::ledger::Law;
 
 /// A run that is not quiet by then is judged as it stands.
 const MOST_STEPS: usize = 5_000;
 /// A customer's further request comes within this time of the first.
-const LONGEST_GAP: Span = Span::s(10);
+pub(crate) const LONGEST_GAP: Span = Span::s(10);
 /// Messages are lost and late for this long after a customer arrives. Later ones are no part of the rush hour.
 const UNRELIABLE_FOR: Span = Span::s(300);
 /// One message in so many is late.
@@ -74,6 +74,21 @@ impl Row {
         let laws = world.laws().iter().map(|law| world.as_broken(*law)).collect();
         let plan = RushHour { faults: Vec::new(), fix: Vec::new(), ..plan.clone() };
         Row { plan, setup, faults, missing, laws, names, requests }
+    }
+
+    /// Counts the requests of one customer.
+    pub(crate) fn requests(&self) -> usize {
+        self.requests.len()
+    }
+
+    /// Names the machine that gets every customer's first message, if there are others of its kind.
+    pub(crate) fn first_choice(&self) -> Option<&str> {
+        let mut world = self.setup.open();
+        let request = Step::now(Action::Command(self.requests.first()?.0));
+        let asked = world.apply(&request, &mut Rng::Least).ok()?.sent.first()?.at.to.index();
+        let machines = world.machines();
+        let alike = machines.iter().filter(|machine| **machine == machines[asked]).count();
+        (alike > 1).then(|| self.names[asked].as_str())
     }
 
     /// Counts the first dots of an earlier row that are the same in this one: their runs were over before the two differ.

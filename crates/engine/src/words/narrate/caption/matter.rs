@@ -6,8 +6,8 @@ use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Law};
 use crate::protocols::card::{Item, LockState};
 use crate::protocols::simulation::{Health, Simulation};
-use crate::words::narrate::drift;
 use crate::words::narrate::units::{list, name};
+use crate::words::narrate::{drift, news_of_run};
 use crate::words::text::fill;
 use crate::words::{Lang, Text, anomaly};
 
@@ -17,7 +17,10 @@ pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(Strin
     let breaks = || run.index().standing_breaks(step);
     let mut older = breaks().filter(|(law, _)| is_idle && law.is_of_the_end);
     let (law, _) = breaks().find(|(_, at)| *at as usize == step).or_else(|| older.next())?;
-    let breach = if *law == Law::MONEY_IS_CONSERVED {
+    let breach = if is_idle && !law.is_of_the_end && run.first_damage(step - 1).is_some() {
+        // An idle step only sums up the damage that was done before.
+        news_of_run(lang, run, run.broken().into_iter().map(|(law, _)| law)).0
+    } else if *law == Law::MONEY_IS_CONSERVED {
         drift(lang, run.world().books().drift())?
     } else if *law == Law::A_SERIAL_ORDER_GIVES_THE_RESULT {
         anomaly::briefly(lang, run.world().world())?

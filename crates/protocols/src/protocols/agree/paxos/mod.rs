@@ -47,9 +47,10 @@ pub static ENTRIES: &[Entry] = &[Entry {
     },
 }];
 
-pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("paxos").workloads(&[
-    shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
-    shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
-])];
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("paxos").by_majority().workloads(&[
+        shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
+        shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
+    ])];
 
 pub use words::NOTES;

@@ -83,7 +83,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
 }];
 
 pub(super) static DESCRIPTORS: &[Descriptor] =
-    &[Descriptor::of("raft").only_costly(&["pre-vote off"]).workloads(&[
+    &[Descriptor::of("raft").by_majority().only_costly(&["pre-vote off"]).workloads(&[
         shows("vote in-memory", Law::ONE_LEADER_A_TERM)
             .with(&["deposits 1"])
             .under(&[Fault::Crash, Fault::Pause]),

@@ -23,6 +23,7 @@ use std::fmt::Display;
 use super::{ARENA, Cx, Lock, cards, open, worker_letter};
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::{Item, Tally};
+use crate::protocols::descriptor::Descriptor;
 use crate::protocols::wording::phrase;
 use crate::protocols::{Entry, Role, Row};
 use crate::text::Text;
@@ -57,6 +58,12 @@ pub static ENTRIES: &[Entry] = &[
         sources: &["peers/maekawa.rs"],
         open: |settings| open(settings, Maekawa::of(settings), []),
     },
+];
+
+pub(super) static DESCRIPTORS: &[Descriptor] = &[
+    Descriptor::of("ricart-agrawala").among_peers(),
+    Descriptor::of("lamport").among_peers(),
+    Descriptor::of("maekawa").among_peers(),
 ];
 
 pub use words::NOTES;
