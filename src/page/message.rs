@@ -5,7 +5,6 @@ use super::flow::Hold;
 use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
 use super::learn::review::ReviewMessage;
-use super::place::Place;
 use super::playground::choice::Choice;
 use super::route::Route;
 use super::rush::RushMessage;
@@ -32,6 +31,8 @@ pub(crate) enum Message {
     ToggleTools,
     /// Show or hide the whole code.
     ToggleCode,
+    /// Leave it to the lesson again which code is shown.
+    ResetCode,
     /// Show or hide a lesson's paragraphs.
     ToggleMore,
     /// Choose the pictures, or leave that to the lesson and the window.
@@ -57,19 +58,21 @@ pub(crate) enum Message {
 }
 
 impl State {
+    /// Takes a message. Every change of the state comes this way.
     pub(crate) fn update(&mut self, message: Message) {
-        // A link or an older session may have opened a lesson without any message.
-        self.note_stop();
-        let before = (self.route(), self.slides_turned);
+        let before = (self.route(), self.slide_position);
+        self.take(message);
+        if before != (self.route(), self.slide_position) {
+            self.leave_exercise();
+            self.drop_stale_countdown();
+        }
+        self.settle();
+    }
+
+    fn take(&mut self, message: Message) {
         match message {
-            Message::Act(Act::Dialog(Some(dialog)))
-                if !self.screen.is_home
-                    && let Some(Place::Code(editor)) = Place::of_dialog(dialog) =>
-            {
-                self.edit_run(editor)
-            }
             Message::Code(message) => self.in_code(message),
-            Message::Act(act) => self.act(act),
+            Message::Act(act) => self.perform(act),
             Message::Playground(choice) => {
                 self.choose(choice);
                 self.begin_playing();
@@ -93,29 +96,44 @@ impl State {
             Message::Review(message) => self.update_review(message),
             Message::Arrive(guise, fragment) => {
                 self.guise = guise;
-                self.act(Act::Follow(fragment));
+                self.perform(Act::Follow(fragment));
             }
             Message::GoToStep(step) => {
-                self.act(Act::Seek(step));
+                self.perform(Act::Seek(step));
                 self.change(|timeline| super::run::go_to(timeline, step));
             }
             Message::ToggleTools => self.toggle_tools(),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
+            Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,
             Message::View(view) => self.view = view,
         }
-        let has_moved = before != (self.route(), self.slides_turned);
-        self.leave_exercise(has_moved);
-        self.start_countdown(has_moved);
-        self.note_presented();
+    }
+
+    /// Draws the consequences of any change. Each group reads what those above it have changed, and changes nothing
+    /// that they read. So one pass is enough, and a second changes nothing.
+    pub(super) fn settle(&mut self) {
+        // Which run is shown, and where it stands.
+        self.leave_hidden_exercise();
         self.end_hold();
-        self.judge_next();
+        self.end_order();
         self.go_on_to_attack();
+        self.keep_changed_try();
+        // What the worker is to compute for that.
+        self.renew_form();
+        self.judge_next();
+        self.ask_for_table();
+        self.ask_for_dots();
+        // What is remembered of it. A review that is won counts as done at its stop.
+        self.keep_sheet();
+        self.note_presented();
         self.note_review();
         self.note_homework();
-        self.ask_for_table();
         self.note_stop();
-        self.keep_flowing();
+        self.note_run();
+        // The clocks. A leg is planned for the run as it is now, and any later change would void it.
+        self.start_countdown();
         self.wind_rush_clock();
+        self.keep_flowing();
     }
 }

@@ -12,6 +12,7 @@ use super::run::Run;
 use super::state::{Dialog, DisplayMode, Lab, State};
 use super::teach::class::Stage;
 use super::teach::homework::view as homework;
+use super::teach::turning::SlidePosition;
 use crate::kernel::NodeId;
 use crate::lessons;
 use crate::words::narrate::protocol_title;
@@ -82,7 +83,7 @@ pub(crate) struct Desk {
     pub(crate) node: Option<NodeId>,
     pub(crate) fit: bool,
     pub(crate) stage: Stage,
-    pub(crate) slides_turned: usize,
+    pub(crate) slide_position: SlidePosition,
 }
 
 impl State {
@@ -213,17 +214,17 @@ impl State {
             node: self.node,
             fit: self.fit,
             stage: self.stage,
-            slides_turned: self.slides_turned,
+            slide_position: self.slide_position,
         };
         let desk = self.desks.extract_if(.., |desk| desk.screen.place == place).next();
         self.desks.push(left);
         let shown = desk.as_ref().and_then(|desk| self.index_of(desk.run.as_ref()?));
         self.at = shown.or(self.runs.iter().rposition(|run| run.place == place)).unwrap_or(self.at);
         (self.screen, self.selected) = (Screen { place, is_home: true }, None);
-        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
         if let Some(desk) = desk.filter(|_| shown.is_some()) {
             (self.screen, self.node, self.fit) = (desk.screen, desk.node, desk.fit);
-            (self.stage, self.slides_turned) = (desk.stage, desk.slides_turned);
+            (self.stage, self.slide_position) = (desk.stage, desk.slide_position);
             self.resume_lab(desk.lab);
         } else {
             // The run that was shown may be closed, while the place's lesson still stands at a question.

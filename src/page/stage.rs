@@ -39,6 +39,9 @@ pub(crate) struct StageProps {
     pub(crate) lang: Lang,
     /// The size of its place, in pixels.
     pub(crate) size: (i32, i32),
+    /// The size that its place has in the rest of the lesson, if that is another. The machines are ordered for that one.
+    #[prop_or_default]
+    pub(crate) usual_size: Option<(i32, i32)>,
     /// The time that the move to this step takes; 0 for a jump.
     pub(crate) motion_ms: u32,
     pub(crate) act: Callback<Act>,

@@ -56,6 +56,49 @@ fn the_manual_shows_the_smallest_lock_and_where_the_other_arenas_begin() {
     assert_eq!(missing, Vec::<&str>::new());
 }
 
+/// Tables of content, which a new protocol need not join: the finders' words, examples, and ready-made runs.
+const MAY_NAME_PROTOCOLS: [&str; 5] = [
+    "code/examples.rs",
+    "rush/ready.rs",
+    "find/known.rs",
+    "playground/choice.rs",
+    "page/opening.rs",
+];
+
+#[test]
+fn no_view_knows_a_protocol_an_arena_or_a_verb_by_its_name() {
+    let (mut sources, mut found) = (Vec::new(), Vec::new());
+    for folder in ["src/page", "crates/pictures/src", "crates/engine/src/words"] {
+        files(&root().join(folder), &mut sources);
+    }
+    sources.retain(|path| {
+        let path = path.strip_prefix(root()).expect("a path in the project");
+        let is_test = path.to_string_lossy().contains("tests") || path.ends_with("truths.rs");
+        !is_test && !MAY_NAME_PROTOCOLS.iter().any(|file| path.ends_with(file))
+    });
+    let mut names = vec!["verb.name == \"".to_owned(), "catalog::find(\"".to_owned()];
+    for entry in faultline::catalog::all() {
+        let (arena, id) = (entry.arena.id, entry.id);
+        names.extend([
+            format!("\"{arena}/{id}\""),
+            format!("id == \"{arena}\""),
+            format!("id == \"{id}\""),
+        ]);
+        // A list of ids has no comparison, but few ids are also plain words.
+        names.extend(id.contains('-').then(|| format!("\"{id}\"")));
+    }
+    names.sort();
+    names.dedup();
+    for path in sources {
+        let text = fs::read_to_string(&path).expect("a readable source");
+        let code = text.split("mod tests {").next().unwrap_or_default();
+        let quoting: String = code.lines().filter(|line| line.contains('"')).collect();
+        let named = names.iter().filter(|name| quoting.contains(*name));
+        found.extend(named.map(|name| format!("{name} in {}", path.display())));
+    }
+    assert_eq!(found, Vec::<String>::new());
+}
+
 #[test]
 fn a_protocol_is_named_in_its_own_files_and_in_the_list() {
     let (mut sources, mut elsewhere) = (Vec::new(), Vec::new());

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::engine::experiment::{Curve, Experiment};
 use crate::engine::{Performance, Timeline};
+use crate::protocols::cache::event::SHOWS;
 use crate::protocols::call::{Effect, What};
 use crate::text::Text;
 
@@ -331,7 +332,7 @@ fn tries(run: &Timeline) -> Option<u64> {
 
 /// Whether the last reader saw another balance than the database has.
 fn shows_old(run: &Timeline) -> bool {
-    let shown = run.index().events().iter().rfind(|(_, event)| event.verb.name == "shows");
+    let shown = run.index().events().iter().rfind(|(_, event)| *event.verb == SHOWS);
     let shown = shown.and_then(|(_, event)| event.numbers.first());
     let account = &run.world().books().accounts[0];
     shown.is_some_and(|(_, shown)| i64::try_from(*shown) != Ok(account.balance.0 / 100))

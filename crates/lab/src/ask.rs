@@ -152,10 +152,6 @@ impl Report {
     pub(crate) fn write(&self) -> String {
         json::write(self)
     }
-
-    pub fn read(text: &str) -> Option<Report> {
-        json::read(text)
-    }
 }
 
 #[cfg(test)]

@@ -9,12 +9,14 @@ use crate::engine::Script;
 use crate::engine::fix::{Grade, Ruling, Trial};
 use crate::engine::script::FixableScript;
 use crate::json;
+use crate::message::Topic;
 use crate::protocols::program::Language;
 use crate::words::{Lang, fix as words};
 
 /// A request to judge a fix, which replaces any before it, or to stop.
 #[derive(Default, Serialize, Deserialize)]
 pub struct FixAsk {
+    topic: Topic,
     /// Whether static/lab.js has to load the interpreter first.
     needs_python: bool,
     /// The same for the parser of SQL.
@@ -37,6 +39,7 @@ impl FixAsk {
             told.iter().chain([setup]).any(|setup| setup.settings.program_in(language).is_some())
         };
         json::write(&FixAsk {
+            topic: Topic::Fix,
             needs_python: needs(Language::Python),
             needs_sql: needs(Language::Sql),
             number,
@@ -49,7 +52,7 @@ impl FixAsk {
 
     /// Writes the request to stop. A trial that is still running answers that it is undecided.
     pub fn stop(number: u32) -> String {
-        json::write(&FixAsk { number, ..FixAsk::default() })
+        json::write(&FixAsk { topic: Topic::Fix, number, ..FixAsk::default() })
     }
 
     fn trial(&self) -> Option<Trial> {
@@ -67,16 +70,11 @@ impl FixAsk {
 /// The progress of a trial, or its end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FixReport {
+    topic: Topic,
     pub number: u32,
     pub states: u64,
     /// `None` while the search goes on.
     pub answer: Option<FixAnswer>,
-}
-
-impl FixReport {
-    pub fn read(text: &str) -> Option<FixReport> {
-        json::read(text)
-    }
 }
 
 /// A ruling as the page shows and stores it.
@@ -169,7 +167,7 @@ impl Judge {
     }
 
     fn report(&self, states: u64, answer: Option<FixAnswer>) -> String {
-        json::write(&FixReport { number: self.number, states, answer })
+        json::write(&FixReport { topic: Topic::Fix, number: self.number, states, answer })
     }
 }
 
@@ -178,6 +176,7 @@ mod tests {
     use std::cell::Cell;
 
     use super::*;
+    use crate::message::FromWorker;
     use crate::{Answer, Ask, Command, Runner, Shown};
 
     fn lesson() -> &'static str {
@@ -190,8 +189,12 @@ mod tests {
         FixAsk::judge(7, lesson(), "", &setup, false)
     }
 
+    fn read(text: &str) -> Option<FixReport> {
+        if let FromWorker::Fix(report) = FromWorker::read(text)? { Some(report) } else { None }
+    }
+
     fn grade(report: &str) -> Option<Grade> {
-        Some(FixReport::read(report)?.answer?.grade)
+        Some(read(report)?.answer?.grade)
     }
 
     #[test]
@@ -208,7 +211,7 @@ mod tests {
         }
         let [fix, sheet] = &told[..] else { panic!("{told:?}") };
         assert_eq!((grade(fix), Answer::read(fix)), (Some(Grade::Broken), None));
-        assert_eq!((Answer::read(sheet).unwrap().number, FixReport::read(sheet)), (1, None));
+        assert_eq!((Answer::read(sheet).unwrap().number, read(sheet)), (1, None));
     }
 
     #[test]
@@ -216,7 +219,7 @@ mod tests {
         let (mut runner, now) = (Runner::default(), Cell::new(1_000.0));
         runner.ask(&ask_about("key", "per-order"));
         let progress = runner.work(|| now.replace(now.get() + 1_000.0)).unwrap();
-        assert_eq!(FixReport::read(&progress).unwrap().answer, None);
+        assert_eq!(read(&progress).unwrap().answer, None);
         assert_eq!(grade(&runner.ask(&FixAsk::stop(7)).unwrap()), Some(Grade::Undecided));
         assert!(!runner.is_busy());
     }

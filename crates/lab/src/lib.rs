@@ -30,6 +30,8 @@ pub mod history;
 pub mod json;
 #[doc(hidden)]
 pub mod mermaid;
+#[doc(hidden)]
+pub mod message;
 mod my_faults;
 pub mod operations;
 pub mod picture;

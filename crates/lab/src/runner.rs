@@ -11,15 +11,16 @@ use super::fix::Judge;
 use super::grid::Grid;
 use super::history::History;
 use super::mermaid;
+use super::message::ToWorker;
 use super::rush::Crowd;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
 use super::what_if::WhatIf;
 use super::why::Why;
+use crate::catalog;
 use crate::engine::Timeline;
 use crate::engine::script::{Performance, Script};
 use crate::words::{Lang, Text};
-use crate::{catalog, json};
 
 /// Milliseconds of work at a time: short enough to answer a pause at once.
 const SLICE_MS: f64 = 30.0;
@@ -83,11 +84,14 @@ pub struct Runner {
 impl Runner {
     /// Takes an ask. Returns an answer if there is one at once.
     pub fn ask(&mut self, text: &str) -> Option<String> {
-        if let Some(ask) = json::read(text) {
-            self.crowd = Crowd::of(ask);
-            return None;
-        }
-        let Some(ask) = Ask::read(text) else { return self.judge.ask(&json::read(text)?) };
+        let ask = match ToWorker::read(text)? {
+            ToWorker::Sheet(ask) => ask,
+            ToWorker::Fix(ask) => return self.judge.ask(&ask),
+            ToWorker::Rush(ask) => {
+                self.crowd = Crowd::of(ask);
+                return None;
+            }
+        };
         if ask.command == mermaid::command() {
             return Some(mermaid::answer(&ask).unwrap_or_default());
         }

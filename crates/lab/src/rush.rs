@@ -4,10 +4,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::rush::{Dot, Row, RushHour};
 use crate::json;
+use crate::message::Topic;
 
 /// A request for dots, which replaces any before it.
 #[derive(Serialize, Deserialize)]
 pub struct RushAsk {
+    topic: Topic,
     number: u32,
     /// The plan, as [`RushHour::text`] writes it.
     rush_hour: String,
@@ -18,22 +20,17 @@ pub struct RushAsk {
 impl RushAsk {
     /// Writes the request for the dots after the `known` ones. Its reports carry `number`.
     pub fn dots(number: u32, plan: &RushHour, known: Vec<usize>) -> String {
-        json::write(&RushAsk { number, rush_hour: plan.text(), known })
+        json::write(&RushAsk { topic: Topic::Rush, number, rush_hour: plan.text(), known })
     }
 }
 
 /// The dots that follow those of the last report.
 #[derive(Serialize, Deserialize)]
 pub struct RushReport {
+    topic: Topic,
     pub number: u32,
     /// For each row.
     pub dots: Vec<Vec<Dot>>,
-}
-
-impl RushReport {
-    pub fn read(text: &str) -> Option<RushReport> {
-        json::read(text)
-    }
 }
 
 /// The customers that are still to be played.
@@ -69,6 +66,6 @@ impl Crowd {
                 break;
             }
         }
-        json::write(&RushReport { number: self.number, dots })
+        json::write(&RushReport { topic: Topic::Rush, number: self.number, dots })
     }
 }

@@ -63,7 +63,7 @@ pub fn dialogs(props: &DialogsProps) -> Html {
     state.draft = state.draft.take().or_else(|| state.text_of_run(Editor::Script));
     state.code = state.code.take().or_else(|| state.text_of_run(Editor::Python));
     state.editors.sql = state.text_of_run(Editor::Sql);
-    state.act(Act::Dialog(Some(dialog)));
+    state.open_dialog(dialog);
     Shell::of_acts(lang, act).around(match Place::of_dialog(dialog) {
         Some(place) => html! {
             <Modal title={place.title().say(lang)} {lang} on_close={act.reform(move |()| Act::DialogClosed(dialog))}>

@@ -8,6 +8,7 @@ use crate::page::place::Place;
 use crate::page::run::Run;
 use crate::page::state::State;
 use crate::page::teach::class::{Phase, Stage};
+use crate::page::teach::turning::SlidePosition;
 
 /// A lesson at its prologue: playing to the damage, or still, with the damage done.
 pub(crate) fn begin(id: &str, still: bool) -> Option<Run> {
@@ -116,7 +117,7 @@ impl State {
             return;
         }
         self.show_run(at);
-        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
         let still = self.still || !onward;
         let plays = self.runs[at].teach(|lecture| {
             let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
@@ -206,7 +207,7 @@ impl State {
             lecture.turn_to(number);
             lecture.arrive();
         });
-        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
         (self.playing, self.fit) = (false, !self.tells_of_messages());
     }
 
@@ -279,7 +280,7 @@ impl State {
             None => self.open(run),
         }
         self.recall_answers(id, LessonState::mark_new_questions);
-        (self.stage, self.slides_turned) = (Stage::Begun, 0);
+        (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
         (self.playing, self.to_beat, self.fit) = (!self.still, true, !self.tells_of_messages());
     }
 }

@@ -93,7 +93,7 @@ impl State {
         }
         (self.screen.is_home, self.fit) = (false, true);
         self.learn.table.outcome_step = cell.step as usize;
-        self.act(Act::Seek(if self.still { cell.step as usize } else { 0 }));
+        self.perform(Act::Seek(if self.still { cell.step as usize } else { 0 }));
         (self.playing, self.to_beat) = (!self.still, false);
     }
 

@@ -23,7 +23,7 @@ impl State {
         let (now, since) = (self.playback.now_ms, self.playback.gripped_ms.take());
         let passed = self.leg().map_or(Span::ZERO, |leg| leg.passed(now));
         match grip {
-            Grip::Press if self.still => self.act(Act::Lesson { onward: true }),
+            Grip::Press if self.still => self.perform(Act::Lesson { onward: true }),
             Grip::Down | Grip::Press
                 if !self.still
                     && self.runs[self.at].teach(LessonState::begin_hold) == Some(true) =>
@@ -70,7 +70,7 @@ impl State {
         };
         if self.run().lecture().is_some_and(|lecture| lecture.is_solved_by(&gesture, lasts)) {
             self.come_back();
-            self.act(Act::Lesson { onward: true });
+            self.perform(Act::Lesson { onward: true });
             return true;
         }
         if gesture.iter().all(Instruction::is_harmless) {

@@ -149,3 +149,19 @@ fn the_playgrounds_panels_do_not_crowd_a_lesson() {
     follow(&mut page, "");
     assert!(page.hides_tools() && reloaded(&page).hides_tools());
 }
+
+#[test]
+fn every_released_link_opens_the_same_run_from_any_place() {
+    let links = include_str!("../../../tests/data/released/links.txt").lines();
+    let places = ["learn", "playground/agree/raft", "code/script", "teach"].into_iter().cycle();
+    let shown = |page: &State| {
+        let run = page.run().look();
+        (page.route(), run.position(), run.fingerprint(), page.notice.clone())
+    };
+    for (line, place) in faultline_tiers::sweep(links.zip(places)) {
+        let (name, link) = line.split_once(' ').unwrap();
+        let mut pasted = at(place);
+        follow(&mut pasted, link);
+        assert_eq!(shown(&pasted), shown(&at(link)), "{name} at {place}");
+    }
+}

@@ -178,7 +178,7 @@ impl State {
         let result = new.position();
         self.playing = false;
         self.revise((new, lapses));
-        self.act(Act::Seek(result));
+        self.perform(Act::Seek(result));
     }
 
     /// Opens a protocol at its beginning. It takes the place of one that nobody has touched.
@@ -198,13 +198,12 @@ impl State {
         (self.fit, self.selected) = (true, None);
     }
 
-    /// Goes back to the run of a protocol that was opened last, or opens it.
+    /// Goes back to the run of a protocol that was shown last, or opens it.
     pub(crate) fn return_to(&mut self, entry: &'static Entry) {
         let route = Route::Run(self.screen.place, entry);
-        let is_it = |run: &Run| Route::of_run(run.place, run) == route;
-        // A run opens right after the one that it was opened from.
-        let nearest = (0..self.runs.len()).filter(|at| is_it(&self.runs[*at]));
-        match nearest.min_by_key(|at| at.abs_diff(self.at)) {
+        let is_it = |run: &&Run| Route::of_run(run.place, run) == route;
+        let latest_first = self.runs.iter().chain(&self.recent_runs).rev();
+        match latest_first.filter(is_it).find_map(|run| self.index_of(run)) {
             Some(at) => {
                 self.make_way();
                 self.show_run(at);

@@ -40,8 +40,6 @@ pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
 
 #[derive(Clone, PartialEq)]
 pub(crate) enum Choice {
-    /// Play a protocol, such as `lock/redis`, with the default settings that its guarantee speaks of.
-    Protocol(String),
     /// Go on with the run at this index.
     Run(usize),
     /// Show only the protocols that these words find.
@@ -62,17 +60,6 @@ impl State {
                 self.make_way();
                 self.show_run(at);
             }
-            Choice::Protocol(id) => {
-                let Some(entry) = super::find(&id) else { return };
-                let defaults = super::opening(entry).setup().clone();
-                let has_them =
-                    |run: &Run| run.script().is_none() && *run.look().setup() == defaults;
-                let open = self.played().rfind(|(_, run)| has_them(run)).map(|(at, _)| at);
-                match open {
-                    Some(at) => self.choose(Choice::Run(at)),
-                    None => self.open_protocol(entry),
-                }
-            }
         }
     }
 }
@@ -80,9 +67,11 @@ impl State {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::message::Message;
     use crate::page::playground::find;
     use crate::page::state::{Act, PlayAct};
     use crate::protocols::PLAYGROUNDS;
+    use crate::protocols::settings::Value;
     use crate::words::Lang;
 
     #[test]
@@ -107,22 +96,36 @@ mod tests {
     }
 
     #[test]
-    fn a_protocol_opens_with_its_defaults_and_the_run_with_a_mistake_stays() {
+    fn a_protocol_reopens_as_it_was_left_and_its_defaults_open_beside_that() {
         let mut page = State::new(Lang::En, true);
         page.act(Act::Play(PlayAct::BeginAgain));
         let without_fencing = page.run().clone();
-        for _ in 0..2 {
-            page.go_home(Place::Playground);
-            page.choose(Choice::Protocol("lock/redis".into()));
-            assert!(
-                !page.screen.is_home && page.run().look().setup().settings.changed().is_empty()
-            );
-            page.act(Act::Step);
-        }
-        assert_eq!((page.played().count(), page.run().look().position()), (2, 3));
+        let reopens = |page: &mut State, run: &Run| {
+            for detour in ["playground", "playground/agree/raft", "learn"] {
+                page.act(Act::Follow(detour.into()));
+                page.act(Act::Follow("playground/lock/redis".into()));
+                assert!(!page.screen.is_home && page.run().is(run), "after {detour}");
+            }
+        };
+        reopens(&mut page, &without_fencing);
 
-        page.go_home(Place::Playground);
-        page.choose(Choice::Run(page.index_of(&without_fencing).unwrap()));
-        assert!(!page.screen.is_home && page.run().is(&without_fencing));
+        page.act(Act::OpenProtocol("lock/redis".into()));
+        let with_defaults = page.run().clone();
+        assert!(with_defaults.look().setup().settings.changed().is_empty());
+        reopens(&mut page, &with_defaults);
+
+        page.update(Message::Playground(Choice::Run(page.index_of(&without_fencing).unwrap())));
+        reopens(&mut page, &without_fencing);
+    }
+
+    #[test]
+    fn a_shop_opens_with_every_cure_on() {
+        for entry in catalog::all().filter(|entry| entry.arena.id == "checkout") {
+            let settings = crate::page::playground::defaults(entry).settings;
+            for switch in entry.knobs.switches {
+                let Some(Value::Choice(value)) = settings.get(switch.name) else { continue };
+                assert!(!value.is_mistake, "{}: {}", entry.id, switch.name);
+            }
+        }
     }
 }

@@ -16,7 +16,6 @@ use crate::engine::interference::{self, Interference};
 use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
 use crate::lessons::{self, Closing, Lesson};
-use crate::protocols::PLAYGROUNDS;
 use crate::protocols::playground::Playground;
 pub(crate) use requests::{Button, Press};
 pub(crate) use tasks::{Attack, Task, tasks};
@@ -66,17 +65,22 @@ pub(crate) fn id(entry: &Entry) -> String {
 }
 
 fn playground(entry: &Entry) -> Option<&'static Playground> {
-    PLAYGROUNDS.iter().copied().find(|it| it.arena == entry.arena)
+    Playground::of(entry.arena)
 }
 
-/// Opens a protocol with the settings that its descriptor has for the Playground.
+/// Opens a protocol at its beginning.
 pub(crate) fn opening(entry: &'static Entry) -> Timeline {
+    under_way(defaults(entry), Vec::new())
+}
+
+/// Returns the settings that a protocol's descriptor has for the Playground.
+fn defaults(entry: &'static Entry) -> Setup {
     let mut setup = Setup::of(entry);
     for (name, value) in entry.descriptor().opens_with {
         // The descriptors' test checks that it has them.
         let _ = setup.settings.set(name, value);
     }
-    under_way(setup, Vec::new())
+    setup
 }
 
 /// Opens the setup of a run with the requests of its rules, and without its faults.

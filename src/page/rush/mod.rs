@@ -6,6 +6,7 @@
 mod clock;
 mod field;
 mod ready;
+pub(crate) mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub(crate) mod view;
@@ -89,6 +90,22 @@ pub(crate) enum RushMessage {
 }
 
 impl Rush {
+    /// Begins a rush hour without dots. `still`: motion is unwanted, so it stands at its end.
+    fn new(plan: RushHour, still: bool) -> Rush {
+        let unplayed = |row| PlayedRow { row: Rc::new(row), dots: Rc::default() };
+        Rush {
+            rows: plan.rows().into_iter().map(unplayed).collect(),
+            plan: Rc::new(plan),
+            clock: if still { Clock::ENDED } else { Clock::playing(Span::ZERO) },
+            hides_protocols: true,
+            request: None,
+            number: 0,
+            watched: None,
+            run: None,
+            lesson: None,
+        }
+    }
+
     /// Changes the plan, and asks for the dots that are not known to stay.
     fn replan(&mut self, change: impl FnOnce(&mut RushHour)) {
         change(Rc::make_mut(&mut self.plan));
@@ -206,20 +223,18 @@ impl State {
                 rush.lesson = lesson.or(rush.lesson.take());
             }
             last => {
-                let mut rush = Rush {
-                    plan: Rc::new(plan),
-                    rows: Vec::new(),
-                    clock: if self.still { Clock::ENDED } else { Clock::playing(Span::ZERO) },
-                    hides_protocols: true,
-                    request: None,
-                    number: last.as_ref().map_or(0, |last| last.number),
-                    watched: None,
-                    run: last.take().and_then(|last| last.run),
-                    lesson,
-                };
-                rush.replan(|_| {});
-                *last = Some(rush);
+                let (number, run) = last.take().map_or((0, None), |last| (last.number, last.run));
+                *last = Some(Rush { number, run, lesson, ..Rush::new(plan, self.still) });
             }
+        }
+    }
+
+    /// Asks for the first dots of a rush hour that has come into sight.
+    pub(crate) fn ask_for_dots(&mut self) {
+        if self.rush_shown().is_some_and(|rush| rush.request.is_none())
+            && let Some(rush) = &mut self.rush
+        {
+            rush.replan(|_| {});
         }
     }
 
@@ -295,7 +310,7 @@ impl State {
                 let Some(played) = rush.rows.get(row) else { return };
                 let run = Run::new(playground::under_way(played.row.setup.clone(), Vec::new()));
                 self.open_from_rush(run);
-                self.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
+                self.perform(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
             }
             RushMessage::OneOrder => {
                 let setup = rush.plan.setup().clone();
@@ -326,7 +341,7 @@ impl State {
         rush.watched = Some((row, nth));
         self.open_from_rush(run);
         let damage = timeline.first_damage(timeline.len()).filter(|(law, _)| !law.is_of_the_end);
-        self.act(Act::Seek(damage.map_or(timeline.len(), |(_, step)| step)));
+        self.perform(Act::Seek(damage.map_or(timeline.len(), |(_, step)| step)));
     }
 
     /// Shows a run in the place of the one that the rush hour has opened before, unless that was changed.

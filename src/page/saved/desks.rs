@@ -1,6 +1,6 @@
 //! The places in a session: the open one, and how the others were left.
 
-use super::format::{SavedDesk, Workspace};
+use super::format::{SavedDesk, SlidesTurned, Workspace};
 use crate::kernel::NodeId;
 use crate::page::place::{Desk, Screen};
 use crate::page::state::State;
@@ -13,7 +13,7 @@ pub(super) fn save(state: &State) -> Vec<SavedDesk> {
         node: desk.node.map(|node| node.0),
         fit: desk.fit,
         stage: desk.stage,
-        slides_turned: desk.slides_turned,
+        slides_turned: SlidesTurned::of(desk.slide_position),
     };
     state.desks.iter().map(saved).collect()
 }
@@ -61,8 +61,8 @@ pub(super) fn restore(
         state.enter_place(desk.screen.place);
         state.at = desk.run.unwrap_or(state.at);
         state.screen.is_home = desk.screen.is_home || desk.run.is_none() || !state.shows_own_run();
-        (state.node, state.fit, state.slides_turned) =
-            (desk.node.map(NodeId), desk.fit, desk.slides_turned);
+        (state.node, state.fit, state.slide_position) =
+            (desk.node.map(NodeId), desk.fit, desk.slides_turned.position());
         state.note_stage(desk.stage);
     }
     state.notice = notice;

@@ -18,6 +18,7 @@ use crate::page::learn::progress::Stops;
 use crate::page::notice::{Part, Unreadable};
 use crate::page::pace::Speed;
 use crate::page::place::Screen;
+use crate::page::rush::saved::SavedRush;
 use crate::page::state::{State, Tab, Theme};
 use crate::page::teach::class::Stage;
 use crate::page::teach::countdown::Countdown;
@@ -25,6 +26,7 @@ use crate::page::teach::homework::Homework;
 use crate::page::teach::homework::marking::Marking;
 use crate::page::teach::results::{Cohort, Tally};
 use crate::page::teach::titles::Titles;
+use crate::page::teach::turning::SlidePosition;
 use crate::words::Lang;
 
 const VERSION: u32 = 3;
@@ -157,7 +159,7 @@ pub(super) struct Workspace {
     #[serde(default)]
     pub counted: bool,
     #[serde(default)]
-    pub slides_turned: usize,
+    pub slides_turned: SlidesTurned,
     /// The class whose votes are counted.
     #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
     pub cohort: Cohort,
@@ -189,6 +191,39 @@ pub(super) struct Workspace {
     pub desks: Vec<SavedDesk>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub editors: Option<SavedEditors>,
+    /// The runs that have been shown, the latest last.
+    #[serde(default)]
+    pub recent_runs: Vec<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rush_hour: Option<SavedRush>,
+}
+
+/// A [`SlidePosition`] as it is stored: the number of slides after the lesson, or one of two marks.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(super) struct SlidesTurned(u32);
+
+impl SlidesTurned {
+    const TITLE: SlidesTurned = SlidesTurned(u32::MAX);
+    const OPENING: SlidesTurned = SlidesTurned(u32::MAX - 1);
+
+    pub(super) fn of(position: SlidePosition) -> SlidesTurned {
+        match position {
+            SlidePosition::Title => SlidesTurned::TITLE,
+            SlidePosition::Opening => SlidesTurned::OPENING,
+            SlidePosition::Lesson | SlidePosition::After(_) => {
+                SlidesTurned(position.turned() as u32)
+            }
+        }
+    }
+
+    pub(super) fn position(self) -> SlidePosition {
+        match self {
+            SlidesTurned::TITLE => SlidePosition::Title,
+            SlidesTurned::OPENING => SlidePosition::Opening,
+            SlidesTurned(slides) => SlidePosition::past(slides as usize),
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -198,7 +233,7 @@ pub(super) struct SavedDesk {
     pub node: Option<u8>,
     pub fit: bool,
     pub stage: Stage,
-    pub slides_turned: usize,
+    pub slides_turned: SlidesTurned,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

@@ -39,6 +39,8 @@ pub(super) struct Motion {
     setup: Setup,
     tryout: Option<usize>,
     planned: (Cast, (i32, i32)),
+    /// Whether the layout was made for the run's own place. A new run is first drawn in the size of the screen before.
+    is_measured: bool,
     under_way: Option<Move>,
     /// The leg that follows the picture, and whether it plays.
     leg: Option<Leg>,
@@ -89,15 +91,17 @@ impl Picture {
 }
 
 /// Lays the stage out. Machines keep the places that they had `before`, unless the stage has a very different width.
-fn lay_out(cast: &Cast, (width, height): (i32, i32), before: Option<&Motion>) -> Layout {
-    let room = (width.into(), height.into());
-    match before {
-        Some(Motion { layout, planned: (_, size), .. })
-            if 3 * size.0.min(width) > 2 * size.0.max(width) - 60 =>
-        {
-            layout.rearranged(cast, room)
+fn lay_out(cast: &Cast, props: &StageProps, before: Option<&Motion>) -> Layout {
+    let room = |(width, height): (i32, i32)| (width.into(), height.into());
+    let is_near = |width: i32| 3 * width.min(props.size.0) > 2 * width.max(props.size.0) - 60;
+    match (before, props.usual_size) {
+        (Some(Motion { layout, planned: (_, size), .. }), _) if is_near(size.0) => {
+            layout.rearranged(cast, room(props.size))
         }
-        _ => Layout::of(cast, room),
+        (_, Some(usual)) if is_near(usual.0) => {
+            Layout::of(cast, room(usual)).rearranged(cast, room(props.size))
+        }
+        _ => Layout::of(cast, room(props.size)),
     }
 }
 
@@ -117,7 +121,7 @@ impl Motion {
             survey.cast.include(&before.survey.cast);
         }
         let moment = Moment::of(&run, &mut survey);
-        let layout = lay_out(&survey.cast, props.size, before);
+        let layout = lay_out(&survey.cast, props, before);
         Motion {
             shown: moment.step,
             now: Picture::of(&survey, &layout, moment),
@@ -125,6 +129,7 @@ impl Motion {
             setup: run.setup().clone(),
             tryout: props.run.tryout_number(),
             planned: (survey.cast.clone(), props.size),
+            is_measured: true,
             under_way: None,
             leg: props.leg.clone(),
             glides: props.is_playing && props.leg.is_some(),
@@ -141,18 +146,22 @@ impl Motion {
         let run = props.run.look();
         let is_same = self.run.is(&props.run) && self.tryout == props.run.tryout_number();
         if !is_same || self.setup != *run.setup() || self.survey.lang != props.lang {
-            *self = Motion::after(plan::continues(&self.run, &props.run).then_some(self), props);
+            let continues = plan::continues(&self.run, &props.run);
+            *self = Motion::after(continues.then_some(self), props);
+            self.is_measured = continues;
             return true;
         }
         let (has_glided, is_new) = (self.glides, self.run != props.run);
         (self.leg, self.glides) = (props.leg.clone(), props.is_playing && props.leg.is_some());
         let (from, is_changed) = (Rc::clone(&self.now), is_new || self.planned.1 != props.size);
         if is_changed {
+            self.is_measured |= is_new;
             self.run = props.run.clone();
             self.survey.follow(&run);
             let moment = Moment::of(&run, &mut self.survey);
             if self.planned.0 != self.survey.cast || self.planned.1 != props.size {
-                self.layout = lay_out(&self.survey.cast, props.size, Some(self));
+                let before = std::mem::replace(&mut self.is_measured, true).then_some(&*self);
+                self.layout = lay_out(&self.survey.cast, props, before);
                 self.planned = (self.survey.cast.clone(), props.size);
             }
             self.now = Picture::of(&self.survey, &self.layout, moment);

@@ -1,23 +1,26 @@
 //! Whatever somebody does at the page, in whatever order, nothing panics and nothing is lost.
 
+mod whims;
+
+use std::collections::HashSet;
+use std::mem::discriminant;
+
 use faultline_tiers::{by_tier, sweep};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
 use super::*;
 use crate::catalog;
-use crate::engine::partition::Partition;
-use crate::engine::{Script, cures};
-use crate::kernel::{Action, Jump};
+use crate::engine::Script;
 use crate::lessons::LESSONS;
-use crate::page::learn::fix::FixMessage::{Attack, Back, Choose, Stop, Watch, Write};
-use crate::page::message::Message;
 use crate::page::{playground, saved, scripts};
 
 /// Saves and restores the page, and checks that all of it is back.
 #[track_caller]
 fn reloaded(page: &State) -> State {
-    let again = saved::restore(&saved::save(page), State::new(Lang::En, true)).expect("a session");
+    let page = &page.without_solution().unwrap_or_else(|| page.clone());
+    let fresh = State { guise: page.guise, ..State::new(Lang::En, true) };
+    let again = saved::restore(&saved::save(page), fresh).expect("a session");
     let runs = |page: &State| {
         let runs = page.runs.iter().map(|it| {
             (scripts::text(&it.look()), it.look().fingerprint(), it.look().branches().len())
@@ -64,88 +67,23 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
     }
 }
 
-fn one<T: Clone>(rng: &mut Pcg32, all: &[T]) -> Option<T> {
-    all.get(rng.random_range(0..all.len().max(1))).cloned()
-}
-
-fn fault(rng: &mut Pcg32, run: &Timeline) -> Option<Act> {
-    let node = NodeId(rng.random_range(0..run.world().names().len() as u8));
-    let lasts = one(rng, &[None, Some(Span::ms(300)), Some(Span::s(40))])?;
-    let flight = one(rng, &run.world().flights()).map(|it| it.at);
-    let action = match rng.random_range(0..9) {
-        0 => Action::Crash { node, keep: 0 },
-        1 => Action::Restart(node),
-        2 => Action::Pause(node),
-        3 => Action::Resume(node),
-        4 => Action::Jump(node, Jump::Forward(Span::s(10))),
-        5 => Action::Drop(flight?),
-        6 => Action::Duplicate(flight?),
-        7 => Action::Delay(flight?, Span::s(5)),
-        _ => {
-            let wall = Partition::around(node, &run.world().machines());
-            return Some(Act::Give(
-                wall.cuts().map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect(),
-                lasts,
-            ));
-        }
-    };
-    let instruction = Instruction::Do(action);
-    Some(Act::Give(vec![instruction.clone()], lasts.filter(|_| instruction.inverse().is_some())))
-}
-
-fn whim(rng: &mut Pcg32, page: &State) -> Option<Act> {
-    let (run, nth) = (page.run().look(), rng.random_range(0..4));
-    let protocol = playground::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
-    let knobs = run.setup().entry.knobs;
-    Some(match rng.random_range(0..37) {
-        0 => Act::OpenLesson(one(rng, &LESSONS)?.id),
-        1..=4 => Act::Lesson { onward: nth > 0 },
-        5 => Act::Predict(nth),
-        6 => Act::OpenProtocol(protocol),
-        7 => Act::Protocol(protocol),
-        8 => {
-            let switch = one(rng, knobs.switches)?;
-            Act::Set(switch.name, one(rng, switch.values)?.name.into())
-        }
-        9 => Act::Set(one(rng, knobs.quantities)?.name, (nth + 1).to_string()),
-        10..=14 => fault(rng, &run)?,
-        15..=18 => Act::Step,
-        19 => Act::Back,
-        20 => Act::Seek(rng.random_range(0..=run.len())),
-        21 | 22 => Act::Play(PlayAct::Request(nth)),
-        23 => Act::Play(PlayAct::Approach(nth)),
-        24 => Act::Play(PlayAct::RemoveFault(nth)),
-        25 => Act::Play(PlayAct::FaultLasts(nth, one(rng, &[None, Some(Span::s(1))])?)),
-        26 => Act::Play(one(rng, &[PlayAct::Undo, PlayAct::BeginAgain])?),
-        27 => Act::Play(PlayAct::Risk(one(rng, &cures::avoided_mistakes(run.setup()))?)),
-        28 => Act::ShowRun(nth),
-        29 => Act::Challenge(one(rng, &LESSONS).map(|it| it.id)),
-        30 => one(rng, &[Act::Draft(Some(protocol.clone())), Act::Code(protocol), Act::NextLang])?,
-        31..=33 => Act::Follow(page.ways()[nth].to_string()),
-        34 => Act::Follow(format!("learn/{}/fix", one(rng, &LESSONS[..8])?.id)),
-        35 => Act::Escape,
-        _ => Act::Follow(one(
-            rng,
-            &[String::new(), format!("play-{protocol}"), "lesson-the-herd-9".into()],
-        )?),
-    })
-}
-
 #[test]
-fn four_thousand_random_actions_lose_nothing() {
-    for seed in 0..by_tier(1, 4) {
+fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
+    let mut kinds = HashSet::new();
+    for seed in 0..by_tier(1, 8) {
         let (mut rng, mut page) = (Pcg32::seed_from_u64(seed), State::new(Lang::En, true));
-        for taken in 1..=by_tier(200, 1_000) {
+        for taken in 1..=by_tier(100, 1_000) {
             let done = page.done.clone();
-            if let Some(act) = whim(&mut rng, &page) {
-                page.act(act);
+            page.still = rng.random_bool(0.5);
+            page.playback.now_ms += 300.0;
+            if let Some(message) = whims::whim(&mut rng, &page) {
+                kinds.insert(discriminant(&message));
+                page.update(message);
+                let settled = page.clone();
+                page.settle();
+                assert!(page == settled, "seed {seed}, message {taken}, at {}", page.route());
             }
-            if page.is_at_fix() && !page.screen.is_home {
-                let messages =
-                    [Choose(rng.random_range(0..5)), Watch(0), Back, Attack, Stop, Write];
-                page.update(Message::Fix(one(&mut rng, &messages).unwrap()));
-            }
-            assert!(page.screen.is_home || page.shows_own_run());
+            assert!(page.screen.is_home || page.shows_own_run(), "seed {seed}, message {taken}");
             assert!(page.done.starts_with(&done));
             while page.runs.len() > 4 {
                 page.act(Act::CloseRun(OpenRun(page.runs[rng.random_range(0..5)].clone())));
@@ -155,4 +93,5 @@ fn four_thousand_random_actions_lose_nothing() {
             }
         }
     }
+    assert!(kinds.len() >= by_tier(10, whims::KINDS), "only {} kinds were sent", kinds.len());
 }

@@ -29,12 +29,17 @@ impl State {
         self.teach.countdown.as_ref().filter(|countdown| countdown.slide == slide)
     }
 
-    /// Starts the countdown of a slide that has just come. `has_turned`: the last message has changed the slide.
-    pub(crate) fn start_countdown(&mut self, has_turned: bool) {
+    /// Forgets a countdown that has long run out, when the slide changes.
+    pub(crate) fn drop_stale_countdown(&mut self) {
         let now_ms = self.playback.now_ms as u64;
-        let goes_on = |running: &Countdown| !has_turned || now_ms < running.ends_ms + STALE_MS;
+        self.teach.countdown.take_if(|countdown| now_ms >= countdown.ends_ms + STALE_MS);
+    }
+
+    /// Starts the countdown of a slide that has just come.
+    pub(crate) fn start_countdown(&mut self) {
+        let now_ms = self.playback.now_ms as u64;
         if let Some((slide, minutes)) = self.timed_slide()
-            && !self.countdown().is_some_and(goes_on)
+            && self.countdown().is_none()
         {
             let ends_ms = now_ms + minutes as u64 * MINUTE_MS;
             self.teach.countdown = Some(Countdown { slide, ends_ms });

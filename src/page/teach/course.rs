@@ -7,7 +7,7 @@ use super::Teach;
 use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
 use super::titles;
-use super::turning::{AT_TITLE, Item};
+use super::turning::{Item, SlidePosition};
 use crate::engine::link::{self, End, LinkError};
 use crate::lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
 use crate::lessons::{self, Lesson, own, text};
@@ -69,12 +69,13 @@ pub(super) struct AgendaRow {
 }
 
 pub(super) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
-    let (timetable, mut rows, mut item) = (plan.timetable(lang), Vec::new(), (0, 0));
+    let (timetable, mut rows, mut item) =
+        (plan.timetable(lang), Vec::new(), (0, SlidePosition::Title));
     for (row, next) in timetable.iter().zip(&timetable[1..]) {
         item = match (row.lesson, row.slide) {
-            (None, _) => (0, AT_TITLE),
-            (Some(lesson), None) => (lesson, 0),
-            (Some(lesson), Some(_)) => (lesson, item.1 + 1),
+            (None, _) => (0, SlidePosition::Title),
+            (Some(lesson), None) => (lesson, SlidePosition::Lesson),
+            (Some(lesson), Some(_)) => (lesson, SlidePosition::After(item.1.turned())),
         };
         let is_optional = row.slide.is_some_and(Slide::is_optional);
         rows.push(AgendaRow {
@@ -139,7 +140,7 @@ impl State {
             self.teach.presented = plan;
             self.open_lesson(first);
             self.come_back();
-            self.slides_turned = AT_TITLE;
+            self.slide_position = SlidePosition::Title;
         } else {
             self.enter_place(Place::Learn);
             let was_followed = self.plan.lessons == plan.lessons;
@@ -221,17 +222,14 @@ impl State {
         }
     }
 
-    /// Opens the trainer's copy of a lesson in the editor. The first time makes that copy.
+    /// Opens the trainer's copy of a lesson in the editor, or else the lesson itself. Only Keep makes a copy.
     pub(super) fn copy_lesson(&mut self, id: &str) {
         let Some(lesson) = lessons::find(id) else { return };
         let has_title = |own: &&str| {
             lessons::find(own).is_some_and(|own| own.script.title.own == lesson.script.title.own)
         };
-        let earlier = self.teach.own.iter().copied().find(has_title).and_then(lessons::find);
-        if let Some(copy) = earlier.or_else(|| own::adopt(&lesson.source).ok()) {
-            self.shelve(copy);
-            self.in_course(CourseAct::Edit(copy.id));
-        }
+        let copy = self.teach.own.iter().copied().find(has_title);
+        self.in_course(CourseAct::Edit(copy.unwrap_or(lesson.id)));
     }
 
     pub(in crate::page) fn shelve(&mut self, lesson: &Lesson) {
@@ -288,7 +286,10 @@ impl State {
             return is_due.then_some(Slide::Exercise(exercise));
         }
         let is_due = self.guise == DisplayMode::Presented && self.is_at_end();
-        self.slides().get(self.slides_turned.checked_sub(1).filter(|_| is_due)?).copied()
+        match self.slide_position {
+            SlidePosition::After(nth) if is_due => self.slides().get(nth).copied(),
+            _ => None,
+        }
     }
 
     /// Lists the slides that follow the open lesson.
@@ -308,13 +309,14 @@ impl State {
 
     /// Returns the place of the shown slide among those of the results, from 0.
     pub(super) fn result_slide(&self) -> usize {
-        self.slides_turned.saturating_sub(self.slides().len() + 1 - self.result_slides())
+        self.slide_position.turned().saturating_sub(self.slides().len() + 1 - self.result_slides())
     }
 
     /// Goes on from a lesson's end: to a slide, or to the next lesson.
     pub(crate) fn open_next(&mut self) {
-        if self.slides_turned < self.slides().len() {
-            self.slides_turned += 1;
+        let turned = self.slide_position.turned();
+        if turned < self.slides().len() {
+            self.slide_position = SlidePosition::After(turned);
             return;
         }
         if let Some(route) = self.table_after_review().or_else(|| self.results_after_course()) {

@@ -10,12 +10,13 @@ use serde::{Deserialize, Serialize};
 
 use super::class::Both;
 use super::results::Tally;
+use super::turning::SlidePosition;
 use crate::engine::script::Variation;
 use crate::engine::{Script, Timeline};
 use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::Slide;
 use crate::page::run::Run;
-use crate::page::state::{Act, Dialog, DisplayMode, State};
+use crate::page::state::{DisplayMode, State};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
@@ -149,7 +150,8 @@ impl State {
 
     /// Lists the variations of the part that is shown, or whose variation is.
     pub(crate) fn variations(&self) -> Vec<Variation> {
-        let is_at_part = self.slides_turned == 0 && self.teach.exercises.unplanned.is_none();
+        let is_at_part = self.slide_position == SlidePosition::Lesson
+            && self.teach.exercises.unplanned.is_none();
         let lecture = self.addressed_run().lecture().filter(|_| is_at_part);
         lecture.map_or(Vec::new(), |lecture| lecture.variations().into_iter().cloned().collect())
     }
@@ -195,7 +197,7 @@ impl State {
     }
 
     /// Closes the solution on the projector. `false`: there is none.
-    fn close_solution(&mut self) -> bool {
+    pub(crate) fn close_solution(&mut self) -> bool {
         let shown = self.addressed_run().clone();
         let Some(Watched { run, .. }) = self.teach.exercises.watched.take() else { return false };
         if self.runs.len() > 1 {
@@ -206,12 +208,8 @@ impl State {
         true
     }
 
-    /// Turns between an exercise, its named groups and a solution. `false`: the act is still to be carried out.
-    pub(crate) fn turn_from_exercise(&mut self, act: &Act) -> bool {
-        if *act == Act::Dialog(Some(Dialog::Lessons)) {
-            self.close_solution();
-        }
-        let (Act::Clicker { onward } | Act::Lesson { onward }) = *act else { return false };
+    /// Turns between an exercise, its named groups and a solution. `false`: the press is for a screen below.
+    pub(crate) fn turn_from_exercise(&mut self, onward: bool) -> bool {
         if self.dialog.is_some() {
             return false;
         }
@@ -231,13 +229,18 @@ impl State {
         self.teach.exercises.unplanned.take().is_some()
     }
 
-    /// Closes a solution and an unplanned exercise if a message has led elsewhere.
-    pub(crate) fn leave_exercise(&mut self, has_moved: bool) {
-        let has_left = has_moved || self.guise != DisplayMode::Presented && !self.shows_variation();
+    /// Closes a solution and an unplanned exercise.
+    pub(crate) fn leave_exercise(&mut self) {
+        self.close_solution();
+        self.teach.exercises.unplanned = None;
+    }
+
+    /// Closes them if presenting has ended, or another run is shown.
+    pub(crate) fn leave_hidden_exercise(&mut self) {
+        let has_left = self.guise != DisplayMode::Presented && !self.shows_variation();
         let watched = self.teach.exercises.watched.as_ref();
         if has_left || watched.is_some_and(|watched| !watched.run.is(self.run())) {
-            self.close_solution();
-            self.teach.exercises.unplanned = None;
+            self.leave_exercise();
         }
     }
 

@@ -12,7 +12,7 @@ pub mod speaker;
 #[cfg(test)]
 mod tests;
 pub(crate) mod titles;
-mod turning;
+pub(crate) mod turning;
 pub(crate) mod view;
 
 use super::route::Route;
@@ -106,7 +106,7 @@ pub(crate) enum TeachMessage {
     Title(String),
     /// Add a slide with this heading and text to that course.
     AddSlide(String, String),
-    /// Keep a built-in lesson as an own one, and open it in the editor.
+    /// Open a built-in lesson in the editor, to keep it as an own one.
     Copy(&'static str),
 }
 
@@ -132,6 +132,5 @@ impl State {
             }
             TeachMessage::NewLessonShown => self.teach.has_new_lesson = false,
         }
-        self.note_presented();
     }
 }

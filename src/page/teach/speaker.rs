@@ -178,7 +178,7 @@ fn next(state: &State, lecture: &LessonState) -> String {
             QUESTION.say(lang)
         }
         None if lecture.number() < lecture.count() => lecture.ahead(lang),
-        None if let Some(slide) = state.slides().get(state.slides_turned) => {
+        None if let Some(slide) = state.slides().get(state.slide_position.turned()) => {
             slide.title().say(lang)
         }
         None => state.lesson_after(lecture.lesson()).map_or("", |next| next.title(lang)),

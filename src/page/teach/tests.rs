@@ -199,8 +199,8 @@ fn planning_and_presenting_leave_each_other_and_learn_alone() {
     let in_learn = (page.route(), next_lesson(&page));
     let mine = Plan { lessons: vec!["the-lock-that-expired", "the-herd"], minutes: 40 };
     page.go_home(Place::Teach);
-    page.in_teach(TeachMessage::Plan(mine.clone()));
-    page.in_teach(TeachMessage::Present(two_hours()));
+    page.update(Message::Teach(TeachMessage::Plan(mine.clone())));
+    page.update(Message::Teach(TeachMessage::Present(two_hours())));
 
     let mut page = reopened(&saved::save(&page));
     assert_eq!((&page.teach.planned, next_lesson(&page)), (&mine, Some(two_hours().lessons[1])));
@@ -211,14 +211,14 @@ fn planning_and_presenting_leave_each_other_and_learn_alone() {
 #[test]
 fn a_presentation_goes_on_at_the_slide_where_it_was_left() {
     let mut page = with_own_lesson();
-    page.in_teach(TeachMessage::Present(Plan::default().toggle(page.teach.own[0])));
+    page.update(Message::Teach(TeachMessage::Present(Plan::default().toggle(page.teach.own[0]))));
     while page.slide().is_none() {
         page.act(ON);
     }
     page.go_home(Place::Learn);
     let mut page = reopened(&saved::save(&page));
     page.go_home(Place::Teach);
-    page.in_teach(TeachMessage::Resume);
+    page.update(Message::Teach(TeachMessage::Resume));
     assert_eq!((page.screen.is_home, page.slide()), (false, Some(Slide::OwnSystem)));
 }
 
@@ -235,7 +235,7 @@ fn the_link_of_a_course_opens_in_learn_and_spares_the_planned_one() {
 fn a_tab_that_was_left_open_deletes_no_course_of_another_tab() {
     let before = saved::save(&State::new(Lang::En, true));
     let mut other = reopened(&before);
-    other.in_teach(TeachMessage::Plan(two_hours()));
+    other.update(Message::Teach(TeachMessage::Plan(two_hours())));
     for base in ["", &before] {
         let both = saved::merge(base, &saved::save(&other), &before);
         assert_eq!(reopened(&both).teach.planned, two_hours());
@@ -246,7 +246,7 @@ fn a_tab_that_was_left_open_deletes_no_course_of_another_tab() {
 fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
     for lang in [Lang::En, Lang::Zh] {
         let mut page = State::new(lang, true);
-        page.in_teach(TeachMessage::Write);
+        page.update(Message::Teach(TeachMessage::Write));
         page.act(Act::Course(CourseAct::Keep(page.draft.clone().unwrap())));
         assert_eq!((page.notice, page.screen.place, page.teach.own.len()), (None, Place::Teach, 1));
         assert!(crate::lessons::find(page.teach.own[0]).unwrap().fix_it().is_some());
@@ -256,12 +256,12 @@ fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
 #[test]
 fn rehearsing_in_a_break_does_not_move_the_presentation() {
     let mut page = State::new(Lang::En, true);
-    page.in_teach(TeachMessage::Present(two_hours()));
+    page.update(Message::Teach(TeachMessage::Present(two_hours())));
     page.act(ON);
     let left = page.route();
     page.go_home(Place::Teach);
     page.act(Act::Follow("teach/double-spend".into()));
-    page.in_teach(TeachMessage::Resume);
+    page.update(Message::Teach(TeachMessage::Resume));
     assert_eq!((page.route(), page.guise), (left, DisplayMode::Presented));
 }
 
@@ -271,7 +271,7 @@ fn each_variation_ends_as_its_sentence_says_and_the_clicker_returns_to_its_part(
     let mut ends = String::new();
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.source.contains("\nvary")) {
         let mut page = State::new(Lang::En, true);
-        page.in_teach(TeachMessage::Present(Plan::default().toggle(lesson.id)));
+        page.update(Message::Teach(TeachMessage::Present(Plan::default().toggle(lesson.id))));
         for number in 1..=lesson.script.task.parts.len() {
             page.open_part(lesson.id, number);
             let part = page.route();
@@ -334,9 +334,9 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
         TeachMessage::AddSlide("Why we are here".into(), "The outage of March.".into()),
         TeachMessage::Title("支付 ~ day #1".into()),
     ] {
-        trainer.in_teach(message);
+        trainer.update(Message::Teach(message));
     }
-    trainer.in_teach(TeachMessage::Plan(trainer.teach.planned.toggle("the-herd")));
+    trainer.update(Message::Teach(TeachMessage::Plan(trainer.teach.planned.toggle("the-herd"))));
     let trainer = reopened(&saved::save(&trainer));
     let plan = &trainer.teach.planned;
 
@@ -357,14 +357,15 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
 fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy() {
     let mut page = State::new(Lang::En, true);
     for lesson in lessons::LESSONS.iter() {
-        page.in_teach(TeachMessage::Copy(lesson.id));
+        page.update(Message::Teach(TeachMessage::Copy(lesson.id)));
         assert_eq!(page.draft.as_deref(), Some(&*lesson.source));
+        assert!(lessons::own::adopt(&lesson.source).is_ok(), "{}", lesson.id);
     }
-    page.in_teach(TeachMessage::Copy("double-spend"));
+    page.update(Message::Teach(TeachMessage::Copy("double-spend")));
     let changed = page.draft.clone().unwrap().replace("Alice", "Our customer");
     page.act(Act::Course(CourseAct::Keep(changed.clone())));
-    page.in_teach(TeachMessage::Copy("double-spend"));
-    assert_eq!((page.draft, page.teach.own.len()), (Some(changed), lessons::LESSONS.len()));
+    page.update(Message::Teach(TeachMessage::Copy("double-spend")));
+    assert_eq!((page.draft, page.teach.own.len()), (Some(changed), 1));
 }
 
 #[test]

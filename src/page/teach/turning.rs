@@ -8,14 +8,32 @@ use crate::page::learn::fix::FixSlide;
 use crate::page::place::Place;
 use crate::page::state::{DisplayMode, State};
 
-/// The value of [`State::slides_turned`] at a course's title, which comes before the open lesson.
-pub(super) const AT_TITLE: usize = u32::MAX as usize;
+/// The place of the shown slide, seen from the open lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SlidePosition {
+    /// The course's title, before its first lesson.
+    Title,
+    /// The opening of a course's lesson that has no cover to stand in for.
+    Opening,
+    Lesson,
+    /// The plan's slide at this place after the lesson's end, from 0.
+    After(usize),
+}
 
-/// The value of [`State::slides_turned`] at the opening of a course's lesson that has no cover to stand in for.
-const AT_OPENING: usize = AT_TITLE - 1;
+impl SlidePosition {
+    /// Finds the position after so many of the plan's slides.
+    pub(crate) fn past(slides: usize) -> SlidePosition {
+        slides.checked_sub(1).map_or(SlidePosition::Lesson, SlidePosition::After)
+    }
 
-/// A row of the agenda: a lesson's place in the course, and the number of slides after its end. 0 is the lesson itself.
-pub(crate) type Item = (usize, usize);
+    /// Counts the plan's slides that were turned to.
+    pub(crate) fn turned(self) -> usize {
+        if let SlidePosition::After(nth) = self { nth + 1 } else { 0 }
+    }
+}
+
+/// A row of the agenda: a lesson's place in the course, and a slide at that lesson.
+pub(crate) type Item = (usize, SlidePosition);
 
 impl State {
     pub(crate) fn shows_slides(&self) -> bool {
@@ -25,64 +43,44 @@ impl State {
     }
 
     pub(crate) fn is_at_title(&self) -> bool {
-        self.shows_slides() && self.slides_turned == AT_TITLE && self.slide().is_none()
+        self.shows_slides() && self.slide_position == SlidePosition::Title && self.slide().is_none()
     }
 
     /// Tells whether the slide only names the course or the lesson. A lesson's cover would answer its questions.
     pub(crate) fn is_at_opening(&self) -> bool {
-        let opens = self.slides_turned >= AT_OPENING || self.is_at_prologue();
+        let opens = matches!(self.slide_position, SlidePosition::Title | SlidePosition::Opening)
+            || self.is_at_prologue();
         opens && self.shows_slides() && self.slide().is_none()
     }
 
     /// Finds the row of the agenda that the slide belongs to.
     pub(crate) fn agenda_item(&self) -> Option<Item> {
-        let slides = if self.slides_turned == AT_OPENING { 0 } else { self.slides_turned };
-        Some((self.course().number(self.run().lecture()?.lesson())? - 1, slides))
+        let slide = match self.slide_position {
+            SlidePosition::Opening => SlidePosition::Lesson,
+            other => other,
+        };
+        Some((self.course().number(self.run().lecture()?.lesson())? - 1, slide))
     }
 
-    /// Turns one slide. `is_told`: that the last press has stopped at a vote without votes.
-    pub(crate) fn turn_slide(&mut self, onward: bool, is_told: bool) {
+    /// Returns to the slide from a dialog, or from where the trainer has taken the run. `true`: that uses up the press.
+    pub(crate) fn return_to_slide(&mut self, onward: bool) -> bool {
         if self.dialog.take().is_some() {
-            return;
+            return true;
         }
         let finishes_move = onward && self.is_under_way() && !self.is_at_opening();
-        // The trainer may have stepped through the run, or changed it.
         self.come_back();
-        match onward {
-            _ if finishes_move => {}
-            true => self.next_slide(is_told || !self.leads()),
-            false => self.previous_slide(),
-        }
+        finishes_move
     }
 
-    fn next_slide(&mut self, is_told: bool) {
-        if self.is_at_title() {
-            self.show_opening();
-        } else if self.slides_turned == AT_OPENING {
-            self.slides_turned = 0;
-        } else if self.slide().is_some() {
-            self.open_next();
-        } else if let Some(slide) = self.fix_slide(true) {
-            self.lead_fix(slide, true, is_told);
-        } else if self.passes_fix(true) {
-            self.pass_fix(true);
-        } else if self.is_at_end() {
-            self.open_next();
-        } else if self.leads() {
-            self.lead(true, is_told);
-        } else {
-            self.go_on(true);
-        }
-    }
-
-    fn previous_slide(&mut self) {
+    pub(crate) fn previous_slide(&mut self) {
         let Some(lecture) = self.run().lecture().filter(|_| !self.is_at_title()) else { return };
         let (number, has_cover) = (lecture.number(), lecture.lesson().has_cover());
         let asks_apart =
             lecture.asks_apart() || self.leads() && lecture.answer(self.lang).is_some();
         drop(lecture);
         if self.slide().is_some() {
-            self.slides_turned -= 1;
+            self.slide_position =
+                SlidePosition::past(self.slide_position.turned().saturating_sub(1));
         } else if let Some(slide) = self.fix_slide(false) {
             self.show_fix_slide(slide, false);
         } else if self.is_at_fix() {
@@ -100,7 +98,7 @@ impl State {
             self.turn_to_lesson(id);
             self.finish_lesson(usize::MAX);
         } else if self.agenda_item().is_some() {
-            self.slides_turned = AT_TITLE;
+            self.slide_position = SlidePosition::Title;
         }
     }
 
@@ -114,15 +112,16 @@ impl State {
     }
 
     /// Goes to the opening of the lesson, which is at its beginning.
-    fn show_opening(&mut self) {
+    pub(crate) fn show_opening(&mut self) {
         let needs_slide = !self.is_at_prologue() && self.has_opening();
-        self.slides_turned = if needs_slide { AT_OPENING } else { 0 };
+        self.slide_position =
+            if needs_slide { SlidePosition::Opening } else { SlidePosition::Lesson };
     }
 
     /// Goes to the first slide of a part of the open lesson.
     pub(super) fn begin_part(&mut self, number: usize) {
         self.runs[self.at].teach(|lecture| lecture.turn_to(number));
-        (self.slides_turned, self.dialog) = (0, None);
+        (self.slide_position, self.dialog) = (SlidePosition::Lesson, None);
         self.enter(Stage::Begun);
     }
 
@@ -148,7 +147,7 @@ impl State {
     fn finish_lesson(&mut self, slides: usize) {
         let last = self.run().lecture().map_or(0, |lecture| lecture.count());
         self.finish_part(last);
-        self.slides_turned = slides.min(self.slides().len());
+        self.slide_position = SlidePosition::past(slides.min(self.slides().len()));
     }
 
     /// Finds the course's previous lesson. Without a course, finds the one that has led here.
@@ -178,13 +177,13 @@ impl State {
         self.show_opening();
     }
 
-    pub(super) fn jump_to(&mut self, (lesson, slides): Item) {
+    pub(super) fn jump_to(&mut self, (lesson, slide): Item) {
         let Some(&id) = self.course().lessons.get(lesson) else { return };
         self.turn_to_lesson(id);
-        if slides == AT_TITLE {
-            self.slides_turned = AT_TITLE;
-        } else if slides > 0 {
-            self.finish_lesson(slides);
+        match slide {
+            SlidePosition::Title => self.slide_position = slide,
+            SlidePosition::Opening | SlidePosition::Lesson => {}
+            SlidePosition::After(_) => self.finish_lesson(slide.turned()),
         }
     }
 

@@ -13,6 +13,7 @@ use crate::page::run::Run;
 use crate::page::say;
 use crate::page::state::Act;
 use crate::protocols::Arena;
+use crate::protocols::playground::{Playground, REQUESTS};
 use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text, Ui, narrate};
 
@@ -29,8 +30,6 @@ const HEADLINE_LAWS: [Law; 3] =
 
 /// More payments are counted, and only the latest are listed.
 const MOST_NAMED: usize = 6;
-const DEPOSITS: Text = Text::new("Deposits", "存款");
-const REQUESTS: Text = Text::new("Requests", "请求");
 
 /// Writes a headline that counts the payments of each outcome, and names the first of the `broken` laws.
 fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item = Law>) -> String {
@@ -47,7 +46,7 @@ fn counted(lang: Lang, arena: &Arena, books: &Books, broken: impl Iterator<Item 
     });
     let breach = broken.take(1).map(|law| law.breach.say(lang).to_owned());
     let told = counts.chain(breach).collect::<Vec<_>>().join(Text::new("; ", "；").say(lang));
-    let what = if arena.id == "agree" { DEPOSITS } else { REQUESTS };
+    let what = Playground::of(arena).map_or(REQUESTS, |playground| playground.counted_as);
     labelled(lang, what.say(lang), &told)
 }
 

@@ -32,6 +32,12 @@ thread_local! {
     static SHOWN: RefCell<Option<Address>> = const { RefCell::new(None) };
 }
 
+/// Notes where the page starts. That adds no entry.
+pub(super) fn begin(state: &State) {
+    SHOWN.take();
+    note(state);
+}
+
 /// Follows a change of the page. Another home, lesson or protocol gets an entry of its own, unless the address led to it.
 /// So does the lesson that follows the first screen.
 pub(super) fn note(state: &State) {

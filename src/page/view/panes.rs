@@ -20,6 +20,10 @@ const CODE: Text = Text::new("Code", "代码");
 /// A narrower window has the phone's layout of player.css.
 const PHONE_WIDTH: i32 = 700;
 
+fn is_phone() -> bool {
+    gloo::utils::document_element().client_width() < PHONE_WIDTH
+}
+
 /// How much of the code is shown.
 #[derive(Clone, PartialEq)]
 pub(super) enum Code {
@@ -50,6 +54,16 @@ pub(super) fn use_panes(state: &State) -> Panes {
     // The part whose timeline the learner has put away.
     let dismissed = use_state_eq(|| None);
     let part = lecture.as_ref().map(|lecture| (lecture.lesson().id, lecture.number()));
+    let needs_stage = lecture
+        .as_ref()
+        .is_some_and(|lecture| lecture.number() <= 1 || lecture.your_turn(state.lang).is_some());
+    let reset = (state.shows_code == Some(true)).then(|| send.clone());
+    // On a phone the code takes the stage's place, where a lesson begins and where its moves are made.
+    use_effect_with(part.filter(|_| needs_stage), move |part| {
+        if let Some(send) = reset.filter(|_| part.is_some() && is_phone()) {
+            send.emit(Message::ResetCode);
+        }
+    });
     let is_told = lecture.is_some() && !state.lab.is_open();
     let show = lecture.as_ref().filter(|_| is_told).map_or(Show::Stage, |lecture| lecture.show());
 
@@ -155,7 +169,7 @@ fn displacing(
     let (own, other) = (own.clone(), other.cloned());
     Callback::from(move |event: MouseEvent| {
         if let Some(other) = &other
-            && gloo::utils::document_element().client_width() < PHONE_WIDTH
+            && is_phone()
         {
             other.emit(event.clone());
         }

@@ -55,7 +55,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let place = use_node_ref();
     let size = use_size(&place, props.size);
     let above = use_node_ref();
-    let stage_size = use_size(&above, super::FIRST_STAGE.get());
+    let stage_size = use_size(&above, super::FIRST_STAGE.take());
     let panes = use_panes(state);
     use_sight_of_lane(&place, size, state);
     use_opened(state.tabs.len());

@@ -5,6 +5,7 @@ use crate::engine::program::{Raised, last_exception, line_of};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Law;
 use crate::protocols::Role;
+use crate::protocols::lock::event::{CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS};
 use crate::protocols::program::Language;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +80,7 @@ pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
         let line = line.or_else(|| {
             (1..).zip(program.source().lines()).find(|it| it.1.contains("def pay")).map(|it| it.0)
         })?;
-        match past.steps("charges").next() {
+        match past.steps(CHARGES.name).next() {
             Some(_) => Flaw::SharedByOrders(line),
             None => Flaw::ReturnsUnpaid(line),
         }
@@ -130,13 +131,13 @@ impl Past<'_> {
 
     fn lock(&self) -> LockFate {
         let events = self.run.index().events_between(1, self.end).iter();
-        let mut events = events.skip_while(|(_, event)| event.verb.name != "grants");
+        let mut events = events.skip_while(|(_, event)| *event.verb != GRANTS);
         let Some((_, granted)) = events.next() else { return LockFate::NeverTaken };
         let holder = granted.number("node");
-        let fate = events.find_map(|(step, event)| match event.verb.name {
-            "expires" => Some(LockFate::Expired),
-            "grants" if event.number("node") != holder => Some(LockFate::Forgotten),
-            "deletes" => {
+        let fate = events.find_map(|(step, event)| match event.verb {
+            verb if *verb == EXPIRES => Some(LockFate::Expired),
+            verb if *verb == GRANTS && event.number("node") != holder => Some(LockFate::Forgotten),
+            verb if *verb == DELETES => {
                 let by = self.run.index().arrival(*step as usize).map(|it| u64::from(it.from.0));
                 Some(if by == holder { LockFate::Released } else { LockFate::Stolen })
             }
@@ -163,7 +164,7 @@ impl Past<'_> {
             record.is_some_and(|it| it.arrived.as_ref().is_some_and(|it| it.text.contains(" key=")))
         };
         let forgets = |step| self.run.record(step).is_some_and(|it| it.rule == Some("forget"));
-        match self.steps("charges").rev().take(2).find(|step| !has_key(*step)) {
+        match self.steps(CHARGES.name).rev().take(2).find(|step| !has_key(*step)) {
             Some(step) => self.caller(step).map(Flaw::NoKey),
             None if !(1..self.end).any(forgets) => self.caller(self.end).map(Flaw::OtherKey),
             None if self.has_waited_for_a_lease() => {
@@ -176,8 +177,8 @@ impl Past<'_> {
     /// Tells whether a lease that expired has lasted for most of the run.
     fn has_waited_for_a_lease(&self) -> bool {
         let time = |step| self.run.index().time(step);
-        self.steps("expires").any(|end| {
-            let granted = self.steps("grants").rfind(|step| *step < end);
+        self.steps(EXPIRES.name).any(|end| {
+            let granted = self.steps(GRANTS.name).rfind(|step| *step < end);
             let lease = granted.map_or(Span::ZERO, |step| time(end).minus(time(step)));
             lease + lease > time(self.end)
         })
@@ -192,12 +193,12 @@ impl Past<'_> {
         if let Some(step) = (1..=self.end).find(refuses_key) {
             return self.caller(step).map(Flaw::KeyReused);
         }
-        let ended = self.steps("expires").chain(self.steps("deletes")).max();
-        let granted = self.steps("grants").next_back().filter(|step| Some(*step) > ended);
+        let ended = self.steps(EXPIRES.name).chain(self.steps(DELETES.name)).max();
+        let granted = self.steps(GRANTS.name).next_back().filter(|step| Some(*step) > ended);
         let worker_steps =
             (1..=self.end).rev().filter_map(|step| Some((step, line_of(self.run, step)?)));
         // The last step of a worker that has sent a request and set no timer.
-        let mut calls = self.steps("calls-bank").chain(self.steps("calls-redis"));
+        let mut calls = self.steps(CALLS_BANK.name).chain(self.steps(CALLS_REDIS.name));
         let hangs = calls.find(|step| {
             let node = self.run.index().node(*step);
             let is_last = worker_steps

@@ -17,10 +17,24 @@ pub struct Playground {
     pub guarantees: &'static [Guarantee],
     /// The customer's own request comes first.
     pub requests: &'static [Request],
+    /// The word for its requests in a headline that counts them.
+    pub counted_as: Text,
+    /// Whether a run has one customer, so that many runs make a rush hour.
+    pub has_rush_hour: bool,
     /// A protocol offers the first three that are possible in its run.
     pub tries: &'static [Try],
     /// A task in which a delay alone does damage, and its script.
     pub delay: Option<(Text, &'static str)>,
+}
+
+/// The usual value of [`Playground::counted_as`].
+pub const REQUESTS: Text = Text::new("Requests", "请求");
+
+impl Playground {
+    /// Finds the playground of a built-in arena.
+    pub fn of(arena: &Arena) -> Option<&'static Playground> {
+        super::PLAYGROUNDS.iter().copied().find(|playground| playground.arena == arena)
+    }
 }
 
 /// One line on what a protocol guarantees with its default settings, and under which condition.

@@ -97,7 +97,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
     let opens = |then| open(props, lang, area.clone(), refused.setter(), then);
     let bring = use_send().reform(|opened: Opened| Message::Fix(FixMessage::Bring(opened.text)));
     let other = match editor {
-        Editor::Script => on_click(&act, Act::Course(CourseAct::Keep(text.to_string()))),
+        Editor::Script => keep(lang, area.clone(), &act),
         Editor::Sql | Editor::Python => opens(send.reform(CodeMessage::Watch)),
     };
     let oninput = act.reform(move |event: InputEvent| {
@@ -177,13 +177,28 @@ fn open(
                 then.emit(opened);
             }
             Err(troubles) => {
-                if let Some(first) = troubles.iter().find(|trouble| trouble.line > 0) {
-                    select_line(&area, first.line);
-                }
+                select_mistake(&area, &troubles);
                 refused.set(Some(Refusal { text, troubles }));
             }
         }
     })
+}
+
+/// Handles a press that keeps the text as a lesson. A mistake is selected in it.
+fn keep(lang: Lang, area: NodeRef, act: &Callback<Act>) -> Callback<MouseEvent> {
+    let act = act.clone();
+    Callback::from(move |_| {
+        let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
+        let troubles = scripts::open(lang, &area.value()).err().unwrap_or_default();
+        select_mistake(&area, &troubles);
+        act.emit(Act::Course(CourseAct::Keep(area.value())));
+    })
+}
+
+fn select_mistake(area: &HtmlTextAreaElement, troubles: &[Trouble]) {
+    if let Some(first) = troubles.iter().find(|trouble| trouble.line > 0) {
+        select_line(area, first.line);
+    }
 }
 
 /// Returns the reference for the button that Ctrl+Enter and Cmd+Enter press.

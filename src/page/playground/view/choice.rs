@@ -9,7 +9,7 @@ use crate::page::learn::view::finder::Field;
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::playground::choice::{Choice, WELL_KNOWN, guarantee, protocols_in};
-use crate::page::playground::{find, id};
+use crate::page::playground::find;
 use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, State};
@@ -63,8 +63,7 @@ pub(crate) fn home(state: &State, _: &Callback<Act>) -> Html {
 }
 
 fn link(entry: &'static Entry, label: Html) -> Html {
-    let sends = Message::Playground(Choice::Protocol(id(entry)));
-    html! { <Link to={Route::Run(Place::Playground, entry)} {sends}>{ label }</Link> }
+    html! { <Link to={Route::Run(Place::Playground, entry)}>{ label }</Link> }
 }
 
 fn open_run(lang: Lang, at: usize, run: &Run) -> Html {

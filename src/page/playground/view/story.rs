@@ -13,6 +13,8 @@ use super::tasks::Tasks;
 use crate::lab::Command;
 use crate::page::code::view::sql;
 use crate::page::learn::view::lesson::task;
+use crate::page::place::Place;
+use crate::page::playground;
 use crate::page::playground::{Button, cluster};
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
@@ -23,6 +25,7 @@ use crate::page::view::on_click;
 use crate::words::narrate::phrase;
 use crate::words::{Text, Ui};
 
+const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const CUSTOMERS: Text = Text::new("Customers", "用户");
 
 /// Draws the story outside the lessons.
@@ -31,6 +34,9 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
     let is_free = state.is_free();
     let is_bare = is_free && run.script().is_none();
     let is_sql = run.look().world().interleaves();
+    let entry = run.look().setup().entry;
+    let has_left_defaults = run.place == Place::Playground
+        && (!is_bare || *run.look().setup() != playground::defaults(entry));
     let made = || html! { <>if is_sql { { sql::actions(state, act) } }{ faults(state, act) }</> };
     html! {
         <>
@@ -51,6 +57,9 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 if run.script_to_cure().is_none() {
                     <div class="buttons-row">
                         <button type="button" onclick={on_click(act, ask(Command::BreakAny))}>{ ui.find_break }</button>
+                        if is_free && has_left_defaults {
+                            <button type="button" onclick={on_click(act, Act::OpenProtocol(playground::id(entry)))}>{ DEFAULTS.say(lang) }</button>
+                        }
                         if let Some(back) = state.back_to_lesson() {
                             <button type="button" onclick={on_click(act, back)}>{ ui.lesson_again }</button>
                         }

@@ -4,6 +4,7 @@ use super::*;
 use crate::json;
 use crate::page::message::Message;
 use crate::page::saved;
+use crate::page::state::Act;
 use crate::page::teach::TeachMessage;
 use crate::page::teach::class::Report;
 use crate::page::teach::course::built_in;

@@ -1,6 +1,7 @@
 use faultline_tiers::by_tier;
 
 use crate::lessons::plan::{Plan, Slide};
+use crate::page::message::Message;
 use crate::page::notice::Notice;
 use crate::page::saved::{restore, save};
 use crate::page::state::{Act, DisplayMode, State};
@@ -16,7 +17,7 @@ const BACK: Act = Act::Clicker { onward: false };
 
 fn presenting(plan: Plan) -> State {
     let mut page = State::new(Lang::En, true);
-    page.in_teach(TeachMessage::Present(plan));
+    page.update(Message::Teach(TeachMessage::Present(plan)));
     page
 }
 
@@ -30,7 +31,7 @@ fn screen(page: &State) -> String {
     let votes =
         lecture.question(Lang::En).filter(|_| page.shows_question()).map(|_| lecture.votes());
     let fix = page.attempts().map(|attempts| (attempts.phase(), &attempts.chosen));
-    let slide = (page.route(), page.slides_turned, page.slide(), page.phase());
+    let slide = (page.route(), page.slide_position, page.slide(), page.phase());
     let run = (lecture.shown_run(), lecture.position());
     format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lecture.answer(Lang::En))
 }
@@ -108,11 +109,16 @@ fn each_row_of_the_agenda_leads_to_its_slide() {
     let mut rows = agenda(page.course(), Lang::En);
     let welcome = rows.remove(0);
     for row in rows.into_iter().rev() {
-        page.in_teach(TeachMessage::Jump(row.item));
+        page.update(Message::Teach(TeachMessage::Jump(row.item)));
         assert_eq!((page.agenda_item(), &prompt(&page)[3]), (Some(row.item), &row.title));
-        assert_eq!(page.is_at_opening(), row.item.1 == 0, "{} has a title slide", row.title);
+        assert_eq!(
+            page.is_at_opening(),
+            row.item.1 == super::SlidePosition::Lesson,
+            "{} has a title slide",
+            row.title
+        );
     }
-    page.in_teach(TeachMessage::Jump(welcome.item));
+    page.update(Message::Teach(TeachMessage::Jump(welcome.item)));
     assert!(page.is_at_title());
 }
 
@@ -120,7 +126,7 @@ fn each_row_of_the_agenda_leads_to_its_slide() {
 fn the_speaker_hears_of_a_break_before_it_and_of_the_next_lesson_during_it() {
     let lessons = vec!["shipped-twice", "the-herd", "slow-is-not-dead", "double-spend"];
     let mut page = presenting(Plan { lessons, minutes: 15 });
-    page.in_teach(TeachMessage::Jump((2, 1)));
+    page.update(Message::Teach(TeachMessage::Jump((2, super::SlidePosition::After(0)))));
     assert!(prompt(&page).join("\n").contains("The next lesson:\nDouble spend"));
     page.act(BACK);
     assert!(prompt(&page).join("\n").ends_with("Next\nBreak"));
@@ -142,11 +148,11 @@ fn escape_leaves_and_the_title_comes_back_with_its_times_after_a_reload() {
     let own = Plan { lessons: vec!["double-spend"], minutes: 40 };
     for plan in [built_in().next().unwrap().1, own.clone()] {
         let mut page = presenting(plan.clone());
-        page.in_teach(TeachMessage::Plan(own.clone()));
+        page.update(Message::Teach(TeachMessage::Plan(own.clone())));
         page.act(Act::Escape);
         assert_eq!((page.guise, page.screen.is_home), (DisplayMode::Whole, true));
         let mut page = restore(&save(&page), State::new(Lang::En, true)).unwrap();
-        page.in_teach(TeachMessage::Resume);
+        page.update(Message::Teach(TeachMessage::Resume));
         assert_eq!((page.is_at_title(), page.course()), (true, &plan));
     }
 }

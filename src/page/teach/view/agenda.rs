@@ -12,7 +12,7 @@ use crate::lessons::plan::Plan;
 use crate::page::state::{Act, State};
 use crate::page::teach::TeachMessage;
 use crate::page::teach::course::{agenda, built_in};
-use crate::page::teach::turning::Item;
+use crate::page::teach::turning::{Item, SlidePosition};
 use crate::page::view::context::{use_lang, use_send};
 use crate::words::Text;
 
@@ -105,7 +105,7 @@ fn Jumps(JumpsProps { plan, here, buttons }: &JumpsProps) -> Html {
             if let Some(here) = here {
                 <ol class="agenda">
                     for row in agenda(plan, lang) {
-                        <li class={(row.item.1 == 0).then_some("taught")} aria-current={(row.item == *here).then_some("step")}>
+                        <li class={(row.item.1 == SlidePosition::Lesson).then_some("taught")} aria-current={(row.item == *here).then_some("step")}>
                             { clock(row.minutes.start) }{ button(&row.title, TeachMessage::Jump(row.item)) }
                             if row.is_optional && buttons.is_some() { <small>{ OPTIONAL.say(lang) }</small> }
                         </li>

@@ -6,6 +6,7 @@ use crate::engine::slow::Slow;
 use crate::engine::{Instruction, Timeline};
 use crate::kernel::Action;
 use crate::ledger::Law;
+use crate::protocols::queue::event::RECOGNISES;
 use crate::protocols::settings::Setting;
 use crate::protocols::simulation::Event;
 
@@ -65,7 +66,7 @@ pub fn recognised_repeat(run: &Timeline) -> Option<Event> {
     run.index()
         .events()
         .iter()
-        .rfind(|(_, event)| event.verb.name == "recognises")
+        .rfind(|(_, event)| *event.verb == RECOGNISES)
         .map(|(_, event)| event.clone())
 }
 

@@ -9,6 +9,10 @@ use crate::engine::{Instruction, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Claimed;
 use crate::protocols::Role;
+use crate::protocols::cache::event::READS;
+use crate::protocols::commit::event::APPLIES;
+use crate::protocols::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS};
+use crate::protocols::queue::event::CREDITS;
 use crate::protocols::trial::Measure;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +36,7 @@ impl Candidate {
             Measure::Lock { contended: false } => self.uncontended().map(Cost::Lock),
             Measure::Lock { contended: true } => self.contended().map(Cost::Lock),
             Measure::Messages => count(|run| messages(run, 1..=run.len())),
-            Measure::Delays => count(|run| delays(run, 1, "applies")),
+            Measure::Delays => count(|run| delays(run, 1, APPLIES.name)),
             Measure::ForcedWrites => count(|run| forced_writes(run, 1..=run.len())),
             Measure::Locked => {
                 Some(Cost::Times(transfers().map(|(_, run)| locked(&run)).collect()))
@@ -55,8 +59,7 @@ impl Candidate {
             Measure::Batch { slower } => {
                 let settings = format!("set top-ups 9\nset workers 3\nset slower {slower}\n");
                 let (_, run) = self.run(&settings, self.plain())?;
-                let credited =
-                    run.index().events().iter().rfind(|(_, it)| it.verb.name == "credits");
+                let credited = run.index().events().iter().rfind(|(_, it)| *it.verb == CREDITS);
                 credited.map(|(step, _)| Cost::Time(run.index().time(*step as usize)))
             }
         }
@@ -64,7 +67,7 @@ impl Candidate {
 }
 
 fn reads(run: &Timeline) -> usize {
-    run.index().events().iter().filter(|(_, it)| it.verb.name == "reads").count()
+    run.index().events().iter().filter(|(_, it)| *it.verb == READS).count()
 }
 
 /// Between the nodes of the protocol.
@@ -153,10 +156,10 @@ impl PaymentCost {
         };
         let mut run = Timeline::new(setup, vec![submit]);
         run.play(Until::Quiet).ok()?;
-        let answers = ["acknowledges", "credits"];
+        let answers = [ACKNOWLEDGES.name, CREDITS.name];
         let (verb, answered) =
             answers.into_iter().find_map(|verb| Some((verb, last(&run, verb)?)))?;
-        let asked = run.index().events().iter().find(|(_, event)| event.verb.name == "submits")?.0;
+        let asked = run.index().events().iter().find(|(_, event)| *event.verb == SUBMITS)?.0;
         let steps = asked as usize..=answered;
         Some(PaymentCost {
             messages: messages(&run, steps.clone()),
@@ -211,7 +214,7 @@ impl Candidate {
     /// Nobody else wants the lock.
     pub fn uncontended(&self) -> Option<LockCost> {
         let (_, run) = self.run(self.plain(), "")?;
-        let granted = happened(&run, "acquires", 0)?;
+        let granted = happened(&run, ACQUIRES.name, 0)?;
         lock_cost(&run, run.index().node(granted)?, 0, granted)
     }
 
@@ -219,8 +222,8 @@ impl Candidate {
     pub fn contended(&self) -> Option<LockCost> {
         let (_, run) =
             self.run(&format!("set workers 3\n{}", self.entry.arena.trials.script), "")?;
-        let released = happened(&run, "releases", 0)?;
-        let granted = happened(&run, "acquires", released)?;
+        let released = happened(&run, RELEASES.name, 0)?;
+        let granted = happened(&run, ACQUIRES.name, released)?;
         lock_cost(&run, run.index().node(granted)?, released, granted)
     }
 }

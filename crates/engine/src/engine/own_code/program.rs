@@ -10,6 +10,7 @@ use crate::engine::script::{Script, judge};
 use crate::engine::timeline::Timeline;
 use crate::kernel::{Span, TimerChange};
 use crate::ledger::{Law, Verdict};
+use crate::protocols::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
 use crate::protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
 use crate::protocols::program::{Language, NOT_PAID, Program};
 use crate::protocols::settings::Setting;
@@ -117,7 +118,7 @@ pub fn failure_in(run: &Timeline) -> Option<Failure> {
         return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
     }
     let broken = judge(run).into_iter().find(|report| report.verdict != Verdict::Holds)?;
-    let charged = first_step_that(run, "charges");
+    let charged = first_step_that(run, CHARGES.name);
     let first = |step| {
         let denied = charged.filter(|charged| *charged < step).and_then(|_| denial(run, step));
         exception(run, step).or(denied)
@@ -155,10 +156,10 @@ fn other_order(run: &Timeline) -> Option<Raised> {
     let number = |step: usize, verb: &str, name: &str| {
         run.record(step)?.events.iter().find(|it| it.verb.name == verb)?.number(name)
     };
-    let step = first_step_that(run, "charges")?;
-    let given = number(first_step_that(run, "submits")?, "submits", "order")?;
-    let read = number(step, "charges", "order").filter(|it| *it != given)?;
-    let line = number(run.index().arrival(step)?.sent as usize, "calls-bank", "line")? as u32;
+    let step = first_step_that(run, CHARGES.name)?;
+    let given = number(first_step_that(run, SUBMITS.name)?, SUBMITS.name, "order")?;
+    let read = number(step, CHARGES.name, "order").filter(|it| *it != given)?;
+    let line = number(run.index().arrival(step)?.sent as usize, CALLS_BANK.name, "line")? as u32;
     let error = format!(
         "the bank reads order {read} here, but pay got order {given}. Send that number in decimal digits"
     );
@@ -167,7 +168,7 @@ fn other_order(run: &Timeline) -> Option<Raised> {
 
 /// Finds the line at which a program is still waiting when the gateway gives up.
 fn too_late(run: &Timeline) -> Option<Raised> {
-    let later = first_step_that(run, "gives-up")?..=run.len();
+    let later = first_step_that(run, GIVES_UP.name)?..=run.len();
     let mut records = later.clone().filter_map(|it| run.record(it));
     records.find(|it| it.sent.iter().any(|it| it.text.starts_with("200 paid")))?;
     let line = later.into_iter().find_map(|it| line_of(run, it))?;
@@ -196,7 +197,7 @@ pub fn last_exception(run: &Timeline) -> Option<Raised> {
 
 /// The one that left the program in a step.
 pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
-    told(run, step, "raises")
+    told(run, step, RAISES.name)
 }
 
 /// Returns the first thing in a run that is not simulated. What follows it says nothing about the real program.

@@ -2,6 +2,10 @@
 
 use crate::kernel::Action;
 use crate::ledger::{Claim, Claimed, Score};
+use crate::protocols::cache::event::READS;
+use crate::protocols::commit::event::{FENCES, INSERTS, PUBLISHES, TAKES_OVER};
+use crate::protocols::lock::event::{DECLINES, GIVES_UP, KEEPS, REFUSES};
+use crate::protocols::queue::event::{RECOGNISES, RETURNS};
 use crate::protocols::simulation::StepRecord;
 
 /// How much a step matters, the least first.
@@ -18,10 +22,12 @@ pub enum News {
 }
 
 /// To say no changes nothing, and may be all that matters.
-const REFUSALS: [&str; 5] = ["refuses", "declines", "recognises", "gives-up", "fences"];
+static REFUSALS: [&str; 5] =
+    [REFUSES.name, DECLINES.name, RECOGNISES.name, GIVES_UP.name, FENCES.name];
 
 /// Nor do these, but without them nobody knows why the next thing happened.
-const REASONS: [&str; 6] = ["inserts", "keeps", "publishes", "reads", "returns", "takes-over"];
+static REASONS: [&str; 6] =
+    [INSERTS.name, KEEPS.name, PUBLISHES.name, READS.name, RETURNS.name, TAKES_OVER.name];
 
 impl News {
     /// `None` if nobody would miss the step.

@@ -14,6 +14,7 @@ use super::steps::{acting, crash_clause, event_clauses, ignored_clause, timer_cl
 use super::units::{it, sentence, subject};
 use crate::engine::Timeline;
 use crate::kernel::Action;
+use crate::protocols::lock::event::GIVES_UP;
 use crate::protocols::simulation::{Simulation, StepRecord};
 use crate::words::text::labelled;
 use crate::words::{Lang, say};
@@ -119,7 +120,7 @@ impl Step<'_> {
 
     /// Tells why a run does not go on, and what comes of that.
     fn stuck(&self, obstacles: &str, breach: &str, deeds: &[String]) -> String {
-        let gives_up = self.record.events.iter().any(|event| event.verb.name == "gives-up");
+        let gives_up = self.record.events.iter().any(|event| *event.verb == GIVES_UP);
         if obstacles.is_empty() {
             self.say("The result: {}", "结果：{}", &[breach])
         } else if gives_up {

@@ -5,6 +5,7 @@ use super::faults::{fault_clause, lost};
 use super::labels::{fired_clause, phrase, send_clause, set_clause};
 use super::units::{it, name, quoted, sentence, subject};
 use crate::kernel::{Action, Fate, TimerChange};
+use crate::protocols::lock::event::{ASKS, DELETES};
 use crate::protocols::simulation::{Arrival, Sent, StepRecord};
 use crate::protocols::wallet;
 use crate::protocols::wording::{MessageWords, Subject};
@@ -125,7 +126,8 @@ fn speaks_of_another(record: &StepRecord) -> bool {
 /// Worded so when the deleted lock was another worker's.
 fn whose_lock(lang: Lang, names: &[String], record: &StepRecord, verb: &str) -> Option<String> {
     let from = record.arrived.as_ref()?.at.from;
-    let event = record.events.iter().find(|event| event.verb.name == verb && verb == "deletes")?;
+    let event =
+        record.events.iter().find(|event| event.verb.name == verb && verb == DELETES.name)?;
     let theirs = event.number("node")? != u64::from(from.0);
     theirs.then(|| {
         say(lang, ", though the request came from {}", "，而请求来自 {}", &[&name(names, from)])
@@ -149,7 +151,7 @@ pub(super) fn ignored_clause(lang: Lang, it: &str, record: &StepRecord) -> Optio
 
 /// Whether an event says the same as this message: "gateway asks worker-a to pay order 42".
 fn is_told(record: &StepRecord, sent: &Sent) -> bool {
-    let mut asks = record.events.iter().filter(|event| event.verb.name == "asks");
+    let mut asks = record.events.iter().filter(|event| *event.verb == ASKS);
     asks.any(|event| event.number("node") == Some(sent.at.to.into()))
 }
 

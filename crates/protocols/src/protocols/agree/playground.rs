@@ -19,6 +19,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         command: "submit",
         further: Further::Added { trim },
     }],
+    counted_as: Text::new("Deposits", "存款"),
+    has_rush_hour: false,
     tries: &[
         Try {
             text: Text::new(

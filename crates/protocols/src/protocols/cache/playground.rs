@@ -3,7 +3,7 @@
 use super::words;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Further, Guarantee, Playground, Request, Try, busy_workers, waiting_customers,
+    Deed, Further, Guarantee, Playground, REQUESTS, Request, Try, busy_workers, waiting_customers,
 };
 use crate::text::Text;
 
@@ -22,6 +22,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             further: Further::Counted(&words::READERS),
         },
     ],
+    counted_as: REQUESTS,
+    has_rush_hour: false,
     tries: &[
         Try {
             text: Text::new(

@@ -4,7 +4,7 @@ use super::SHOPS;
 use super::order::Trade;
 use super::wire::Http;
 use crate::kernel::NodeId;
-use crate::protocols::playground::{Deed, Further, Guarantee, Playground, Request, Try};
+use crate::protocols::playground::{Deed, Further, Guarantee, Playground, REQUESTS, Request, Try};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
@@ -16,6 +16,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         command: "submit",
         further: Further::Retry,
     }],
+    counted_as: REQUESTS,
+    has_rush_hour: true,
     tries: &[
         Try {
             text: Text::new(

@@ -4,7 +4,7 @@ use super::{SERVICE, words};
 use crate::ledger::Settlement;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Further, Guarantee, Playground, Request, Try, waiting_customers,
+    Deed, Further, Guarantee, Playground, REQUESTS, Request, Try, waiting_customers,
 };
 use crate::text::Text;
 
@@ -28,6 +28,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             further: Further::Retry,
         },
     ],
+    counted_as: REQUESTS,
+    has_rush_hour: true,
     tries: &[
         Try {
             text: Text::new(

@@ -3,7 +3,8 @@
 use crate::ledger::Claimed;
 use crate::protocols::Role;
 use crate::protocols::playground::{
-    Deed, Further, Guarantee, Playground, Request, Try, busy_workers, claiming, waiting_customers,
+    Deed, Further, Guarantee, Playground, REQUESTS, Request, Try, busy_workers, claiming,
+    waiting_customers,
 };
 use crate::text::Text;
 
@@ -15,6 +16,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         command: "submit",
         further: Further::Retry,
     }],
+    counted_as: REQUESTS,
+    has_rush_hour: true,
     tries: &[
         Try {
             text: Text::new(

@@ -3,7 +3,9 @@
 use super::QUEUE;
 use crate::kernel::NodeId;
 use crate::ledger::Claimed;
-use crate::protocols::playground::{Deed, Further, Guarantee, Playground, Request, Try, claiming};
+use crate::protocols::playground::{
+    Deed, Further, Guarantee, Playground, REQUESTS, Request, Try, claiming,
+};
 use crate::protocols::simulation::Simulation;
 use crate::text::Text;
 
@@ -15,6 +17,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         command: "submit",
         further: Further::Retry,
     }],
+    counted_as: REQUESTS,
+    has_rush_hour: false,
     tries: &[
         Try {
             text: Text::new(

@@ -1,13 +1,15 @@
 //! Free play with a wallet. The payments begin together, and the learner schedules their statements.
 
 use crate::protocols::Role;
-use crate::protocols::playground::{Deed, Guarantee, Playground, Try, busy_workers};
+use crate::protocols::playground::{Deed, Guarantee, Playground, REQUESTS, Try, busy_workers};
 use crate::text::Text;
 
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
     requests: &[],
+    counted_as: REQUESTS,
+    has_rush_hour: true,
     tries: &[
         Try {
             text: Text::new("Lose a reply from the database.", "丢弃数据库的一条响应。"),

@@ -23,10 +23,8 @@ use crate::catalog::{self, Entry, Setup};
 use crate::engine::script::{Change, changed};
 use crate::kernel::{NodeId, Seed, Span};
 use crate::protocols::Role;
+use crate::protocols::playground::Playground;
 use crate::protocols::settings::Value;
-
-/// The arenas whose runs have one customer.
-const ARENAS: [&str; 4] = ["lock", "commit", "wallet", "checkout"];
 
 /// No further customer arrives after so many.
 pub const MOST_CUSTOMERS: usize = 10_000;
@@ -48,7 +46,8 @@ pub struct RushHour {
 impl RushHour {
     /// Tells whether a protocol has a rush hour.
     pub fn is_offered(entry: &Entry) -> bool {
-        ARENAS.contains(&entry.arena.id) && !entry.knobs.run_programs()
+        Playground::of(entry.arena).is_some_and(|arena| arena.has_rush_hour)
+            && !entry.knobs.run_programs()
     }
 
     /// Plans 1,000 customers without a fault.

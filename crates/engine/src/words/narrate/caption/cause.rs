@@ -4,6 +4,8 @@ use super::Step;
 use super::messages::Label;
 use crate::kernel::{Action, Fate};
 use crate::protocols::card::Machine;
+use crate::protocols::commit::event::COMMITS;
+use crate::protocols::lock::event::{ASKS, SUBMITS};
 use crate::protocols::simulation::Arrival;
 use crate::protocols::wording::{Subject, Worded};
 use crate::words::narrate::labels::{phrase, send_clause};
@@ -35,7 +37,7 @@ impl Step<'_> {
             };
         }
         let clause = cause_clause(lang, names, record);
-        let is_submit = record.events.iter().any(|event| event.verb.name == "submits");
+        let is_submit = record.events.iter().any(|event| *event.verb == SUBMITS);
         let is_phone = |node| self.machine(node) == Machine::Phone;
         match (&record.fired, &record.submitted) {
             (_, Some(what)) if self.passed_on().is_some() => Cause::Other(self.say(
@@ -61,7 +63,7 @@ impl Step<'_> {
     /// Tells where a gateway sends a customer's new request, as a clause without its subject.
     pub(super) fn passed_on(&self) -> Option<String> {
         self.record.submitted.as_ref()?;
-        let asks = self.record.events.iter().find(|event| event.verb.name == "asks")?;
+        let asks = self.record.events.iter().find(|event| *event.verb == ASKS)?;
         let to = self.names.get(usize::try_from(asks.number("node")?).ok()?)?;
         Some(self.say("passes it on to {}", "转发给 {}", &[to]))
     }
@@ -109,7 +111,7 @@ impl Step<'_> {
     fn commit(&self, from: &str) -> Option<String> {
         let commits = self.say("{} commits", "{} 提交事务", &[from]);
         let events = &self.record.events;
-        if matches!(&events[..], [only] if only.verb.name == "commits") {
+        if matches!(&events[..], [only] if *only.verb == COMMITS) {
             return Some(commits);
         }
         let states = event_clauses(self.lang, self.names, self.record, &self.who);

@@ -1,0 +1,65 @@
+//! Decides where Next and Previous lead, in a lesson and in a presentation.
+
+use super::{DisplayMode, Notice, State};
+use crate::page::teach::turning::SlidePosition;
+
+/// The control behind a Next or a Previous.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PressedBy {
+    /// The lesson's own button, or its key.
+    Button,
+    /// A slide clicker, which has no other buttons: it stops once at a question, and goes on into the next lesson.
+    Clicker,
+}
+
+impl State {
+    /// Goes one screen on, or back. `is_told`: the last press has stopped at a question without an answer.
+    ///
+    /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides, Fix it,
+    /// the votes, the lesson's parts.
+    pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, is_told: bool) {
+        if !self.has_lesson_at_hand() {
+            return;
+        }
+        self.end_own_try();
+        if self.turn_from_exercise(onward) {
+            return;
+        }
+        let presents = self.shows_slides();
+        if presents && self.return_to_slide(onward) {
+            return;
+        }
+        let is_told = is_told || presents && !self.leads();
+        let clicks_on = onward && by == PressedBy::Clicker;
+        if presents && !onward {
+            self.previous_slide();
+        } else if self.is_at_title() {
+            self.show_opening();
+        } else if presents && self.slide_position == SlidePosition::Opening {
+            self.slide_position = SlidePosition::Lesson;
+        } else if presents && self.slide().is_some() {
+            self.open_next();
+        } else if let Some(slide) = self.fix_slide(onward) {
+            self.lead_fix(slide, onward, is_told);
+        } else if self.passes_fix(onward) {
+            self.pass_fix(onward);
+        } else if presents && self.is_at_end() {
+            self.open_next();
+        } else if self.leads() {
+            self.lead(onward, is_told);
+        } else if clicks_on && self.is_asking() && !is_told {
+            self.notice = Some(Notice::Asking);
+        } else if clicks_on && self.is_at_end() {
+            self.open_next();
+        } else {
+            self.go_on(onward);
+        }
+    }
+
+    /// Tells whether the open place has the lesson. Only a presentation leads back to one in another place.
+    fn has_lesson_at_hand(&self) -> bool {
+        self.lesson_at().is_some_and(|at| {
+            self.runs[at].place == self.screen.place || self.guise == DisplayMode::Presented
+        })
+    }
+}

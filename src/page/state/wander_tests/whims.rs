@@ -1,0 +1,244 @@
+//! Random messages of every kind.
+
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+use crate::catalog;
+use crate::engine::partition::Partition;
+use crate::engine::rush::Dial;
+use crate::engine::script::View;
+use crate::engine::{Instruction, Timeline, cures, interference};
+use crate::kernel::{Action, Jump, NodeId, Span};
+use crate::lab::{Command, Goal};
+use crate::lessons::LESSONS;
+use crate::lessons::chapters::CHAPTERS;
+use crate::lessons::exercise::{Exercise, ExerciseKind};
+use crate::lessons::plan::{BUILT_IN, Plan};
+use crate::listings::{LineId, Listings};
+use crate::page::code::{CodeMessage, Opened};
+use crate::page::flow::Hold;
+use crate::page::learn::LearnMessage;
+use crate::page::learn::fix::FixMessage;
+use crate::page::learn::review::ReviewMessage;
+use crate::page::learn::your_turn::Grip;
+use crate::page::message::Message;
+use crate::page::place::Editor;
+use crate::page::playground::{self, choice::Choice};
+use crate::page::route::Route;
+use crate::page::rush::RushMessage;
+use crate::page::state::{Act, Dialog, DisplayMode, LabAct, PlayAct, State};
+use crate::page::teach::TeachMessage;
+use crate::page::teach::homework::HomeworkMessage;
+use crate::page::teach::turning::SlidePosition;
+
+/// The number of variants of [`Message`]. A new one gets an arm in [`whim`].
+pub(super) const KINDS: usize = 24;
+
+/// Makes a message, or none if the chosen kind has no control on the screen.
+pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
+    let (nth, is_player) = (rng.random_range(0..4), !page.screen.is_home);
+    let is_free = is_player && page.is_free();
+    let is_review = is_player && page.run().review_task().is_some();
+    Some(match rng.random_range(0..64) {
+        0..=24 if is_player && page.is_at_fix() => Message::Fix(fix(rng)?),
+        0..=24 if page.rush_shown().is_some() => Message::Rush(rush(rng)?),
+        0..=24 if is_review => Message::Review(review(rng, page)?),
+        0..=15 if page.shows_slides() => Message::Act(Act::Clicker { onward: nth > 0 }),
+        0..=29 => Message::Act(act(rng, page)?),
+        30..=35 if is_player => Message::Act(key(rng)?),
+        30..=38 => Message::Go(Route::parse(&address(rng)?)?),
+        39 => Message::Arrive(DisplayMode::Whole, address(rng)?),
+        40..=44 => Message::Teach(teach(rng, page)?),
+        45..=47 => Message::Learn(learn(rng)?),
+        48 => Message::Homework(homework(rng, page)?),
+        49 => Message::Code(code(rng, page)?),
+        50 => Message::Playground(one(rng, &[Choice::Find("lock".into()), Choice::Run(nth)])?),
+        51 => Message::GoToStep(rng.random_range(0..30)),
+        52 => Message::ToggleTools,
+        53 => Message::ToggleCode,
+        54 => Message::ResetCode,
+        55 => Message::ToggleMore,
+        56 => Message::View(one(rng, &[None, Some(View::Both), Some(View::Timeline)])?),
+        57 => Message::Hold(one(rng, &[None, None, Some(Hold::Slow), Some(Hold::Stop)])?),
+        58 => Message::Hidden(nth == 0),
+        59 if is_free => Message::Replay(interference::list(&page.run().look(), 1)),
+        60 if is_free => Message::Live,
+        61 if is_free => Message::Resize(3 + nth as u64),
+        62 if is_free => Message::ToggleStream,
+        63 if is_free => Message::DepositAt(NodeId(1)),
+        _ => return None,
+    })
+}
+
+fn one<T: Clone>(rng: &mut Pcg32, all: &[T]) -> Option<T> {
+    all.get(rng.random_range(0..all.len().max(1))).cloned()
+}
+
+fn fault(rng: &mut Pcg32, run: &Timeline) -> Option<Act> {
+    let node = NodeId(rng.random_range(0..run.world().names().len() as u8));
+    let lasts = one(rng, &[None, Some(Span::ms(300)), Some(Span::s(40))])?;
+    let flight = one(rng, &run.world().flights()).map(|it| it.at);
+    let action = match rng.random_range(0..9) {
+        0 => Action::Crash { node, keep: 0 },
+        1 => Action::Restart(node),
+        2 => Action::Pause(node),
+        3 => Action::Resume(node),
+        4 => Action::Jump(node, Jump::Forward(Span::s(10))),
+        5 => Action::Drop(flight?),
+        6 => Action::Duplicate(flight?),
+        7 => Action::Delay(flight?, Span::s(5)),
+        _ => {
+            let wall = Partition::around(node, &run.world().machines());
+            return Some(Act::Give(
+                wall.cuts().map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect(),
+                lasts,
+            ));
+        }
+    };
+    let instruction = Instruction::Do(action);
+    Some(Act::Give(vec![instruction.clone()], lasts.filter(|_| instruction.inverse().is_some())))
+}
+
+fn act(rng: &mut Pcg32, page: &State) -> Option<Act> {
+    let (run, nth) = (page.run().look(), rng.random_range(0..4));
+    let protocol = playground::id(one(rng, &catalog::all().collect::<Vec<_>>())?);
+    let knobs = run.setup().entry.knobs;
+    Some(match rng.random_range(0..37) {
+        0 => Act::OpenLesson(one(rng, &LESSONS)?.id),
+        1..=4 => Act::Lesson { onward: nth > 0 },
+        5 => Act::Predict(nth),
+        6 => Act::OpenProtocol(protocol),
+        7 => Act::Protocol(protocol),
+        8 => {
+            let switch = one(rng, knobs.switches)?;
+            Act::Set(switch.name, one(rng, switch.values)?.name.into())
+        }
+        9 => Act::Set(one(rng, knobs.quantities)?.name, (nth + 1).to_string()),
+        10..=14 => fault(rng, &run)?,
+        15..=18 => Act::Step,
+        19 => Act::Back,
+        20 => Act::Seek(rng.random_range(0..=run.len())),
+        21 | 22 => Act::Play(PlayAct::Request(nth)),
+        23 => Act::Play(PlayAct::Approach(nth)),
+        24 => Act::Play(PlayAct::RemoveFault(nth)),
+        25 => Act::Play(PlayAct::FaultLasts(nth, one(rng, &[None, Some(Span::s(1))])?)),
+        26 => Act::Play(one(rng, &[PlayAct::Undo, PlayAct::BeginAgain])?),
+        27 => Act::Play(PlayAct::Risk(one(rng, &cures::avoided_mistakes(run.setup()))?)),
+        28 => Act::ShowRun(nth),
+        29 => Act::Challenge(one(rng, &LESSONS).map(|it| it.id)),
+        30 => one(rng, &[Act::Draft(Some(protocol.clone())), Act::Code(protocol), Act::NextLang])?,
+        31..=33 => Act::Follow(page.ways()[nth].to_string()),
+        34 => Act::Follow(format!("learn/{}/fix", one(rng, &LESSONS[..8])?.id)),
+        35 => Act::Escape,
+        _ => Act::Follow(one(
+            rng,
+            &[String::new(), format!("play-{protocol}"), "lesson-the-herd-9".into()],
+        )?),
+    })
+}
+
+fn key(rng: &mut Pcg32) -> Option<Act> {
+    let form = Act::Lab(LabAct::Ask(Command::Form(Goal::Prove), None));
+    let dialog = Act::Dialog(one(rng, &[None, Some(Dialog::Script), Some(Dialog::Lessons)])?);
+    let (on, vote) = (Act::Clicker { onward: true }, Act::Vote { choice: 0, count: 3 });
+    one(rng, &[Act::Tick, Act::TogglePlay, Act::Present, Act::CountHands, form, dialog, on, vote])
+}
+
+fn address(rng: &mut Pcg32) -> Option<String> {
+    let chapter = &CHAPTERS[rng.random_range(0..CHAPTERS.len())];
+    Some(match rng.random_range(0..7) {
+        0 | 1 => format!("learn/{}/{}", chapter.review(), one(rng, &["mark", "break", "fix"])?),
+        2 => format!("learn/{}/table", chapter.id),
+        3 => "learn/homework/balance-break.locks-break".into(),
+        4 => "playground/lock/redis/rush-hour".into(),
+        5 => "playground/agree/raft".into(),
+        _ => "code/script".into(),
+    })
+}
+
+fn fix(rng: &mut Pcg32) -> Option<FixMessage> {
+    use FixMessage::{Attack, Back, Choose, Stop, Watch, Write};
+    let pick = rng.random_range(0..5);
+    one(rng, &[Choose(pick), Watch(0), Back, Attack, Stop, Write])
+}
+
+fn rush(rng: &mut Pcg32) -> Option<RushMessage> {
+    use RushMessage::{
+        ClearFaults, Leave, Mend, OneOrder, Onward, Search, Skip, TogglePlay, Turn, Watch,
+    };
+    let turn = Turn(one(rng, &Dial::ALL)?, 10);
+    one(
+        rng,
+        &[
+            turn,
+            Onward,
+            Mend(0),
+            ClearFaults,
+            TogglePlay,
+            Skip,
+            Watch(0, 3),
+            Search(0),
+            OneOrder,
+            Leave,
+        ],
+    )
+}
+
+fn review(rng: &mut Pcg32, page: &State) -> Option<ReviewMessage> {
+    use ReviewMessage::{GoToMoment, Hint, Mark, Restart};
+    let roles = Listings::of(page.run().look().setup()).roles;
+    let line = LineId { role: 0, line: rng.random_range(0..roles.first()?.lines.len()) };
+    one(rng, &[Mark(line), Hint, Restart, GoToMoment])
+}
+
+fn teach(rng: &mut Pcg32, page: &State) -> Option<TeachMessage> {
+    use TeachMessage::{
+        AddSlide, Copy, Jump, Part, Present, Resume, SetExercise, ShiftCountdown, Vary, Write,
+    };
+    let nth = rng.random_range(0..3);
+    if page.shows_slides() {
+        let slide =
+            one(rng, &[SlidePosition::Title, SlidePosition::Lesson, SlidePosition::After(nth)])?;
+        let exercise = SetExercise(one(rng, &ExerciseKind::ALL)?);
+        return one(
+            rng,
+            &[Jump((nth, slide)), Part(nth + 1), exercise, Vary(None), ShiftCountdown(true)],
+        );
+    }
+    let (_, lessons, minutes) = one(rng, &BUILT_IN)?;
+    let plan = Plan { lessons: lessons.to_vec(), minutes };
+    let at_home = [Resume, Write, Copy(lessons[0]), AddSlide("Lunch".into(), "At noon.".into())];
+    if nth == 0 { one(rng, &at_home) } else { Some(Present(plan)) }
+}
+
+fn learn(rng: &mut Pcg32) -> Option<LearnMessage> {
+    use LearnMessage::{DragLease, Find, LeaveCourse, RestartCourse, ShowBefore, TakeClosing};
+    let grip = LearnMessage::Grip(one(rng, &[Grip::Down, Grip::Up, Grip::Press])?);
+    let (find, drag) = (Find("lease".into()), DragLease(Span::s(1)));
+    one(rng, &[grip, find, drag, LeaveCourse, RestartCourse, ShowBefore(true), TakeClosing])
+}
+
+fn homework(rng: &mut Pcg32, page: &State) -> Option<HomeworkMessage> {
+    use HomeworkMessage::{Collect, ForgetMarks, Judge, Name, Set};
+    let set = Set(Exercise::with_id("locks-break").into_iter().collect(), page.screen.is_home);
+    let hand_in = include_str!("../../../../tests/data/released/9e5a4c9/hand-in-student-1.txt");
+    one(
+        rng,
+        &[
+            Name("Student 1".into()),
+            set,
+            Collect(String::new(), hand_in.into()),
+            Judge,
+            ForgetMarks,
+        ],
+    )
+}
+
+fn code(rng: &mut Pcg32, page: &State) -> Option<CodeMessage> {
+    const SCRIPT: &str = "run lock/none\nat 0s submit order 42\nplay until quiet\n";
+    if page.editor_shown() != Some(Editor::Script) {
+        return one(rng, &[CodeMessage::EditTwin, CodeMessage::LeaveExercise]);
+    }
+    let opened = Opened::new(Editor::Script, page.lang, SCRIPT, &[]).ok()?;
+    one(rng, &[CodeMessage::Example(Editor::Script, SCRIPT), CodeMessage::Ask(opened)])
+}
