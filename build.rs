@@ -10,6 +10,6 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|found| found == value);
     if is("CARGO_CFG_TARGET_ARCH", "wasm32") && is("OPT_LEVEL", "0") {
-        println!("cargo::rustc-link-arg-bins=-zstack-size={STACK_BYTES}");
+        println!("cargo::rustc-link-arg=-zstack-size={STACK_BYTES}");
     }
 }

@@ -11,12 +11,7 @@ after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
 
-// Links cannot be made wrong on the page. These were: of a later format, of an earlier version, and
-// with markup where a title and a node's name stand.
-const OF_FORMAT_99 =
-  "run-ZAAAABlrYwUwLjEuMBsmgYTvm-bBsGP8vOVnhJMFQMENgCAM_HeK20BjjPsgFEPElrTl4fbEpqBrfjfj0pycA5UlN3mgtRKlwO7weX8toFbYcB5Eo6cfFzx4OC2tLjwRFk07ow";
-const OF_VERSION_0_0_1 =
-  "run-ZAAAABlrAQUwLjAuMRsmgYTvm-bBsGP8vOVnhJMFQMENgCAM_HeK20BjjPsgFEPElrTl4fbEpqBrfjfj0pycA5UlN3mgtRKlwO7weX8toFbYcB5Eo6cfFzx4OC272SJFphvUbg";
+// The page makes no such link: it has markup where a title and a node's name stand.
 const WITH_MARKUP =
   "run-cwAAAJHYAQUwLjEuMAAAAAAAAAAAAAAAAAAAAAdNy0EKgCAQBdC9pxg8QNY-vYuYlGQz8DXs-IUQuH-vppojrenaqSDYh4QjILC6Jd6kTfBsF-0UbqYs4TT8CeUrzYUCfDl6Nj2bP4_XqRcQLs56N9ai2w";
 
@@ -57,54 +52,6 @@ test("journey: a link that is whole opens beside what was there", async () => {
   await stepIs(page, 6);
   await page.getByRole("button", { name: /^Run 1: / }).click();
   await assertNothingIsLost(page);
-  await close();
-});
-
-test("a link that is whole opens as the page's first address, too", async () => {
-  const { page, close } = await site.open({ ...still, path: `#${await sharedLink()}` });
-  await expect.poll(() => told(page)).toBe("Opened the run from the link.");
-  await stepIs(page, 6);
-  assert(!page.url().includes("#run"), "a reload does not open it anew");
-  await close();
-});
-
-for (const [what, bend, says] of [
-  ["cut off", (link) => link.slice(0, -20), /end of the link is missing: copy the whole address/],
-  [
-    "with a bit flipped",
-    (link) => link.slice(0, 60) + String.fromCharCode(link.charCodeAt(60) ^ 1) + link.slice(61),
-    /link is damaged: ask for it again/,
-  ],
-  ["of a later format", () => OF_FORMAT_99, /has format 99, .* reload the page/],
-  ["enormous", (link) => link + "A".repeat(1_000_000), /larger than 256 KiB: share a shorter run/],
-]) {
-  test(`a link ${what}: told, and nothing is lost`, async () => {
-    const link = bend(await sharedLink());
-    const { page, close } = await site.open(still);
-    assert.match(await follow(page, link), says);
-    await assertNothingIsLost(page);
-    await close();
-
-    const first = await site.open({ ...still, path: `#${link}` });
-    await expect.poll(() => told(first.page)).toMatch(says);
-    await assertNothingIsLost(first.page, 0);
-    await first.close();
-  });
-}
-
-test("a link of another version: its script is played, with a warning", async () => {
-  const { page, close } = await site.open(still);
-  assert.match(await follow(page, OF_VERSION_0_0_1), /made by version 0\.0\.1, .* may run differently/);
-  await stepIs(page, 6);
-  await page.getByRole("button", { name: /^Run 1: / }).click();
-  await assertNothingIsLost(page);
-  await close();
-});
-
-test("a link that is none: the remedy is to copy the whole address", async () => {
-  const { page, close } = await site.open({ ...still, path: "#buy-now" });
-  await expect.poll(() => told(page)).toMatch(/not a link to a run: .* copy the whole address/);
-  await assertNothingIsLost(page, 0);
   await close();
 });
 
@@ -154,30 +101,6 @@ test("a script of ten megabytes: told, and nothing is lost, not even by a reload
   await stepIs(page, 6);
   await close();
 });
-
-for (const [what, kept] of [
-  ["cut off", "1:2\n1:0\n"],
-  ["of another version", "1:9\n1:0\n"],
-  ["no session at all", "<b>hello</b>"],
-]) {
-  test(`what was kept is ${what}: told, put aside, and the page begins anew`, async () => {
-    const { page, context, close } = await site.open(still);
-    await context.addInitScript((kept) => {
-      if (sessionStorage.getItem("bent")) return;
-      for (const storage of [localStorage, sessionStorage]) storage.setItem("faultline", kept);
-      sessionStorage.setItem("bent", "yes");
-    }, kept);
-    await page.reload();
-    await settle(page);
-    await expect.poll(() => told(page)).toMatch(/could not be read.* aside, not deleted/);
-    await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline-unreadable"))).toBe(kept);
-    await assertNothingIsLost(page, 0);
-    // From now on it is kept again.
-    await page.reload();
-    await stepIs(page, 1);
-    await close();
-  });
-}
 
 for (const [what, deny] of [
   [

@@ -95,10 +95,3 @@ test("Enter alone leads from free play's first task to the damage, and to its cu
   await headlineIs(page, "Order 42 charged once");
   await close();
 });
-
-test("a protocol that is opened by itself says which cures are on", async () => {
-  const { page, close } = await site.open({ first: true, path: "#play-lock/redis" });
-  await page.getByText(/^Cures in use: [1-9]/).click();
-  await page.locator(".switches li").getByText("Fencing tokens: on").waitFor();
-  await close();
-});

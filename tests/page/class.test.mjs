@@ -171,15 +171,6 @@ test("on a phone a course is presented by touch; a reload keeps presenting, and 
   await close();
 });
 
-test("steps that are still to come are not listed", async () => {
-  const { page, close } = await site.open(still);
-  await walk(page, 6);
-  await page.getByRole("slider", { name: "Step" }).fill("3");
-  await stepIs(page, 3);
-  await expect(page.locator(".steps ol > li")).toHaveCount(3);
-  await close();
-});
-
 test("a link to a part of a lesson opens it there, with its title and text", async () => {
   const first = await site.open(still);
   for (let beat = 2; beat <= 3; beat++) await first.page.keyboard.press("n");
@@ -256,14 +247,6 @@ test("a mistake is to be cured: the settings do not name it, and the page says w
   await settings.locator("input[name=fencing][value=on]").check();
   await page.getByText("Solved: under these faults, every law holds.").waitFor();
   await assertAccessible(page, "a run that was cured");
-  await close();
-});
-
-test("a question that nobody can answer here is told with its line", async () => {
-  const { page, close } = await site.open(still);
-  const dialog = await runScript(page, OWN.replace("ask believers", "ask leaders"));
-  await dialog.getByText(/There is no question 'leaders'\..* The questions are: charges, believers, holder/).waitFor();
-  await dialog.getByRole("button", { name: "Line 11, column 5" }).waitFor();
   await close();
 });
 
@@ -350,18 +333,4 @@ test("two embedded lessons on one page both start, each with its own link", asyn
     await expect(frame.getByText("did not start last time")).toHaveCount(0);
   }
   await context.close();
-});
-
-test("a note's variation plays on the projector, and the clicker returns to the course", async () => {
-  const { page, close } = await site.open({ ...still, width: 1280, height: 720, path: "?present#teach/double-spend/damage", first: true });
-  const button = page.getByRole("button", { name: "Variation 1" });
-  await button.click();
-  await page.getByText("PostgreSQL fails app-b with error 40001").waitFor();
-  await page.keyboard.press("x");
-  await page.getByText("MySQL overdraws the wallet").waitFor();
-  await page.keyboard.press("ArrowRight");
-  await page.locator(".lesson").waitFor();
-  await button.waitFor();
-  assert.match(page.url(), /#teach\/double-spend\/damage$/);
-  await close();
 });

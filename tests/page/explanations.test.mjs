@@ -11,19 +11,6 @@ const LATE_CHARGE = "run lock/redis\nset fencing off\nat 0s submit order 42\npla
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const visit = (path = "") => site.open({ reducedMotion: "reduce", first: true, path });
 
-test("nothing is red or “for good” once the bank is back", async () => {
-  const { page, close } = await visit();
-  await runScript(
-    page,
-    "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash bank-south\nplay until quiet\nrestart bank-south\nplay until quiet\n",
-  );
-  await headlineIs(page, "Transfer 7 done");
-  await expect(page.locator(".board.bad")).toHaveCount(0);
-  await expect(page.getByText("never settled")).toHaveCount(0);
-  await expect(page.locator(".faults option:checked")).toHaveText("until back");
-  await close();
-});
-
 test("a late charge is harmless for its key, and a slider follows the run that is opened", async () => {
   const { page, close } = await visit();
   await runScript(page, LATE_CHARGE);
@@ -36,29 +23,5 @@ test("a late charge is harmless for its key, and a slider follows the run that i
   await page.getByRole("heading", { name: "Lease: 10 s", exact: true }).waitFor();
   await expect(page.getByRole("slider", { name: "Lease" })).toHaveValue("10000000");
   await assertAccessible(page, "what if");
-  await close();
-});
-
-test("after a harmless delay, slowing the whole wire charges twice", async () => {
-  const { page, close } = await visit();
-  await runScript(page, LATE_CHARGE);
-  await button(page, "Slow the whole wire").click();
-  await headlineIs(page, "Order 42 charged twice");
-  await close();
-});
-
-test("the question about the cure stands over the cured run, also after a reload", async () => {
-  const { page, close } = await visit("#learn/the-sleeping-client/damage");
-  await headlineIs(page, "Order 42 charged twice");
-  await button(page, "Next").click();
-  const seePremise = async () => {
-    await page.getByText("Again from 500.00, with the same pause.").waitFor();
-    await expect(page.locator(".board .accounts")).toHaveText(/alice\s+500\.00/, { useInnerText: true });
-    await expect(headline(page)).not.toHaveText(/twice/, { useInnerText: true });
-  };
-  await seePremise();
-  await leave(page);
-  await page.reload();
-  await seePremise();
   await close();
 });

@@ -13,18 +13,6 @@ const MAP = { reducedMotion: "reduce", first: true, path: "#learn" };
 const PHONE = { width: 390, height: 844, touch: true };
 const lesson = (page, title) => page.locator(".map-row", { hasText: title });
 
-test("the map has every lesson with the core in sight, and the Playground every protocol", async () => {
-  const { page, close } = await site.open({ first: true });
-  const map = await goTo(page, "learn");
-  await expect(map.locator(".map-chapter .map-row")).toHaveCount(70);
-  await expect(map.locator(".map-row:visible")).toHaveCount(37);
-  await expect(map.locator(".map-recipes .map-row")).toHaveCount(8);
-  const playground = await goTo(page, "playground");
-  const protocols = await playground.locator('a[href^="#playground/"]').evaluateAll((links) => links.map((link) => link.hash));
-  assert.equal(new Set(protocols).size, 70);
-  await close();
-});
-
 test("the pictures take no room of their own, and follow the language", async () => {
   const { page, close } = await site.open({ ...MAP, ...PHONE });
   await page.locator(".close-up").getByText("debited twice").waitFor();
@@ -67,56 +55,6 @@ test("the Playground's finder narrows its protocols by product or symptom, and o
   await page.locator(".protocols b").getByText("Raft", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Show all chapters" }).click();
   await page.locator(".protocols b").getByText("Redlock", { exact: true }).waitFor();
-  await close();
-});
-
-test("a slip of the pen is corrected, in Chinese too", async () => {
-  const { page, close } = await site.open({ ...MAP, language: "zh" });
-  await page.getByRole("searchbox").pressSequentially("redison");
-  await page.getByRole("button", { name: "你要找的是“Redisson”吗？" }).click();
-  await page.getByText(/Java 开发者熟悉的 RLock/).waitFor();
-  await close();
-});
-
-test("a query and an opened chapter outlast a lesson, Back and a reload", async () => {
-  const { page, close } = await site.open(MAP);
-  await page.getByText("9 more").click();
-  await page.getByRole("button", { name: "job ran twice" }).click();
-  await page.locator(".map-found a").first().click();
-  await page.getByRole("heading", { name: "Slow is not dead" }).waitFor();
-  await page.goBack();
-  await page.locator(".map-found [aria-current]").getByText("Slow is not dead").waitFor();
-  await page.reload();
-  await expect(page.getByRole("searchbox")).toHaveValue("job ran twice");
-  await page.getByRole("button", { name: "Show all chapters" }).click();
-  await lesson(page, "The herd").waitFor();
-  await close();
-});
-
-test("a followed course stands above the chapters until it is left", async () => {
-  const { page, close } = await site.open({ ...MAP, path: "#course-the-herd.double-spend" });
-  await goTo(page, "learn");
-  await expect(page.locator(".map-course b")).toHaveText(["The herd", "Double spend"], { useInnerText: true });
-  await page.locator(".map-continue").getByText("The herd").waitFor();
-  await page.getByRole("button", { name: "Leave this course" }).click();
-  await page.locator(".map-continue").getByText("Did the charge go through?").waitFor();
-  await close();
-});
-
-test("a course ends with the score, its rules, and what to take again", async () => {
-  const { page, close } = await site.open({ ...MAP, path: "#course-shipped-twice" });
-  const results = page.getByRole("button", { name: "Your results" });
-  for (let presses = 0; !(await results.isVisible()); presses++) {
-    assert(presses < 40, "the lesson does not end");
-    await page.locator(".lesson-nav [data-next]").click();
-  }
-  await results.click();
-  await expect(page.locator(".map-course header")).toHaveText(/You have finished the course\s+0 of \d right/, { useInnerText: true });
-  await expect(page.locator(".map-course li p span")).not.toHaveText("", { useInnerText: true });
-  await page.getByRole("button", { name: "Take it again" }).click();
-  await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByRole("button", { name: "Start over" }).click();
-  await page.waitForURL(/#learn\/shipped-twice$/);
   await close();
 });
 

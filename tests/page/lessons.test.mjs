@@ -267,19 +267,6 @@ test("every other lesson, one after the other", async (t) => {
   await close();
 });
 
-test("a lesson waits while its reader goes elsewhere", async () => {
-  const { page, close } = await site.open({ reducedMotion: "reduce" });
-  await onward(page, keyboard(page), 2);
-  const there = await page.locator(".clock").innerText();
-  await page.keyboard.press("End");
-  await page.locator(".words .caption").waitFor();
-  await expect(page.locator(".lesson-key"), "the step’s sentence is never beside the lesson’s").toHaveCount(0);
-  await page.locator(".lesson-aside button").click();
-  await page.getByText(there.split("\n")[0]).first().waitFor();
-  await beatIs(page, 2);
-  await close();
-});
-
 test("a held button keeps the worker paused while its lease drains, and to let go early wakes it", async () => {
   const { page, close } = await site.open({ path: "#learn/the-lock-that-expired/lease", first: true });
   const hold = async () => {

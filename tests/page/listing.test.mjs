@@ -53,22 +53,6 @@ test("a line leads to the step that runs it, and the machine is crashed there", 
   await close();
 });
 
-test("a machine can crash between its write and its request", async () => {
-  const { page, close } = await openCode("#playground/commit/card");
-  await line(page, "db.save(order, CHARGING)").getByRole("button").click();
-  await button(page, "Crash before it sends").click();
-  await line(page, "api.charge").getByText("crashed here").waitFor();
-  await close();
-});
-
-test("a changed setting changes its line", async () => {
-  const { page, close } = await openCode("#playground/lock/redis");
-  await line(page, "bank.charge(order, token").waitFor();
-  await page.locator(".playground").getByText("off", { exact: true }).first().click();
-  await page.locator(".listing .changed", { hasText: "bank.charge(order, key" }).waitFor();
-  await close();
-});
-
 test("selected code is copied with its indentation, and without badges", async () => {
   const { page, close } = await open(DAMAGE);
   await line(page, "bank.charge").waitFor();

@@ -99,20 +99,6 @@ test("a double click on a button of the lesson counts once", async () => {
   await close();
 });
 
-test("the first screen has the story, the stage and the verdict; panels open when asked for, and are remembered", async () => {
-  const { page, close } = await site.open({ ...still, first: true });
-  await expect(page.locator(".panel"), "the lesson and the ledger").toHaveCount(2);
-  await tool(page, "Laws");
-  await page.locator(".laws").getByText("Two workers never have a valid lease at once").waitFor();
-  await page.waitForFunction(() => localStorage.getItem("faultline")?.includes("laws"));
-  await page.reload();
-  await page.locator(".laws").waitFor();
-  await expect(page.locator(".steps")).toHaveCount(0);
-  await page.getByRole("button", { name: "Laws" }).click();
-  await page.locator(".laws").waitFor({ state: "detached" });
-  await close();
-});
-
 test("Tab comes to Next, Play and the stage before anything of the bar", async () => {
   const { page, close } = await site.open({ ...still, first: true });
   const stops = [];

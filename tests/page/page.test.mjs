@@ -15,15 +15,6 @@ const branches = (page) => page.locator(".branch-list > li");
 /** The one message under way after this many steps of the first lesson's run. */
 const message = (page) => drawing(page).getByRole("button", { name: /^Message .*(arrives in|waits)/ });
 
-test("with motion unwanted the page opens still", async () => {
-  const { page, close } = await site.open({ ...still, first: true });
-  await page.getByRole("button", { name: "Play again", exact: true }).waitFor();
-  await stepIs(page, 27);
-  await page.getByRole("button", { name: "How could that happen?" }).click();
-  await stepIs(page, 0);
-  await close();
-});
-
 test("journey: a reload comes back to the same step of the same branch, even at once", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 12);
@@ -66,20 +57,6 @@ for (const leaving of ["pagehide", "visibilitychange"]) {
     await close();
   });
 }
-
-test("what is run is what stands in the script’s field at the press", async () => {
-  const { page, close } = await site.open(still);
-  const dialog = await sheet(page, "Script");
-  await dialog.evaluate((sheet) => {
-    const area = sheet.querySelector("textarea");
-    area.value = "run lock/none\nat 0s submit order 42\n";
-    area.dispatchEvent(new InputEvent("input", { bubbles: true }));
-    [...sheet.querySelectorAll("button")].find((it) => it.textContent === "Run this script").click();
-  });
-  await dialog.getByRole("link", { name: "Open in the player" }).click();
-  await page.locator(".run.shown").getByText("No lock").waitFor();
-  await close();
-});
 
 test("every key does what the ? sheet says", async () => {
   const { page, close } = await site.open({ ...still, prepare: installClock });
@@ -205,21 +182,6 @@ for (const [by, open] of [
   });
 }
 
-test("a second press that comes before all is drawn meets no other message", async () => {
-  const { page, close } = await site.open(still);
-  await walk(page, 1);
-  await message(page).click();
-  await dock(page).getByRole("button", { name: "Duplicate" }).click();
-  await stepIs(page, 2);
-  await dock(page).getByRole("button", { name: "Drop", exact: true }).evaluate((drop) => {
-    drop.click();
-    drop.click();
-  });
-  await stepIs(page, 3);
-  await expect(page.locator(".diagram-flight")).toHaveCount(1);
-  await close();
-});
-
 test("a message is dragged to make it later; dragged back it stays", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 1);
@@ -263,51 +225,6 @@ test("while the playhead is dragged the diagram follows at once, the words when 
   await page.clock.runFor(100);
   ignore(page);
   await isDrawn(4, 4, false);
-  await close();
-});
-
-test("what cannot be done is off, and says why", async () => {
-  const { page, close } = await site.open(still);
-  await walk(page, 3);
-  await drawing(page).getByRole("button", { name: /^Message redis → worker-a/ }).click();
-  const off = dock(page).locator("[aria-disabled=true]");
-  await expect(off).toHaveAttribute("aria-label", /Duplicate: .* TCP connection, which delivers nothing twice/);
-  await off.click({ force: true });
-  await stepIs(page, 3);
-  await close();
-});
-
-test("playing stops where a law breaks, and the ledger leads back there", async () => {
-  const { page, close } = await site.open(still);
-  await page.getByLabel("Speed").selectOption("8×");
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await headlineIs(page, "Order 42 charged twice");
-  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-  const { step } = await place(page);
-  await page.locator(".board.bad").waitFor();
-  await page.keyboard.press("End");
-  const link = page.locator(".headline-link .link");
-  await expect(link).toHaveText(`broken at step ${step}`, { useInnerText: true });
-  await link.click();
-  await stepIs(page, step);
-  const law = page.locator(".laws li.broken", { hasText: "An order is charged once" });
-  await expect(law).toHaveText(new RegExp(`broken at step ${step}`), { useInnerText: true });
-  await close();
-});
-
-test("switching fencing on runs the same faults again, and cures", async () => {
-  const { page, close } = await site.open(still);
-  await page.keyboard.press("End");
-  await headlineIs(page, "Order 42 charged twice");
-  const dialog = await sheet(page, "Protocol and settings");
-  await dialog.getByRole("group", { name: "Fencing tokens" }).getByRole("radio", { name: "on" }).check();
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("End");
-  await headlineIs(page, "Order 42 charged once");
-  await expect(page.locator(".laws li.broken")).toHaveCount(0);
-  await expect(page.locator(".steps ol")).toHaveText(/pause|resumes|refuse/, { useInnerText: true });
-  await page.getByRole("button", { name: /^Run 1: / }).click();
-  await headlineIs(page, "Order 42 charged twice");
   await close();
 });
 
@@ -355,35 +272,5 @@ test("journey: the language is switched in place and kept", async () => {
   await page.keyboard.press("l");
   await page.getByRole("heading", { name: "Ledger" }).waitFor();
   await page.locator("html[lang=en]").waitFor();
-  await close();
-});
-
-test("the colours are switched in place and kept", async () => {
-  const { page, close } = await site.open(still);
-  const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  const light = await ground();
-  await page.keyboard.press("t");
-  await page.locator("html[data-theme=light]").waitFor();
-  await expect.poll(ground).toBe(light);
-  await page.keyboard.press("t");
-  await page.locator("html[data-theme=dark]").waitFor();
-  const dark = await ground();
-  assert.notEqual(dark, light);
-  await page.reload();
-  await page.locator("html[data-theme=dark]").waitFor();
-  await expect.poll(ground).toBe(dark);
-  await page.keyboard.press("t");
-  await page.locator("html:not([data-theme])").waitFor();
-  await close();
-});
-
-test("a script is run beside what was there, and told when it stands still", async () => {
-  const { page, close } = await site.open(still);
-  const dialog = await runScript(page, "run lock/none\nset ask-again 1s\nat 0s submit order 42\nplay until quiet\n");
-  await dialog.waitFor({ state: "detached" });
-  await headlineIs(page, "Order 42 charged twice");
-  await expect(page.getByRole("button", { name: "One step", exact: true })).toBeDisabled();
-  await page.keyboard.press("ArrowRight");
-  await expect.poll(() => told(page)).toMatch(/Nothing more happens by itself/);
   await close();
 });

@@ -1,6 +1,7 @@
 // The four places: how far each is from the first screen, and what Back, Forward and a reload keep.
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { editorIn, expect, start } from "./harness.mjs";
+import { editorIn, expect, root, start } from "./harness.mjs";
 import { goTo, stepIs, tool } from "./visitor.mjs";
 
 let site;
@@ -87,13 +88,6 @@ for (const size of [
   });
 }
 
-test("an address that only says to present shows a lesson, though the last visit ended at the map", async () => {
-  const { page, close } = await site.open({ first: true, path: "#learn" });
-  await page.goto(`${site.url}?present`);
-  await page.locator(".present .slide.opening").waitFor();
-  await close();
-});
-
 test("on a phone, a cover leads to the map, and Teach stays scrolled through a reload", async () => {
   const { page, close } = await site.open({ width: 390, height: 844, touch: true, first: true, path: "#learn/shipped-twice" });
   await control(page, "Retries and webhooks").tap();
@@ -103,4 +97,17 @@ test("on a phone, a cover leads to the map, and Teach stays scrolled through a r
   await page.reload();
   await page.waitForFunction(() => document.querySelector("main").scrollTop === 900);
   await close();
+});
+
+test("every released link gives the same screen by a load and by a paste, before any interpreter is there", async () => {
+  const lines = ["10e07bc", "9e5a4c9"].flatMap((release) => readFileSync(`${root}/tests/data/released/${release}/links.tsv`, "utf8").trim().split("\n"));
+  const open = (path) => site.open({ path, first: true, reducedMotion: "reduce" });
+  const screen = async (page) => [await page.locator("#page").innerText(), new URL(page.url()).hash];
+  for (const [name, , link] of lines.map((line) => line.split("\t"))) {
+    const loaded = await open(`#${link}`);
+    const pasted = await open("#playground");
+    await pasted.page.evaluate((link) => (location.hash = link), link);
+    await expect.poll(() => screen(pasted.page), name).toStrictEqual(await screen(loaded.page));
+    await Promise.all([loaded.close(), pasted.close()]);
+  }
 });

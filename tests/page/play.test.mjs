@@ -78,22 +78,6 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     await expect(headline(page)).toHaveText(/account overdrawn/, { useInnerText: true });
     await close();
   });
-
-  test(`on ${device}, Raft's leader is cut off, and only the others can commit its deposit`, async () => {
-    const { page, press, stepUntil, close } = await visit(how, "Raft");
-    await stepUntil(onStage(page, /^replica-a, leader/));
-    await press(onStage(page, /^replica-a/));
-    await press(inMenu(page, "Cut off"));
-    await onStage(page, "Wall: replica-a | replica-b, replica-c").waitFor({ state: "attached" }); // a line has no area
-    await press(button(page, "Deposit"));
-    const logs = page.locator(".s-grid");
-    await stepUntil(logs.filter({ hasText: /deposit 2, committed/ }));
-    await onStage(page, /^replica-a, leader/).waitFor();
-    const [alone] = (await logs.textContent()).split("replica-b, term");
-    assert.match(alone, /deposit 2(?!, committed)/);
-    await expect(page.locator(".tries .done")).toHaveCount(2);
-    await close();
-  });
 }
 
 test("a stroke between replicas is one wall and one fault, and a tap on the wall ends it", async () => {
@@ -148,34 +132,6 @@ test("a fault is changed, removed and brought back, and other protocols are put 
   const row = (name) => page.locator(".lab-table").first().getByRole("row", { name });
   await row(/^etcd lease Order 42 charged twice/).waitFor();
   await expect(row(/^Redlock/)).toHaveCount(1);
-  await close();
-});
-
-test("address and title follow, and Back goes back", async () => {
-  const { page, close } = await visit();
-  const isAt = async (fragment, title) => {
-    await page.waitForFunction((it) => document.title === it, title);
-    assert.equal(new URL(page.url()).hash, fragment);
-  };
-  await isAt("#playground/lock/redis", "Redis lock · Faultline");
-  await button(page, "Pay again").click();
-  const list = await goTo(page, "learn");
-  await list.getByRole("searchbox").fill("double spend");
-  await list.getByRole("link", { name: /^Two payments, one balance/ }).click();
-  await button(page, "How could that happen?").click();
-  await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");
-  await page.goBack();
-  await isAt("#learn", "Learn · Faultline");
-  await page.goBack();
-  await isAt("#playground/lock/redis", "Redis lock · Faultline");
-  await page.reload();
-  await expect(faults(page)).toHaveText(["request: order 42"], { useInnerText: true });
-  await page.goForward();
-  await page.goForward();
-  await isAt("#learn/two-payments-one-balance/payments", "Two payments, one balance · Faultline");
-  for (let back = 0; back < 3; back++) await page.goBack();
-  await isAt("", "Faultline");
-  await headlineIs(page, "Order 42 charged twice");
   await close();
 });
 

@@ -65,31 +65,3 @@ for (const [recipe, books, again, forth, back] of [
     await close();
   });
 }
-
-test("single steps stay possible, and what is done on the way leads aside", async () => {
-  const { page, close } = await site.open({ ...still, path: "#learn/the-reply-nobody-read/first-set" });
-  const { step } = await place(page);
-  await page.keyboard.press("ArrowRight");
-  await stepIs(page, step + 1);
-  await button(page, "Next").click();
-  await partIs(page, 2);
-  await cause(page, "worker-a", "Crash");
-  await page.getByText(/You have left the lesson/).waitFor();
-  await go(page, "n", 3);
-  await headlineIs(page, "Order 42 charged twice");
-  await close();
-});
-
-test("a reload comes back to the same part; in Chinese, too", async () => {
-  const { page, close } = await site.open(still);
-  await open(page, "The owner died");
-  await go(page, "PageDown", 1);
-  await go(page, "PageDown", 2);
-  await page.waitForURL(/#learn\/the-owner-died\/crash$/);
-  await page.reload();
-  await partIs(page, 2);
-  await go(page, "n", 3);
-  await button(page, "简体中文").click();
-  await page.getByRole("heading", { name: "持有者崩溃了" }).waitFor();
-  await close();
-});

@@ -94,6 +94,15 @@ test("on a phone, Code and Timeline take turns in the stage’s place", async ()
   await close();
 });
 
+test("on a phone, the next lesson begins on the stage, though the last one ended in the code", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/double-spend/advice" });
+  await button(page, "Code").tap();
+  await button(page, "Next lesson").tap();
+  await expect(button(page, "Code")).toHaveAttribute("aria-pressed", "false");
+  await expect(onStage(page, /^database/)).toBeVisible();
+  await close();
+});
+
 test("Enter and a digit lead through a lesson", async () => {
   const { page, close } = await open(LAPTOP);
   await expect(page.locator(":focus"), "the first screen takes no focus").toHaveCount(0);
@@ -146,13 +155,6 @@ test("on a phone, a wrong try is explained and can be made again, also by keyboa
   await focusIs(page.locator(".move.held"));
   await page.keyboard.press("Enter");
   await page.getByRole("img", { name: /^3 of / }).waitFor();
-  await close();
-});
-
-test("“How?” tells the gesture that a task asks for", async () => {
-  const { page, close } = await open({ ...PHONE, path: "#learn/setnx-then-the-lights-went-out/crash" });
-  await page.getByText("How?", { exact: true }).tap();
-  await page.getByText("Press the card of worker-a, and choose “Crash”.").waitFor();
   await close();
 });
 

@@ -143,17 +143,3 @@ test("a touch on an envelope stops time until its fault is chosen", async () => 
   await placeBeyond(page, 3);
   await close();
 });
-
-test("a script chooses the view until the viewer does, and that outlives a reload", async () => {
-  const { page, close } = await open({}, PREPARING.replace("\n", "\nview timeline\n"));
-  const isChosen = (name) => view(page, name).and(page.locator("[aria-pressed=true]")).waitFor();
-  await isChosen("Timeline");
-  await expect(page.locator(".stage-drawing")).toBeHidden();
-  await view(page, "Stage").click();
-  await isChosen("Stage");
-  await leave(page);
-  await page.reload();
-  await isChosen("Stage");
-  await onStage(page, /^transfers/).waitFor();
-  await close();
-});

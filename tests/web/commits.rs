@@ -1,0 +1,48 @@
+//! Two-phase commit: blocking it, and recovering.
+
+use crate::driver::*;
+
+#[wasm_bindgen_test]
+async fn a_crashed_coordinator_blocks_both_banks_until_it_restarts() {
+    let page = Page::open("#playground/commit/two-phase").await;
+    page.step_until(on_stage("Envelope from transfers to bank-south: COMMIT*")).await;
+    page.press(button("One step back")).await;
+    page.cause("transfers, coordinator*", "Crash").await;
+    page.press(button("To the end")).await;
+    page.has(verdict("Transfer 7 blocked: banks in doubt"));
+    assert_eq!(on_stage("bank-*Commit or abort*").all().len(), 2);
+    page.cause("transfers, coordinator*", "Restart").await;
+    page.press(button("To the end")).await;
+    page.lacks(on_stage("bank-*Commit or abort*"));
+    page.has(verdict("Transfer 7 blocked for *, then aborted*"));
+}
+
+#[wasm_bindgen_test]
+async fn the_lesson_blocks_the_transfer_and_its_cure_completes_it() {
+    let page = Page::open("#learn/in-doubt-for-ever").await;
+    page.press(button("How could that happen?")).await;
+    page.read_until(on_stage("transfers*crashed*")).await;
+    page.read_until(verdict("*blocked: banks in doubt")).await;
+    page.has(on_stage("bank-north*1000.00*"));
+    page.read_until(verdict("Transfer 7 done")).await;
+    page.has(on_stage("bank-north*900.00*"));
+}
+
+#[wasm_bindgen_test]
+async fn nothing_is_red_or_for_good_once_the_bank_is_back() {
+    let script = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash bank-south\n\
+                  play until quiet\nrestart bank-south\nplay until quiet\n";
+    let page = Page::with_script(script).await;
+    page.has(verdict("Transfer 7 done"));
+    page.lacks(part(".board.bad"));
+    assert!(!page.text().contains("never settled"));
+    let length = field("How long*").first().query_selector("option:checked").unwrap().unwrap();
+    assert_eq!(length.text_content().unwrap(), "until back");
+}
+
+#[wasm_bindgen_test]
+async fn caption_and_verdict_name_the_same_damage() {
+    let page = Page::open("#learn/did-the-charge-go-through/fix").await;
+    page.has(verdict("*debited twice*"));
+    page.has(part(".caption").named("*debited twice*"));
+}

@@ -1,0 +1,94 @@
+//! Crashing machines, and delaying, losing and doubling messages.
+
+use crate::driver::*;
+
+const PREPARING: &str = "run commit/two-phase\nat 0s submit transfer 7\nplay 2 steps\n";
+
+#[wasm_bindgen_test]
+async fn a_crashed_machine_loses_its_memory_and_leaves_its_lock() {
+    let page = Page::open("#playground/lock/redis").await;
+    page.step_until(on_stage("worker-a*I hold the lock*")).await;
+    page.cause("worker-a*", "Crash").await;
+    page.has(on_stage("worker-a*crashed, memory lost*"));
+    page.has(on_stage("redis*worker-a*"));
+    page.press(button("Undo")).await;
+    page.lacks(on_stage("worker-a*crashed*"));
+    page.has(on_stage("worker-a*I hold the lock*"));
+}
+
+#[wasm_bindgen_test]
+async fn a_delayed_message_arrives_that_much_later() {
+    let page = Page::at_the_start().await;
+    page.press(button("One step")).await;
+    page.press(button("Timeline")).await;
+    page.select(on_timeline("Message gateway → worker-a*")).await;
+    page.press(in_menu("10 s later")).await;
+    page.has(part(".clock .time").named("0*"));
+    // worker-a gets the order, takes the lock and pauses, all within milliseconds.
+    page.step_until(on_stage("worker-a*paused*")).await;
+    page.has(part(".clock .time").named("10.*"));
+}
+
+#[wasm_bindgen_test]
+async fn a_lost_message_never_arrives() {
+    let page = Page::with_script(PREPARING).await;
+    page.cause("Envelope from transfers to bank-south: PREPARE*", "Lose").await;
+    page.step_until(on_stage("bank-north*Commit or abort*")).await;
+    page.keys(&["ArrowRight"]).await;
+    page.lacks(on_stage("bank-south*Commit or abort*"));
+    page.lacks(on_stage("Envelope from transfers to bank-south*"));
+    page.has(part(".faults .what").named("lose*PREPARE*"));
+}
+
+#[wasm_bindgen_test]
+async fn a_message_is_doubled_and_then_one_copy_is_dropped_and_the_other_delivered() {
+    let page = Page::at_the_start().await;
+    page.press(button("One step")).await;
+    page.press(button("Timeline")).await;
+    let under_way = || part(".diagram-flight").all().len();
+    page.select(on_timeline("Message *arrives in*")).await;
+    page.press(in_menu("Duplicate")).await;
+    assert_eq!(under_way(), 2);
+    // The second press comes before anything is drawn, and must not meet the other copy.
+    drop(page.press(in_menu("Drop")));
+    page.press(in_menu("Drop")).await;
+    assert_eq!((page.step(), under_way()), (3, 1));
+    page.select(on_timeline("Message *arrives in*")).await;
+    page.press(in_menu("Deliver now")).await;
+    page.says("gateway asks worker-a to pay order 42");
+}
+
+#[wasm_bindgen_test]
+async fn a_fault_that_cannot_happen_is_off_and_says_why() {
+    let page = Page::at_the_start().await;
+    page.keys(&["ArrowRight"; 3]).await;
+    page.press(button("Timeline")).await;
+    page.select(on_timeline("Message redis → worker-a*")).await;
+    page.press(in_menu("Duplicate: * TCP connection, which delivers nothing twice*")).await;
+    assert_eq!(page.step(), 3);
+}
+
+#[wasm_bindgen_test]
+async fn a_leader_that_is_cut_off_cannot_commit_its_deposit_but_the_others_can() {
+    let page = Page::open("#playground/agree/raft").await;
+    page.step_until(on_stage("replica-a, leader*")).await;
+    page.cause("replica-a*", "Cut off").await;
+    page.has(on_stage("Wall: replica-a | replica-b, replica-c"));
+    page.press(button("Deposit")).await;
+    page.step_until(part(".s-grid").named("*deposit 2, committed*")).await;
+    page.has(on_stage("replica-a, leader*"));
+    page.has(part(".s-grid").named("*deposit 2*replica-b, term*"));
+    page.lacks(part(".s-grid").named("*deposit 2, committed*replica-b, term*"));
+    page.press(button("More to try")).await;
+    assert_eq!(part(".tries .done").all().len(), 2);
+}
+
+#[wasm_bindgen_test]
+async fn deposits_that_are_not_listed_are_counted() {
+    let page = Page::open("#playground/agree/raft").await;
+    for _ in 0..5 {
+        page.press(button("Deposit")).await;
+    }
+    assert_eq!(part(".faults .what").all().len(), 3);
+    page.says("2 more in the script.");
+}
