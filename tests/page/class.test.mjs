@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, ignore, root, saved, start } from "./harness.mjs";
-import { goTo, headlineIs, runScript, sheet, showLanes, stepIs, walk } from "./visitor.mjs";
+import { goTo, headlineIs, runScript, sheet, showLanes, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));

@@ -1,14 +1,13 @@
 // What the page says about a run is what it shows. tests/app/ checks the same over many runs, without a browser.
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headline, headlineIs, leave, runScript, tool } from "./visitor.mjs";
+import { headlineIs, runScript, tool } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.stop());
 
 const LATE_CHARGE = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 7 steps\ndelay worker-a -> bank 40s\nplay until quiet\n";
-const button = (page, name) => page.getByRole("button", { name, exact: true });
 const visit = (path = "") => site.open({ reducedMotion: "reduce", first: true, path });
 
 test("a late charge is harmless for its key, and a slider follows the run that is opened", async () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { expect, installClock, languages, start } from "./harness.mjs";
-import { headline, headlineIs, place, sheet, showLanes, stepIs, tool, turnTo, walk } from "./visitor.mjs";
+import { headline, headlineIs, place, sheet, showLanes, stepIs, turnTo, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));

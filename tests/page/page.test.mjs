@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { expect, ignore, installClock, start } from "./harness.mjs";
-import { cause, focusIs, goTo, headlineIs, place, placeBeyond, runScript, sheet, stepIs, tabTo, told, walk } from "./visitor.mjs";
+import { cause, focusIs, goTo, headlineIs, place, placeBeyond, stepIs, tabTo, walk } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));

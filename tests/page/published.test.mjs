@@ -2,14 +2,13 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, openPanels, start } from "./harness.mjs";
-import { cause, goTo, headlineIs, place, stepIs, tabTo } from "./visitor.mjs";
+import { goTo, headlineIs, place, tabTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.stop());
 
 const still = { reducedMotion: "reduce" };
-const button = (page, name) => page.getByRole("button", { name, exact: true });
 const partIs = (page, number) => page.locator(`.lesson .dots[aria-label^="${number} of "]`).waitFor();
 
 /** Opens a recipe from the map's appendix, without a mouse. */

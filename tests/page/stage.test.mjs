@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, installClock, start } from "./harness.mjs";
-import { focusIs, leave, placeBeyond, runScript, sheet, stepIs } from "./visitor.mjs";
+import { focusIs, placeBeyond, runScript, sheet, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -14,7 +14,6 @@ const PREPARING = "run commit/two-phase\nat 0s submit transfer 7\nplay 2 steps\n
 
 const onStage = (page, name) => page.locator(".stage-drawing").getByRole("button", { name });
 const inMenu = (page, name) => page.locator(".stage-menu").getByRole("button", { name, exact: true });
-const view = (page, name) => page.locator(".views").getByRole("button", { name });
 
 async function open(how, script = PREPARING) {
   const opened = await site.open({ reducedMotion: "reduce", first: true, ...how });

@@ -196,6 +196,9 @@ pub(super) struct Workspace {
     pub recent_runs: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rush_hour: Option<SavedRush>,
+    /// The address of the table or the homework that is shown in the place of Learn's map.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub over_map: Option<String>,
 }
 
 /// A [`SlidePosition`] as it is stored: the number of slides after the lesson, or one of two marks.

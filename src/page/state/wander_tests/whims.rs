@@ -52,7 +52,10 @@ pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
         45..=47 => Message::Learn(learn(rng)?),
         48 => Message::Homework(homework(rng, page)?),
         49 => Message::Code(code(rng, page)?),
-        50 => Message::Playground(one(rng, &[Choice::Find("lock".into()), Choice::Run(nth)])?),
+        50 if page.route() == Route::Home(page.runs.get(nth)?.place) => {
+            Message::Playground(Choice::Run(nth))
+        }
+        50 => Message::Playground(Choice::Find("lock".into())),
         51 => Message::GoToStep(rng.random_range(0..30)),
         52 => Message::ToggleTools,
         53 => Message::ToggleCode,
@@ -61,7 +64,9 @@ pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
         56 => Message::View(one(rng, &[None, Some(View::Both), Some(View::Timeline)])?),
         57 => Message::Hold(one(rng, &[None, None, Some(Hold::Slow), Some(Hold::Stop)])?),
         58 => Message::Hidden(nth == 0),
-        59 if is_free => Message::Replay(interference::list(&page.run().look(), 1)),
+        59 if is_free => {
+            Message::Replay(interference::list(&page.run().look(), page.run().look().len() / 2))
+        }
         60 if is_free => Message::Live,
         61 if is_free => Message::Resize(3 + nth as u64),
         62 if is_free => Message::ToggleStream,
