@@ -10,7 +10,7 @@ async fn a_lesson_is_taken_from_its_cover_to_its_tick_on_the_map() {
     page.says("Right");
     page.has(verdict("Order 42 charged twice"));
     page.read_until(button("Next lesson*")).await;
-    page.has(on_stage("bank*400.00*"));
+    page.has(verdict("Order 42 charged once"));
     page.press(link("Learn")).await;
     page.has(part(".map-row:has(.done)").named("*The lock that expired*"));
 }

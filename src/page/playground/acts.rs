@@ -186,7 +186,11 @@ impl State {
         self.enter_place(Place::Playground);
         self.make_way();
         let run = Run::new(super::opening(entry));
+        // Without the shown run, its protocol would reopen with an older one.
+        let is_rival = |run: &&Run| Route::of_run(run.place, run) == self.route();
+        let is_alone = self.runs.iter().filter(is_rival).count() == 1;
         if self.shows_own_run()
+            && (is_alone || self.route() == Route::Run(Place::Playground, entry))
             && self.is_free()
             && self.run().script().is_none()
             && is_untouched(&self.run().look())
