@@ -8,6 +8,7 @@ use super::kind::{Kind, Typed, assigned, time};
 use super::lexer::Lexeme;
 use super::lower::Lower;
 use super::tree::{Datum, Engine, Expr, Op, Recipe, Refusal, Time, Timing, Type, YEARS};
+use super::uncomputed::check_typed_literal;
 use super::{Read, forbid, refuse, unmodelled};
 
 const NOW: [&str; 8] = [
@@ -128,9 +129,11 @@ impl Lower<'_> {
         let signed = |interval: Interval| if op == Op::Sub { interval.negated() } else { interval };
         let interval = self.interval(right);
         if interval.is_err()
-            && matches!(right, ast::Expr::Interval(_))
+            && let ast::Expr::Interval(vague) = right
             && matches!(self.expr(left)?.0, Expr::Value(time) if time.relative().is_some())
         {
+            check_typed_literal(right, self.schema.engine)?;
+            self.expr(&vague.value)?;
             return self.value(Time::VAGUE.datum());
         } else if let Some(interval) = interval? {
             return self.shift(left, signed(interval));

@@ -19,8 +19,8 @@ struct Plain<'f> {
 
 fn unknown<T>(call: &str) -> Read<T> {
     refuse(
-        "`{}` is not modelled. Leave it out, or put its result in its place, as a constant or a parameter.",
-        "模型不支持 `{}`。请去掉它，或用常量、参数直接给出它的结果。",
+        "`{}` is not modelled. Leave it out, or put its result in its place, as a constant or a parameter. Or is its name misspelt?",
+        "模型不支持 `{}`。请去掉它，或用常量、参数直接给出它的结果。也请检查名字是否拼错。",
         &[&Short(call).to_string()],
     )
 }

@@ -41,9 +41,19 @@ fn each_engine_has_its_own_functions_and_quotes() {
         {X} | UPDATE x SET detail = jsonb_build_object('a', 1), n = floor(extract(epoch FROM now())) | safe
         {X} | UPDATE x SET at = '2020-01-01 10:00:00.25+02', note = current_user, detail = row_to_json(x) | safe"));
     check(MySql, &format!("
+        {X} | UPDATE x SET at = NOW() + INTERVAL nope DAY | 4: There is no column `nope`
         {X} | UPDATE x SET detail = jsonb_build_object('a', 1) | 4: MySQL has no `jsonb_build_object()`
         {X} | UPDATE x SET note = md5(\"paid\"), n = unix_timestamp() DIV 60, detail = json_set(detail, '$.a', detail->>'$.b') | safe
         {X} | INSERT INTO x (note) VALUES (_utf8mb4'a' 'b') ON DUPLICATE KEY UPDATE note = md5(VALUES(note)) | safe"));
+}
+
+#[test]
+fn a_constant_that_names_its_type_must_be_of_it() {
+    check(Postgres, &format!("
+        {X} | UPDATE x SET at = now() + INTERVAL '1 dya' | 4: `INTERVAL '1 dya'` is no value
+        {X} | UPDATE x SET at = now() + '1 dya'::interval | 4: `'1 dya'::INTERVAL` is no value
+        {X} | UPDATE x SET note = to_char(DATE 'tody', 'YYYY') | 4: `DATE 'tody'` is no value
+        {X} | UPDATE x SET at = now() + INTERVAL '1 Year 2 mons 04:05' - 'PT5M'::interval + INTERVAL '3' MONTH | safe"));
 }
 
 #[test]

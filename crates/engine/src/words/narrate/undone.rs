@@ -116,8 +116,8 @@ fn why_not_struck(lang: Lang, run: &Timeline, undone: &Undone) -> Option<String>
         Text::new("another crash of {0} took its place", "{0} 的另一次崩溃取代了它")
     } else {
         Text::new(
-            "it strikes at message {3} after step {1}, and {0} has sent {2} since then. Give the instruction earlier, and count every message from there",
-            "它要等第 {1} 步之后的第 {3} 条消息，而 {0} 此后只发出了 {2} 条。请更早下达这条指令，并从那时起数上每一条消息",
+            "it strikes at message {3} after step {1}, and {0} has sent {2} since then, so no crash was tested. Choose a smaller number or give the instruction earlier, and count every message from there",
+            "它要等第 {1} 步之后的第 {3} 条消息，而 {0} 此后只发出了 {2} 条，所以没有测试到崩溃。请改用更小的数字或更早下达这条指令，并从那时起数上每一条消息",
         )
     };
     let [armed, sent, fatal] = [armed, sent, usize::from(sends) + 1].map(|count| count.to_string());

@@ -16,7 +16,8 @@ pub(super) use types::{SetupNames, TypeFamily};
 use super::lexer::{Lexeme, unreadable};
 use super::lower::{line_of, lowercase};
 use super::tree::Engine;
-use super::{Read, only_in, tokens, unmodelled};
+use super::{Read, only_in, refuse, tokens, unmodelled};
+use crate::text::Short;
 
 /// The server's values that are written like a name.
 const NILADIC: [&str; 5] =
@@ -49,6 +50,7 @@ struct OperandWalk<'w> {
 
 impl OperandWalk<'_> {
     fn expr(&mut self, expr: &ast::Expr) -> Read<()> {
+        check_typed_literal(expr, self.engine)?;
         match expr {
             ast::Expr::Identifier(name)
                 if NILADIC.contains(&lowercase(name).as_str())
@@ -103,6 +105,40 @@ impl OperandWalk<'_> {
         }
         Ok(())
     }
+}
+
+/// Refuses a constant that is not of the type that it names.
+pub(super) fn check_typed_literal(expr: &ast::Expr, engine: Engine) -> Read<()> {
+    if let Some((family, text)) = typed_literal(expr)
+        && engine == Engine::Postgres
+        && !family.takes_text(text, engine)
+    {
+        return refuse(
+            "`{}` is no value of its type. Check its spelling, or write it in that type’s usual form.",
+            "`{}` 不是该类型的合法值。请检查拼写，或者改用该类型的标准写法。",
+            &[&Short(&expr.to_string()).to_string()],
+        );
+    }
+    Ok(())
+}
+
+/// Reads a quoted constant that names its type: `INTERVAL '1 day'`, `DATE '…'` or a cast. MySQL makes NULL of a bad cast.
+fn typed_literal(whole: &ast::Expr) -> Option<(TypeFamily, &str)> {
+    let (of_type, constant) = match whole {
+        ast::Expr::TypedString(typed) => (typed.data_type.to_string(), &typed.value),
+        ast::Expr::Cast { expr, data_type, .. } if let ast::Expr::Value(constant) = &**expr => {
+            (data_type.to_string(), constant)
+        }
+        ast::Expr::Interval(interval) if let ast::Expr::Value(constant) = &*interval.value => {
+            ("interval".into(), constant)
+        }
+        _ => return None,
+    };
+    let ast::Value::SingleQuotedString(text) = &constant.value else { return None };
+    if of_type.ends_with(']') || of_type.contains("ARRAY") {
+        return Some((TypeFamily::Array, text));
+    }
+    Some((TypeFamily::named(of_type.to_lowercase().split([' ', '(']).next()?)?, text))
 }
 
 /// Tells whether a lexeme is a number. That of `1e-5` ends before the sign.

@@ -17,6 +17,7 @@ pub(in crate::parse) enum TypeFamily {
     Bool,
     Date,
     TimeOfDay,
+    Interval,
     Json,
     Uuid,
     Address,
@@ -25,7 +26,7 @@ pub(in crate::parse) enum TypeFamily {
     Other,
 }
 
-const NAMES: [(TypeFamily, &str); 9] = [
+const NAMES: [(TypeFamily, &str); 10] = [
     (
         TypeFamily::Integer,
         "int integer tinyint smallint mediumint bigint int2 int4 int8 serial smallserial bigserial serial2 serial4 \
@@ -35,13 +36,14 @@ const NAMES: [(TypeFamily, &str); 9] = [
     (TypeFamily::Bool, "bool boolean"),
     (TypeFamily::Date, "date datetime timestamp timestamptz"),
     (TypeFamily::TimeOfDay, "time timetz"),
+    (TypeFamily::Interval, "interval"),
     (TypeFamily::Json, "json jsonb"),
     (TypeFamily::Uuid, "uuid"),
     (TypeFamily::Address, "inet"),
     (
         TypeFamily::Other,
         "char character nchar bpchar varchar nvarchar text tinytext mediumtext longtext name enum set bit varbit \
-        binary varbinary blob tinyblob mediumblob longblob bytea money interval cidr macaddr macaddr8 xml jsonpath \
+        binary varbinary blob tinyblob mediumblob longblob bytea money cidr macaddr macaddr8 xml jsonpath \
         tsvector tsquery int4range int8range numrange daterange tsrange tstzrange int4multirange int8multirange \
         nummultirange datemultirange tsmultirange tstzmultirange point line lseg box path polygon circle linestring \
         multipoint multilinestring multipolygon geometrycollection oid xid xid8 pg_lsn regclass regconfig regtype \
@@ -53,6 +55,9 @@ const MODIFIERS: &str = "VARYING|PRECISION|WITH TIME ZONE|WITHOUT TIME ZONE|UNSI
     INVISIBLE|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND|TO";
 /// The phrases that can follow it with one more word.
 const SETTINGS: &str = "CHARACTER SET|CHARSET|COLLATE|SRID|COMPRESSION|STORAGE";
+/// The words of PostgreSQL's intervals, without a plural's `s`.
+const INTERVAL_WORDS: &str = "us usec usecond microsecond ms msec msecond millisecond s sec second m min minute h hr hour \
+    d day w week mon month y yr year dec decade c cent century centuries mil millennium millennia ago";
 const POSTGRES_TIMES: &str = "now today tomorrow yesterday epoch infinity -infinity";
 
 /// The types and functions that a setup defines, or names with their schema as a dump of some tables does.
@@ -102,7 +107,7 @@ impl SetupNames {
 }
 
 impl TypeFamily {
-    fn named(name: &str) -> Option<TypeFamily> {
+    pub(super) fn named(name: &str) -> Option<TypeFamily> {
         let found = NAMES.iter().find(|(_, names)| names.split(' ').any(|known| known == name));
         found.map(|&(family, _)| family)
     }
@@ -165,6 +170,7 @@ impl TypeFamily {
                 text.trim_start_matches('-').starts_with(|digit: char| digit.is_ascii_digit())
                     || is_postgres && is_among("now")
             }
+            TypeFamily::Interval => !is_postgres || is_interval(text),
             TypeFamily::Json => serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok(),
             TypeFamily::Uuid => {
                 let digits = text.replace(['-', '{', '}'], "");
@@ -177,6 +183,21 @@ impl TypeFamily {
             TypeFamily::Other => true,
         }
     }
+}
+
+/// Tells whether a text has a number, and only units as its words. ISO 8601 writes them as letters after a `P`.
+fn is_interval(text: &str) -> bool {
+    let is_unit = |word: &str| {
+        INTERVAL_WORDS.split(' ').any(|unit| matches!(word.strip_prefix(unit), Some("" | "s")))
+    };
+    let has_units = match text.strip_prefix('P') {
+        Some(iso) => iso.chars().all(|sign| !sign.is_alphabetic() || "YMWDTHS".contains(sign)),
+        None => text
+            .to_lowercase()
+            .split(|sign: char| !sign.is_alphabetic())
+            .all(|word| word.is_empty() || is_unit(word)),
+    };
+    has_units && text.contains(|sign: char| sign.is_ascii_digit())
 }
 
 /// Tells whether a text begins with year, month and day. Dumps of MySQL may have zeros for them.
