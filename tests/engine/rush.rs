@@ -132,7 +132,7 @@ fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
         }
     }
     assert_eq!(seen.len(), 100);
-    for kind in [Kind::AtOnce, Kind::Waited, Kind::Declined, Kind::Unanswered, Kind::Broken(0)] {
+    for kind in [Kind::AtOnce, Kind::Waited, Kind::Declined, Kind::Untold, Kind::Broken(0)] {
         assert!(seen.contains(&kind), "no run is {kind:?}");
     }
 }

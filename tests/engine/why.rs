@@ -192,7 +192,10 @@ fn an_account_ends_at_the_breach_and_every_order_in_it_was_needed() {
                 "{seed}: {law:?} breaks without the spare"
             );
             for link in account.links.iter().filter(|link| link.part == Part::Needed) {
-                let without = [&account.spare[..], &[link.step]].concat();
+                // A crash while sending is told where it strikes, and was ordered earlier.
+                let arms = |step: &u32| run.strikes_at(*step as usize) == Some(link.step as usize);
+                let ordered = (1..link.step).find(arms).unwrap_or(link.step);
+                let without = [&account.spare[..], &[ordered]].concat();
                 assert_eq!(leave_out(&without), None, "{seed}: {law:?} needs step {}", link.step);
             }
         }

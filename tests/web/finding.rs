@@ -72,4 +72,7 @@ async fn the_playground_offers_to_go_on_with_a_run() {
     page.press(link("Playground")).await;
     page.press(link("Raft*").inside(part(".open-runs"))).await;
     assert_eq!(page.step(), 2);
+    page.paste("playground/lock/redis").await;
+    page.back().await;
+    assert_eq!(page.step(), 2);
 }

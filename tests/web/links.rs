@@ -44,9 +44,8 @@ async fn a_shared_link_opens_at_its_step_in_another_browser() {
 
 /// Runs may need an interpreter, which is another program: `tests/page/places.test.mjs` opens those.
 #[wasm_bindgen_test]
-async fn a_released_course_gives_the_same_screen_by_a_load_and_by_a_paste() {
-    for line in RELEASED.into_iter().flat_map(str::lines).filter(|line| line.contains("\tcourse-"))
-    {
+async fn a_released_course_or_place_gives_the_same_screen_by_a_load_and_by_a_paste() {
+    for line in RELEASED.into_iter().flat_map(str::lines).filter(|line| !line.contains("\trun-")) {
         let link = line.split('\t').nth(2).unwrap();
         // The paste comes first: a load would make the link's own lessons known.
         let page = Page::open("#code/script").await;

@@ -189,7 +189,11 @@ impl State {
         // Without the shown run, its protocol would reopen with an older one.
         let is_rival = |run: &&Run| Route::of_run(run.place, run) == self.route();
         let is_alone = self.runs.iter().filter(is_rival).count() == 1;
+        let was_stepped =
+            self.playback.is_paused && self.run().look().position() > run.look().position();
         if self.shows_own_run()
+            && !was_stepped
+            && self.run().guide.task.is_none()
             && (is_alone || self.route() == Route::Run(Place::Playground, entry))
             && self.is_free()
             && self.run().script().is_none()

@@ -216,15 +216,17 @@ impl State {
         self.make_way();
         self.stop_playing();
         self.screen.is_home = true;
-        let lesson = matches!(from, Route::Lesson { .. }).then_some(from);
+        // A first visit stands at a cover before it follows its address.
+        let lesson =
+            matches!(&from, Route::Lesson { part, .. } if !part.is_empty()).then_some(from);
         match &mut self.rush {
             Some(rush) if *rush.plan == plan => {
                 rush.hides_protocols = true;
                 rush.lesson = lesson.or(rush.lesson.take());
             }
             last => {
-                let (number, run) = last.take().map_or((0, None), |last| (last.number, last.run));
-                *last = Some(Rush { number, run, lesson, ..Rush::new(plan, self.still) });
+                let number = last.as_ref().map_or(0, |last| last.number);
+                *last = Some(Rush { number, lesson, ..Rush::new(plan, self.still) });
             }
         }
     }

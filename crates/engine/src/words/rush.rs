@@ -50,6 +50,7 @@ const NO_DAMAGE: Text =
 const FIX_DAMAGE: Text = Text::new("With the change, {0}: {2}.", "改动后有 {0} 位出现资损：{2}。");
 const FIX_NO_DAMAGE: Text =
     Text::new("With the change, none of these is harmed.", "改动后，这批用户没有出现资损。");
+const MORE_UNANSWERED: Text = Text::new("No answer reaches {} more.", "另有 {} 位没有得到答复。");
 /// The other outcomes that a closing sentence names, each with its English for one customer.
 const DISAPPOINTMENTS: [(Kind, &str, Text); 3] = [
     (Kind::Unanswered, "1 gets no answer.", Text::new("{} get no answer.", "{} 位没有得到答复。")),
@@ -205,6 +206,10 @@ pub fn verdict(lang: Lang, rows: &[(&Row, Counts)]) -> String {
         for (kind, one, many) in DISAPPOINTMENTS {
             match counts.customers(kind) {
                 0 => {}
+                // Those who were never told got none either.
+                customers if kind == Kind::Unanswered && counts.customers(Kind::Untold) > 0 => {
+                    say(MORE_UNANSWERED, &[count(customers)])
+                }
                 1 => say(Text::new(one, many.zh), &[count(1)]),
                 customers => say(many, &[count(customers)]),
             }
