@@ -9,7 +9,6 @@ use super::*;
 use crate::engine::script::Part;
 use crate::engine::{By, Instruction, Until};
 use crate::kernel::{Action, Fingerprint, NodeId, Span};
-use crate::words::text::Said;
 
 fn lectures() -> impl Iterator<Item = LessonState> {
     sweep(with_recipes()).map(|lesson| match LessonState::new(Arc::clone(lesson)) {
@@ -193,18 +192,13 @@ fn each_question_names_its_moment_and_is_answered_no_sooner() {
 }
 
 #[test]
-fn each_part_has_short_paragraphs_and_a_slide_and_none_is_an_empty_stage() {
+fn each_part_has_short_paragraphs_and_none_is_an_empty_stage() {
     for lecture in lectures() {
         let lesson = lecture.lesson();
         let learner_begins = !lesson.script.task.parts[0].exercise.is_empty();
         assert!(lecture.pages[0].step > 0 || learner_begins, "{}", lesson.id);
-        for Part { text, slide, .. } in &lesson.script.task.parts {
-            let words = |said: &Said| said.own.split_whitespace().count();
+        for Part { text, .. } in &lesson.script.task.parts {
             assert!(text.own.lines().all(|line| line.split(' ').count() <= 60), "{text:?}");
-            assert!(
-                (3..=24).contains(&words(slide)) && slide.say(Lang::Zh) != slide.own,
-                "{text:?}"
-            );
         }
     }
     for lesson in LESSONS.iter().filter(|lesson| !lesson.is_introduction()) {

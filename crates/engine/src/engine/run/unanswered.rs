@@ -10,7 +10,7 @@ use crate::text::Text;
 
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 /// “Half done” would be untrue of a transfer of which one part was done twice.
-const UNEVEN: Text = Text::new("debits and credits differ", "扣款与入账不一致");
+const UNEVEN: Text = Text::new("credit ≠ debit", "扣款与入账不一致");
 
 impl Timeline {
     /// Words a broken law for what is still wrong at the current step.
