@@ -108,7 +108,7 @@ test("a dump has all its refusals listed, and is then answered for its engine", 
   await button(page, "Try every order").click();
   await page.getByText("MySQL – Passed over in the setup").waitFor();
   await expect(cells(page)).toHaveCount(3);
-  await page.getByText("Only MySQL is shown").first().waitFor();
+  await page.getByText("PostgreSQL is left out, as line 1 shows").first().waitFor();
   await close();
 });
 
