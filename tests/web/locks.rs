@@ -76,6 +76,7 @@ async fn two_payments_that_read_one_balance_spend_it_twice() {
     for app in ["app-a", "app-b"].repeat(2) {
         page.press(turn(app)).await;
     }
+    page.has(on_stage("app-b*balance is 100*I wait for accounts #1, locked by app-a"));
     page.keys(&["End"]).await;
     page.has(verdict("*wallet overdrawn*"));
 }
