@@ -3,7 +3,7 @@ import { clickerKey, isTaken } from "./slide-keys.js";
 
 /** A pointer that moves less has clicked, and a finger that moves further has swiped. In pixels. */
 const [SLACK, SWIPE] = [8, 60];
-const CONTROLS = "button, a, input, select, label, summary, [role=button], .controls, .remote, .diagram-place, .stage-menu, .lab";
+const CONTROLS = "button, a, input, select, label, summary, [role=button], .controls, .remote, .diagram-place, .diagram-dock, .divider, .stage-menu, .lab";
 /** A click that just misses a choice must not give the answer away. */
 const CHOICES = ".question, .fix";
 

@@ -6,8 +6,8 @@
 use super::pace::SHORTEST_MS;
 use crate::catalog::Setup;
 use crate::engine::Timeline;
-use crate::engine::news::is_fault;
 use crate::kernel::{Action, InFlight, NodeId, Span};
+use crate::key_moments::KeyMoment;
 use crate::protocols::card::{Item, Machine};
 use crate::protocols::simulation::Simulation;
 
@@ -24,6 +24,11 @@ const CLUSTER_SLOWER: f64 = 9.0;
 const LONGEST_WAIT_MS: f64 = 5_000.0;
 /// A cluster's messages get faster after so many legs without a wait, as when a log is repaired.
 const CALM_LEGS: u32 = 8;
+
+/// The time to read the sentence of a key moment, and to watch other steps.
+const KEY_MOMENT_MS: f64 = 1_300.0;
+const NEWS_MS: f64 = 500.0;
+const ROUTINE_MS: f64 = 340.0;
 
 /// The way from the current step to the next picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,6 +75,8 @@ pub(super) struct Pacer {
     leases: Vec<Lease>,
     setup: Option<Setup>,
     legs_since_wait: u32,
+    /// The step at which the last leg began.
+    position: usize,
 }
 
 #[derive(Clone, PartialEq)]
@@ -168,9 +175,13 @@ impl Pacer {
         }
         self.legs_since_wait = if leg.wait < NOTICED { self.legs_since_wait + 1 } else { 0 };
         let waited = 90.0 * f64::from((leg.wait.as_ms() + 1).ilog2().min(16));
+        let taken = std::mem::replace(&mut self.position, run.position()) + 1..=run.position();
+        let is_at_key_moment = matches!(mood, Mood::Watched)
+            && taken.rev().take(MOST_STEPS).any(|step| KeyMoment::at(run, step).is_some());
         let usual = match mood {
+            Mood::Watched if is_at_key_moment => KEY_MOMENT_MS.max(waited),
             Mood::Watched if repeats > 0 => shortest,
-            Mood::Watched => watched_ms(run).max(waited),
+            Mood::Watched => if run.is_at_news() { NEWS_MS } else { ROUTINE_MS }.max(waited),
             Mood::Live(flight) => {
                 let hurry = f64::from(self.legs_since_wait.max(CALM_LEGS)) / f64::from(CALM_LEGS);
                 let flight = if leg.first.is_some() { flight / hurry } else { 0.0 };
@@ -181,7 +192,7 @@ impl Pacer {
         let drained =
             lease.map_or(0.0, |whole| LEASE_MS * (leg.wait.as_s() / whole.as_s()).min(1.0));
         // A lease sets the pace of the waits that it outlasts, so it drains evenly.
-        let is_even = drained >= 2.0 * shortest && leg.first.is_none();
+        let is_even = drained >= 2.0 * shortest && leg.first.is_none() && !is_at_key_moment;
         leg.ms = if is_even { drained } else { usual.max(drained).max(shortest) };
         leg.is_hurried = matches!(mood, Mood::Watched) && least > 1;
         leg
@@ -244,16 +255,4 @@ fn leases(world: &Simulation) -> Vec<Lease> {
     }
     all.retain(|lease| !lease.left.is_zero());
     all
-}
-
-/// Returns the milliseconds for reading about the current step: long for a fault, short for routine.
-fn watched_ms(run: &Timeline) -> f64 {
-    let entry = run.branch().log()[..run.position()].last();
-    if entry.is_some_and(|entry| is_fault(entry.step.action)) {
-        900.0
-    } else if run.is_at_news() {
-        600.0
-    } else {
-        340.0
-    }
 }

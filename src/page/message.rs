@@ -1,6 +1,7 @@
 //! The page's messages, and the reducer that takes them. It has no side effects: `view::store` performs those.
 
 use super::code::CodeMessage;
+use super::comparison::CompareWith;
 use super::flow::Hold;
 use super::learn::LearnMessage;
 use super::learn::fix::FixMessage;
@@ -28,6 +29,11 @@ pub(crate) enum Message {
     Arrive(DisplayMode, String),
     /// Go to a step, also beyond the last one that was taken.
     GoToStep(usize),
+    /// Go to the next key moment, or the previous one.
+    KeyMoment {
+        onward: bool,
+    },
+    Compare(CompareWith),
     ToggleTools,
     /// Show or hide the whole code.
     ToggleCode,
@@ -102,11 +108,13 @@ impl State {
                 self.perform(Act::Seek(step));
                 self.change(|timeline| super::run::go_to(timeline, step));
             }
+            Message::KeyMoment { onward } => self.go_to_key_moment(onward),
+            Message::Compare(rival) => self.compare(rival),
             Message::ToggleTools => self.toggle_tools(),
             Message::ToggleCode => self.shows_code = Some(!self.shows_whole_code()),
             Message::ResetCode => self.shows_code = None,
             Message::ToggleMore => self.wants_more = !self.wants_more,
-            Message::View(view) => self.view = view,
+            Message::View(view) => (self.view, self.comparison, self.selected) = (view, None, None),
         }
     }
 
@@ -119,6 +127,7 @@ impl State {
         self.end_order();
         self.go_on_to_attack();
         self.keep_changed_try();
+        self.end_stale_comparison();
         // What the worker is to compute for that.
         self.renew_form();
         self.judge_next();

@@ -2,7 +2,6 @@
 
 mod clock;
 mod hint;
-mod lengths;
 mod menu;
 mod motion;
 mod plan;

@@ -66,20 +66,20 @@ const views = {
     await steps(page, 3);
     await showLanes(page);
     await page.locator(".diagram-flight [role=button]").first().press("Enter");
-    await page.locator(".diagram-dock-open").waitFor();
+    await page.locator(".diagram-dock").waitFor();
   },
   "the faults of a lane": async (page) => {
     await steps(page, 3);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).press("Enter");
-    await page.locator(".diagram-dock-open").waitFor();
+    await page.locator(".diagram-dock").waitFor();
   },
   "a crashed node and a branch": async (page) => {
     await steps(page, 6);
     await press(page, "ArrowLeft", 2);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
-    await page.locator(".diagram-tool").nth(3).click();
+    await page.locator(".diagram-dock button").first().click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },
   "why a law broke": asked(".laws .why", (page) => page.locator(".lab-list li").first().waitFor()),
@@ -88,7 +88,11 @@ const views = {
     await page.locator(".lab p.bad").waitFor();
   }),
   "the history of a run": asked(".laws .buttons-row button:nth-child(2)", (page) => page.locator(".lab-bars").first().waitFor()),
-  "two runs side by side": asked(".runs > button", (page) => page.locator(".lab-rows").first().waitFor()),
+  "two runs compared": async (page) => {
+    await page.evaluate(() => (location.hash = "learn/the-lock-that-expired/advice"));
+    await page.locator(".story-end .link").click();
+    await page.locator(".diagram-earlier").waitFor();
+  },
   "a challenge": async (page) => {
     await goTo(page, "learn");
     await page.locator(".map-challenge").first().click();

@@ -180,15 +180,18 @@ export async function settle(page) {
   }
   await showTools(page);
   // All in one turn: hundreds of tests begin here, and a real click takes a tenth of a second.
-  const panes = page.viewportSize().width >= 700 ? ", .views :is([name=code], [name=timeline])[aria-pressed=false]" : "";
+  const panes = page.viewportSize().width >= 700 ? ", .views :is([name=code], [name=both])[aria-pressed=false]" : "";
   await page.locator(`.tabs button[aria-expanded=false]${panes}`).evaluateAll((buttons) => buttons.forEach((button) => button.click()));
   await page.evaluate(() => (scrollTo(0, 0), document.activeElement.blur()));
 }
 
-/** Asks for the whole `code`, or for the `timeline`. */
+/** Asks for the whole `code`, or for the `timeline`: under the stage, where both have room. */
 export async function showPane(page, name) {
+  if (name === "timeline" && (await page.locator(".has-lanes").count())) return;
   const button = page.locator(`.views [name=${name}][aria-pressed=false]`);
   if (await button.isVisible()) await button.click();
+  const both = page.locator(".views [name=both]");
+  if (name === "timeline" && page.viewportSize().height >= 800 && (await both.isVisible())) await both.click();
 }
 
 /** Shows the tools, which are behind a button. */

@@ -1,4 +1,4 @@
-// The laboratory from the page: the search, the proof, the cause, two runs side by side, the history,
+// The laboratory from the page: the search, the proof, the cause, the history,
 // the challenge; and what is said when it cannot be had.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -282,29 +282,6 @@ for (const { width, height, touch } of sizes) {
   }
 }
 
-test("this run and its cure, side by side", async () => {
-  const { page, close } = await site.open(still);
-  await charged(page);
-  await button(page, "Side by side").click();
-  // The cure of the mistake is there at once: one run above the other, on the same axis.
-  const [own, cured] = [/· Order 42 charged twice$/, /Fencing tokens: on · Order 42 charged once$/].map((name) =>
-    lab(page).getByRole("img", { name }),
-  );
-  await cured.waitFor();
-  const [above, below] = [await own.boundingBox(), await cured.boundingBox()];
-  assert(above.y + above.height <= below.y && above.x === below.x && above.width === below.width);
-  await lab(page).getByRole("heading", { name: "From here on they differ" }).waitFor();
-  await expect.poll(() => lab(page).locator(".lab-rows .differs").count()).toBeGreaterThan(0);
-  await assertAccessible(page, "side by side");
-  // A step of the other run opens it.
-  await lab(page).getByRole("table").last().locator(".differs td:last-child button").first().click();
-  await expect(page.locator(".run-list > li")).toHaveCount(2);
-  // Another design is drawn as soon as it is chosen.
-  await lab(page).getByLabel("Compare with").selectOption("run lock/etcd");
-  await lab(page).getByRole("img", { name: /etcd lease · / }).waitFor();
-  await close();
-});
-
 test("the history as bars, with what has no place", async () => {
   const { page, close } = await site.open(still);
   await charged(page);
@@ -341,6 +318,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   await strip.getByText("Faults: 1 ·").waitFor();
   await page.keyboard.press("End");
   await headlineIs(page, "Order 42 charged once");
+  await press(page.locator(".diagram-head", { hasText: "worker-a" }));
   await press(tools.getByRole("button", { name: "Resume", exact: true }));
   await page.keyboard.press("End");
   await strip.getByText("Won with 1 fault: nobody can do it with fewer.").waitFor();

@@ -32,7 +32,7 @@ const seen = (target) =>
 
 /** The labels of both charges, in sight. */
 const charges = (page) =>
-  page.locator("text.diagram-said", { hasText: /^charges$/ }).evaluateAll((labels) => {
+  page.locator("text.diagram-said", { hasText: /−100.00$/ }).evaluateAll((labels) => {
     const room = document.querySelector(".diagram-place").getBoundingClientRect();
     return labels.filter((it) => {
       const { x, y, width, height } = it.getBoundingClientRect();
@@ -144,7 +144,7 @@ test("a name in a text has the colour of its lane, and points it out", async () 
 test("a message is dragged by its label, too", async () => {
   const { page, close } = await site.open(still);
   await walk(page, 1);
-  const { x, y, width, height } = await page.locator(".diagram-flight .diagram-wire").boundingBox();
+  const { x, y, width, height } = await page.locator(".diagram-under-way .diagram-wire").boundingBox();
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 2 + 60, y + height / 2, { steps: 4 });
@@ -186,9 +186,9 @@ test("Esc closes what is open, in the order in which it lies there", async () =>
   await page.locator(".board").getByRole("button", { name: "Why?" }).click();
   await page.locator(".lab .lab-list li").first().waitFor();
   await page.locator(".diagram-head").first().click();
-  await page.locator(".diagram-dock-open").waitFor();
+  await page.locator(".diagram-dock").waitFor();
   await page.keyboard.press("Escape");
-  await page.locator(".diagram-dock-open").waitFor({ state: "detached" });
+  await page.locator(".diagram-dock").waitFor({ state: "detached" });
   await page.locator(".lab").waitFor();
   await page.keyboard.press("Escape");
   await page.locator(".lab").waitFor({ state: "detached" });
@@ -202,7 +202,7 @@ test("on a phone the lanes fit beside the story, and a lane’s menu comes from 
   await expect(lanes).toHaveCount(5);
   for (const lane of await lanes.all()) assert((await seen(lane)).inside, await lane.textContent());
   await lanes.nth(1).tap();
-  const menu = page.locator(".diagram-dock-open");
+  const menu = page.locator(".diagram-dock");
   await menu.waitFor();
   const { bottom, top } = await menu.evaluate((it) => it.getBoundingClientRect().toJSON());
   assert(bottom === 844 && top > 300, `from ${top} to ${bottom}`);

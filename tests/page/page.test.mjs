@@ -130,15 +130,20 @@ test("a lane's own menu: its faults are done, its dock closes, the focus comes b
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
   await dock(page).waitFor();
-  await focusIs(dock(page).getByRole("button", { name: "Pause", exact: true }));
+  await focusIs(dock(page).getByRole("button", { name: "Crash", exact: true }));
   await dock(page).getByRole("button", { name: "Crash", exact: true }).press("Enter");
   await stepIs(page, 5);
   await page.locator(".caption").getByText("gateway crashes").waitFor();
+  await focusIs(lane);
+  await page.keyboard.press("Enter");
   await dock(page).getByRole("button", { name: "Restart", exact: true }).click();
   await stepIs(page, 6);
+  await lane.click();
   await dock(page).getByRole("button", { name: "Cut → worker-b" }).click();
   await stepIs(page, 7);
-  await dock(page).getByRole("button", { name: "Heal → worker-b" }).waitFor();
+  await tabTo(page, lane);
+  await page.keyboard.press("Enter");
+  await dock(page).getByRole("button", { name: "Mend → worker-b" }).waitFor();
   await dock(page).getByRole("button", { name: "Pause", exact: true }).focus();
   await page.keyboard.press("Escape");
   await dock(page).waitFor({ state: "detached" });
@@ -168,10 +173,10 @@ for (const [by, open] of [
     await use("Duplicate");
     await stepIs(page, 2);
     await expect(page.locator(".diagram-flight")).toHaveCount(2);
-    await use("10 s later");
+    await use("Delay 40 s");
     await stepIs(page, 3);
-    await drawing(page).getByRole("button", { name: /arrives in 10/ }).waitFor();
-    await use("Drop");
+    await drawing(page).getByRole("button", { name: /arrives in 40/ }).waitFor();
+    await use("Lose");
     await stepIs(page, 4);
     await expect(page.locator(".diagram-flight")).toHaveCount(1);
     await page.keyboard.press("Escape");
@@ -210,7 +215,7 @@ test("while the playhead is dragged the diagram follows at once, the words when 
   await walk(page, 12);
   const isDrawn = async (step, listed, waits) => {
     await stepIs(page, step);
-    await expect(page.locator(".diagram-tick[aria-current] title")).toHaveText(new RegExp(`^\\D*${step}\\b`));
+    await expect(page.locator(".diagram-now title")).toHaveText(new RegExp(`^\\D*${step}\\b`));
     await expect(page.locator(".steps .here .at")).toHaveText(String(listed));
     await expect(page.locator("main.dragged"), "what is behind says so").toHaveCount(waits ? 1 : 0);
   };

@@ -104,7 +104,7 @@ test("a message that has arrived is lost after all, on the stage and on the time
   await inMenu(page, "Lose").click();
   await faults(page).getByText("lose “OK”").waitFor();
   await page.locator(".diagram-drawing").getByText("lock?", { exact: true }).click({ force: true });
-  await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "10 s later" }).click();
+  await page.getByRole("group", { name: "What you can do" }).getByRole("button", { name: "Delay 40 s" }).click();
   await stepIs(page, 3, 3);
   await expect(faults(page)).toHaveText(["delay “lock?” worker-a → redis"], { useInnerText: true });
   await page.getByText("It lacks what came later: lose “OK” redis → worker-a.").waitFor();

@@ -89,7 +89,7 @@ test("on a phone, Code and Timeline take turns in the stage’s place", async ()
   for (const [name, pane] of [["Code", ".blamed .code-text > code"], ["Timeline", ".diagram-head"], ["Code", ".blamed .code-text > code"]]) {
     await button(page, name).tap();
     await assertInSight(page.locator(pane).first());
-    await expect(page.locator(".views [aria-pressed=true]:visible")).toHaveText([name]);
+    await expect(page.locator(".views [aria-pressed=true]:not([name=stage])")).toHaveText([name]);
   }
   await close();
 });

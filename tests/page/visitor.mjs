@@ -61,7 +61,6 @@ export async function cause(page, node, tool) {
   await showLanes(page);
   await page.locator(".diagram-head", { hasText: node }).click();
   await dock.getByRole("button", { name: tool, exact: true }).click();
-  await page.keyboard.press("Escape");
   await dock.waitFor({ state: "detached" });
 }
 

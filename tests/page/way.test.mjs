@@ -51,6 +51,7 @@ test("after a fault, or any press of the mouse, Space plays", async () => {
   await stepIs(page, 5);
   await plays();
   await lane(page, "worker-a").getByText("crashed").waitFor();
+  await lane(page, "worker-a").click();
   await dock(page).getByRole("button", { name: "Restart", exact: true }).press("Enter");
   await lane(page, "worker-a").getByText("crashed").waitFor({ state: "detached" });
   await plays();
@@ -83,14 +84,14 @@ for (const [what, screen] of [["the axis", still], ["a phone’s axis", phone], 
   test(`dragging along ${what} seeks`, async () => {
     const { page, close } = await site.open({ ...screen, first: true });
     await (screen.path ? page.keyboard.press("End") : showLanes(page));
-    const { of } = await place(page);
+    const { step } = await place(page);
     const { x, y, width, height } = await page.locator(".diagram-slider").boundingBox();
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
     await page.mouse.move(x + 2, y - 20, { steps: 4 });
     await stepIs(page, 0);
     await page.mouse.move(x + width - 2, y, { steps: 4 });
-    await stepIs(page, of);
+    await stepIs(page, step);
     await page.mouse.up();
     await close();
   });

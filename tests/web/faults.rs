@@ -21,12 +21,14 @@ async fn a_delayed_message_arrives_that_much_later() {
     let page = Page::at_the_start().await;
     page.press(button("One step")).await;
     page.press(button("Timeline")).await;
+    page.press(button("Both")).await;
     page.select(on_timeline("Message gateway → worker-a*")).await;
-    page.press(in_menu("10 s later")).await;
+    page.press(in_menu("15 s")).await;
+    page.press(in_menu("Delay 15 s")).await;
     page.has(part(".clock .time").named("0*"));
     // worker-a gets the order, takes the lock and pauses, all within milliseconds.
     page.step_until(on_stage("worker-a*paused*")).await;
-    page.has(part(".clock .time").named("10.*"));
+    page.has(part(".clock .time").named("15.*"));
 }
 
 #[wasm_bindgen_test]
@@ -49,9 +51,10 @@ async fn a_message_is_doubled_and_then_one_copy_is_dropped_and_the_other_deliver
     page.select(on_timeline("Message *arrives in*")).await;
     page.press(in_menu("Duplicate")).await;
     assert_eq!(under_way(), 2);
+    page.select(on_timeline("Message *arrives in*")).await;
     // The second press comes before anything is drawn, and must not meet the other copy.
-    drop(page.press(in_menu("Drop")));
-    page.press(in_menu("Drop")).await;
+    drop(page.press(in_menu("Lose")));
+    page.press(in_menu("Lose")).await;
     assert_eq!((page.step(), under_way()), (3, 1));
     page.select(on_timeline("Message *arrives in*")).await;
     page.press(in_menu("Deliver now")).await;
@@ -59,13 +62,13 @@ async fn a_message_is_doubled_and_then_one_copy_is_dropped_and_the_other_deliver
 }
 
 #[wasm_bindgen_test]
-async fn a_fault_that_cannot_happen_is_off_and_says_why() {
+async fn a_fault_that_cannot_happen_is_missing_and_says_why() {
     let page = Page::at_the_start().await;
     page.keys(&["ArrowRight"; 3]).await;
     page.press(button("Timeline")).await;
     page.select(on_timeline("Message redis → worker-a*")).await;
-    page.press(in_menu("Duplicate: * TCP connection, which delivers nothing twice*")).await;
-    assert_eq!(page.step(), 3);
+    page.lacks(in_menu("Duplicate"));
+    page.says("TCP connection, which delivers nothing twice");
 }
 
 #[wasm_bindgen_test]

@@ -16,5 +16,6 @@ mod locks;
 mod sessions;
 mod stepping;
 mod teaching;
+mod timeline;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -12,6 +12,9 @@ use faultline_lessons::listings;
 use faultline_lessons::{lessons, scripts};
 use faultline_protocols::{ledger, protocols};
 
+mod faults;
+#[doc(hidden)]
+pub mod key_moments;
 pub mod scene;
 #[doc(hidden)]
 pub mod stage;

@@ -1,6 +1,8 @@
 //! The diagram of lessons, as the page asks for it.
 
+use super::layout::TimelineLayout;
 use super::*;
+use crate::engine::Script;
 use crate::kernel::NodeId;
 use crate::lessons::{self, LessonState};
 use crate::page::view::written;
@@ -12,9 +14,35 @@ fn part(lesson: &str, number: usize) -> Run {
     Run::of_lesson(lecture)
 }
 
+fn laid_out(layout: &mut TimelineLayout, run: &Run) -> Rc<Scene> {
+    let (run, size) = (run.clone(), (1095, 270));
+    let props = yew::props!(TimelineProps {
+        run,
+        lang: Lang::En,
+        size,
+        fit: true,
+        is_live: true,
+        act: Callback::noop()
+    });
+    layout.follow(&props, size).scene
+}
+
+#[test]
+fn a_growing_run_keeps_its_places_and_stepping_back_lays_out_nothing() {
+    let script = Script::parse("run commit/two-phase\nat 0s submit transfer 7").unwrap();
+    let (mut run, mut layout) = (Run::new(script.timeline()), TimelineLayout::default());
+    let first = laid_out(&mut layout, &run);
+    run.change(crate::page::run::to_end);
+    let last = laid_out(&mut layout, &run);
+    assert!(first.arrows.is_empty() && last.arrows.len() == 10);
+    for step in (0..last.position).rev() {
+        run.change(|run| run.seek(step));
+        assert!(Rc::ptr_eq(&laid_out(&mut layout, &run), &last) && first.x(step) == last.x(step));
+    }
+}
+
 #[test]
 fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
-    let viewport = Viewport { width: 1070.0, height: 236.0, lang: Lang::En, fit: true };
     for (lesson, number, wire, times) in [
         ("the-lock-that-expired", 2, "SET", 1),
         ("the-lock-that-expired", 3, "POST", 1),
@@ -23,7 +51,7 @@ fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
         ("two-payments-one-balance", 2, "VALUE ", 2),
     ] {
         let run = part(lesson, number);
-        let scene = Scene::focused(&run.look(), &viewport, &focus(&run, None));
+        let scene = laid_out(&mut TimelineLayout::default(), &run);
         // The latest such messages to arrive.
         let named = scene.arrows.iter().rev().filter(|it| it.text.contains(wire)).take(times);
         assert_eq!(named.filter(|it| it.label.is_some()).count(), times, "{lesson}, part {number}");

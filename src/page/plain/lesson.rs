@@ -7,13 +7,14 @@ use yew::prelude::*;
 use super::files::{Address, Content};
 use crate::engine::script::TryKind;
 use crate::lessons::{Lesson, LessonState, chapters, find};
+use crate::page::diagram::{Diagram, DiagramProps};
 use crate::page::run::Run;
 use crate::page::stage::{Stage, StageProps};
 use crate::page::teach::view::printed_code::{printed_blame, printed_cure, printed_fixes};
 use crate::page::view::prose::prose;
 use crate::page::view::written;
 use crate::words::text::labelled;
-use crate::words::{Lang, Text, narrate};
+use crate::words::{Lang, Text, narrate, stage};
 
 const OPEN: Text = Text::new("Open the live lesson", "打开互动课程");
 const HAPPENS: Text = Text::new("What happens", "发生了什么");
@@ -59,7 +60,7 @@ pub(super) fn content(address: Address, lesson: &Arc<Lesson>) -> Option<Content>
         let scenes: Option<Html> =
             told.rchunks(PARTS_OF_SCENE).rev().map(|parts| scene(lang, &mut run, parts)).collect();
         sections.push(html! {
-            <>if let Some(heading) = heading { <h2>{ heading.say(lang) }</h2> }{ before }{ scenes? }{ after }</>
+            <>if let Some(heading) = heading { <h2>{ heading.say(lang) }</h2> }{ before }{ scenes? }{ timeline(lang, &run) }{ after }</>
         });
     }
     turn_to(&mut run, count)?;
@@ -131,6 +132,19 @@ fn words(lang: Lang, lecture: &LessonState) -> Html {
             if let Some(task) = fault { <p class="move">{ prose(&labelled(lang, MOVE.say(lang), task)) }</p> }
         </>
     }
+}
+
+/// Draws the timeline of the run that has just been told.
+fn timeline(lang: Lang, run: &Run) -> Html {
+    let (timeline, act) = (Run::new(run.look().clone()), Callback::noop());
+    let drawn = written::<Diagram>(yew::props!(DiagramProps {
+        timeline,
+        lang,
+        size: (WIDE.0, 0),
+        fit: true,
+        act
+    }));
+    html! { <figure class="timeline" tabindex="0" aria-label={stage::TIMELINE.say(lang)}><div inert=true>{ Html::from_html_unchecked(drawn.into()) }</div></figure> }
 }
 
 /// Draws the stage at once, as the run goes on to the next part.

@@ -217,7 +217,7 @@ impl Touch {
                 || crossed.len() > 2 && walled.all(|it| crossed.contains(&it))
         };
         let links = wall.filter(is_meant).map_or_else(|| crossed.clone(), |it| it.cuts().collect());
-        menu::cut(&motion, links.into_iter())
+        menu::faults(&motion).cut(links.into_iter())
     }
 
     pub(super) fn click(&self, event: &MouseEvent) {

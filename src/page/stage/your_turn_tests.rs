@@ -67,13 +67,11 @@ fn as_told(page: &State, size: (i32, i32)) -> Option<Act> {
         return Some(choice.act);
     }
     let choices = match target {
-        Target::Node(node) => {
-            menu::for_node(&motion, node, motion.now.moment.nodes[node.index()].health, length)
-        }
+        Target::Node(node) => menu::faults(&motion).for_node(node, length),
         Target::Message(number) => {
-            menu::for_envelope(&motion, motion.now.envelope(number)?, length).into()
+            menu::faults(&motion).for_message(motion.now.envelope(number)?.at, length).into()
         }
-        Target::Wire(nth) => menu::for_wire(&motion, &layout.wires[nth], length),
+        Target::Wire(nth) => menu::faults(&motion).for_wire(layout.wires[nth].directions(), length),
         Target::Turn(node) => {
             turns(survey, layout, &motion.now.moment).iter().find(|(ready, _)| *ready == node)?;
             return Some(Act::Play(PlayAct::Turn(node)));
@@ -136,14 +134,13 @@ fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
                 continue;
             }
             Instruction::Do(Action::Pause(node) | Action::Crash { node, .. }) => {
-                menu::for_node(&motion, node, moment.nodes[node.index()].health, length)
+                menu::faults(&motion).for_node(node, length)
             }
-            Instruction::Do(Action::Cut(from, to)) => {
-                menu::for_wire(&motion, motion.layout.wire(from, to).unwrap(), length)
-            }
+            Instruction::Do(Action::Cut(from, to)) => menu::faults(&motion)
+                .for_wire(motion.layout.wire(from, to).unwrap().directions(), length),
             Instruction::Do(_) => (motion.now.envelopes.iter())
                 .filter(|envelope| envelope.is_under_way())
-                .flat_map(|envelope| menu::for_envelope(&motion, envelope, length))
+                .flat_map(|envelope| menu::faults(&motion).for_message(envelope.at, length))
                 .collect(),
         };
         let hinted = Act::Give(gesture.instructions, gesture.lasts);

@@ -1,4 +1,4 @@
-//! Decides where Next and Previous lead, in a lesson and in a presentation.
+//! Decides where Next and Previous lead, in a lesson and in a presentation. Elsewhere they go by key moments.
 
 use super::{DisplayMode, Notice, State};
 use crate::page::teach::turning::SlidePosition;
@@ -19,6 +19,9 @@ impl State {
     /// the votes, the lesson's parts.
     pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, is_told: bool) {
         if !self.has_lesson_at_hand() {
+            if !self.screen.is_home {
+                self.go_to_key_moment(onward);
+            }
             return;
         }
         self.end_own_try();

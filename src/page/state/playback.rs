@@ -189,6 +189,13 @@ impl State {
         self.travel(run::step_back);
     }
 
+    /// Goes to the next key moment or the previous one, and after the last to the run's end or start.
+    pub(in crate::page) fn go_to_key_moment(&mut self, onward: bool) {
+        (self.playback.is_paused, self.stepped, self.selected) = (true, false, None);
+        let seen = self.run().seen();
+        self.travel(|run| run::to_key_moment(run, onward, seen));
+    }
+
     pub(super) fn go_to_end(&mut self) {
         self.playing = false;
         let mut has_arrived = self.change(run::to_break_or_end);

@@ -76,7 +76,7 @@ fn focus_next() {
 }
 
 /// Focuses an element of HTML or SVG, which share no type with that method.
-fn focus_without_scrolling(element: &Element) -> Result<JsValue, JsValue> {
+pub(crate) fn focus_without_scrolling(element: &Element) -> Result<JsValue, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"preventScroll".into(), &JsValue::TRUE)?;
     Function::from(Reflect::get(element, &"focus".into())?).call1(element, &options)

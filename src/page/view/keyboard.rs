@@ -35,6 +35,13 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
                 let focus = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                 let focus =
                     focus.map_or_else(|| Some(Focus::default()), |element| focus_in(&element));
+                // After a drag of the playhead, these keys still go by parts and key moments.
+                let pages = event.key().starts_with("Page")
+                    && matches!(
+                        gloo::utils::document().query_selector(".scrubber :focus"),
+                        Ok(Some(_))
+                    );
+                let focus = if pages { Some(Focus::default()) } else { focus };
                 let key = focus.and_then(|focus| keys::meaning(&event.key(), focus));
                 if let Some(key) = key.filter(applies) {
                     event.prevent_default();
@@ -48,6 +55,16 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
             });
         move || drop((listener, space))
     });
+}
+
+/// Tells whether a sign or a digit is meant for the page, and not for a field, a dialog or the browser.
+pub(crate) fn is_shortcut(event: &KeyboardEvent) -> bool {
+    let focus = event
+        .target_dyn_into::<Element>()
+        .map_or(Some(Focus::default()), |element| focus_in(&element));
+    // Some keyboards type brackets with AltGr, which comes as Ctrl and Alt.
+    let is_modified = event.meta_key() || event.ctrl_key() && !event.alt_key();
+    !is_modified && focus.is_some_and(|focus| !focus.writing && !focus.clicking)
 }
 
 /// Tells whether a key's act fits the screen. A place's home leaves the player's keys to the browser.

@@ -8,11 +8,11 @@ use super::context::{use_lang, use_send};
 use super::icons::{self, Icon, icon};
 use crate::engine::script::{Show, View};
 use crate::lessons::ReviewTask;
+use crate::page::comparison::{COMPARE, CompareWith};
 use crate::page::message::Message;
 use crate::page::place::Place;
 use crate::page::state::{Act, DisplayMode, State};
 use crate::protocols::program::Language;
-use crate::scene::Frame;
 use crate::words::{Text, Ui, stage as words};
 
 const CODE: Text = Text::new("Code", "代码");
@@ -72,6 +72,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let calls = is_told && lecture.as_ref().is_some_and(|lecture| lecture.calls_timeline());
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
+        _ if state.comparison.is_some() => Some(View::Timeline),
         true if is_called => Some(View::Timeline),
         // "Why?" and its like point at the timeline.
         true if !is_told => chosen,
@@ -86,10 +87,13 @@ pub(super) fn use_panes(state: &State) -> Panes {
     };
     // Putting it away in a lesson must not take it from the Playground.
     let without = (!is_told || of_script.is_some()).then_some(View::Stage);
-    let hide_timeline = send.reform(move |_| {
-        dismissed.set(part);
-        Message::View(without)
-    });
+    let hide_timeline = use_callback(
+        (part, without, dismissed.setter(), send),
+        |_, (part, without, dismissed, send)| {
+            dismissed.set(*part);
+            send.emit(Message::View(*without));
+        },
+    );
     let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
     let has_band = (is_told || is_watched) && code != Code::Whole && !state.is_at_fix();
     Panes { view, is_called, code, has_band, hide_timeline }
@@ -110,10 +114,11 @@ impl State {
 }
 
 impl Panes {
-    pub(super) fn buttons(&self, state: &State, timeline_height: i32) -> Html {
+    pub(super) fn buttons(&self, state: &State, has_timeline: bool) -> Html {
         let has_tools = state.guise == DisplayMode::Whole && state.run().review_task().is_none();
         html! {
-            <Buttons has_code={state.shows_whole_code()} view={self.view} has_timeline={f64::from(timeline_height) >= Frame::STRIP}
+            <Buttons has_code={state.shows_whole_code()} view={self.view} {has_timeline} is_lesson={state.run().lecture().is_some()}
+                compares={(state.has_left_a_run() || state.comparison.is_some()).then_some(state.comparison.is_some())}
                 shows_tools={has_tools.then(|| !state.hides_tools())} hide_timeline={self.hide_timeline.clone()} />
         }
     }
@@ -124,6 +129,9 @@ struct ButtonsProps {
     has_code: bool,
     view: Option<View>,
     has_timeline: bool,
+    is_lesson: bool,
+    /// `None` where no run has been left.
+    compares: Option<bool>,
     /// `None` where there are none.
     shows_tools: Option<bool>,
     hide_timeline: Callback<MouseEvent>,
@@ -140,25 +148,62 @@ fn Buttons(props: &ButtonsProps) -> Html {
             <button type="button" {name} aria-pressed={is_on.to_string()} {onclick}>{ sign }<span>{ label.say(lang) }</span></button>
         }
     };
-    let (tools, has_stage) = (Ui::of(lang).tools, props.view != Some(View::Timeline));
-    let timeline =
-        if props.has_timeline { props.hide_timeline.clone() } else { choose(View::Both) };
-    let code = sends(Message::ToggleCode);
-    let (code, timeline) = (
-        displacing(&code, (props.has_timeline && !props.has_code).then_some(&timeline)),
-        displacing(&timeline, (props.has_code && !props.has_timeline).then_some(&code)),
-    );
+    let (tools, code) = (Ui::of(lang).tools, sends(Message::ToggleCode));
+    let shown = match props.view {
+        _ if props.compares == Some(true) => None,
+        Some(view) => Some(view),
+        None => Some(if props.has_timeline { View::Both } else { View::Stage }),
+    };
+    let picture = |view: View, sign, label| {
+        let onclick = match view {
+            View::Stage => props.hide_timeline.clone(),
+            _ => displacing(&choose(view), props.has_code.then_some(&code)),
+        };
+        toggle(view.name(), sign, label, shown == Some(view), onclick)
+    };
+    let compare = props.compares.map(|is_on| {
+        let rival = if is_on { CompareWith::Nothing } else { CompareWith::JustLeft };
+        toggle(
+            "compare",
+            sign("M2 2.5h12v4H2zM2 9.5h12v4H2z"),
+            COMPARE,
+            is_on,
+            sends(Message::Compare(rival)),
+        )
+    });
+    let displaced = (props.has_timeline && !props.has_code).then_some(&props.hide_timeline);
+    // A lesson has one button until its timeline is open.
+    let is_closed = props.is_lesson && props.view == Some(View::Stage);
     html! {
         <div class="views" role="group" aria-label={words::VIEW.say(lang)}>
-            { toggle("stage", Html::default(), words::STAGE, has_stage, choose(if has_stage { View::Timeline } else { View::Both })) }
-            { toggle("code", icons::code(), CODE, props.has_code, code) }
-            { toggle("timeline", icons::timeline(), words::TIMELINE, props.has_timeline, timeline) }
+            { compare.unwrap_or_default() }
+            <div class={classes!("pictures", is_closed.then_some("closed"))}>
+                { picture(View::Stage, sign("M1.5 5h4v6h-4zM10.5 5h4v6h-4zM5.5 8h5"), words::STAGE) }
+                { picture(View::Both, sign("M2 2.5h12v11H2zM2 9h12"), words::BOTH) }
+                { picture(View::Timeline, icons::timeline(), words::TIMELINE) }
+            </div>
+            { toggle("code", icons::code(), CODE, props.has_code, displacing(&code, displaced)) }
             if let Some(is_shown) = props.shows_tools {
                 <button type="button" class="toolbox" name="tools" aria-expanded={is_shown.to_string()}
                     onclick={sends(Message::ToggleTools)}>{ icon(Icon::Settings) }<span>{ tools }</span></button>
             }
         </div>
     }
+}
+
+fn sign(d: &'static str) -> Html {
+    html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct CompareButtonProps {
+    pub(crate) with: CompareWith,
+}
+
+#[component]
+pub(crate) fn CompareButton(&CompareButtonProps { with }: &CompareButtonProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    html! { <button type="button" class="link" onclick={send.reform(move |_| Message::Compare(with))}>{ COMPARE.say(lang) }</button> }
 }
 
 /// Wraps a pane's button, so that on a phone it also closes the `other` pane: both need the stage's place.

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::board::{BoardProps, board};
 use super::context::use_act;
+use super::divider::Divider;
 use super::lab::lab_sheet;
 use super::laws::laws;
 use super::named::point_out;
@@ -13,10 +14,11 @@ use super::node::{InspectorProps, inspector};
 use super::panes::{Code, use_panes};
 use super::rule::use_sources;
 use super::runs::{RunsProps, runs};
-use super::stage::{stage_place, timeline_place, use_sight_of_lane};
+use super::stage::{dock, lanes_place, stage_place, use_sight_of_lane};
 use super::steps::{steps, under_stage, use_steps};
 use super::tools::Tools;
 use super::transport::transport;
+use crate::engine::script::View;
 use crate::lessons::ReviewTask;
 use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
@@ -33,6 +35,7 @@ use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::{slide, text_slide};
 use crate::protocols::program::Language;
+use crate::scene::Frame;
 use crate::words::Ui;
 
 #[derive(Properties)]
@@ -64,7 +67,10 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
 
     let (run, lang) = (state.run().clone(), state.lang);
     let facts = BoardProps { run: run.clone(), lang, act: act.clone() };
-    let has_sentence = run.lecture().is_some() && !state.lab.is_open() && !state.is_at_fix();
+    let has_sentence = run.lecture().is_some()
+        && !state.lab.is_open()
+        && !state.is_at_fix()
+        && state.comparison.is_none();
     let is_cluster = state.shows_cluster();
     // These are too slow to follow a dragged playhead.
     let mut beside = beside.borrow_mut();
@@ -103,12 +109,15 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
         Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
+    let has_lanes = f64::from(size.1) >= Frame::STRIP;
     let class = classes!(
         "page",
         state.guise.name(),
         format!("view-{}", panes.view.map_or("auto", |it| it.name())),
         if panes.has_band { "banded" } else { "sided" },
         run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
+        state.comparison.is_some().then_some("comparing"),
+        has_lanes.then_some("has-lanes"),
         panes.is_called.then_some("called"),
         (state.shows_code == Some(true)).then_some("wants-code"),
         state.shows_more().then_some("more"),
@@ -131,7 +140,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 { code }
                 <div class="controls">
                     { transport(state, &act) }
-                    { panes.buttons(state, size.1) }
+                    { panes.buttons(state, has_lanes) }
                     { remote(state, &act) }
                 </div>
                 <section class="stage" aria-label={Ui::of(lang).stage}>
@@ -139,10 +148,12 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { run_label(state) }
                     { before_and_after(state) }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
-                    { stage_place(state, &act, &above, stage_size) }
+                    { stage_place(state, &act, &above, if panes.view == Some(View::Timeline) { (0, 0) } else { stage_size }) }
                     { caption.clone() }
-                    { timeline_place(state, &act, &place, size) }
+                    <Divider />
+                    { lanes_place(state, &act, &place, size) }
                 </section>
+                { dock(state, &act) }
                 { board(&facts) }
                 if !state.hides_tools() { <Tools open={state.tabs.clone()} /> }
             </div>

@@ -4,11 +4,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::on_click;
+use super::panes::CompareButton;
 use crate::engine::{BranchId, Timeline};
-use crate::lab::Command;
+use crate::page::comparison::CompareWith;
 use crate::page::run::{self, Run};
 use crate::page::say;
-use crate::page::state::{Act, LabAct, OpenRun};
+use crate::page::state::{Act, OpenRun};
 use crate::words::{Lang, Ui, text::labelled};
 
 pub struct RunsProps {
@@ -31,6 +32,7 @@ pub fn runs(props: &RunsProps) -> Html {
                         onclick={on_click(&props.act, Act::ShowRun(at))}>
                         <span class="what">{ say::run_title(props.lang, at, &run) }</span>
                     </button>
+                    if !shown { <CompareButton with={CompareWith::Open(at, run.current())} /> }
                     if many {
                         <button type="button" class="quiet small" onclick={on_click(&props.act, Act::CloseRun(OpenRun(open.clone())))}
                             aria-label={labelled(props.lang, ui.close_run, &say::run_title(props.lang, at, &run))}>{ "×" }</button>
@@ -45,9 +47,6 @@ pub fn runs(props: &RunsProps) -> Html {
             <h2 id="runs-title">{ ui.runs }</h2>
             <ul class="run-list">{ for props.runs.iter().enumerate().map(one) }</ul>
             <p class="gloss">{ ui.branches_gloss }</p>
-            <button type="button" onclick={on_click(&props.act, Act::Lab(LabAct::Ask(Command::Compare, None)))}>
-                { ui.side_by_side }
-            </button>
         </section>
     }
 }
@@ -79,6 +78,7 @@ fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
                     </span>
                     <span class="when">{ (ui.steps_long)(branch.log().len()) }</span>
                 </button>
+                if !current { <CompareButton with={CompareWith::Open(props.at, id)} /> }
             </li>
         }
     };

@@ -12,6 +12,7 @@ use super::named::coloured;
 use super::on_click;
 use crate::engine::{By, Timeline, partition};
 use crate::kernel::{InFlight, TimerChange};
+use crate::key_moments::KeyMoment;
 use crate::page::playground::cluster::Quorum;
 use crate::page::say;
 use crate::page::state::{Act, State};
@@ -45,14 +46,17 @@ pub fn caption(props: &BoardProps) -> Html {
     }
 }
 
-/// Draws the line below the stage. A cluster that plays is too fast for captions, so that line tells how it stands.
+/// Draws the line below the stage. A run that plays is too fast for captions, so that line holds its latest key moment,
+/// or tells how a cluster stands.
 pub(super) fn under_stage(state: &State, props: &BoardProps) -> Html {
     let run = props.run.look();
-    let quorum = state.playing.then(|| Quorum::of(&run)).flatten();
-    let Some(told) = quorum.and_then(|quorum| quorum.state()) else {
+    let held = || match Quorum::of(&run).and_then(|quorum| quorum.state()) {
+        Some(state) => Some(narrate::phrase(props.lang, &state)),
+        None => Some(KeyMoment::latest(&run)?.sentence(&run, props.lang)),
+    };
+    let Some(text) = state.playing.then(held).flatten() else {
         return step_told(props, !state.playing);
     };
-    let text = narrate::phrase(props.lang, &told);
     html! {
         <div class="step-told">
             <p class="caption" aria-live="polite"><span key={text.clone()}>{ coloured(run.world(), &text) }</span></p>

@@ -52,11 +52,9 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                 if state.is_endless() { <Live is_live={state.playing && here == last} /> }
                 <p class="clock">
                     <span class="time">{ scene::clock(lang, run.now()) }</span>
-                    <span class="count">{ (ui.step_of)(here, last) }</span>
+                    <span class="count" data-short={format!("{here}/{last}")}>{ (ui.step_of)(here, last) }</span>
                 </p>
                 <div class="group minor">
-                    <button type="button" class="fit" aria-pressed={state.fit.to_string()} title={ui.fit_gloss}
-                        onclick={on_click(act, Act::Fit)}>{ ui.fit }</button>
                     { speed_choice(state.speed, lang, act) }
                 </div>
         </section>

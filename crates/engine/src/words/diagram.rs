@@ -224,8 +224,8 @@ const fn words(lang: Lang) -> DiagramWords {
         )
         .say(lang),
         legend: Text::new(
-            "Time runs to the right. A lane is a node, an arrow a message. Dotted: paused. Dark: crashed. Dashed bar: not settled yet. Amber: a fault. Red: wrong. //: a long wait. Grey column: folded steps.",
-            "时间从左向右。每行是一个节点，箭头是消息。点纹：暂停。深色：崩溃。虚线框：尚未确定。琥珀色：故障。红色：出错。//：长时间等待。灰色竖条：折叠的步骤。",
+            "Time runs to the right. A lane is a node, an arrow a message, and a number a key moment. Solid block: a fault. Dashed line: an expiry. Dashed bar: not settled yet. Red: wrong. ×3: a repeat. Grey column: folded steps. Press an arrow or a lane to go there and interfere.",
+            "时间从左向右。每行是一个节点，箭头是消息，数字是关键时刻。实心色块：故障。竖虚线：过期。虚线框：尚未确定。红色：出错。×3：重复。灰色竖条：折叠的步骤。点击箭头或节点所在的行，即可跳到该处并注入故障。",
         )
         .say(lang),
         node: Text::new("{}: faults and clock", "{}：故障与时钟").say(lang),

@@ -4,8 +4,10 @@ use super::Text;
 
 pub const TITLE: Text =
     Text::new("Stage: the machines and their messages", "拓扑图：各台机器及其消息");
-pub const HINT: Text =
-    Text::new("Tap a machine, an envelope or a wire.", "点击机器、信封或连线即可干预。");
+pub const HINT: Text = Text::new(
+    "Tap a machine, envelope, wire or timeline arrow.",
+    "点击机器、信封、连线或时间线上的箭头即可干预。",
+);
 pub const LEGEND: Text = Text::new(
     "On the stage, a card shows a machine’s memory, and below or beside it its disk. A ring is time that runs out. Amber is \
      a fault or a danger, red is a broken law. Pull an envelope along its wire to delay it, or off the wire to lose it. Swipe across \

@@ -34,11 +34,18 @@ pub struct Flight {
     pub label: Option<Label>,
     /// For screen readers.
     pub name: String,
-    /// The line as drawn. It ends early if the message waits at a paused node.
+    /// The line as drawn. It ends early if the message waits at a cut or at a paused node.
     #[doc(hidden)]
     pub route: Route,
     #[doc(hidden)]
     pub colour: &'static str,
+    /// Whether it has a line. One that a repeat has sent has none while it is held up.
+    #[doc(hidden)]
+    pub is_drawn: bool,
+    #[doc(hidden)]
+    pub sent: usize,
+    #[doc(hidden)]
+    pub is_at_cut: bool,
     pub(super) short: String,
 }
 
@@ -87,7 +94,8 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
         let at = due.partition_point(|(r, n, _)| (*r, *n) <= (remaining, node));
         due.insert(at, (remaining, node, what));
     };
-    let flights = plan.timeline.world().flights();
+    let flights = plan.world.flights();
+    let under_way = plan.timeline.under_way(plan.position);
     flights.into_iter().for_each(|view| expect(view.remaining, view.at.to, Due::Flight(view)));
     running(plan)
         .chain(begins(plan))
@@ -100,7 +108,11 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
         let x = plan.ahead.x(remaining).max(*last + APART).round();
         *last = x;
         match due {
-            Due::Flight(view) => flights.extend(flight(plan, view, x, flights.len())),
+            Due::Flight(view) => flights.extend(
+                under_way
+                    .number(view.at)
+                    .and_then(|number| flight(plan, view, number, x, flights.len())),
+            ),
             Due::Timer(tick) => timers.push(TimerTick { at: (x, tick.at.1), ..tick }),
         }
     }
@@ -108,9 +120,8 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
 }
 
 fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
-    let world = plan.timeline.world();
-    let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
-    nodes.flat_map(move |node| {
+    let world = &plan.world;
+    plan.nodes().flat_map(move |node| {
         let up = world.health(node) == Some(crate::protocols::simulation::Health::Up);
         world.timers(node).into_iter().map(move |timer| {
             let left = duration(timer.remaining);
@@ -157,8 +168,7 @@ fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     })
 }
 
-fn flight(plan: &Plan<'_>, view: FlightView, x: f64, nth: usize) -> Option<Flight> {
-    let number = plan.under_way.number(view.at)?;
+fn flight(plan: &Plan<'_>, view: FlightView, number: u32, x: f64, nth: usize) -> Option<Flight> {
     let line = plan.index.messages().get(number as usize)?;
     let (from, to) = (plan.frame.line(view.at.from), plan.frame.line(view.at.to));
     let (start, here) = (plan.track.x(line.sent as usize), plan.track.end());
@@ -168,10 +178,20 @@ fn flight(plan: &Plan<'_>, view: FlightView, x: f64, nth: usize) -> Option<Fligh
     let left = fill(words.arrives_in, &[&duration(view.remaining)]);
     let may_wait = nth < DETAILED && view.remaining.is_zero();
     let door = may_wait.then(|| door(plan, line, plan.position)).flatten();
+    let is_at_cut = plan.world.cuts().contains(&(line.from, line.to));
+    let end = if is_at_cut {
+        (x.min(start + APART), from + (to - from) * 0.85)
+    } else {
+        (door.unwrap_or(x), to)
+    };
     Some(Flight {
-        route: route(plan, line, (door.unwrap_or(x), to)),
+        route: route(plan, line, end),
+        is_at_cut,
         colour: plan.colour_of_message(line),
         short: words.phrase(&view.short),
+        is_drawn: plan.has_lanes(line)
+            && (view.deliverable.is_ok() || !plan.track.repeats.has(line.sent as usize)),
+        sent: line.sent as usize,
         number,
         at: view.at,
         remaining: view.remaining,

@@ -4,7 +4,7 @@ use super::Plan;
 use super::labels::Label;
 use super::lettering::Rank;
 use super::route::Route;
-use crate::engine::MessageLine;
+use crate::engine::{Index, MessageLine};
 use crate::kernel::{Action, Fate, NodeId};
 use crate::words::Text;
 use crate::words::diagram::fill;
@@ -37,22 +37,43 @@ pub struct Arrow {
     pub colour: &'static str,
     #[doc(hidden)]
     pub rank: Rank,
+    /// Whether it answers a request of its receiver.
+    #[doc(hidden)]
+    pub is_reply: bool,
+    /// Whether a fault's tag names it: it was lost, delayed or duplicated.
+    #[doc(hidden)]
+    pub is_tagged: bool,
+    /// The step that sent it, or the request that it answers.
+    pub(super) round: usize,
     pub(super) short: String,
 }
 
 /// Where a lost message ends, as a part of its way.
 const LOST_AT: f64 = 0.62;
 
-/// Messages that ended in the visible steps, in that order, without labels yet.
+/// Lays out the messages that end in the drawn steps, or pass out of sight, without labels yet.
 pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
-    let ends =
-        plan.track.steps().skip(1).flat_map(|(_, step)| plan.index.arrivals_between(step, step));
-    ends.filter_map(|(step, number)| arrow(plan, *number, *step as usize)).collect()
+    let (index, last) = (plan.index, plan.track.last_drawn());
+    let drawn = plan.track.steps().skip(1).filter(|(_, step)| plan.track.has(*step));
+    let ends = drawn.flat_map(|(_, step)| index.arrivals_between(step, step));
+    let later = index.arrivals_between(last + 1, plan.position).iter();
+    let passing = later
+        .filter(|(_, number)| plan.track.has(index.messages()[*number as usize].sent as usize));
+    ends.chain(passing).filter_map(|(step, number)| arrow(plan, *number, *step as usize)).collect()
+}
+
+/// Finds the request that a message answers. Between two nodes, requests and replies take turns.
+fn request_of<'i>(index: &'i Index, line: &MessageLine) -> Option<&'i MessageLine> {
+    let before = |line: &MessageLine| {
+        index.arrival(line.sent as usize).filter(|before| before.from == line.to)
+    };
+    let turns = std::iter::successors(before(line), |line| before(line)).take(64).count();
+    if turns % 2 == 1 { before(line) } else { None }
 }
 
 fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
-    let line = plan.index.messages().get(number as usize)?;
-    let record = plan.record(step)?;
+    let line = plan.index.messages().get(number as usize).filter(|line| plan.has_lanes(line))?;
+    let (record, request) = (plan.record(step)?, request_of(plan.index, line));
     let arrival = record.arrived.as_ref()?;
     let (sent, fate) = (line.sent as usize, arrival.fate);
     let (from, to) = (plan.frame.line(line.from), plan.frame.line(line.to));
@@ -82,6 +103,9 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         route: route(plan, line, (door.unwrap_or(end.0), end.1)),
         colour: plan.colour_of_message(line),
         rank: plan.rank(step),
+        is_reply: request.is_some(),
+        is_tagged: false,
+        round: request.map_or(sent, |request| request.sent as usize),
         short: words.phrase(&arrival.short),
         label: None,
         text: arrival.text.clone(),
@@ -94,11 +118,12 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
 pub(super) fn route(plan: &Plan<'_>, line: &MessageLine, end: (f64, f64)) -> Route {
     let start = (plan.track.x(line.sent as usize), plan.frame.line(line.from));
     if line.from == line.to {
-        let y = start.1 - plan.cover(start).max(plan.cover(end));
+        let y = start.1 - plan.cover(start, -1.0).max(plan.cover(end, -1.0));
         return Route::straight((start.0, y), (end.0, y));
     }
-    let (way, most) = ((end.1 - start.1).signum(), (end.1 - start.1).abs() * 0.3);
-    let [leaves, enters] = [start, end].map(|at| way * plan.cover(at).min(most));
+    let (way, most) = ((end.1 - start.1).signum(), (end.1 - start.1).abs() * 0.45);
+    let [leaves, enters] =
+        [(start, way), (end, -way)].map(|(at, side)| way * plan.cover(at, side).min(most));
     Route::straight((start.0, start.1 + leaves), (end.0, end.1 - enters))
 }
 

@@ -1,8 +1,8 @@
 //! The time axis, with the flags of broken laws.
 
-use super::Plan;
-use super::labels::{Face, LINE, Label, Placer, Rect, shorten, width};
+use super::labels::{Face, LINE, Label, Placer, Rect, width};
 use super::track::{LONG, clock, duration, is_busy};
+use super::{KeyBadge, Plan};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::words::diagram::fill;
@@ -29,6 +29,9 @@ pub struct Break {
     pub x: f64,
     #[doc(hidden)]
     pub w: f64,
+    /// Whether the blocks of repeats stand for all that it hides.
+    #[doc(hidden)]
+    pub is_repeat: bool,
     /// Whether changes of bars are folded too, so that it must cover them.
     #[doc(hidden)]
     pub is_opaque: bool,
@@ -55,17 +58,10 @@ pub struct Moment {
 /// Distance of the labels below the axis.
 const BELOW: f64 = 12.0;
 
-/// The area of the playhead's own label.
-fn pill(plan: &Plan<'_>) -> Rect {
-    let knob = plan.frame.knob(&plan.now());
-    Rect { x: plan.track.end() - knob.w / 2.0, ..knob }.grown(2.0)
-}
-
 /// Lays out the visible steps, and the long waits and folds between them.
 pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
     let (track, words) = (&plan.track, plan.words);
     let mut placer = Placer::default();
-    placer.take(pill(plan));
     let mut write = |text: &str, x: f64, margin: f64| {
         let w = width(text, Face::Sans) + 4.0;
         // The first time is wider than the margin before it.
@@ -74,7 +70,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
             plan.frame.axis + BELOW,
         );
         let room = Rect::around(at, w, LINE);
-        let fits = (room.x >= plan.left() && room.x + w <= plan.track.end())
+        let fits = (room.x >= plan.left() && room.x + w <= plan.right().min(plan.track.end() + w))
             && placer.is_free(&Rect::around(at, w + margin, LINE));
         fits.then(|| placer.write(text, room))
     };
@@ -90,22 +86,25 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
             let is_opaque = hides_bars && !plan.frame.is_strip
                 || is_busy(plan.index.health_changes(), before, step);
             let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
-            let label =
-                (hidden >= MANY && !plan.frame.is_strip).then(|| write(&text(), x, 8.0)).flatten();
-            breaks.push(Break { step, hidden, x, w, is_opaque, label });
+            let is_repeat = (before + 1..step).all(|step| track.repeats.has(step));
+            let label = (hidden >= MANY && !is_repeat && !plan.frame.is_strip)
+                .then(|| write(&text(), x, 8.0))
+                .flatten();
+            breaks.push(Break { step, hidden, x, w, is_repeat, is_opaque, label });
         }
         let name = match step {
             0 => fill(words.start, &[&clock(words.lang, time)]),
             _ => fill(words.step, &[&step.to_string(), &clock(words.lang, time)]),
         };
         ticks.push(Tick { step, x, from, label: None, name });
-        waits.push(if step == 0 { LONG } else { waited });
+        let is_key = step == 0 || plan.rank(step) == super::Rank::Key;
+        waits.push(if is_key { Span::LONGEST } else { waited });
     }
-    // The times after long waits say the most.
-    let mut written = vec![plan.now()];
-    for (least, margin) in [(LONG, 24.0), (Span::ms(50), 48.0), (Span::us(1), 160.0)] {
+    // The times of key moments and after long waits say the most.
+    let mut written = Vec::new();
+    for (least, margin) in [(Span::LONGEST, 16.0), (LONG, 64.0), (Span::us(1), 200.0)] {
         for (tick, _) in ticks.iter_mut().zip(&waits).filter(|(_, waited)| **waited >= least) {
-            let text = clock(words.lang, plan.index.time(tick.step));
+            let text = plan.duration(plan.index.time(tick.step));
             if !written.contains(&text) {
                 tick.label = write(&text, tick.x, margin);
                 written.extend(tick.label.is_some().then_some(text));
@@ -123,7 +122,6 @@ const MARKED: [Span; 5] = [Span::ms(10), Span::ms(100), Span::s(1), Span::s(10),
 
 pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
     let mut placer = Placer::default();
-    placer.take(pill(plan));
     let moment = |span: Span| {
         let text = format!("+{}", duration(span));
         let x = plan.ahead.x(span);
@@ -137,7 +135,7 @@ pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
 }
 
 /// The visible steps that broke a law.
-pub(super) fn flags(plan: &Plan<'_>, placer: &mut Placer) -> Vec<Flag> {
+pub(super) fn flags(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<Flag> {
     let mut flags: Vec<Flag> = Vec::new();
     for (law, step) in plan.index.standing_breaks(plan.position) {
         let (law, step) = (plan.timeline.as_it_stands(*law), *step as usize);
@@ -155,19 +153,11 @@ pub(super) fn flags(plan: &Plan<'_>, placer: &mut Placer) -> Vec<Flag> {
     for flag in flags.iter_mut().rev() {
         let breaches: Vec<_> = flag.laws.iter().map(|law| plan.words.breach(*law)).collect();
         let text = breaches.join(" · ");
-        flag.label =
-            (!plan.frame.is_strip).then(|| flag_label(plan, flag.x, &text, placer)).flatten();
+        flag.label = badges
+            .iter()
+            .find(|badge| badge.step == flag.step)
+            .and_then(|badge| badge.label.clone());
         flag.name = fill(plan.words.summary_break, &[&flag.step.to_string(), &text]);
     }
     flags
-}
-
-fn flag_label(plan: &Plan<'_>, x: f64, text: &str, placer: &mut Placer) -> Option<Label> {
-    [400.0, 180.0, 110.0].into_iter().find_map(|widest| {
-        let text = shorten(text, Face::Strong, widest)?;
-        let w = width(&text, Face::Strong) + 12.0;
-        let inside = [x - w, x].into_iter().filter(|x| *x >= plan.left() && x + w <= plan.right());
-        let mut rooms = inside.map(|x| Rect { x, y: 1.0, w, h: LINE });
-        rooms.find(|room| placer.is_free(room)).map(|room| placer.write(&text, room))
-    })
 }

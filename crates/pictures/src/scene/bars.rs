@@ -6,7 +6,7 @@ use super::claims::{But, Content, Says, contents};
 use super::labels::{Label, Rect};
 use crate::engine::News;
 use crate::kernel::NodeId;
-use crate::ledger::{Claimed, PaymentId};
+use crate::ledger::PaymentId;
 use crate::protocols::dialect::Dialect;
 use crate::words::Text;
 use crate::words::diagram::fill;
@@ -50,6 +50,33 @@ pub struct Bar {
 }
 
 impl Bar {
+    /// Lays out a bar of a lane's own, from one step to another.
+    pub(super) fn new(
+        plan: &Plan<'_>,
+        kind: BarKind,
+        lane: NodeId,
+        (since, last): (usize, usize),
+        texts: Vec<String>,
+    ) -> Bar {
+        let x = plan.track.x(since);
+        Bar {
+            kind,
+            lane,
+            holder: lane,
+            payment: None,
+            since,
+            x,
+            w: plan.track.x(last) - x,
+            y: plan.frame.bar(lane),
+            h: plan.frame.bar_height(),
+            expected: None,
+            label: None,
+            name: texts.first().cloned().unwrap_or_default(),
+            colour: plan.colour(lane),
+            texts,
+        }
+    }
+
     pub(super) fn area(&self) -> Rect {
         Rect { x: self.x, y: self.y, w: self.w, h: self.h }
     }
@@ -78,23 +105,14 @@ impl Says {
     }
 }
 
-/// How many changes are checked to find out whether there is a lock service.
-const OPENING: usize = 64;
-
 pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
-    let changes = plan.index.claim_changes();
-    let last = changes.partition_point(|(since, _)| *since as usize <= plan.position);
-    let seen = plan.track.changes(changes);
-    let served = changes[..last].iter().take(OPENING).chain(seen.iter().copied());
-    let served =
-        served.into_iter().any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some());
-
+    let seen = plan.track.changes(plan.index.claim_changes());
     let mut open: Vec<(Content, usize)> = Vec::new();
     let mut bars = Vec::new();
     let trouble = plan.index.news().iter().find(|(_, it)| matches!(it, News::Fault | News::Broken));
     let trouble = trouble.map_or(usize::MAX, |(step, _)| *step as usize);
     for (since, claims) in seen {
-        let (claims, since) = (contents(claims, served), *since as usize);
+        let (claims, since) = (contents(claims, plan.is_served), *since as usize);
         open.retain(|(claim, began)| {
             let goes_on = claims.contains(claim);
             if !goes_on {
@@ -129,6 +147,10 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
     }
 }
 
+const LEADER: Text = Text::new("leader", "领导者");
+/// The height of a follower's bar, which has only its leader's colour.
+const FOLLOWER: f64 = 3.0;
+
 /// The short texts of a wrong claim, longest first.
 const WRONG: [Text; 3] =
     [Text::new("{} (wrong)", "{}（有误）"), Text::new("wrong", "有误"), Text::new("!", "!")];
@@ -144,28 +166,24 @@ fn bar(
     let (lane, holder, says) = *content;
     let last = until.unwrap_or(plan.position);
     let kind = says.kind(lane, holder, trouble <= last);
-    let x = plan.track.x(since);
     let mut texts = said(plan, holder, says);
     // A claim's shortest text is the same whether it is right or wrong.
     if kind == BarKind::Doubt {
         let short = texts.pop().unwrap_or_default();
         texts.extend(WRONG.map(|text| fill(text.say(plan.words.lang), &[&short])));
     }
-    Bar {
-        kind,
-        lane,
+    let expected = until.is_none().then(|| expected(plan, kind, lane)).flatten();
+    let bar = Bar {
         holder,
-        payment: None,
-        since,
-        x,
-        w: plan.track.x(last) - x,
-        y: plan.frame.bar(lane),
-        h: plan.frame.bar_height(),
-        expected: until.is_none().then(|| expected(plan, kind, lane)).flatten(),
-        label: None,
-        name: texts.first().cloned().unwrap_or_default(),
+        expected,
         colour: plan.colour(holder),
-        texts,
+        ..Bar::new(plan, kind, lane, (since, last), texts)
+    };
+    match says {
+        Says::Leads(_) if lane != holder => {
+            Bar { y: plan.frame.line(lane) - FOLLOWER / 2.0, h: FOLLOWER, ..bar }
+        }
+        _ => bar,
     }
 }
 
@@ -200,14 +218,16 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
         Says::InDoubt => vec![words.in_doubt.to_owned()],
         Says::Reserved => vec![words.reserved.to_owned()],
         Says::Undoable => vec![words.undoable.to_owned()],
-        Says::WorksOn(task) => vec![fill(words.works_on, &[task.to_string()]), task.to_string()],
+        Says::WorksOn(task) => vec![fill(words.works_on, &[task.to_string()]), format!("#{task}")],
         Says::BothWorkOn(task, other) => {
             let task = task.to_string();
-            vec![fill(words.both_work_on, &[task.as_str(), name(other)]), task]
+            vec![fill(words.both_work_on, &[task.as_str(), name(other)]), format!("#{task}")]
         }
         Says::Leads(term) => {
             let term = term.to_string();
-            vec![of_term(words.leads, &[name(holder), &term]), of_term(words.leads_short, &[&term])]
+            let leader = LEADER.say(words.lang);
+            let with_term = format!("{leader} · {}", of_term(words.leads_short, &[&term]));
+            vec![of_term(words.leads, &[name(holder), &term]), with_term, leader.to_owned()]
         }
         Says::Replaced(term, other) => {
             let term = term.to_string();
@@ -229,6 +249,6 @@ fn expected(plan: &Plan<'_>, kind: BarKind, lane: NodeId) -> Option<f64> {
     if kind == BarKind::Doubt {
         return None;
     }
-    let ends = plan.timeline.world().timers(lane).into_iter().filter(|timer| timer.ends_lease);
+    let ends = plan.world.timers(lane).into_iter().filter(|timer| timer.ends_lease);
     ends.map(|timer| timer.remaining).min().map(|left| plan.ahead.x(left))
 }

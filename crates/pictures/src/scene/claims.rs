@@ -1,5 +1,6 @@
 //! Holds the claims of nodes against each other, for both pictures: who believes something that is not so?
 
+use crate::engine::Index;
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, Claim, Claimed, PaymentId};
 
@@ -40,6 +41,12 @@ pub(crate) enum But {
 
 /// A judged claim: the node that makes it, holder, and what is said.
 pub(crate) type Content = (NodeId, NodeId, Says);
+
+/// Tells from the first changes of a run's claims whether a service keeps the lock.
+pub(crate) fn is_served(index: &Index) -> bool {
+    let mut first = index.claim_changes().iter().take(64);
+    first.any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some())
+}
 
 /// Judges the claims of one moment. `served`: a service keeps the lock.
 pub(crate) fn contents(claims: &[Claim], served: bool) -> Vec<Content> {

@@ -16,8 +16,28 @@ pub struct Viewport {
     pub fit: bool,
 }
 
+impl Viewport {
+    /// Makes the viewport of a place of so many pixels, and returns the factor by which its drawing is to be enlarged.
+    /// So text grows with the room.
+    #[doc(hidden)]
+    pub fn enlarged((width, height): (f64, f64), lang: Lang) -> (Viewport, f64) {
+        let by_height = if height > 0.0 { 0.88 + height / 1_050.0 } else { 1.2 };
+        let factor = (0.7 + width / 1_650.0).min(by_height).clamp(1.0, 2.0);
+        let factor = if (1.0..1.1 * Frame::STRIP).contains(&height) { 1.0 } else { factor };
+        let [width, height] = [width, height].map(|length| (length / factor).floor());
+        (Viewport { width, height, lang, fit: true }, factor)
+    }
+}
+
+/// The room for what is under way after the last step.
+pub(super) const RESERVE: f64 = 64.0;
+/// The height of a folded lane.
+const FOLDED: f64 = 22.0;
+/// The most lanes, and the row of a node that has none.
+const NO_ROW: u8 = 64;
+
 /// The height of a bar.
-const BAR: f64 = 16.0;
+const BAR: f64 = 18.0;
 
 /// The distance between the names and the first step.
 pub(super) const MARGIN: f64 = 12.0;
@@ -36,16 +56,15 @@ pub struct Frame {
     pub lane: f64,
     pub axis: f64,
     pub playhead: f64,
-    /// Where the playhead is when there is nothing to fit.
-    usual: f64,
     /// The room that is kept for the future.
     #[doc(hidden)]
     pub reserve: f64,
     /// Whether there is room only for one rail, which all nodes share.
     #[doc(hidden)]
     pub is_strip: bool,
-    /// One bit for each node that has no lane.
-    absent: u64,
+    /// The row of each node. Those of folded lanes follow the `open` ones.
+    rows: [u8; NO_ROW as usize],
+    open: u8,
     /// Whether what nodes have booked stands below their bars, not in their place.
     pub(super) two_rows: bool,
 }
@@ -58,33 +77,42 @@ impl Frame {
     #[doc(hidden)]
     pub const NARROW: f64 = 600.0;
 
-    /// Measures a drawing. If the run `is_known` to its end, nodes that never take part get no lane.
-    pub(super) fn of(viewport: &Viewport, timeline: &Timeline, is_known: bool) -> Frame {
-        let names = timeline.world().names();
+    /// Measures a drawing with these lanes from top to bottom, and with room for any of the `names`.
+    pub(super) fn of(
+        viewport: &Viewport,
+        timeline: &Timeline,
+        lanes: &[NodeId],
+        folded: &[NodeId],
+        names: &[String],
+    ) -> Frame {
         let width = viewport.width.max(280.0).round();
         let (is_given, is_narrow) = (viewport.height > 0.0, width < Frame::NARROW);
         let is_strip = is_given && viewport.height < Frame::STRIP;
-        let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (10.0, 22.0, LEAST) };
-        let room = viewport.height - top - below;
-        let leaves_out = is_known && is_given && !is_strip && !timeline.is_empty();
-        let idle = (0..names.len().min(63) as u8)
-            .filter(|node| leaves_out && !timeline.index().takes_part(NodeId(*node)));
-        let absent = idle.fold(0u64, |bits, node| bits | 1 << node);
-        let count = (names.len() - absent.count_ones() as usize).max(1) as f64;
-        let lane = if is_given { (room / count).max(least) } else { NATURAL };
-        let longest = names.iter().map(|it| labels::width(it, Face::Strong)).fold(56.0, f64::max);
-        let gutter = match is_narrow {
-            _ if is_strip => 0.0,
-            true => longest.min(84.0).ceil() + 10.0,
-            false => longest.min(140.0).ceil() + 24.0,
+        let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (28.0, 24.0, LEAST) };
+        let (folded, open): (Vec<NodeId>, Vec<_>) =
+            lanes.iter().partition(|node| !is_strip && folded.contains(node));
+        let mut rows = [NO_ROW; NO_ROW as usize];
+        for (row, node) in (0..NO_ROW).zip(open.iter().chain(&folded)) {
+            rows.get_mut(node.index()).into_iter().for_each(|place| *place = row);
+        }
+        let count = open.len().max(1) as f64;
+        // Below the last of some close lanes, a text needs a little more room.
+        let is_close =
+            !is_strip && (32.0..54.0).contains(&((viewport.height - top - below) / count));
+        let shelf = FOLDED * folded.len() as f64 + if is_close { 10.0 } else { 0.0 };
+        let lane = if is_given {
+            ((viewport.height - top - below - shelf) / count).max(least)
+        } else {
+            NATURAL
         };
-        let reserve = match is_narrow {
-            _ if is_strip => MARGIN,
-            true => 60.0,
-            false => 110.0,
+        let longest =
+            names.iter().map(|name| labels::width(name, Face::Strong)).fold(56.0, f64::max);
+        let (gutter, reserve) = match is_narrow {
+            _ if is_strip => (0.0, MARGIN),
+            true => (longest.min(84.0).ceil() + 13.0, 40.0),
+            false => (longest.clamp(68.0, 140.0).ceil() + 18.0, RESERVE),
         };
-        let usual = (gutter + (width - gutter) * 0.7).floor();
-        let axis = (top + lane * count).round();
+        let axis = (top + lane * count + shelf).round();
         Frame {
             width,
             height: axis + below,
@@ -92,20 +120,25 @@ impl Frame {
             top,
             lane,
             axis,
-            playhead: if viewport.fit || is_strip { width - reserve } else { usual },
-            usual,
+            playhead: width - reserve,
             reserve,
             is_strip,
-            absent,
+            rows,
+            open: open.len() as u8,
             // A replica has a leader and a log.
             two_rows: !timeline.world().nodes_as(Role::Replica).is_empty(),
         }
     }
 
-    /// While the run is too short to fill the past, the playhead is at the end of the run and moves
-    /// right as it grows.
-    pub(super) fn with_run(self, length: f64) -> Frame {
-        Frame { playhead: self.playhead.min(self.gutter + MARGIN + length), ..self }
+    #[doc(hidden)]
+    pub fn is_narrow(&self) -> bool {
+        self.width < Frame::NARROW
+    }
+
+    /// Returns the length of the axis, without the reserve.
+    #[doc(hidden)]
+    pub fn length(&self) -> f64 {
+        self.width - self.start() - self.reserve
     }
 
     /// The playhead is at the end of a run of this length.
@@ -137,20 +170,41 @@ impl Frame {
 
     /// Width of the axis ahead.
     pub fn future(&self) -> f64 {
-        let room = |playhead: f64| self.width - playhead - self.nearest() - 14.0;
-        room(self.playhead).min(room(self.usual) * 1.6).max(24.0)
+        (self.width - self.playhead - self.nearest() - 14.0).clamp(8.0, 320.0)
     }
 
-    /// Tells whether a node has a lane.
+    fn row(&self, node: NodeId) -> u8 {
+        self.rows.get(node.index()).copied().unwrap_or(NO_ROW)
+    }
+
+    /// Tells whether a node has an open lane.
     #[doc(hidden)]
     pub fn has(&self, node: NodeId) -> bool {
-        self.absent >> node.0.min(63) & 1 == 0
+        self.row(node) < self.open
+    }
+
+    #[doc(hidden)]
+    pub fn is_folded(&self, node: NodeId) -> bool {
+        (self.open..NO_ROW).contains(&self.row(node))
+    }
+
+    /// Returns the height of a node's lane.
+    #[doc(hidden)]
+    pub fn height_of(&self, node: NodeId) -> f64 {
+        if self.has(node) { self.lane } else { FOLDED }
+    }
+
+    /// Lists how far below a lane's line a bar or a block can stand, the best place first.
+    pub(super) fn rows_of_lane(&self) -> impl Iterator<Item = f64> + use<> {
+        let row = self.bar_height() + 1.0;
+        let count = if self.is_strip { 1.0 } else { self.lane / row };
+        [0.0, row, -row].into_iter().take(count as usize)
     }
 
     /// Returns the left edge of the names.
     #[doc(hidden)]
     pub fn indent(&self) -> f64 {
-        if self.width < Frame::NARROW { 6.0 } else { 16.0 }
+        if self.width < Frame::NARROW { 12.0 } else { 16.0 }
     }
 
     /// Returns how far a lane's note stands below its name, if there is room for one.
@@ -159,16 +213,21 @@ impl Frame {
         (self.lane >= 28.0).then_some(14.0)
     }
 
-    /// Measures the playhead's handle, which shows the time `now`.
+    /// Measures the handle of a playhead at `x`, which shows the time `now`.
     #[doc(hidden)]
-    pub fn knob(&self, now: &str) -> Rect {
+    pub fn knob(&self, x: f64, now: &str) -> Rect {
         let w = labels::width(now, Face::Strong) + 8.0;
-        Rect { x: self.playhead - w / 2.0, y: self.axis + 3.0, w, h: 17.0 }
+        Rect {
+            x: (x - w / 2.0).max(self.gutter + 4.0).min(self.width - w),
+            y: self.axis + 3.0,
+            w,
+            h: 18.0,
+        }
     }
 
     pub fn lane_top(&self, node: NodeId) -> f64 {
-        let absent_above = (self.absent & ((1 << node.0.min(63)) - 1)).count_ones();
-        self.top + self.lane * f64::from(u32::from(node.0) - absent_above)
+        let (row, open) = (self.row(node), self.row(node).min(self.open));
+        self.top + self.lane * f64::from(open) + FOLDED * f64::from(row - open)
     }
 
     /// Returns the height of a strip's rail.
@@ -182,7 +241,7 @@ impl Frame {
         if self.is_strip {
             return self.rail();
         }
-        (self.lane_top(node) + self.lane / 2.0).floor() + 0.5
+        (self.lane_top(node) + self.height_of(node) / 2.0).floor() + 0.5
     }
 
     /// The top of the lane's bars.
@@ -195,19 +254,19 @@ impl Frame {
             return 6.0;
         }
         // Thinner bars let a label pass between them.
-        let most = if self.lane < BAR + labels::LINE + 3.0 { BAR - 2.0 } else { BAR };
+        let most = if self.lane < 3.0 * BAR { BAR - 4.0 } else { BAR };
         ((self.lane * 0.41).floor() * 2.0).clamp(2.0, most)
     }
 
     /// The top and the height of what a lane has booked.
     pub(super) fn posting(&self, node: NodeId) -> (f64, f64) {
         let (top, height) = (self.bar(node), self.bar_height());
-        (if self.two_rows { top + height + 2.0 } else { top }, height)
+        (if self.two_rows { top + height + 1.0 } else { top }, height)
     }
 
     /// Tells whether there is room for what lanes have booked.
     pub(super) fn has_postings(&self) -> bool {
-        !self.two_rows || self.lane >= NATURAL
+        !self.two_rows || self.lane >= 4.0 * BAR
     }
 
     /// Lists the middles of the gaps between lanes, on the way from one height to another.

@@ -1,8 +1,8 @@
 //! Lanes: the nodes, their state now, and when they were down or paused.
 
-use super::Plan;
 use super::digits::decimal;
-use super::labels::{Face, Label, Rect, shorten, width};
+use super::labels::{Face, Rect, shorten, width};
+use super::{BlockKind, LaneBlock, Plan};
 use crate::kernel::{NodeId, Rate};
 use crate::protocols::simulation::Health;
 use crate::words::Text;
@@ -37,6 +37,7 @@ impl Lane {
 
 /// When a node was down or paused.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct Band {
     pub node: NodeId,
     pub health: Health,
@@ -46,23 +47,27 @@ pub struct Band {
     pub w: f64,
     pub y: f64,
     pub h: f64,
-    #[doc(hidden)]
-    pub label: Option<Label>,
 }
 
 impl Band {
-    pub(super) fn area(&self) -> Rect {
-        Rect { x: self.x, y: self.y, w: self.w, h: self.h }
+    /// Makes the band of a block that is a crash or a pause.
+    pub(super) fn of(block: &LaneBlock) -> Option<Band> {
+        let health = match block.kind {
+            BlockKind::Crash => Health::Down,
+            BlockKind::Pause => Health::Paused,
+            BlockKind::Link | BlockKind::Repeat => return None,
+        };
+        let Rect { x, y, w, h } = block.area;
+        Some(Band { node: block.node, health, since: block.steps.0, x, w, y, h })
     }
 }
 
 pub(super) fn lanes(plan: &Plan<'_>) -> Vec<Lane> {
-    let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
-    nodes.filter_map(|node| lane(plan, node)).collect()
+    plan.nodes().filter_map(|node| lane(plan, node)).collect()
 }
 
 fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
-    let world = plan.timeline.world();
+    let world = &plan.world;
     let (health, rate) = (world.health(node)?, world.world().node(node)?.rate);
     let (words, frame) = (plan.words, plan.frame);
     let state = match health {
@@ -70,10 +75,9 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
         Health::Paused => Some(words.paused),
         Health::Down => Some(words.crashed),
     };
-    let badge = state.is_none().then(|| world.badge(node)).flatten();
+    let badge = (state.is_none() && !frame.is_strip).then(|| world.badge(node)).flatten();
     let badge = badge.map(|badge| words.phrase(&badge));
     let badge = badge.as_deref().or(state).unwrap_or_default();
-    // A strip has lanes for the dock alone.
     let room = if frame.gutter > 0.0 { frame.gutter - frame.indent() } else { f64::MAX };
     Some(Lane {
         node,
@@ -95,7 +99,7 @@ const CUTS: Text = Text::new("{} cuts", "{} 处断开");
 /// Names a node's clock rate and cuts. Cuts whose names do not fit into `room` are counted.
 fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate, room: f64) -> String {
     let skewed = (rate != Rate::TRUE).then(|| fill(plan.words.clock_rate, &[&factor(rate)]));
-    let cuts = plan.timeline.world().cuts().into_iter().filter(|(from, _)| *from == node);
+    let cuts = plan.world.cuts().into_iter().filter(|(from, _)| *from == node);
     let mut cuts: Vec<_> = cuts.map(|(_, to)| fill(plan.words.cut_to, &[plan.name(to)])).collect();
     let all = |cuts: &[String]| [cuts, skewed.as_slice()].concat().join(" · ");
     if !cuts.is_empty() && width(&all(&cuts), Face::Sans) > room {
@@ -108,36 +112,4 @@ fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate, room: f64) -> String {
 /// `2` or `0.5`.
 pub(super) fn factor(rate: Rate) -> String {
     decimal(rate.as_permille().into(), 3)
-}
-
-pub(super) fn bands(plan: &Plan<'_>) -> Vec<Band> {
-    let mut open: Vec<Option<Band>> = vec![None; plan.names.len()];
-    let mut bands = Vec::new();
-    for (since, healths) in plan.track.changes(plan.index.health_changes()) {
-        let x = plan.track.x(*since as usize);
-        for ((node, health), slot) in (0..).map(NodeId).zip(healths).zip(&mut open) {
-            if slot.as_ref().is_none_or(|band| band.health != *health) {
-                bands.extend(slot.take().map(|band| until(band, x)));
-                *slot = band(plan, node, *health, *since as usize, x);
-            }
-        }
-    }
-    bands.extend(open.into_iter().flatten().map(|band| until(band, plan.track.end())));
-    bands
-}
-
-fn band(plan: &Plan<'_>, node: NodeId, health: Health, since: usize, x: f64) -> Option<Band> {
-    // A pause surrounds the bar of what the node still believes.
-    let rim = if health == Health::Paused {
-        (plan.frame.lane / 10.0).clamp(1.0, 5.0).floor()
-    } else {
-        0.0
-    };
-    let (y, h) = (plan.frame.bar(node) - rim, plan.frame.bar_height() + 2.0 * rim);
-    (health != Health::Up).then_some(Band { node, health, since, x, w: 0.0, y, h, label: None })
-}
-
-fn until(mut band: Band, x: f64) -> Band {
-    band.w = x - band.x;
-    band
 }

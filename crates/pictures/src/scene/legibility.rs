@@ -4,12 +4,15 @@ use std::sync::Arc;
 
 use faultline_tiers::sweep;
 
-use super::labels::{Face, LINE, Label, TEXT, width};
+use super::labels::{Face, Label, Rect, TEXT, width};
 use super::*;
 use crate::engine::Script;
+use crate::faults::RunFault;
 use crate::kernel::Span;
+use crate::key_moments::KeyKind;
 use crate::lessons::{self, LessonState};
 use crate::words::Lang;
+use crate::words::diagram::diagram;
 
 /// In the stage's place: on a desktop, a projector, a small laptop and a phone.
 const SIZES: [(f64, f64); 4] = [(1100.0, 400.0), (960.0, 340.0), (1366.0, 330.0), PHONE];
@@ -30,25 +33,30 @@ fn scene(lesson: &LessonState, (width, height): (f64, f64), lang: Lang) -> Scene
     let end = lesson.target() + 1;
     let steps = if lesson.number() == 0 || lesson.is_at_fix() { 0 } else { lesson.steps() };
     let focus = Focus { part: Some(end - steps..end), named: Vec::new() };
-    Scene::focused(lesson.timeline(), &Viewport { width, height, lang, fit: true }, &focus)
+    let (viewport, _) = Viewport::enlarged((width, height), lang);
+    Scene::in_sight(
+        lesson.timeline(),
+        &Sight { focus, ..Sight::up_to(lesson.position(), viewport) },
+    )
 }
 
 /// Lists every text of a scene, with its room in the drawing.
-fn texts(scene: &Scene) -> Vec<(&str, Rect)> {
+pub(super) fn texts(scene: &Scene) -> Vec<(&str, Rect)> {
     let labels = (scene.arrows.iter().map(|arrow| &arrow.label))
         .chain(scene.flights.iter().map(|flight| &flight.label))
         .chain(scene.timers.iter().map(|timer| &timer.label))
         .chain(scene.marks.iter().map(|mark| &mark.label))
         .chain(scene.bars.iter().map(|bar| &bar.label))
-        .chain(scene.bands.iter().map(|band| &band.label))
-        .chain(scene.flags.iter().map(|flag| &flag.label))
+        .chain(scene.blocks.iter().map(|block| &block.label))
+        .chain(scene.badges.iter().map(|badge| &badge.label))
         .chain(scene.ticks.iter().map(|tick| &tick.label))
-        .chain(scene.breaks.iter().map(|gap| &gap.label))
-        .chain(scene.moments.iter().map(|moment| &moment.label));
+        .chain(scene.breaks.iter().map(|gap| &gap.label));
     let shifted = |label: &Label| Rect { x: label.room.x + scene.shift, ..label.room };
     let mut texts: Vec<_> = labels.flatten().map(|label| (&*label.text, shifted(label))).collect();
     let frame = &scene.frame;
-    texts.push((&scene.now, frame.knob(&scene.now)));
+    texts.extend(scene.badges.iter().map(|badge| {
+        ("a number", Rect::around((badge.at.0 + scene.shift, badge.at.1), 19.0, 19.0))
+    }));
     for lane in scene.lanes.iter().filter(|lane| frame.has(lane.node)) {
         let note = frame.note().map(|below| (lane.state.unwrap_or(&lane.notes), Face::Sans, below));
         for (text, face, below) in note.into_iter().chain([(&*lane.name, Face::Strong, 0.0)]) {
@@ -88,7 +96,8 @@ fn no_two_labels_touch_in_any_part() {
             state.arrive();
             for (size, lang) in SIZES.into_iter().flat_map(|it| [(it, Lang::En), (it, Lang::Zh)]) {
                 let scene = scene(&state, size, lang);
-                let resized = (scene.frame.height != size.1).then(|| "another height".to_owned());
+                let resized = (scene.frame.height != Viewport::enlarged(size, lang).0.height)
+                    .then(|| "another height".to_owned());
                 let place = |what| format!("{}, part {number}, {size:?}: {what}", lesson.id);
                 failures.extend(clash(&scene).or(resized).map(place));
             }
@@ -97,8 +106,53 @@ fn no_two_labels_touch_in_any_part() {
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
 }
 
+/// Lists the faults and the damage that a scene does not name.
+fn unnamed(run: &Timeline, scene: &Scene) -> Vec<String> {
+    let is_named = |fault: &RunFault| {
+        let mut blocks = scene.blocks.iter().filter(|block| block.kind != BlockKind::Repeat);
+        match fault.lasts() {
+            true => blocks.any(|block| block.steps.0 == fault.step && block.label.is_some()),
+            false => scene.marks.iter().any(|mark| mark.step == fault.step && mark.label.is_some()),
+        }
+    };
+    let faults =
+        RunFault::up_to(run, scene.position).filter(|fault| !fault.is_repair() && !is_named(fault));
+    let mut damage = scene.badges.iter().filter(|badge| badge.kind == KeyKind::Damage);
+    let lacks_damage = !scene.flags.is_empty() && damage.all(|badge| badge.label.is_none());
+    faults
+        .map(|fault| format!("{fault:?}"))
+        .chain(lacks_damage.then(|| "the damage".to_owned()))
+        .collect()
+}
+
 #[test]
-fn a_wrong_belief_never_reads_like_a_right_one_and_no_arrow_crosses_it() {
+fn every_run_of_a_lesson_names_each_fault_and_the_damage_without_overlaps() {
+    let mut failures = Vec::new();
+    for lesson in sweep(lessons::with_recipes()) {
+        let mut state = open(lesson.id, |_| 0);
+        for number in 0..=state.count() {
+            state.turn_to(number);
+            state.arrive();
+        }
+        for (run, lang) in
+            state.timelines().iter().flat_map(|run| Lang::ALL.map(|lang| (run, lang)))
+        {
+            for size in [(1095.0, 690.0), (1440.0, 520.0), (1095.0, 270.0), (390.0, 490.0)] {
+                let scene = Scene::in_sight(
+                    run,
+                    &Sight::up_to(run.len(), Viewport::enlarged(size, lang).0),
+                );
+                let flaws = unnamed(run, &scene).into_iter().chain(clash(&scene));
+                failures
+                    .extend(flaws.map(|flaw| format!("{}, {size:?}, {lang:?}: {flaw}", lesson.id)));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn a_wrong_belief_never_reads_like_a_right_one() {
     let lesson = open("whose-lock-did-you-delete", |_| 0);
     for size in SIZES.into_iter().chain([LOW]) {
         for lang in [Lang::En, Lang::Zh] {
@@ -106,11 +160,8 @@ fn a_wrong_belief_never_reads_like_a_right_one_and_no_arrow_crosses_it() {
             let wrong = scene.bars.iter().filter(|bar| bar.kind == BarKind::Doubt);
             let labels: Vec<_> = wrong.filter_map(|bar| bar.label.as_ref()).collect();
             assert!(labels.len() >= 2, "{size:?}");
-            for Label { text, room, .. } in labels {
+            for Label { text, .. } in labels {
                 assert!(![words.believes, words.believes_short].contains(&text.as_str()));
-                let room = Rect::around(room.centre(), room.w - 4.0, LINE - 4.0);
-                let is_crossed = scene.arrows.iter().any(|arrow| arrow.route.touches(&room));
-                assert!(size == PHONE || !is_crossed, "{size:?}: {text}");
             }
         }
     }

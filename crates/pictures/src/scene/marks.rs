@@ -11,7 +11,9 @@ use crate::protocols::Role;
 use crate::protocols::card::Machine;
 use crate::protocols::simulation::{Event, StepRecord};
 use crate::words::diagram::fill;
-use crate::words::stage;
+use crate::words::{Text, stage};
+
+const LOST: Text = Text::new("lost", "丢失");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
@@ -52,20 +54,29 @@ pub struct Mark {
     pub name: String,
     #[doc(hidden)]
     pub colour: &'static str,
-    /// Whether the node did something, and waited until it was on disk.
+    /// Whether the lanes show a round sign for it: a broken law, or a fault that has no block.
     #[doc(hidden)]
-    pub is_durable: bool,
+    pub has_sign: bool,
+    /// Whether it changes a balance.
+    #[doc(hidden)]
+    pub is_money: bool,
+    /// The number of the message that its fault meets.
+    #[doc(hidden)]
+    pub message: Option<u32>,
     #[doc(hidden)]
     pub rank: Rank,
-    /// Half the height of the bar that it lies on, or 0.
-    #[doc(hidden)]
-    pub cover: f64,
     /// Candidates for its label, longest first.
     pub(super) texts: Vec<String>,
 }
 
 impl Mark {
-    /// Tells whether it is a round sign: a fault, or a broken law.
+    /// Tells whether its text is bold, and comes before all others.
+    #[doc(hidden)]
+    pub fn is_bold(&self) -> bool {
+        self.has_sign || self.is_telling || self.is_money
+    }
+
+    /// Tells whether a strip shows it: a fault, or a broken law.
     pub(crate) fn is_sign(&self) -> bool {
         self.is_wrong || self.kind.is_fault()
     }
@@ -76,7 +87,9 @@ pub(super) fn marks(plan: &Plan<'_>, messages: Messages<'_>) -> Vec<Mark> {
     let telling = telling(plan);
     let steps = match plan.frame.is_strip {
         true => super::strip::steps(plan),
-        false => plan.track.steps().map(|(_, step)| step).collect(),
+        false => {
+            plan.track.steps().map(|(_, step)| step).filter(|step| plan.track.has(*step)).collect()
+        }
     };
     steps
         .into_iter()
@@ -96,7 +109,9 @@ fn telling(plan: &Plan<'_>) -> Vec<usize> {
     // The first number is the payment's.
     let what = |event: &Event| (event.node, event.verb.name, event.numbers.first().copied());
     let broke: Vec<_> = broke.map(|(_, event)| what(event)).collect();
-    let same = events.iter().filter(|(_, event)| broke.contains(&what(event)));
+    let same = events
+        .iter()
+        .filter(|(step, event)| broke.contains(&what(event)) && plan.index.is_news(*step as usize));
     let same = same.map(|(step, _)| *step as usize);
     let mut steps: Vec<_> = same.collect();
     steps.dedup();
@@ -126,13 +141,18 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
             (MarkKind::Link, Ok(smaller[0]), Some(said.say(plan.words.lang).to_lowercase()))
         }
     };
-    if node.is_ok_and(|node| !plan.frame.has(node)) {
+    let lanes = node.map_or_else(|at| [at.from, at.to], |node| [node; 2]);
+    // The block of a slow wire stands for its delays.
+    if !lanes.iter().all(|node| plan.frame.has(*node)) || node.is_err() && entry.by == By::Director
+    {
         return None;
     }
+    let message = node.err().and_then(|at| plan.timeline.under_way(step - 1).number(at));
     let x = plan.track.x(step);
     let at = match node {
         Ok(node) => (x, plan.frame.line(node)),
-        Err(message) => (x, on_the_way(plan, step, message, messages)),
+        Err(at) => on_the_way(plan, x, message, messages)
+            .unwrap_or((x, plan.frame.line(at.from).midpoint(plan.frame.line(at.to)))),
     };
     let is_customer = node.is_ok_and(|it| plan.timeline.world().role(it) == Some(Role::Gateway));
     let is_durable = record.forced && !is_customer && !record.events.is_empty();
@@ -140,7 +160,9 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     // A coordinator's write is the decision itself.
     let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
     let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.words.lang));
-    let texts = [on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
+    let named = message
+        .and_then(|number| Some(format!("“{}” {}", plan.short(number as usize)?, said.as_ref()?)));
+    let texts = [named, on_disk.clone().filter(|_| decides), said.clone(), last.map(str::to_owned)];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let time = super::clock(plan.words.lang, plan.index.time(step));
     let mut name = fill(plan.words.step, &[&step.to_string(), &time]);
@@ -151,7 +173,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     if by_hand {
         name.push_str(&format!(" · {}", plan.words.by_hand));
     }
-    let (colour, cover) = (plan.colour(node.unwrap_or_else(|at| at.from)), plan.cover(at));
+
     Some(Mark {
         step,
         kind,
@@ -161,10 +183,11 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         at,
         label: None,
         name,
-        colour,
-        is_durable,
+        colour: plan.colour(lanes[0]),
+        has_sign: is_wrong || matches!(kind, MarkKind::Message | MarkKind::Clock),
+        is_money: false,
+        message,
         rank: plan.rank(step),
-        cover,
         texts,
     })
 }
@@ -186,11 +209,8 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<Reading> {
     let to = |node: NodeId| [plan.name(node).to_string()];
     let fault = |kind, node, said: String| Some((kind, Ok(node), Some(said)));
     match record.step.action {
-        // Elsewhere the cross on its arrow shows it.
-        Action::Drop(at) if plan.frame.is_strip => {
-            Some((MarkKind::Message, Err(at), Some(words.dropped.into())))
-        }
-        Action::Elapse | Action::Drop(_) => None,
+        Action::Drop(at) => Some((MarkKind::Message, Err(at), Some(LOST.say(words.lang).into()))),
+        Action::Elapse => None,
         Action::Deliver(at) => {
             record.rule.map(|_| (MarkKind::Handled, Ok(at.to), events(plan, record)))
         }
@@ -263,16 +283,16 @@ fn what(plan: &Plan<'_>, record: &StepRecord) -> String {
     }
 }
 
-/// Finds the height of a message at a step: on its line if that is drawn, else halfway between the lanes.
-fn on_the_way(plan: &Plan<'_>, step: usize, at: InFlight, (arrows, flights): Messages<'_>) -> f64 {
-    let ended = arrows.iter().filter(|it| it.step > step).map(|it| (it.number, it.route));
-    let all = ended.chain(flights.iter().map(|it| (it.number, it.route)));
-    let mut on_link = all.filter(|(number, _)| {
-        let line = plan.index.messages()[*number as usize];
-        (line.from, line.to) == (at.from, at.to) && (line.sent as usize) < step
-    });
-    match on_link.nth(at.nth.into()).filter(|_| !plan.frame.is_strip) {
-        Some((_, route)) => route.at(route.part_before(plan.track.x(step))).1,
-        None => (plan.frame.line(at.from) + plan.frame.line(at.to)) / 2.0,
-    }
+/// Finds the point of a message's line at which a fault meets it, if that line is drawn.
+fn on_the_way(
+    plan: &Plan<'_>,
+    x: f64,
+    number: Option<u32>,
+    (arrows, flights): Messages<'_>,
+) -> Option<(f64, f64)> {
+    let ended = arrows.iter().map(|arrow| (arrow.number, arrow.route));
+    let mut all = ended.chain(flights.iter().map(|flight| (flight.number, flight.route)));
+    let (_, route) = all.find(|(own, _)| Some(*own) == number && !plan.frame.is_strip)?;
+    // Right at its start, the sign would hide among the sender's bars.
+    Some(route.at(route.part_before(x).max(0.3)))
 }

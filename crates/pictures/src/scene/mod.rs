@@ -1,13 +1,16 @@
 //! The layout of the diagram, without drawing.
 //!
-//! It reads the records of the drawn steps only, so the length of a run hardly matters.
-//! Coordinates are pixels. Horizontally, the content has its own, and [`Scene::shift`] moves it under
-//! the playhead. So an item that stays visible stays equal from step to step and is not redrawn.
+//! A run is laid out once for a size and a zoom, up to the last step that is told. The playhead is no part of that, so it
+//! moves over a picture that stands still. Only the records of drawn steps are read, so the length of a run hardly matters.
+//!
+//! Coordinates are pixels. Horizontally, the content has its own, and [`Scene::shift`] moves it past the lanes' names.
 
 mod ahead;
 mod arrows;
 mod axis;
+mod badges;
 mod bars;
+mod blocks;
 pub(crate) mod claims;
 pub mod digits;
 mod frame;
@@ -15,14 +18,21 @@ pub mod labels;
 mod lanes;
 mod lettering;
 mod marks;
+mod order;
+mod plan;
 mod postings;
+mod repeats;
 mod route;
 mod scale;
 pub mod slots;
+mod space;
+mod states;
 mod story;
 mod strip;
 mod track;
 
+#[cfg(test)]
+mod figure_tests;
 #[cfg(test)]
 mod legibility;
 #[cfg(test)]
@@ -37,7 +47,11 @@ use std::rc::Rc;
 pub use ahead::{Flight, TimerTick};
 pub use arrows::Arrow;
 pub use axis::{Break, Flag, Moment, Tick};
+#[doc(hidden)]
+pub use badges::KeyBadge;
 pub use bars::{Bar, BarKind};
+#[doc(hidden)]
+pub use blocks::{BlockKind, LaneBlock};
 pub use frame::{Frame, Viewport};
 pub use lanes::{Band, Lane};
 #[doc(hidden)]
@@ -48,17 +62,18 @@ pub use route::Route;
 pub use scale::Scale;
 #[doc(hidden)]
 pub use story::Focus;
-#[doc(hidden)]
-pub use track::clock;
 pub use track::{Ahead, Track, duration, moment};
+#[doc(hidden)]
+pub use track::{Zoom, clock};
 
-use crate::engine::{Index, MessageLine, Timeline, UnderWay};
+use crate::engine::Timeline;
 use crate::kernel::NodeId;
-use crate::protocols::card::Machine;
-use crate::protocols::simulation::{Simulation, StepRecord};
-use crate::words::diagram::{DiagramWords, diagram, fill};
-use labels::{Placer, Rect};
+use crate::protocols::simulation::Simulation;
+use crate::words::diagram::fill;
 use lettering::Items;
+use plan::Plan;
+use states::LaneStates;
+use story::Story;
 
 /// The class that gives an element the colours of a node's lane.
 pub fn colours(node: usize) -> String {
@@ -83,9 +98,9 @@ pub struct Scene {
     pub shift: f64,
     /// The axis ahead, in the content's coordinates.
     pub ahead: Ahead,
-    /// The current step.
+    /// The last step that is drawn.
     pub position: usize,
-    /// The current time.
+    /// The time of that step.
     pub now: String,
     pub lanes: Vec<Rc<Lane>>,
     pub bands: Vec<Rc<Band>>,
@@ -102,162 +117,149 @@ pub struct Scene {
     pub moments: Vec<Rc<Moment>>,
     /// For screen readers.
     pub summary: String,
+    #[doc(hidden)]
+    pub blocks: Vec<LaneBlock>,
+    #[doc(hidden)]
+    pub badges: Vec<KeyBadge>,
     track: Track,
 }
 
-/// What every part of the layout needs.
-struct Plan<'a> {
-    timeline: &'a Timeline,
-    index: &'a Index,
-    words: &'static DiagramWords,
-    frame: Frame,
-    track: Track,
-    ahead: Ahead,
-    focus: &'a Focus,
-    /// The areas of bars and bands.
-    covered: Vec<Rect>,
-    machines: Vec<Machine>,
-    palette: Vec<&'static str>,
-    names: Vec<String>,
-    under_way: UnderWay,
-    position: usize,
+/// All that decides a layout, besides the run.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
+pub struct Sight {
+    pub viewport: Viewport,
+    /// The last step that is drawn.
+    pub told: usize,
+    /// The last step for which the axis keeps room.
+    pub horizon: usize,
+    pub focus: Focus,
+    pub zoom: Zoom,
+    pub folded: Vec<NodeId>,
 }
 
-impl<'a> Plan<'a> {
-    fn new(
-        timeline: &'a Timeline,
-        viewport: &Viewport,
-        focus: &'a Focus,
-        frame: Frame,
-        track: Track,
-    ) -> Plan<'a> {
-        let (world, position) = (timeline.world(), timeline.position());
-        Plan {
-            timeline,
-            index: timeline.index(),
-            words: diagram(viewport.lang),
-            frame,
-            ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
-            track,
-            focus,
-            covered: Vec::new(),
-            machines: world.machines(),
-            palette: palette(world),
-            names: world.names(),
-            under_way: timeline.under_way(position),
-            position,
+impl Sight {
+    /// Shows all of a run up to a step.
+    pub fn up_to(told: usize, viewport: Viewport) -> Sight {
+        Sight {
+            viewport,
+            told,
+            horizon: told,
+            focus: Focus::default(),
+            zoom: Zoom::Whole,
+            folded: Vec::new(),
         }
-    }
-
-    fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
-        self.timeline.branch().cached_record(step)
-    }
-
-    fn colour(&self, node: NodeId) -> &'static str {
-        self.palette.get(node.index()).unwrap_or(&GREY)
-    }
-
-    /// Returns the sender's colour, or else the receiver's.
-    fn colour_of_message(&self, line: &MessageLine) -> &'static str {
-        self.colour(if self.colour(line.from) == GREY { line.to } else { line.from })
-    }
-
-    fn rank(&self, step: usize) -> Rank {
-        if self.focus.has(step) {
-            Rank::InFocus
-        } else if self.index.makes_news(step) {
-            Rank::News
-        } else if self.track.is_dense {
-            Rank::Background
-        } else {
-            Rank::Other
-        }
-    }
-
-    /// Returns half the height of the bar or band at a point of a lane, or 0.
-    fn cover(&self, (x, y): (f64, f64)) -> f64 {
-        let on_lane = self.covered.iter().filter(|area| (area.centre().1 - y).abs() < 0.1);
-        let here = on_lane.filter(|area| area.x - 0.1 <= x && x <= area.x + area.w + 2.1);
-        here.map(|area| area.h / 2.0).fold(0.0, f64::max)
-    }
-
-    fn name(&self, node: NodeId) -> &str {
-        self.names.get(node.index()).map_or("?", String::as_str)
-    }
-
-    fn now(&self) -> String {
-        clock(self.words.lang, self.timeline.now())
-    }
-
-    /// The left edge of the visible part.
-    fn left(&self) -> f64 {
-        self.track.end() - self.frame.past()
-    }
-
-    /// The right edge of the visible part.
-    fn right(&self) -> f64 {
-        self.track.end() + self.frame.width - self.frame.playhead - 4.0
     }
 }
 
 impl Scene {
-    /// The layout at the timeline's current step.
+    /// The layout at the timeline's current step, with a lane for each node in their order.
     pub fn of(timeline: &Timeline, viewport: &Viewport) -> Scene {
-        Scene::focused(timeline, viewport, &Focus::default())
-    }
-
-    /// Lays out the current step, with room and labels first for the steps in `focus`.
-    #[doc(hidden)]
-    pub fn focused(timeline: &Timeline, viewport: &Viewport, focus: &Focus) -> Scene {
-        let frame = Frame::of(viewport, timeline, focus.part.is_some());
-        let (index, position) = (timeline.index(), timeline.position());
-        let past = frame.past() - frame::MARGIN;
-        let track = match viewport.fit {
-            // A strip is a slider, so its scale stays from one part of a lesson to the next.
-            _ if frame.is_strip => Track::fitted(index, position, past, &Focus::default()),
-            true => Track::fitted(index, position, past, focus),
-            false => Track::of(index, position, past, false),
-        };
-        let frame = if track.is_whole { frame.with_run(track.end()) } else { frame };
-        Scene::planned(Plan::new(timeline, viewport, focus, frame, track))
-    }
-
-    /// Finds the step nearest to a place in the drawing.
-    #[doc(hidden)]
-    pub fn step_at(&self, x: f64) -> usize {
-        self.track.step_at(x - self.shift)
+        let (frame, told) = (every_lane(timeline, viewport), timeline.position());
+        let zoom = if viewport.fit { Zoom::Whole } else { Zoom::up_to(told, frame.length()) };
+        let horizon = if viewport.fit { timeline.len() } else { told };
+        Scene::framed(timeline, &Sight { horizon, zoom, ..Sight::up_to(told, *viewport) }, frame)
     }
 
     /// The layout of the run so far, on an axis that it shares with others and that ends at the right edge.
     pub fn beside(timeline: &Timeline, viewport: &Viewport, scale: &Scale) -> Scene {
-        let frame = Frame::of(viewport, timeline, false);
-        let track = scale.track(timeline, frame.reach());
-        Scene::planned(Plan::new(
-            timeline,
-            viewport,
-            &Focus::default(),
-            frame.ended(track.end()),
-            track,
-        ))
+        let (frame, told) = (every_lane(timeline, viewport), timeline.position());
+        let track = scale.track(timeline, told, Zoom::Whole, frame.reach());
+        Scene::planned(Plan::new(timeline, &Sight::up_to(told, *viewport), frame, track))
+    }
+
+    /// Lays out a run, wherever its playhead stands.
+    #[doc(hidden)]
+    pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
+        let mut frame = every_lane(timeline, &sight.viewport);
+        if !frame.is_strip {
+            let (lanes, names) = (order::lanes(&[timeline]), timeline.world().names());
+            frame = Frame::of(&sight.viewport, timeline, &lanes, &sight.folded, &names);
+        }
+        Scene::framed(timeline, sight, frame)
+    }
+
+    /// Lays out a run, and all of an earlier one on the same axis. Returns the earlier one first.
+    #[doc(hidden)]
+    pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
+        let names = [earlier, timeline].map(|run| run.world().names());
+        let frame = |run: &Timeline| {
+            let lanes =
+                order::lanes(&if names[0] == names[1] { [earlier, timeline] } else { [run; 2] });
+            let is_folded = |node: &NodeId| {
+                sight
+                    .folded
+                    .iter()
+                    .any(|own| names[1].get(own.index()) == run.world().names().get(node.index()))
+            };
+            let folded: Vec<_> = lanes.iter().copied().filter(is_folded).collect();
+            Frame::of(&sight.viewport, run, &lanes, &folded, &names.concat())
+        };
+        let length = frame(timeline).length();
+        let scale = Scale::up_to(&[(earlier, earlier.len()), (timeline, sight.told)], length);
+        let scene = |run, told, zoom| {
+            let track = scale.track(run, told, zoom, length);
+            Scene::planned(Plan::new(run, &Sight::up_to(told, sight.viewport), frame(run), track))
+        };
+        let later = scene(timeline, sight.told, sight.zoom);
+        let (from, to) = later.track.shares;
+        [scene(earlier, earlier.len(), Zoom::Shares(from, to)), later]
+    }
+
+    fn framed(timeline: &Timeline, sight: &Sight, frame: Frame) -> Scene {
+        let (focus, length) = (&sight.focus, frame.length());
+        let story = Story::of_run(timeline, sight.horizon, focus, length);
+        let zoom = if frame.is_strip { Zoom::Whole } else { sight.zoom };
+        let track = Track::new(story.places(focus, length), story, sight.told, zoom, length);
+        Scene::planned(Plan::new(timeline, sight, frame, track))
+    }
+
+    /// Returns the place of a step in the drawing.
+    #[doc(hidden)]
+    pub fn x(&self, step: usize) -> f64 {
+        self.track.x(step) + self.shift
+    }
+
+    /// Finds the step at a place in the drawing, with the part of the way to the next.
+    #[doc(hidden)]
+    pub fn step_at(&self, x: f64) -> f64 {
+        self.track.step_at(x - self.shift)
+    }
+
+    /// Magnifies by a factor, and brings what is at one place of the drawing to another.
+    #[doc(hidden)]
+    pub fn zoomed(&self, factor: f64, from: f64, to: f64) -> Zoom {
+        const FEWEST_STEPS: f64 = 4.0;
+        let ((left, right), length) = (self.track.shares, self.frame.length());
+        let steps = self.track.step_at(length) - self.track.step_at(0.0);
+        let width = (right - left) / factor.min((steps / FEWEST_STEPS).max(1.0));
+        if width > 0.999 {
+            return Zoom::Whole;
+        }
+        let share = |x: f64| left + (x - self.shift) / length * (right - left);
+        let start = share(from) - (to - self.shift) / length * width;
+        // Something that has been told stays in sight.
+        let start = start.min(share(self.frame.playhead) - width / 2.0).clamp(0.0, 1.0 - width);
+        Zoom::Shares(start, start + width)
     }
 
     fn planned(mut plan: Plan<'_>) -> Scene {
-        let mut placer = Placer::default();
-        let mut flags = axis::flags(&plan, &mut placer);
-        let Items { bands, bars, arrows, flights, timers, mut marks } =
-            items(&mut plan, &flags, placer);
+        let items = items(&mut plan);
+        let badges = badges::badges(&plan, &items);
+        let mut flags = axis::flags(&plan, &badges);
+        let Items { blocks, bars, arrows, flights, timers, mut marks } = items;
         if plan.frame.is_strip {
             strip::label(&plan, &mut flags, &mut marks);
         }
         let lanes = lanes::lanes(&plan);
         let (ticks, breaks) = axis::ticks(&plan);
         Scene {
-            shift: plan.frame.playhead - plan.track.end(),
+            shift: plan.frame.start(),
             ahead: plan.ahead,
             position: plan.position,
             now: plan.now(),
             summary: summary(&plan, &lanes, flights.len(), timers.len()),
-            bands: shared(bands),
+            bands: blocks.iter().filter_map(Band::of).map(Rc::new).collect(),
             flags: shared(flags),
             moments: shared(axis::moments(&plan)),
             lanes: shared(lanes),
@@ -268,45 +270,53 @@ impl Scene {
             marks: shared(marks),
             ticks: shared(ticks),
             breaks: shared(breaks),
+            blocks,
+            badges,
             frame: plan.frame,
             track: plan.track,
         }
     }
 }
 
-/// Among more arrows than these, neither bows nor labels find room.
-const MOST_LABELLED: usize = 300;
+fn every_lane(timeline: &Timeline, viewport: &Viewport) -> Frame {
+    let lanes: Vec<_> = timeline.world().world().node_ids().collect();
+    Frame::of(viewport, timeline, &lanes, &[], &timeline.world().names())
+}
 
-/// Lays out what lies among the lanes: bars, then the lines that end at them, then texts in the room that is left.
-fn items(plan: &mut Plan<'_>, flags: &[Flag], mut placer: Placer) -> Items {
-    let mut bands = lanes::bands(plan);
-    let mut bars = Vec::new();
-    if !plan.frame.is_strip {
-        bars = postings::postings(plan);
-        bars.extend(bars::bars(plan));
+/// Lays out what lies among the lanes: bars and blocks, then the lines that end at them, then texts in the room that is left.
+fn items(plan: &mut Plan<'_>) -> Items {
+    let (has_lanes, states, mut bars) = (!plan.frame.is_strip, LaneStates::of(plan), Vec::new());
+    if has_lanes {
+        bars = [postings::postings(plan), bars::bars(plan), states.bars].concat();
+        bars.retain(|bar| plan.frame.has(bar.lane) && plan.is_in_sight(&bar.area()));
     }
-    plan.covered = bars.iter().map(Bar::area).chain(bands.iter().map(Band::area)).collect();
-    let mut arrows = if plan.frame.is_strip { Vec::new() } else { arrows::ended(plan) };
+    plan.covered =
+        bars.iter().filter(|bar| bar.h == plan.frame.bar_height()).map(Bar::area).collect();
+    let blocks = blocks::blocks(plan);
+    let mut arrows = if has_lanes { arrows::ended(plan) } else { Vec::new() };
     let (mut flights, timers) = ahead::ahead(plan);
-    let is_detailed = !plan.frame.is_strip && arrows.len() <= MOST_LABELLED;
-    if is_detailed {
-        let under_way = flights.iter_mut().take(ahead::DETAILED).map(|it| &mut it.route);
+    if has_lanes && arrows.len() <= lettering::MOST_LABELLED {
+        let under_way = flights.iter_mut().take(ahead::DETAILED).map(|flight| &mut flight.route);
         let mut earlier = Vec::new();
-        for route in arrows.iter_mut().map(|it| &mut it.route).chain(under_way) {
+        for route in arrows.iter_mut().map(|arrow| &mut arrow.route).chain(under_way) {
             *route = route.avoiding(&earlier);
             earlier.push(*route);
         }
     }
     let mut marks = marks::marks(plan, (&arrows, &flights));
-    let left = plan.left() - 24.0;
-    bands.retain(|band| band.x + band.w > left);
-    bars.retain(|bar| bar.x + bar.w > left);
-    arrows.retain(|arrow| arrow.end.0 > left);
-    marks.retain(|mark| mark.at.0 > left);
-    let mut items = Items { bands, bars, arrows, flights, timers, marks };
-    lettering::label_bars(plan, &mut items, flags, &mut placer);
-    if is_detailed {
-        lettering::label_the_rest(plan, &mut items, placer);
+    marks.retain(|mark| (plan.left()..plan.right()).contains(&mark.at.0));
+    for (step, texts) in states.money {
+        if let Some(mark) = marks.iter_mut().find(|mark| mark.step == step && !mark.kind.is_fault())
+        {
+            (mark.texts, mark.is_money) = (texts, true);
+        }
+    }
+    for arrow in &mut arrows {
+        arrow.is_tagged = marks.iter().any(|mark| mark.message == Some(arrow.number));
+    }
+    let mut items = Items { blocks, bars, arrows, flights, timers, marks };
+    if has_lanes {
+        lettering::label(plan, &mut items);
     }
     items
 }

@@ -22,8 +22,7 @@ pub(super) fn postings(plan: &Plan<'_>) -> Vec<Bar> {
     // Others only pass payments on.
     let passes_on = [Role::Gateway, Role::Worker, Role::Acceptor]
         .map(|role| plan.timeline.world().nodes_as(role));
-    let nodes = (0..plan.names.len()).filter_map(|n| u8::try_from(n).ok()).map(NodeId);
-    for node in nodes.filter(|node| !passes_on.iter().flatten().any(|other| other == node)) {
+    for node in plan.nodes().filter(|node| !passes_on.iter().flatten().any(|other| other == node)) {
         let mut stretch: (usize, Vec<Posting>) = (0, Vec::new());
         for (since, all) in &seen {
             let mut own: Vec<_> = all.iter().filter(|it| it.at == node).copied().collect();
@@ -70,10 +69,10 @@ fn cells(
     shown.iter().enumerate().map(cell).collect()
 }
 
-/// `42`, or `42 ×2`.
+/// `#42`, or `#42 ×2`.
 fn short(posting: &Posting) -> String {
     let again = if posting.times > 1 { format!(" ×{}", posting.times) } else { String::new() };
-    format!("{}{again}", posting.payment)
+    format!("#{}{again}", posting.payment)
 }
 
 const COMMITTED: Text = Text::new("{}: committed", "{}：已提交");
@@ -81,7 +80,7 @@ const COMMITTED_AGAIN: Text = Text::new("{}: committed {} times", "{}：提交 {
 const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时待定");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍待定");
 
-/// Chooses the words for a pending payment by what is known at the playhead, so that they agree with the ledger.
+/// Chooses the words for a pending payment by what is known at the last step that is told, so that they agree with the ledger.
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {
     let changes = plan.index.posting_changes();
     let (_, now) =
@@ -109,22 +108,13 @@ fn cell(plan: &Plan<'_>, lane: NodeId, since: usize, posting: &Posting, (x, w): 
     let full = fill(says, &[&payment, &posting.times.to_string()]);
     let (y, h) = plan.frame.posting(lane);
     let brief = if kind == BarKind::Doubt { short(posting) } else { payment };
-    let texts = vec![full.clone(), brief, short(posting)];
-    let (payment, colour) = (Some(posting.payment), plan.colour(lane));
+    let texts = vec![full, brief, short(posting)];
     Bar {
-        kind,
-        lane,
-        holder: lane,
-        payment,
-        since,
+        payment: Some(posting.payment),
         x,
         w,
         y,
         h,
-        expected: None,
-        label: None,
-        name: full,
-        colour,
-        texts,
+        ..Bar::new(plan, kind, lane, (since, since), texts)
     }
 }

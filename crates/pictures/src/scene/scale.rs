@@ -1,59 +1,57 @@
 //! One time axis for several runs: the same moment has the same place in each.
 
 use super::frame::Frame;
-use super::track::{LONG, Track};
+use super::story::{Focus, Story};
+use super::track::{LONG, Track, Zoom};
 use crate::engine::{Index, Timeline};
 use crate::kernel::Span;
 use crate::sorted;
 
+/// A step's time, and the number of earlier steps at that time.
+type Instant = (Span, usize);
+
+/// The length of the axis for which steps are chosen, unless the real one is known.
+const USUAL: f64 = 1_000.0;
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scale {
-    /// Every moment of any run, and the place of its first step, as a part of the axis.
-    moments: Vec<(Span, f64)>,
-    /// The distance of steps at the same moment.
-    tie: f64,
-}
-
-/// The distance of steps at the same moment, compared with [`gap`].
-const TIE: f64 = 8.0;
-
-/// How far apart steps stand. Ten times the time is one step further, so a long wait takes little room.
-fn gap(wait: Span) -> f64 {
-    TIE + 12.0 * (1.0 + wait.as_us() as f64 / 100.0).log10()
+    /// Every drawn step of any run, and its place as a part of the axis.
+    moments: Vec<(Instant, f64)>,
+    length: f64,
 }
 
 impl Scale {
     /// Up to the current step of each run.
     pub fn of(runs: &[&Timeline]) -> Scale {
-        let mut times: Vec<(Span, usize)> = Vec::new();
-        for run in runs {
-            times.extend(ties(run.index(), run.position()));
+        Scale::up_to(&runs.iter().map(|run| (*run, run.position())).collect::<Vec<_>>(), USUAL)
+    }
+
+    /// Merges runs, each up to a step. Before all is shrunk to fit, no step is narrower than in its own run.
+    pub(super) fn up_to(runs: &[(&Timeline, usize)], length: f64) -> Scale {
+        let mut steps = Vec::new();
+        for (nth, (run, last)) in runs.iter().enumerate() {
+            let places = story(run, *last, length).places(&Focus::default(), length);
+            steps.extend(
+                places
+                    .windows(2)
+                    .map(|pair| (instant(run.index(), pair[1].0), nth, pair[1].1 - pair[0].1)),
+            );
         }
-        sorted::sort(&mut times);
-        // Of each moment, the most steps that any run has there.
-        let mut most: Vec<(Span, usize)> = Vec::new();
-        for (time, ties) in times {
-            match most.last_mut() {
-                Some(last) if last.0 == time => last.1 = ties,
-                _ => most.push((time, ties)),
-            }
+        sorted::sort_by_key(&mut steps, |(instant, ..)| *instant);
+        let (mut moments, mut ends, mut x) =
+            (vec![((Span::ZERO, 0), 0.0)], vec![0.0; runs.len()], 0.0);
+        for at_once in steps.chunk_by(|one, other| one.0 == other.0) {
+            x = at_once.iter().map(|(_, run, width)| ends[*run] + width).fold(x + 1.0, f64::max);
+            at_once.iter().for_each(|(_, run, _)| ends[*run] = x);
+            moments.push((at_once[0].0, x));
         }
-        let (mut x, mut before) = (0.0, None);
-        let mut moments = Vec::with_capacity(most.len());
-        for (time, ties) in most {
-            x += before.map_or(0.0, |before| gap(time.minus(before)));
-            moments.push((time, x));
-            x += (ties - 1) as f64 * TIE;
-            before = Some(time);
-        }
-        let whole = x.max(1.0);
-        moments.iter_mut().for_each(|(_, x)| *x /= whole);
-        Scale { moments, tie: TIE / whole }
+        moments.iter_mut().for_each(|(_, place)| *place /= x.max(1.0));
+        Scale { moments, length }
     }
 
     /// The moments at which something happens again after a long wait.
     pub fn marks(&self) -> impl Iterator<Item = Span> {
-        let times = || self.moments.iter().map(|(time, _)| *time);
+        let times = || self.moments.iter().map(|((time, _), _)| *time);
         let later = times().zip(times().skip(1));
         let later = later.filter(|(before, time)| time.minus(*before) >= LONG);
         times().next().into_iter().chain(later.map(|(_, time)| time))
@@ -61,31 +59,32 @@ impl Scale {
 
     /// Where a moment stands in a drawing.
     pub fn x(&self, frame: &Frame, time: Span) -> f64 {
-        frame.start() + self.place(time) * frame.reach()
+        frame.start() + self.place((time, 0)) * frame.reach()
     }
 
-    fn place(&self, time: Span) -> f64 {
-        let at = self.moments.partition_point(|(moment, _)| *moment < time);
+    fn place(&self, instant: Instant) -> f64 {
+        let at = self.moments.partition_point(|(moment, _)| *moment < instant);
         self.moments.get(at).map_or(1.0, |(_, x)| *x)
     }
 
     /// The steps of a run that has a part in it, on an axis of this length.
-    pub(super) fn track(&self, run: &Timeline, length: f64) -> Track {
-        let x = |(time, ties): (Span, usize)| {
-            (self.place(time) + (ties - 1) as f64 * self.tie) * length
-        };
-        Track::at(ties(run.index(), run.position()).map(x).collect())
+    pub(super) fn track(&self, run: &Timeline, last: usize, zoom: Zoom, length: f64) -> Track {
+        let story = story(run, last, self.length);
+        let mut places = story.places(&Focus::default(), length);
+        places
+            .iter_mut()
+            .for_each(|(step, x)| *x = self.place(instant(run.index(), *step)) * length);
+        Track::new(places, story, last, zoom, length)
     }
 }
 
-/// For each step its time, and how many steps happened at that time so far.
-fn ties(index: &Index, last: usize) -> impl Iterator<Item = (Span, usize)> {
-    let mut before = (Span::ZERO, 0);
-    (0..=last).map(move |step| {
-        let time = index.time(step);
-        before = (time, if time == before.0 { before.1 + 1 } else { 1 });
-        before
-    })
+fn story(run: &Timeline, last: usize, length: f64) -> Story<'_> {
+    Story::of_run(run, last, &Focus::default(), length)
+}
+
+fn instant(index: &Index, step: usize) -> Instant {
+    let time = index.time(step);
+    (time, step - if time.is_zero() { 0 } else { index.first_after(time.minus(Span::us(1))) })
 }
 
 #[cfg(test)]
@@ -105,7 +104,7 @@ mod tests {
     fn a_moment_has_one_place_in_both_runs() {
         let (left, right) = (run("off"), run("on"));
         let scale = Scale::of(&[&left, &right]);
-        let tracks = [&left, &right].map(|run| scale.track(run, 500.0));
+        let tracks = [&left, &right].map(|run| scale.track(run, run.len(), Zoom::Whole, 500.0));
         for (run, track) in [&left, &right].iter().zip(&tracks) {
             let xs: Vec<f64> = (0..=run.len()).map(|step| track.x(step)).collect();
             assert!(xs.windows(2).all(|pair| pair[0] < pair[1]), "{xs:?}");

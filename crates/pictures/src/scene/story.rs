@@ -3,12 +3,15 @@
 //! A step is drawn with its causes or not at all. The choice does not depend on the playhead, so nothing moves while
 //! somebody scrubs.
 //!
-//! Steps are folded only when there is no room. Those that a lesson's part or “Why?” tells are chosen first, then news
+//! Repeats are always folded, and other steps only when there is no room. Those that a lesson's part or “Why?” tells are chosen first, then news
 //! (`engine::news`): steps that change the score, break a law, are a fault, or say no.
 
 use std::ops::Range;
 
-use crate::engine::{Index, News};
+use super::repeats::{LONG_RUN, Repeats};
+use crate::engine::{Index, News, Timeline};
+use crate::faults::RunFault;
+use crate::key_moments::KeyMoment;
 use crate::sorted;
 
 /// The steps that the page is talking about. They get room and labels first.
@@ -27,72 +30,99 @@ impl Focus {
             _ => self.named.contains(&step),
         }
     }
-
-    /// Returns the last step that is talked about.
-    fn last(&self) -> Option<usize> {
-        let part = self.part.as_ref().map(|part| part.end.saturating_sub(1));
-        self.named.iter().copied().max().max(part)
-    }
 }
 
 /// The most steps that are drawn, even if texts name more.
 const MOST: usize = 240;
 
 /// Counts the steps that an axis of `length` pixels has room for.
-pub(super) fn capacity(index: &Index, length: f64) -> usize {
-    // Scrubbing through a long run redraws much of it in every frame.
-    let most = if index.len() > 2_000 { 48 } else { 120 };
-    ((length / 12.0) as usize).clamp(40, most)
+pub(super) fn capacity(last: usize, length: f64) -> usize {
+    // A long run that is still growing is laid out again and again.
+    let most = if last > LONG_RUN { 48 } else { 120 };
+    ((length / 8.0) as usize).clamp(40, most)
 }
 
 /// A set of steps in ascending order.
 pub(super) struct Story<'a> {
     index: &'a Index,
+    last: usize,
     pub(super) steps: Vec<usize>,
+    pub(super) repeats: Repeats,
+    /// The first and last steps of faults that need room for their names.
+    outages: Vec<(usize, usize)>,
 }
 
 impl<'a> Story<'a> {
-    pub(super) fn of(index: &'a Index, focus: &Focus, length: f64) -> Story<'a> {
-        let room = capacity(index, length);
-        if index.len() <= room {
-            return Story { index, steps: (0..=index.len()).collect() };
+    /// Chooses among the steps up to `last`, with the key moments and the latest faults.
+    pub(super) fn of_run(run: &'a Timeline, last: usize, focus: &Focus, length: f64) -> Story<'a> {
+        let faults: Vec<_> =
+            RunFault::up_to(run, last).rev().take(capacity(last, length) / 3).collect();
+        let moments = KeyMoment::up_to(run, last).into_iter().map(|moment| moment.step);
+        let key: Vec<_> = moments.chain(faults.iter().map(|fault| fault.step)).collect();
+        let end = |fault: &RunFault| {
+            fault.end(run, fault.links.first().copied()).unwrap_or(last).min(last)
+        };
+        let outages =
+            faults.iter().filter(|fault| fault.lasts()).map(|fault| (fault.step, end(fault)));
+        let outages = outages
+            .filter(|(first, last)| run.index().time(*first) < run.index().time(*last))
+            .collect();
+        Story { outages, ..Story::of(run.index(), last, focus, &key, length) }
+    }
+
+    /// Chooses among the steps up to `last`. The `key` steps are sure to be drawn.
+    pub(super) fn of(
+        index: &'a Index,
+        last: usize,
+        focus: &Focus,
+        key: &[usize],
+        length: f64,
+    ) -> Story<'a> {
+        let room = capacity(last, length);
+        let part = focus.part.as_ref().map_or(0..0, |part| part.start..part.end.min(last + 1));
+        let named: Vec<_> =
+            focus.named.iter().chain(key).copied().filter(|step| *step <= last).collect();
+        let told = firsts(index, &part);
+        let repeats = Repeats::of(index, last, &[&named[..], &told].concat());
+        let mut story = Story { index, last, steps: vec![0], repeats, outages: Vec::new() };
+        if story.add(story.without_repeats(1..last + 1, room), room) {
+            return story;
         }
-        let mut story = Story { index, steps: vec![0] };
-        let last = focus.last().unwrap_or(usize::MAX).min(index.len());
-        let part = focus.part.as_ref().map_or(0..0, |it| it.start..it.end.min(last + 1));
-        let broken = index.breaks().iter().map(|(_, step)| *step as usize);
-        let named = focus.named.iter().copied().filter(|step| *step <= last);
-        for step in named.chain(broken).chain([last]) {
-            if !story.add([step], MOST) {
+        for step in named.into_iter().chain(story.without_repeats(last..last + 1, 1)) {
+            if !story.add([step], if last > LONG_RUN { 2 * room } else { MOST }) {
                 story.insert(step);
             }
         }
-        let news = |kind| {
-            let those = index.news().iter().rev().filter(move |(_, news)| *news == kind);
-            those.map(|(step, _)| *step as usize)
-        };
-        story.add(part.clone(), room);
-        story.add_each(&mut firsts(index, &part).into_iter(), MOST);
-        story.add_each(&mut part.clone().filter(|step| index.is_news(*step)), MOST);
-        for is_told in [true, false] {
-            for kind in [News::Money, News::Fault, News::State] {
-                story.add_each(&mut news(kind).filter(|step| (*step <= last) == is_told), room);
-            }
+        story.add(story.without_repeats(part.clone(), room), room);
+        story.add_each(&mut told.into_iter(), MOST);
+        story.add_each(&mut part.filter(|step| index.is_news(*step)), MOST);
+        for kind in [News::Fault, News::Money, News::State] {
+            let news = index
+                .news()
+                .iter()
+                .rev()
+                .filter(|(step, news)| *news == kind && *step as usize <= last);
+            story.add_each(&mut news.map(|(step, _)| *step as usize), room);
         }
         story.add_each(&mut firsts(index, &(1..last.min(MOST))).into_iter(), room);
         story.unfold(room);
         story
     }
 
+    /// Lists those of `steps` that are no repeats, up to one more than there is `room` for.
+    fn without_repeats(&self, steps: Range<usize>, room: usize) -> Vec<usize> {
+        steps.filter(|step| !self.repeats.has(*step)).take(room + 1).collect()
+    }
+
     /// Opens the folds that still fit, the shortest first.
     fn unfold(&mut self, room: usize) {
-        let ends = self.steps.iter().copied().skip(1).chain([self.index.len() + 1]);
-        let mut folds: Vec<_> = self.steps.iter().zip(ends).map(|(at, end)| at + 1..end).collect();
-        sorted::sort_by_key(&mut folds, Range::len);
+        let ends = self.steps.iter().copied().skip(1).chain([self.last + 1]);
+        let folds =
+            self.steps.iter().zip(ends).map(|(at, end)| self.without_repeats(at + 1..end, room));
+        let mut folds: Vec<_> = folds.collect();
+        sorted::sort_by_key(&mut folds, Vec::len);
         for fold in folds {
-            if fold.len() <= room {
-                self.add(fold, room);
-            }
+            self.add(fold, room);
         }
     }
 
@@ -135,82 +165,63 @@ impl<'a> Story<'a> {
 
     /// Spreads the steps, and the end of the run, over at most `length` pixels.
     pub(super) fn places(&self, focus: &Focus, length: f64) -> Vec<(usize, f64)> {
-        let mut steps = self.steps.clone();
-        steps.push(self.index.len());
-        steps.dedup();
-        let firsts = focus.part.as_ref().map_or_else(Vec::new, |part| firsts(self.index, part));
-        let weight = |step| match focus.has(step) {
-            _ if !self.is_dense() || self.index.makes_news(step) || firsts.contains(&step) => 1.0,
-            true => 0.5,
-            false => 0.3,
-        };
-        let width = |pair: &[usize]| (pair[1], self.width(pair[0], pair[1], weight(pair[1])));
-        let mut widths: Vec<_> = steps.windows(2).map(width).collect();
-        magnify(self.index, &mut widths, focus, length);
-        let mut whole: f64 = widths.iter().map(|(_, width)| width).sum();
-        if self.index.len() > MOST {
-            // A long run that grows keeps its scale for a while.
-            whole = (whole / 4.0).ceil() * 4.0;
+        let unit = |places: &[(usize, f64)]| (length / places[places.len() - 1].1).min(WIDEST);
+        let plain = unit(&self.measured(focus, 1.0, 3.0));
+        let in_focus = self.steps.iter().filter(|step| focus.has(**step)).count();
+        let magnified = (ROOMY.min(length / in_focus as f64) / plain).clamp(1.0, 4.0);
+        let mut places =
+            self.measured(focus, magnified, (BLOCK.min(length / 5.0) / plain).min(6.0));
+        let unit = unit(&places);
+        places.iter_mut().for_each(|(_, x)| *x *= unit);
+        places
+    }
+
+    /// Puts each step as far left as the step before it, its message and the blocks that it ends allow. The unit is
+    /// the width of a request.
+    fn measured(&self, focus: &Focus, magnified: f64, block: f64) -> Vec<(usize, f64)> {
+        let (index, mut places) = (self.index, vec![(0, 0.0)]);
+        let repeats = self.repeats.rows.iter().map(|row| (row.span().0 - 1, row.span().1));
+        let blocks: Vec<_> = repeats.chain(self.outages.iter().copied()).collect();
+        for &step in self.steps.iter().chain([&self.last]) {
+            let (before, from) = places[places.len() - 1];
+            if step == before {
+                continue;
+            }
+            let place = |step| places[places.partition_point(|(placed, _)| *placed <= step) - 1].1;
+            let weight = match focus.has(step) {
+                true => magnified,
+                false if index.makes_news(step) => 1.0,
+                false => {
+                    if self.is_dense() {
+                        0.5
+                    } else {
+                        0.8
+                    }
+                }
+            };
+            let wait = match index.time(step).minus(index.time(before)).as_us() {
+                0..100_000 => 0.0,
+                100_000..10_000_000 => 0.3,
+                _ => 0.7,
+            };
+            let share = if self.repeats.has(before + 1) { 0.08 } else { 0.25 };
+            let folded = (((step - before - 1) as f64).sqrt() * share).min(8.0);
+            let after_sending = index.arrival(step).map(|line| place(line.sent as usize) + weight);
+            let ended = blocks
+                .iter()
+                .filter(|(first, last)| *first < step && (before + 1..=step).contains(last));
+            let least = ended.map(|(first, _)| place(*first) + block).chain(after_sending);
+            places.push((step, least.fold(from + 0.25 * weight + wait + folded, f64::max)));
         }
-        let (unit, mut x) = ((length / whole).min(WIDEST), 0.0);
-        let places = widths.into_iter().map(|(step, width)| {
-            x += width * unit;
-            (step, x)
-        });
-        [(0, 0.0)].into_iter().chain(places).collect()
-    }
-
-    /// Measures the way from one drawn step to the next. The arrival of a message takes its `weight`.
-    fn width(&self, before: usize, step: usize, weight: f64) -> f64 {
-        let own = if self.index.arrival(step).is_some() { 1.0 } else { 0.5 };
-        let wait = match self.index.time(step).minus(self.index.time(before)).as_us() {
-            0..100_000 => 0.0,
-            100_000..10_000_000 => 0.3,
-            _ => 1.2,
-        };
-        let folded = ((step - before - 1) as f64).sqrt() * 0.25;
-        (own + wait) * weight + folded.min(16.0)
+        places
     }
 }
 
-/// Pixels for a message: with fewer, most labels do not fit; with these, most do; more are of no use.
-const CROWDED: f64 = 36.0;
-const ROOMY: f64 = 64.0;
+/// Pixels for a message: with these, most labels fit; more are of no use.
+const ROOMY: f64 = 56.0;
 const WIDEST: f64 = 100.0;
-
-/// Widens the steps in focus on a crowded axis, mostly at the cost of later ones.
-fn magnify(index: &Index, widths: &mut [(usize, f64)], focus: &Focus, length: f64) {
-    let Some(last) = focus.last() else { return };
-    // Mail that a paused node reads now has its arrow, and its label, back where it was sent.
-    let read = widths.iter().filter(|(step, _)| focus.has(*step));
-    let mail = read.filter_map(|(step, _)| index.arrival(*step));
-    let sent: Vec<_> = mail
-        .filter(|it| index.is_paused(it.to, it.sent as usize))
-        .map(|it| it.sent as usize)
-        .collect();
-    let is_wide = |step: usize| focus.has(step) || sent.contains(&(step - 1));
-    let sums = |widths: &[(usize, f64)]| {
-        [true, false].map(|inside| {
-            let those = widths.iter().filter(|(step, _)| is_wide(*step) == inside);
-            those.map(|(_, width)| width).sum::<f64>()
-        })
-    };
-    let [inside, outside] = sums(widths);
-    if last == 0 || inside > 0.0 && length / (inside + outside) >= CROWDED {
-        return;
-    }
-    // What is not told yet gets at most a tenth of the axis.
-    let (told, later) = widths.split_at_mut(widths.partition_point(|(step, _)| *step <= last));
-    let sum = |widths: &[(usize, f64)]| widths.iter().map(|(_, width)| width).sum::<f64>();
-    let factor = (sum(told) / sum(later) / 9.0).min(0.35);
-    later.iter_mut().for_each(|(_, width)| *width *= factor);
-    let [inside, outside] = sums(widths);
-    // The other arrows need some pixels each to stay apart.
-    let spare = (1.0 - outside * 10.0 / length).clamp(0.3, 0.6);
-    let share = (inside * ROOMY / length).min(spare);
-    let factor = (share / (1.0 - share) * outside / inside).max(1.0);
-    widths.iter_mut().filter(|(step, _)| is_wide(*step)).for_each(|(_, width)| *width *= factor);
-}
+/// Pixels for the text of a block.
+const BLOCK: f64 = 140.0;
 
 /// Lists the steps in which a node first does something of a kind, or first hears from another.
 fn firsts(index: &Index, steps: &Range<usize>) -> Vec<usize> {

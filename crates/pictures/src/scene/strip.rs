@@ -3,8 +3,8 @@
 use super::labels::{Face, LINE, Label, Rect, width};
 use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
-use crate::engine::partition::Partition;
-use crate::engine::{Instruction, News};
+use crate::engine::News;
+use crate::faults::RunFault;
 use crate::kernel::Action;
 use crate::sorted;
 use crate::words::text::{fill, labelled};
@@ -23,7 +23,7 @@ const MOST: usize = 32;
 const ROW: f64 = 16.5;
 /// The least distance between two names in a row.
 const GAP: f64 = 6.0;
-/// The furthest that a fault's name stands from its sign, where others leave no room beside it.
+/// The furthest that the name of a fault or of damage stands from its sign, where others leave no room beside it.
 const REACH: f64 = 160.0;
 /// The most ways of sharing the rows that are followed.
 const WAYS: usize = 6;
@@ -90,7 +90,7 @@ pub(super) fn label(plan: &Plan<'_>, flags: &mut [Flag], marks: &mut Vec<Mark>) 
             }
             let face = if priority == Priority::Damage { Face::Strong } else { Face::Sans };
             names[nth].chosen = Some((text, width(&names[nth].texts[text], face) + 6.0));
-            if priority == Priority::Fault && text == 0 && rows(plan, &names).is_none() {
+            if priority <= Priority::Fault && text == 0 && rows(plan, &names).is_none() {
                 names[nth].reach = REACH;
             }
             if rows(plan, &names).is_none() {
@@ -148,12 +148,14 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
         _ if plan.frame.width < super::Frame::NARROW => return None,
         _ => Priority::Routine,
     };
-    if mark.kind == MarkKind::Link {
-        let (last, links) = links_at_once(plan, mark.step);
-        if Partition::made_by(&links, &plan.machines).is_some() {
-            let word = if priority == Priority::Fault { stage::PARTITION } else { MENDED };
-            return (mark.step == last).then(|| (priority, [word.say(lang); 2].map(str::to_owned)));
-        }
+    if mark.kind == MarkKind::Link
+        && let Some(fault) =
+            (mark.step..=plan.position).find_map(|step| RunFault::at(plan.timeline, step))
+        && fault.partition(plan.timeline).is_some()
+    {
+        let word = if priority == Priority::Fault { stage::PARTITION } else { MENDED };
+        return (mark.step == fault.step)
+            .then(|| (priority, [word.say(lang); 2].map(str::to_owned)));
     }
     let wire = |from, to| format!("{} → {}", plan.name(from), plan.name(to));
     let node = || plan.index.node(mark.step).map(|node| plan.name(node).to_owned());
@@ -172,15 +174,6 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
     };
     let full = labelled(lang, &who, &what);
     Some((priority, [what, full]))
-}
-
-/// Finds the cuts, or the mends, that were made together with that of `step`. Returns their last step, and all of them.
-fn links_at_once(plan: &Plan<'_>, step: usize) -> (usize, Vec<Instruction>) {
-    let action = |step: usize| plan.timeline.branch().log()[step - 1].step.action;
-    let kind = |step| (std::mem::discriminant(&action(step)), plan.index.time(step));
-    let is_alike = |other: &usize| kind(*other) == kind(step);
-    let last = (step..=plan.position).take_while(is_alike).last().unwrap_or(step);
-    (last, (1..=last).rev().take_while(is_alike).map(action).map(Instruction::Do).collect())
 }
 
 /// Chooses a row for each of the names, one bit a name. `None` if the two rows cannot hold them all.

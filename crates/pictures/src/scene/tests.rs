@@ -77,8 +77,7 @@ fn every_scene(mut check: impl FnMut(&Timeline, &Scene)) {
 #[test]
 fn steps_stand_in_order() {
     every_scene(|timeline, scene| {
-        let apart = if scene.ticks[0].x + scene.shift > 0.0 { 2.0 } else { 24.0 };
-        assert!(scene.ticks.windows(2).all(|pair| pair[0].x + apart <= pair[1].x));
+        assert!(scene.ticks.windows(2).all(|pair| pair[0].x < pair[1].x));
         let last = scene.ticks.last().unwrap();
         assert_eq!(last.step, timeline.position());
         assert_eq!(last.x + scene.shift, scene.frame.playhead);
@@ -178,20 +177,13 @@ fn what_can_be_pointed_at_stands_apart() {
 }
 
 #[test]
-fn what_stays_in_the_window_stays_equal() {
+fn the_layout_is_the_same_wherever_the_playhead_stands() {
     let mut timeline = disturbed();
-    let mut before: Option<Scene> = None;
-    for step in 0..=timeline.len() {
+    let sight = Sight::up_to(timeline.len(), VIEWPORTS[4]);
+    let whole = Scene::in_sight(&timeline, &sight);
+    for step in 0..timeline.len() {
         timeline.seek(step);
-        let scene = Scene::of(&timeline, &VIEWPORTS[0]);
-        for arrow in before.iter().flat_map(|before| &before.arrows) {
-            let same = scene.arrows.iter().find(|other| other.number == arrow.number);
-            // At the left edge it loses its label, which would be cut off.
-            let is_same =
-                |same: &Arrow| *same == Arrow { label: same.label.clone(), ..(**arrow).clone() };
-            assert!(same.is_none_or(|same| is_same(same)), "{arrow:?} {same:?}");
-        }
-        before = Some(scene);
+        assert!(Scene::in_sight(&timeline, &sight) == whole, "step {step}");
     }
 }
 

@@ -1,25 +1,41 @@
 //! The horizontal axis.
 //!
-//! Time is not to scale. Left of the playhead, every step is wide enough to read, and all long waits
-//! have the same width. Right of it the axis is logarithmic: the next ten milliseconds matter as much
-//! as the next ten seconds.
+//! Time is not to scale. Up to the last step that is told, each step has the width that it needs, and zooming stretches
+//! all alike. Beyond it the axis is logarithmic: the next ten milliseconds matter as much as the next ten seconds.
 
 use super::digits::decimal;
+use super::repeats::Repeats;
 use super::story::{Focus, Story};
 use crate::engine::Index;
 use crate::kernel::Span;
 use crate::words::{Lang, Ui, narrate};
 
-/// The layout begins at a multiple of this, so that steps keep their coordinates while the playhead
-/// moves on.
-const CHUNK: usize = 32;
-
-/// Steps laid out before the first visible one, so that its labels do not change when it becomes the
-/// first.
-const LEAD: usize = 8;
-
 /// Longer waits are drawn with a break.
 pub(super) const LONG: Span = Span::ms(500);
+/// A zoom opens folded steps once each gets so many pixels.
+const OPENED: f64 = 14.0;
+/// The furthest that a shape reaches out of sight. Browsers draw each dash of a longer one.
+const FAR: f64 = 6_000.0;
+
+/// The part of a run that fills the axis.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Zoom {
+    #[default]
+    Whole,
+    /// From one share of the whole run's axis to another.
+    Shares(f64, f64),
+    /// From one step to another. Unlike shares, these stay the same while a run grows.
+    Steps(f64, f64),
+}
+
+impl Zoom {
+    /// Shows as many steps up to `last` as can be read in full on `length` pixels.
+    pub fn up_to(last: usize, length: f64) -> Zoom {
+        let count = (length / 56.0).max(6.0).floor();
+        let first = (last as f64 - count).max(0.0);
+        Zoom::Steps(first, first + count)
+    }
+}
 
 /// The steps of the layout and their positions.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,61 +46,74 @@ pub struct Track {
     pub first_visible: usize,
     /// Steps and their places, in order. Those in between are folded.
     places: Vec<(usize, f64)>,
-    /// The steps that are drawn, in order. The last is the current one.
+    /// The steps that are drawn, in order, between the two that bound what is in sight.
     drawn: Vec<usize>,
+    /// Whether the last of them only bounds a fold.
+    ends_folded: bool,
+    told: usize,
+    pub(super) repeats: Repeats,
+    /// The shares of the whole run's axis between which it lies.
+    pub(super) shares: (f64, f64),
+    pub(super) is_zoomed: bool,
     /// Whether routine steps recede.
     pub(super) is_dense: bool,
 }
 
-/// The most causes that are drawn for a current step inside a fold.
-const CAUSES_IN_A_FOLD: usize = 16;
-
 impl Track {
     /// Lays out the steps up to `position`, of which the last ones fill `past` pixels. With `fit`, the whole run does.
     pub fn of(index: &Index, position: usize, past: f64, fit: bool) -> Track {
-        let position = position.min(index.len());
-        if fit {
-            return Track::fitted(index, position, past, &Focus::default());
+        let (position, focus) = (position.min(index.len()), Focus::default());
+        let story = Story::of(index, index.len(), &focus, &[], past);
+        let zoom = if fit { Zoom::Whole } else { Zoom::up_to(position, past) };
+        Track::new(story.places(&focus, past), story, position, zoom, past)
+    }
+
+    /// Stretches the `places` of a story by a zoom, and chooses the steps up to `told` that are then in sight.
+    pub(super) fn new(
+        mut places: Vec<(usize, f64)>,
+        mut story: Story<'_>,
+        told: usize,
+        zoom: Zoom,
+        length: f64,
+    ) -> Track {
+        let last = places[places.len() - 1].0 as f64;
+        let (from, to) = match zoom {
+            Zoom::Shares(from, to) => (from, to),
+            Zoom::Steps(from, to) if to - from < last => {
+                let beyond = (to - last).max(0.0);
+                (place(&places, from - beyond) / length, place(&places, to) / length)
+            }
+            _ => (0.0, 1.0),
+        };
+        places.iter_mut().for_each(|(_, x)| *x = (*x - from * length) / (to - from).max(1e-9));
+        let first = (step_at(&places, -super::frame::MARGIN) as usize).min(told);
+        let last = (step_at(&places, length + super::frame::RESERVE).ceil() as usize).min(told);
+        let is_zoomed = to - from < 0.7;
+        if is_zoomed {
+            let all_fit = (last - first) as f64 * OPENED <= length;
+            for pair in places.windows(2) {
+                let ((before, left), (after, right)) = (pair[0], pair[1]);
+                if all_fit || right - left >= (after - before) as f64 * OPENED {
+                    (before.max(first)..=after.min(last)).for_each(|step| _ = story.insert(step));
+                }
+            }
         }
-        let advance = |step: usize| advance(index.time(step).minus(index.time(step - 1)));
-        let mut first_visible = position;
-        let mut filled = 0.0;
-        while first_visible > 0 && filled <= past {
-            filled += advance(first_visible);
-            first_visible -= 1;
-        }
-        let base = first_visible.saturating_sub(LEAD) / CHUNK * CHUNK;
-        let mut places = vec![(base, 0.0)];
-        let mut x = 0.0;
-        // Some steps ahead have places too, so that the playhead can be dragged there.
-        for step in base + 1..=index.len().min(position + CHUNK) {
-            x += advance(step);
-            places.push((step, x));
-        }
+        story.steps.retain(|step| (first..=last).contains(step));
+        story.insert(first);
+        let (ends_folded, is_dense) = (story.insert(last), story.is_dense());
+        let Story { steps: drawn, repeats, .. } = story;
         Track {
-            is_whole: base == 0,
-            first_visible,
+            is_whole: first == 0,
+            first_visible: first,
             places,
-            drawn: (base..=position).collect(),
-            is_dense: false,
+            drawn,
+            ends_folded,
+            told,
+            repeats,
+            shares: (from, to),
+            is_zoomed,
+            is_dense,
         }
-    }
-
-    /// Lays out the whole run on `length` pixels.
-    pub(super) fn fitted(index: &Index, position: usize, length: f64, focus: &Focus) -> Track {
-        let mut story = Story::of(index, focus, length);
-        let (places, is_dense) = (story.places(focus, length), story.is_dense());
-        story.steps.retain(|step| *step <= position);
-        if !story.add([position], story.steps.len() + CAUSES_IN_A_FOLD) {
-            story.insert(position);
-        }
-        Track { is_whole: true, first_visible: 0, places, drawn: story.steps, is_dense }
-    }
-
-    /// Puts all steps of a run at these places.
-    pub(super) fn at(xs: Vec<f64>) -> Track {
-        let (drawn, places) = ((0..xs.len()).collect(), xs.into_iter().enumerate().collect());
-        Track { is_whole: true, first_visible: 0, places, drawn, is_dense: false }
     }
 
     /// Lists the drawn steps, each after the one before it.
@@ -94,7 +123,17 @@ impl Track {
     }
 
     pub fn has(&self, step: usize) -> bool {
-        self.drawn.binary_search(&step).is_ok()
+        self.drawn.binary_search(&step).is_ok() && !(self.ends_folded && step == self.last_drawn())
+    }
+
+    pub(super) fn last_drawn(&self) -> usize {
+        self.drawn[self.drawn.len() - 1]
+    }
+
+    /// Returns the steps that bound the fold in which a step lies.
+    pub(super) fn fold_around(&self, step: usize) -> (usize, usize) {
+        let after = self.drawn.partition_point(|drawn| *drawn < step);
+        (self.drawn[after.saturating_sub(1)], self.drawn[after.min(self.drawn.len() - 1)])
     }
 
     /// The first step of the layout.
@@ -102,22 +141,14 @@ impl Track {
         self.drawn[0]
     }
 
-    /// Returns a step's place. Folded steps share their fold evenly; those before the layout are at its left end.
+    /// Returns a step's place. Folded steps share their fold evenly.
     pub fn x(&self, step: usize) -> f64 {
-        let after = self.places.partition_point(|(placed, _)| *placed <= step);
-        let Some(&(before, x)) = self.places[..after].last() else { return -48.0 };
-        self.places
-            .get(after)
-            .map_or(x, |(next, to)| x + (to - x) * (step - before) as f64 / (next - before) as f64)
+        place(&self.places, step as f64).clamp(-FAR, FAR)
     }
 
-    /// Finds the step nearest to a place.
-    pub(super) fn step_at(&self, x: f64) -> usize {
-        let after = self.places.partition_point(|(_, at)| *at <= x).max(1);
-        let (before, from) = self.places[after - 1];
-        self.places.get(after).map_or(before, |(next, to)| {
-            before + ((x - from) / (to - from) * (next - before) as f64).round() as usize
-        })
+    /// Finds the step at a place, with the part of the way to the next.
+    pub(super) fn step_at(&self, x: f64) -> f64 {
+        step_at(&self.places, x)
     }
 
     /// Picks the changes of a value that are drawn. Of a fold that has many, only the last one is.
@@ -132,9 +163,27 @@ impl Track {
         seen
     }
 
-    /// The playhead.
+    /// The place of the last step that is told.
     pub fn end(&self) -> f64 {
-        self.x(self.drawn[self.drawn.len() - 1])
+        self.x(self.told)
+    }
+}
+
+fn place(places: &[(usize, f64)], step: f64) -> f64 {
+    interpolated(places, step, |(step, x)| (*step as f64, *x))
+}
+
+fn step_at(places: &[(usize, f64)], x: f64) -> f64 {
+    interpolated(places, x, |(step, x)| (*x, *step as f64))
+}
+
+/// Reads a value off the line through some points, which stays level beyond its ends.
+fn interpolated(places: &[(usize, f64)], at: f64, point: fn(&(usize, f64)) -> (f64, f64)) -> f64 {
+    let after = places.partition_point(|place| point(place).0 <= at);
+    let (from, low) = point(&places[after.saturating_sub(1)]);
+    match places.get(after).map(point) {
+        Some((to, high)) if after > 0 => low + (high - low) * (at - from) / (to - from),
+        _ => low,
     }
 }
 
@@ -142,20 +191,6 @@ impl Track {
 pub(super) fn is_busy<T>(changes: &[(u32, T)], before: usize, step: usize) -> bool {
     let first = changes.partition_point(|(since, _)| *since as usize <= before);
     changes.get(first + 8).is_some_and(|(since, _)| (*since as usize) < step)
-}
-
-/// The width of a step after this wait.
-fn advance(wait: Span) -> f64 {
-    match wait.as_us() {
-        0 => 28.0,
-        1..1_000 => 48.0,
-        1_000..10_000 => 60.0,
-        10_000..100_000 => 68.0,
-        100_000..500_000 => 76.0,
-        500_000..10_000_000 => 112.0,
-        10_000_000..60_000_000 => 128.0,
-        _ => 144.0,
-    }
 }
 
 /// Later moments share the end of the axis.

@@ -4,6 +4,7 @@
 
 use faultline_tiers::sweep;
 
+use super::labels::Placer;
 use super::*;
 use crate::catalog::{self, Setup};
 use crate::engine::why::why;
@@ -19,6 +20,13 @@ const PLACES: [Viewport; 3] = [
     Viewport { width: 390.0, height: 480.0, lang: Lang::En, fit: true },
 ];
 
+fn focused(timeline: &Timeline, place: Viewport, focus: &Focus) -> Scene {
+    Scene::in_sight(
+        timeline,
+        &Sight { focus: focus.clone(), ..Sight::up_to(timeline.position(), place) },
+    )
+}
+
 /// Checks every script in every place: at its end, and at each stop with the steps since the last in focus.
 fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
     let mut failures = Vec::new();
@@ -30,7 +38,7 @@ fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
             timeline.seek(step);
             let focus = Focus { part, named: Vec::new() };
             for place in PLACES {
-                let failure = check(&timeline, &focus, &Scene::focused(&timeline, &place, &focus));
+                let failure = check(&timeline, &focus, &focused(&timeline, place, &focus));
                 let (id, width) = (script.id, place.width);
                 failures.extend(failure.map(|it| format!("{id}, step {step}, {width} px: {it}")));
             }
@@ -42,19 +50,26 @@ fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
 /// Tells whether a step has its place on the axis, and its message an arrow.
 fn shows(timeline: &Timeline, scene: &Scene, step: usize) -> bool {
     let has_arrow = scene.arrows.iter().any(|arrow| arrow.step == step);
-    scene.ticks.iter().any(|tick| tick.step == step)
-        && has_arrow == timeline.index().arrival(step).is_some()
+    scene.track.has(step) && has_arrow == timeline.index().arrival(step).is_some()
 }
 
 #[test]
-fn a_step_is_drawn_or_visibly_folded_for_lack_of_room() {
+fn a_step_is_drawn_or_a_repeat_or_visibly_folded_for_lack_of_room() {
     holds(|timeline, _, scene| {
-        let length = scene.frame.width - scene.frame.reserve - scene.frame.start();
-        let is_full = timeline.len() > story::capacity(timeline.index(), length);
-        let is_folded =
-            |step| scene.breaks.iter().any(|it| (it.step - it.hidden..it.step).contains(&step));
-        let lost = (0..=scene.position)
-            .find(|step| shows(timeline, scene, *step) == (is_full && is_folded(*step)));
+        let is_full = scene.position > story::capacity(scene.position, scene.frame.length());
+        let is_folded = |step| {
+            scene
+                .breaks
+                .iter()
+                .any(|fold| !fold.is_repeat && (fold.step - fold.hidden..fold.step).contains(&step))
+        };
+        let has_block = scene.blocks.iter().any(|block| block.kind == BlockKind::Repeat);
+        let is_counted =
+            |step| has_block && scene.track.repeats.has(step) && !timeline.index().is_news(step);
+        let lost = (0..=scene.position).find(|step| match shows(timeline, scene, *step) {
+            true => is_folded(*step),
+            false => !(is_counted(*step) || is_full && is_folded(*step)),
+        });
         lost.map(|step| format!("step {step}"))
     });
 }
@@ -97,7 +112,7 @@ fn what_why_names_is_drawn() {
         let named = account.links.iter().map(|link| link.step as usize).collect();
         let focus = Focus { part: None, named };
         for place in PLACES {
-            let scene = Scene::focused(&timeline, &place, &focus);
+            let scene = focused(&timeline, place, &focus);
             assert!(
                 focus.named.iter().all(|step| shows(&timeline, &scene, *step)),
                 "{}",
@@ -119,17 +134,24 @@ fn no_two_arrows_lie_on_one_line() {
 }
 
 #[test]
-fn a_label_touches_its_own_arrow_and_no_other() {
+fn a_label_is_centred_on_its_own_arrow_or_touches_no_other() {
     holds(|_, _, scene| {
         let arrows = scene.arrows.iter().map(|it| (it.route, &it.label));
-        let all = arrows.chain(scene.flights.iter().map(|it| (it.route, &it.label)));
+        let all = arrows.chain(
+            scene.flights.iter().filter(|flight| flight.is_drawn).map(|it| (it.route, &it.label)),
+        );
         let points = |route: Route| (0..=16).map(|n| route.at(f64::from(n) / 16.0)).collect();
         let lines: Vec<Vec<_>> = all.clone().map(|(route, _)| points(route)).collect();
-        all.enumerate().find_map(|(own, (_, label))| {
+        all.enumerate().find_map(|(own, (route, label))| {
             let label = label.as_ref()?;
-            let touches =
-                |nth: &usize| lines[*nth].windows(2).any(|it| label.room.is_crossed(it[0], it[1]));
-            (0..lines.len()).filter(touches).ne([own]).then(|| label.text.clone())
+            let touches = |nth: &usize| {
+                lines[*nth].windows(2).any(|it| {
+                    label.room.grown(if *nth == own { 6.0 } else { 0.0 }).is_crossed(it[0], it[1])
+                })
+            };
+            let (x, y) = label.room.centre();
+            let is_centred = route.is_loop() || (route.x_at(y) - x).abs() < 0.5;
+            (!is_centred && (0..lines.len()).filter(touches).ne([own])).then(|| label.text.clone())
         })
     });
 }
@@ -202,11 +224,11 @@ fn correct_work_is_never_red() {
 fn two_phase_commit_is_labelled_under_the_stage() {
     let script = "run commit/two-phase\nat 0s submit transfer 7\nplay until quiet";
     let timeline = Script::parse(script).unwrap().play().timeline;
-    let scene = Scene::of(&timeline, &Viewport { width: 1440.0, height: 200.0, ..PLACES[0] });
-    for wire in ["PREPARE", "YES", "COMMIT"] {
+    let scene = Scene::of(&timeline, &Viewport { width: 1440.0, height: 240.0, ..PLACES[0] });
+    for (wire, labels) in [("PREPARE", 1), ("YES", 2), ("COMMIT", 1)] {
         let labelled =
             scene.arrows.iter().filter(|it| it.text.starts_with(wire) && it.label.is_some());
-        assert_eq!(labelled.count(), 2, "{wire}");
+        assert_eq!(labelled.count(), labels, "{wire}");
     }
     let mut words = scene.marks.iter().filter_map(|mark| mark.label.as_ref());
     assert!(words.any(|label| label.text == "commits (on disk)"));
@@ -228,7 +250,7 @@ fn the_drawing_fills_its_place_and_dragging_finds_every_step() {
             timeline.seek(step);
             let scene = Scene::of(&timeline, &place);
             assert_eq!((scene.frame.width, scene.frame.height), (width, height));
-            assert_eq!(grabbed.step_at(scene.frame.playhead), step);
+            assert_eq!(grabbed.step_at(scene.frame.playhead).round() as usize, step);
             assert!(height > Frame::STRIP || scene.arrows.is_empty());
         }
     }

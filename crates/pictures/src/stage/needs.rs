@@ -11,12 +11,12 @@ use super::log::MOST_CELLS;
 use super::pen::Pen;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
-use crate::ledger::{Cents, Claimed};
+use crate::ledger::Cents;
 use crate::listings::Tracker;
 use crate::protocols::card::{Card, Item, Machine};
 use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::Phrase;
-use crate::scene::claims::{Content, contents};
+use crate::scene::claims::{Content, contents, is_served};
 use crate::scene::palette;
 use crate::words::Lang;
 
@@ -310,9 +310,7 @@ pub(super) fn cards(world: &Simulation) -> Vec<Card> {
 
 /// Judges the claims after a step.
 pub(super) fn claims(index: &Index, step: usize) -> Vec<Content> {
-    let mut first = index.claim_changes().iter().take(64);
-    let served = first.any(|(_, claims)| Claimed::OnRecord.among(claims).next().is_some());
-    contents(index.claims(step), served)
+    contents(index.claims(step), is_served(index))
 }
 
 fn common_divisor(one: Cents, other: Cents) -> Cents {

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::lesson::{BREAK_IT, challenge, is_last, on_press};
-use crate::lab::Command;
 use crate::lessons::{LessonState, Outcome};
+use crate::page::comparison::CompareWith;
 use crate::page::learn::LearnMessage;
 use crate::page::message::Message;
 use crate::page::route::Route;
@@ -12,8 +12,8 @@ use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::board::told;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
-use crate::page::view::laws::ask;
 use crate::page::view::on_click;
+use crate::page::view::panes::CompareButton;
 use crate::protocols::Arena;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, rush};
@@ -105,7 +105,7 @@ pub(super) fn ways_on(
                         </button>
                     }
                     if has_cure {
-                        <button type="button" class="link" onclick={on_click(act, ask(Command::Compare))}>{ Ui::of(lang).side_by_side }</button>
+                        <CompareButton with={CompareWith::JustLeft} />
                     }
                 </div>
             }

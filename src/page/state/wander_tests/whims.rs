@@ -16,6 +16,7 @@ use crate::lessons::exercise::{Exercise, ExerciseKind};
 use crate::lessons::plan::{BUILT_IN, Plan};
 use crate::listings::{LineId, Listings};
 use crate::page::code::{CodeMessage, Opened};
+use crate::page::comparison::CompareWith;
 use crate::page::flow::Hold;
 use crate::page::learn::LearnMessage;
 use crate::page::learn::fix::FixMessage;
@@ -32,14 +33,14 @@ use crate::page::teach::homework::HomeworkMessage;
 use crate::page::teach::turning::SlidePosition;
 
 /// The number of variants of [`Message`]. A new one gets an arm in [`whim`].
-pub(super) const KINDS: usize = 24;
+pub(super) const KINDS: usize = 26;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.
 pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
     let (nth, is_player) = (rng.random_range(0..4), !page.screen.is_home);
     let is_free = is_player && page.is_free();
     let is_review = is_player && page.run().review_task().is_some();
-    Some(match rng.random_range(0..64) {
+    Some(match rng.random_range(0..66) {
         0..=24 if is_player && page.is_at_fix() => Message::Fix(fix(rng)?),
         0..=24 if page.rush_shown().is_some() => Message::Rush(rush(rng)?),
         0..=24 if is_review => Message::Review(review(rng, page)?),
@@ -71,6 +72,11 @@ pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
         61 if is_free => Message::Resize(3 + nth as u64),
         62 if is_free => Message::ToggleStream,
         63 if is_free => Message::DepositAt(NodeId(1)),
+        64 => Message::KeyMoment { onward: nth > 0 },
+        65 => Message::Compare(one(
+            rng,
+            &[CompareWith::JustLeft, CompareWith::Open(nth, crate::engine::BranchId(0))],
+        )?),
         _ => return None,
     })
 }

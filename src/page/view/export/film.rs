@@ -9,6 +9,7 @@ use yew::Callback;
 
 use super::picture::{download, import_module};
 use crate::engine::Timeline;
+use crate::key_moments::KeyMoment;
 use crate::lessons::{LessonState, chapters};
 use crate::page::film::Film;
 use crate::page::run::Run;
@@ -106,7 +107,8 @@ pub(super) async fn save(
             tell_percent((100.0 * done) as usize);
             run.change(|timeline| timeline.seek(step));
             let after = Titles::of(lang, &run.look(), title, &captions);
-            for frame in if step == 0 { frames } else { 1 }..=frames {
+            let is_repeat = run.look().index().repeats(step) > 0;
+            for frame in if step == 0 || is_repeat { frames } else { 1 }..=frames {
                 stage.update(props(&run, MOVE_END * (frame as f64 / frames as f64)));
                 busy::yew_is_idle().await;
                 let drawing = easel.query_selector("svg")?.filter(|svg| svg.is_connected());
@@ -116,6 +118,7 @@ pub(super) async fn save(
                 let (Titles { heading, verdict, is_bad, words }, ms) = match frame == frames {
                     true if ends => (&after, END_MS),
                     true if after.words != before.words => (&after, reading_ms(&after.words)),
+                    true if is_repeat => (&after, FRAME_MS),
                     true => (&after, REST_MS),
                     false => (if 2 * frame > frames { &after } else { &before }, FRAME_MS),
                 };
@@ -133,13 +136,20 @@ pub(super) async fn save(
     download(&camera.finish()?, &format!("faultline-{name}.gif"))
 }
 
-/// Lists a lesson's words for the run that it shows, each with the step from which it stands.
+/// Lists a lesson's words for the run that it shows, or else the key moments, each with the step from which it stands.
 fn captions(lang: Lang, run: &Run) -> Vec<(usize, String)> {
-    let Some(shown) = run.lecture() else { return Vec::new() };
-    let Ok(mut lecture) = LessonState::new(Arc::clone(shown.lesson())) else { return Vec::new() };
+    let own = || {
+        let run = run.look();
+        KeyMoment::up_to(&run, run.position())
+            .iter()
+            .map(|moment| (moment.step, moment.sentence(&run, lang)))
+            .collect()
+    };
+    let Some(shown) = run.lecture() else { return own() };
+    let Ok(mut lecture) = LessonState::new(Arc::clone(shown.lesson())) else { return own() };
     // The lesson does not tell of a run that the learner has changed, and a review must not.
     if !shown.is_on_its_way() || shown.tryout_number().is_some() || shown.review.is_some() {
-        return Vec::new();
+        return own();
     }
     let mut captions = Vec::new();
     for number in 1..=lecture.count() {

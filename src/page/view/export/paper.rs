@@ -51,6 +51,5 @@ pub(super) async fn handout(source: &Element) -> Result<Element, JsValue> {
     for (diagram, drawing) in dom::all(&pages, ".diagram").iter().zip(drawings) {
         diagram.replace_with_with_node_1(&*image(&drawing).await?)?;
     }
-    dom::all(&pages, ".diagram-dock").iter().for_each(Element::remove);
     Ok(pages)
 }

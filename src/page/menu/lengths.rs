@@ -1,12 +1,16 @@
 //! The choice of how long a delay or a pause lasts, and the leases and time-outs that it outlasts.
 
+use yew::prelude::*;
+
 use crate::engine::{Timeline, Until};
 use crate::kernel::{NodeId, Span, TimerChange};
 use crate::protocols::settings::Value;
 use crate::protocols::wording::Phrase;
+use crate::scene::duration;
 use crate::sorted;
+use crate::stage::Icon;
 use crate::words::text::fill;
-use crate::words::{Lang, Text, narrate};
+use crate::words::{Lang, Text, narrate, stage};
 
 const OUTLASTS: Text = Text::new("Outlasts {}.", "会触发{}。");
 const SHORTER: Text = Text::new("Does not outlast {}.", "不会触发{}。");
@@ -34,11 +38,11 @@ struct Timer {
 }
 
 /// The timers that a fault runs against: leases first, then the longest.
-pub(super) struct Timers(Vec<Timer>);
+pub(crate) struct Timers(Vec<Timer>);
 
 impl Timers {
     /// Finds all leases of a run, and the other timers of the nodes that wait.
-    pub(super) fn of(run: &Timeline, waiting: &[NodeId]) -> Timers {
+    pub(crate) fn of(run: &Timeline, waiting: &[NodeId]) -> Timers {
         let (lease, mut found) = (run.setup().settings.get("lease"), Vec::new());
         for start in [0, run.position()] {
             let mut usual = run.undisturbed(start, run.setup().seed);
@@ -73,8 +77,28 @@ impl Timers {
         Timers(timers)
     }
 
+    pub(crate) fn longest(&self) -> Span {
+        self.0.iter().map(|timer| timer.length).max().unwrap_or_default()
+    }
+
+    /// Draws the lengths to choose from, and says what the chosen one outlasts.
+    pub(crate) fn choice(&self, lang: Lang, chosen: Span, choose: &Callback<Span>) -> Html {
+        html! {
+            <>
+                <span class="lengths" role="group" aria-label={stage::HOW_LONG.say(lang)}>
+                    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={Icon::CLOCK.0} /></svg>
+                    for length in self.lengths() {
+                        <button type="button" aria-pressed={(length == chosen).to_string()}
+                            onclick={choose.reform(move |_| length)}>{ duration(length) }</button>
+                    }
+                </span>
+                <small class="outlasts" aria-live="polite">{ self.compared(lang, chosen) }</small>
+            </>
+        }
+    }
+
     /// Lists the lengths to choose from, the shortest first.
-    pub(super) fn lengths(&self) -> Vec<Span> {
+    fn lengths(&self) -> Vec<Span> {
         let beyond = |timer: &Timer| {
             USUAL.into_iter().chain(OTHERS).filter(|length| *length > timer.length).min()
         };
@@ -85,7 +109,7 @@ impl Timers {
     }
 
     /// Names two timers that a length outlasts, and the next that it does not.
-    pub(super) fn compared(&self, lang: Lang, length: Span) -> String {
+    fn compared(&self, lang: Lang, length: Span) -> String {
         let named = |timer: &Timer| {
             let lasts = narrate::span(lang, timer.length);
             match &timer.title {

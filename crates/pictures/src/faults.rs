@@ -1,0 +1,107 @@
+//! The faults of a run as a viewer counts them: links that change together are one fault.
+
+use crate::engine::partition::{Cut, Partition};
+use crate::engine::{By, Index, Instruction, Timeline};
+use crate::kernel::{Action, NodeId};
+use crate::protocols::simulation::Health;
+
+/// A fault, or its repair.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct RunFault {
+    /// The last of its steps.
+    pub(crate) step: usize,
+    /// The action of that step. A crash in the middle of a step counts as a plain one.
+    pub(crate) action: Action,
+    /// The links that it cuts, heals, slows or speeds up.
+    pub(crate) links: Vec<Cut>,
+}
+
+impl RunFault {
+    /// Finds the fault that a step completes.
+    pub(crate) fn at(run: &Timeline, step: usize) -> Option<RunFault> {
+        let log = run.branch().log();
+        let entry = log.get(step.checked_sub(1)?)?;
+        let action = match entry.step.action {
+            Action::Deliver(_) | Action::Fire { .. } | Action::Command(_) => {
+                Action::Crash { node: struck(run.index(), step)?, keep: 0 }
+            }
+            Action::Elapse | Action::CrashSending { .. } => return None,
+            // A slow wire delays each message by itself.
+            _ if entry.by == By::Director => return None,
+            action => action,
+        };
+        let alike = |other: usize| {
+            let (kind, link) = link_change(log.get(other - 1)?.step.action)?;
+            let is_at_once = run.index().time(other) == run.index().time(step);
+            (is_at_once && kind == link_change(action)?.0).then_some(link)
+        };
+        let links = || (1..=step).rev().map_while(alike).collect();
+        alike(step + 1).is_none().then(|| RunFault { step, action, links: links() })
+    }
+
+    /// Lists the faults and repairs up to a step.
+    pub(crate) fn up_to(run: &Timeline, last: usize) -> impl DoubleEndedIterator<Item = RunFault> {
+        let news = run.index().news();
+        let news = &news[..news.partition_point(|(step, _)| *step as usize <= last)];
+        news.iter().filter_map(|(step, _)| RunFault::at(run, *step as usize))
+    }
+
+    pub(crate) fn is_repair(&self) -> bool {
+        match self.action {
+            Action::Delay(at, by) => at.is_every() && by.is_zero(),
+            action => matches!(action, Action::Restart(_) | Action::Resume(_) | Action::Heal(..)),
+        }
+    }
+
+    /// Tells whether it holds until it is repaired.
+    pub(crate) fn lasts(&self) -> bool {
+        matches!(self.action, Action::Crash { .. } | Action::Pause(_))
+            || !self.links.is_empty() && !self.is_repair()
+    }
+
+    /// Finds the partition that it makes or mends.
+    pub(crate) fn partition(&self, run: &Timeline) -> Option<Partition> {
+        let (Action::Cut(..) | Action::Heal(..)) = self.action else { return None };
+        let cuts = self.links.iter().map(|(from, to)| Instruction::Do(Action::Cut(*from, *to)));
+        Partition::made_by(&cuts.collect::<Vec<_>>(), &run.world().machines())
+    }
+
+    /// Finds the step that ends it: at its node, or on one of its links.
+    pub(crate) fn end(&self, run: &Timeline, link: Option<Cut>) -> Option<usize> {
+        let mut later = run.branch().log()[self.step..].iter().map(|entry| entry.step.action);
+        let ends = |later| match (self.action, later) {
+            (Action::Crash { node, .. }, Action::Restart(other)) => node == other,
+            (Action::Pause(node), Action::Resume(other) | Action::Crash { node: other, .. }) => {
+                node == other
+            }
+            (Action::Cut(..), Action::Heal(from, to)) => link == Some((from, to)),
+            (Action::Delay(..), Action::Delay(at, _)) => {
+                at.is_every() && link == Some((at.from, at.to))
+            }
+            _ => false,
+        };
+        later.position(ends).map(|nth| self.step + nth + 1)
+    }
+}
+
+/// Parts an action on a link into what it does to any link, and its own link.
+fn link_change(action: Action) -> Option<(Action, Cut)> {
+    const ANY: NodeId = NodeId(0);
+    match action {
+        Action::Cut(from, to) => Some((Action::Cut(ANY, ANY), (from, to))),
+        Action::Heal(from, to) => Some((Action::Heal(ANY, ANY), (from, to))),
+        Action::Delay(mut at, by) if at.is_every() => {
+            let link = (at.from, at.to);
+            (at.from, at.to) = (ANY, ANY);
+            Some((Action::Delay(at, by), link))
+        }
+        _ => None,
+    }
+}
+
+/// Finds the node that went down in a step.
+fn struck(index: &Index, step: usize) -> Option<NodeId> {
+    let changes = index.health_changes();
+    let at = changes.binary_search_by_key(&step, |(since, _)| *since as usize).ok()?;
+    index.node(step).filter(|node| changes[at].1[node.index()] == Health::Down)
+}

@@ -1,0 +1,134 @@
+//! The title and the sentence of a key moment.
+
+use super::{KeyKind, KeyMoment, claimants};
+use crate::engine::Timeline;
+use crate::faults::RunFault;
+use crate::kernel::{Action, NodeId};
+use crate::words::text::fill;
+use crate::words::{Lang, Text, narrate, stage};
+
+const RESULT: Text = Text::new("The result: {}.", "结果：{}。");
+const TWO_HOLD: Text =
+    Text::new("Now two believe that they hold it.", "现在两个都以为锁在自己手里。");
+const TWO_LEAD: Text = Text::new("The old leader does not know.", "旧领导者还不知道。");
+const TAKES_OVER: Text = Text::new("{} takes over.", "{} 接手。");
+
+impl KeyMoment {
+    /// Names it in a word or two.
+    pub fn title(&self, run: &Timeline, lang: Lang) -> String {
+        let title = match self.kind {
+            KeyKind::Damage => self.breach(run),
+            KeyKind::Fault | KeyKind::Repair => self.fault(run, lang).map(|(title, _)| title),
+            KeyKind::Holder if self.has_rival(run) => Some(Text::new("two holders", "两个持有者")),
+            KeyKind::Leader if self.has_rival(run) => Some(Text::new("two leaders", "两个领导者")),
+            KeyKind::Leader => Some(Text::new("leader", "领导者")),
+            _ => self.event.as_ref().map(|event| event.label()),
+        };
+        let mut title = title.unwrap_or(Text::new("holder", "持有者")).say(lang).to_owned();
+        title.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+        title
+    }
+
+    /// Tells it briefly enough to be read while the run plays.
+    pub fn sentence(&self, run: &Timeline, lang: Lang) -> String {
+        let names = run.world().names();
+        let event = self.event.as_ref().map(|event| narrate::event_sentence(lang, &names, event));
+        let deed = self.fault(run, lang).map(|(_, told)| told).or(event);
+        let sequel = match self.kind {
+            KeyKind::Damage => {
+                self.breach(run).map(|breach| fill(RESULT.say(lang), &[breach.say(lang)]))
+            }
+            _ if deed.is_none() => run
+                .index()
+                .node(self.step)
+                .map(|node| fill(TAKES_OVER.say(lang), &[&names[node.index()]])),
+            KeyKind::Holder if self.has_rival(run) => Some(TWO_HOLD.say(lang).to_owned()),
+            KeyKind::Leader if self.has_rival(run) => Some(TWO_LEAD.say(lang).to_owned()),
+            _ => None,
+        };
+        deed.into_iter().chain(sequel).collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
+    }
+
+    fn breach(&self, run: &Timeline) -> Option<Text> {
+        let (law, _) = run.index().breaks().iter().find(|(_, step)| *step as usize == self.step)?;
+        Some(law.breach)
+    }
+
+    fn has_rival(&self, run: &Timeline) -> bool {
+        run.world().dialect().unguarded.is_none()
+            && claimants(run.index().claims(self.step), self.kind).count() == 2
+    }
+
+    /// Words the fault or the repair of its step.
+    fn fault(&self, run: &Timeline, lang: Lang) -> Option<(Text, String)> {
+        let (fault, names) = (RunFault::at(run, self.step)?, run.world().names());
+        if !fault.is_repair()
+            && let Some(partition) = fault.partition(run)
+        {
+            let groups = narrate::groups(lang, &names, &partition);
+            return Some((stage::PARTITION, fill(stage::SPLIT.say(lang), &[groups])));
+        }
+        let told = |[title, zh_title, en, zh]: [&'static str; 4], nodes: &[NodeId]| {
+            let nodes: Vec<_> = nodes.iter().map(|node| &names[node.index()]).collect();
+            Some((Text::new(title, zh_title), fill(Text::new(en, zh).say(lang), &nodes)))
+        };
+        match fault.action {
+            Action::Crash { node, .. } => {
+                told(["crash", "崩溃", "{} crashes.", "{} 崩溃了。"], &[node])
+            }
+            Action::Restart(node) => {
+                told(["restart", "重启", "{} restarts.", "{} 重启了。"], &[node])
+            }
+            Action::Pause(node) => {
+                told(["paused", "暂停", "{} is paused.", "{} 暂停了。"], &[node])
+            }
+            Action::Resume(node) => {
+                told(["awake", "恢复", "{} wakes up.", "{} 恢复运行。"], &[node])
+            }
+            Action::Jump(node, _) => {
+                told(["clock", "时钟", "The clock of {} jumps.", "{} 的时钟跳变。"], &[node])
+            }
+            Action::Skew(node, _) => told(
+                ["clock", "时钟", "The clock of {} changes speed.", "{} 的时钟变速。"],
+                &[node],
+            ),
+            Action::Cut(..) if fault.links.len() > 2 => {
+                told(["cut", "断开", "Several wires are cut.", "多条链路断开。"], &[])
+            }
+            Action::Cut(from, to) => {
+                told(["cut", "断开", "{} cannot reach {}.", "{} 连不上 {}。"], &[from, to])
+            }
+            Action::Heal(..) => told(["mended", "接通", "The cut is mended.", "链路恢复了。"], &[]),
+            Action::Delay(..) if fault.is_repair() => {
+                told(["fast", "恢复速度", "The wire is fast again.", "链路恢复了速度。"], &[])
+            }
+            Action::Delay(at, _) if at.is_every() => told(
+                ["slow", "变慢", "The wire from {} to {} is slow.", "{} 到 {} 的链路变慢。"],
+                &[at.from, at.to],
+            ),
+            Action::Delay(at, _) => told(
+                [
+                    "delayed",
+                    "延迟",
+                    "A message from {} to {} is delayed.",
+                    "{} 发给 {} 的消息被延迟。",
+                ],
+                &[at.from, at.to],
+            ),
+            Action::Drop(at) => told(
+                ["lost", "丢失", "A message from {} to {} is lost.", "{} 发给 {} 的消息丢了。"],
+                &[at.from, at.to],
+            ),
+            Action::Duplicate(at) => told(
+                [
+                    "duplicate",
+                    "重复",
+                    "A message from {} to {} comes twice.",
+                    "{} 发给 {} 的消息重复了。",
+                ],
+                &[at.from, at.to],
+            ),
+            _ => None,
+        }
+    }
+}

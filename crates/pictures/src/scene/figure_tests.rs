@@ -1,0 +1,114 @@
+//! The classic failures, as a reader of their figures meets them.
+
+use super::*;
+use crate::engine::Script;
+use crate::key_moments::{KeyMoment, first_difference};
+use crate::words::Lang;
+
+const EXPIRY: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nwhen worker-a acquires pause worker-a 40s";
+const BLOCKED: &str =
+    "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
+
+fn played(script: &str) -> Timeline {
+    Script::parse(&format!("{script}\nplay until quiet")).unwrap().play().timeline
+}
+
+/// Shows a whole run in the Playground's place at 1440×900.
+fn sight(run: &Timeline) -> Sight {
+    Sight::up_to(run.len(), Viewport::enlarged((1095.0, 690.0), Lang::En).0)
+}
+
+fn figure(script: &str) -> Scene {
+    let run = played(script);
+    Scene::in_sight(&run, &sight(&run))
+}
+
+#[track_caller]
+fn says(scene: &Scene, wanted: &[&str]) {
+    let texts: Vec<_> = legibility::texts(scene).into_iter().map(|(text, _)| text).collect();
+    assert!(wanted.iter().all(|text| texts.contains(text)), "{texts:?}");
+}
+
+fn lanes(scene: &Scene) -> Vec<&str> {
+    let mut lanes: Vec<_> = scene.lanes.iter().filter(|lane| scene.frame.has(lane.node)).collect();
+    lanes.sort_by_key(|lane| lane.line as i32);
+    lanes.iter().map(|lane| lane.name.as_str()).collect()
+}
+
+#[test]
+fn an_expired_lock_is_told_in_seven_moments() {
+    let scene = figure(EXPIRY);
+    let titles: Vec<_> = scene.badges.iter().map(|badge| &badge.title).collect();
+    assert_eq!(
+        titles,
+        ["Acquires", "Paused", "Expires", "Two holders", "Charges", "Awake", "Order charged twice"]
+    );
+    assert_eq!(lanes(&scene), ["gateway", "redis", "worker-a", "worker-b", "bank"]);
+    says(&scene, &["paused for 40 s", "lock? → no ×3", "alice −100.00"]);
+}
+
+#[test]
+fn retries_leave_most_of_a_blocked_commit_to_its_cause() {
+    let scene = figure(BLOCKED);
+    let repeats: Vec<_> =
+        scene.blocks.iter().filter(|block| block.kind == BlockKind::Repeat).collect();
+    assert!(
+        repeats.len() == 3 && repeats.iter().all(|block| block.area.w < 0.4 * scene.frame.length())
+    );
+    says(&scene, &["PREPARE", "YES", "crashed, 120 s so far", "in doubt"]);
+    assert!(!lanes(&scene).contains(&"auditor"));
+}
+
+#[test]
+fn zooming_keeps_its_point_and_opens_repeats_and_broadcasts() {
+    let run = played(BLOCKED);
+    let (whole, zoomed) =
+        (figure(BLOCKED), |zoom| Scene::in_sight(&run, &Sight { zoom, ..sight(&run) }));
+    let near = zoomed(whole.zoomed(2.0, whole.x(2), whole.x(2)));
+    assert!((near.x(2) - whole.x(2)).abs() < 0.01);
+    let labels = |scene: &Scene| {
+        legibility::texts(scene).iter().filter(|(text, _)| *text == "PREPARE").count()
+    };
+    assert_eq!([&whole, &near].map(labels), [1, 2]);
+    let inside = zoomed(Zoom::Steps(20.0, 40.0));
+    assert!((20..40).all(|step| inside.track.has(step) && !whole.track.has(step)));
+    assert_eq!(near.zoomed(0.5, 300.0, 300.0), Zoom::Whole);
+}
+
+#[test]
+fn bars_show_a_pre_commit_a_row_lock_and_who_waits_for_it() {
+    says(
+        &figure("run commit/three-phase\nat 0s submit transfer 7"),
+        &["in doubt", "pre-committed"],
+    );
+    let wallet = figure("run wallet/for-update\nat 0s submit payment 1\nat 200ms submit payment 2");
+    let bars: Vec<_> =
+        wallet.bars.iter().filter(|bar| bar.lane == NodeId(1)).map(|bar| &bar.name).collect();
+    assert_eq!(bars, ["waits for app-a", "holds the lock on accounts #1"]);
+    assert_eq!(lanes(&wallet), ["app-a", "database", "app-b"]);
+}
+
+#[test]
+fn a_lost_answer_is_named_on_its_arrow() {
+    let lost = "run checkout/webhooks\nset payment at-once\nat 0s submit order 42\nwhen shop-b answers drop shop-b -> provider";
+    says(&figure(lost), &["“200” lost"]);
+}
+
+#[test]
+fn nothing_is_drawn_or_said_of_steps_that_are_not_told() {
+    let run = played(EXPIRY);
+    let scene = Scene::in_sight(&run, &Sight { told: 8, ..sight(&run) });
+    assert!(scene.arrows.iter().all(|arrow| arrow.step <= 8) && scene.flags.is_empty());
+    assert_eq!((scene.badges.len(), scene.x(8)), (2, figure(EXPIRY).x(8)));
+    assert!(scene.blocks.iter().map(|block| &block.name).eq(["worker-a: paused, 10 s so far"]));
+}
+
+#[test]
+fn with_fencing_the_run_first_differs_at_the_second_charge() {
+    let (broken, cured) = (played(EXPIRY), played(&EXPIRY.replace("fencing off", "fencing on")));
+    assert_eq!(first_difference([(&broken, broken.len()), (&cured, cured.len())]), [Some(40); 2]);
+    assert_eq!(first_difference([(&cured, cured.len()); 2]), [None; 2]);
+    assert_eq!(KeyMoment::at(&cured, 40).unwrap().title(&cured, Lang::En), "Refuses");
+    let [above, below] = Scene::compared(&broken, &cured, &sight(&cured));
+    assert!([4, 5, 40].into_iter().all(|step| above.x(step) == below.x(step)));
+}

@@ -1,0 +1,152 @@
+//! The context that every part of the layout shares.
+
+use std::rc::Rc;
+
+use super::labels::Rect;
+use super::{Ahead, Focus, Frame, GREY, Rank, Sight, Track, claims, clock, duration, palette};
+use crate::engine::{Index, MessageLine, Timeline};
+use crate::kernel::{NodeId, Span};
+use crate::key_moments::KeyMoment;
+use crate::protocols::card::Machine;
+use crate::protocols::simulation::{Simulation, StepRecord};
+use crate::words::Ui;
+use crate::words::diagram::{DiagramWords, diagram};
+
+pub(super) struct Plan<'a> {
+    pub(super) timeline: &'a Timeline,
+    pub(super) index: &'a Index,
+    /// The last step that is told, and the world after it.
+    pub(super) position: usize,
+    pub(super) world: Simulation,
+    pub(super) words: &'static DiagramWords,
+    pub(super) frame: Frame,
+    pub(super) track: Track,
+    pub(super) ahead: Ahead,
+    pub(super) key_moments: Vec<KeyMoment>,
+    /// The areas of bars and blocks.
+    pub(super) covered: Vec<Rect>,
+    pub(super) machines: Vec<Machine>,
+    pub(super) names: Vec<String>,
+    /// Whether a service keeps the lock.
+    pub(super) is_served: bool,
+    focus: &'a Focus,
+    palette: Vec<&'static str>,
+}
+
+impl<'a> Plan<'a> {
+    pub(super) fn new(
+        timeline: &'a Timeline,
+        sight: &'a Sight,
+        frame: Frame,
+        track: Track,
+    ) -> Plan<'a> {
+        let (position, frame) = (sight.told, frame.ended(track.end()));
+        let is_there = timeline.position() == position;
+        let world =
+            if is_there { timeline.world().clone() } else { timeline.branch().world(position) };
+        Plan {
+            timeline,
+            index: timeline.index(),
+            position,
+            words: diagram(sight.viewport.lang),
+            frame,
+            ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
+            track,
+            key_moments: if frame.is_strip {
+                Vec::new()
+            } else {
+                KeyMoment::up_to(timeline, position)
+            },
+            covered: Vec::new(),
+            machines: world.machines(),
+            names: world.names(),
+            is_served: claims::is_served(timeline.index()),
+            focus: &sight.focus,
+            palette: palette(&world),
+            world,
+        }
+    }
+
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..=u8::MAX).take(self.names.len()).map(NodeId)
+    }
+
+    /// Tells whether both ends of a message have an open lane.
+    pub(super) fn has_lanes(&self, line: &MessageLine) -> bool {
+        self.frame.has(line.from) && self.frame.has(line.to)
+    }
+
+    pub(super) fn is_in_sight(&self, area: &Rect) -> bool {
+        area.x + area.w > self.left() && area.x < self.right()
+    }
+
+    /// Returns the word on the envelope of a message that is no copy.
+    pub(super) fn short(&self, number: usize) -> Option<String> {
+        let line = self.index.messages().get(number)?;
+        let record = self.record(line.sent as usize)?;
+        Some(self.words.phrase(&record.sent.get(usize::from(line.nth_send?))?.short))
+    }
+
+    pub(super) fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        self.timeline.branch().cached_record(step)
+    }
+
+    pub(super) fn colour(&self, node: NodeId) -> &'static str {
+        self.palette.get(node.index()).unwrap_or(&GREY)
+    }
+
+    /// Returns the sender's colour, or else the receiver's.
+    pub(super) fn colour_of_message(&self, line: &MessageLine) -> &'static str {
+        self.colour(if self.colour(line.from) == GREY { line.to } else { line.from })
+    }
+
+    pub(super) fn rank(&self, step: usize) -> Rank {
+        if self.key_moments.iter().any(|moment| moment.step == step) {
+            Rank::Key
+        } else if self.focus.has(step) {
+            Rank::InFocus
+        } else if self.index.makes_news(step) {
+            Rank::News
+        } else if self.track.is_dense {
+            Rank::Background
+        } else {
+            Rank::Other
+        }
+    }
+
+    /// Returns how far bars and blocks reach from a point of a lane: downwards for a `side` of 1, upwards for −1.
+    pub(super) fn cover(&self, (x, y): (f64, f64), side: f64) -> f64 {
+        let reach = |area: &Rect| {
+            let off = (area.centre().1 - y) * side;
+            let is_on_line = off.abs() < 0.1 && (area.x - 0.1..area.x + area.w + 2.1).contains(&x);
+            let is_next_row =
+                (off - area.h - 1.0).abs() < 0.1 && (area.x + 0.1..area.x + area.w).contains(&x);
+            (is_on_line || is_next_row).then_some(off + area.h / 2.0)
+        };
+        self.covered.iter().filter_map(reach).fold(0.0, f64::max)
+    }
+
+    pub(super) fn name(&self, node: NodeId) -> &str {
+        self.names.get(node.index()).map_or("?", String::as_str)
+    }
+
+    /// Words a length of time in the unit that the clock has.
+    pub(super) fn duration(&self, span: Span) -> String {
+        let text = duration(span);
+        text.strip_suffix(" s").map(Ui::of(self.words.lang).clock).unwrap_or(text)
+    }
+
+    pub(super) fn now(&self) -> String {
+        clock(self.words.lang, self.index.time(self.position))
+    }
+
+    /// The left edge of the visible part.
+    pub(super) fn left(&self) -> f64 {
+        self.frame.gutter - self.frame.start()
+    }
+
+    /// The right edge of the visible part.
+    pub(super) fn right(&self) -> f64 {
+        self.frame.width - self.frame.start() - 4.0
+    }
+}

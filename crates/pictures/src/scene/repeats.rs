@@ -1,0 +1,83 @@
+//! Finds what a node does again and again: retries, polls and heartbeats.
+//!
+//! An exchange is a step that no message causes, with all messages that follow from it. It is a repeat if it changes
+//! nothing, and the viewer has seen the like of each of its messages since the last fault.
+
+use crate::engine::{Index, News};
+use crate::kernel::NodeId;
+
+/// A longer run is folded by its news alone.
+pub(super) const LONG_RUN: usize = 2_000;
+
+/// The exchanges that one node repeats in a row.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Repeat {
+    pub(super) node: NodeId,
+    /// The first step of each; at least two.
+    pub(super) starts: Vec<usize>,
+}
+
+impl Repeat {
+    pub(super) fn span(&self) -> (usize, usize) {
+        (self.starts[0], self.starts[self.starts.len() - 1])
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Repeats {
+    pub(super) rows: Vec<Repeat>,
+    /// Whether a row stands for the step.
+    by_step: Vec<bool>,
+}
+
+impl Repeats {
+    /// Looks through the steps up to `last`. An exchange with one of the `kept` steps is no repeat.
+    pub(super) fn of(index: &Index, last: usize, kept: &[usize]) -> Repeats {
+        if last > LONG_RUN {
+            return Repeats::default();
+        }
+        let sent = |step| &index.messages()[index.sent_between(step, step)];
+        let (mut starts, mut is_new) = (vec![0], vec![false; last + 1]);
+        is_new[0] = true;
+        for step in 1..=last {
+            let start = index.arrival(step).map_or(step, |line| starts[line.sent as usize]);
+            starts.push(start);
+            // The first time-out is new, but the retry that it sends is not.
+            let is_judged_later =
+                start == step && sent(step).iter().any(|line| line.ended.is_some());
+            is_new[start] |= index.is_news(step)
+                || kept.contains(&step)
+                || index.repeats(step) == 0 && !is_judged_later;
+        }
+        let (mut rows, mut open) = (Vec::new(), Vec::<Repeat>::new());
+        for step in 1..=last {
+            let (node, sends) = (index.node(step), !sent(step).is_empty());
+            if is_new[starts[step]] {
+                let is_fault = index.news().binary_search(&(step as u32, News::Fault)).is_ok();
+                let acts = sends || index.is_news(step);
+                rows.extend(open.extract_if(.., |row| is_fault || acts && Some(row.node) == node));
+            } else if let Some(node) = node
+                && sends
+                && starts[step] == step
+            {
+                match open.iter_mut().find(|row| row.node == node) {
+                    Some(row) => row.starts.push(step),
+                    None => open.push(Repeat { node, starts: vec![step] }),
+                }
+            }
+        }
+        rows.append(&mut open);
+        rows.retain(|row| row.starts.len() > 1);
+        let mut is_counted = vec![false; last + 1];
+        for row in &rows {
+            let (first, last) = row.span();
+            let idle = (first..last).filter(|step| !is_new[*step] && sent(*step).is_empty());
+            idle.chain(row.starts.iter().copied()).for_each(|step| is_counted[step] = true);
+        }
+        Repeats { rows, by_step: starts.into_iter().map(|start| is_counted[start]).collect() }
+    }
+
+    pub(super) fn has(&self, step: usize) -> bool {
+        self.by_step.get(step) == Some(&true)
+    }
+}

@@ -1,0 +1,170 @@
+//! Finds free places for texts: in a bar, along an arrow, or at a point.
+
+use super::Plan;
+use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
+use super::route::Route;
+
+type Point = (f64, f64);
+
+/// The distance between two rows of texts.
+const ROW: f64 = LINE + 2.0 * APART;
+
+/// The room that is left for texts.
+pub(super) struct Space<'a> {
+    pub(super) plan: &'a Plan<'a>,
+    pub(super) texts: Placer,
+    /// The bars, blocks and grips, which only their own texts and tags may cover.
+    pub(super) shapes: Placer,
+    pub(super) routes: Vec<Route>,
+}
+
+impl Space<'_> {
+    fn has_room(&self, room: &Rect) -> bool {
+        let (plan, frame) = (self.plan, &self.plan.frame);
+        (room.x >= plan.left() && room.x + room.w <= plan.right())
+            && (room.y >= frame.top - 3.0 && room.y + room.h <= frame.axis + 1.0)
+            && self.texts.is_free(room)
+    }
+
+    fn is_free(&self, room: &Rect) -> bool {
+        self.has_room(room) && self.shapes.is_free(room)
+    }
+
+    fn is_clear(&self, room: &Rect) -> bool {
+        self.is_free(room) && !self.routes.iter().any(|route| route.touches(room))
+    }
+
+    /// Writes the longest text that fits between the `covers` of an area. One that `shuns_lines` moves aside for them.
+    pub(super) fn inside(
+        &mut self,
+        area: Rect,
+        texts: &[String],
+        face: Face,
+        covers: &[Rect],
+        shuns_lines: bool,
+    ) -> Option<Label> {
+        if area.h < 13.0 {
+            return None;
+        }
+        let covered: Vec<_> =
+            covers.iter().copied().filter(|cover| cover.overlaps(&area)).collect();
+        let crossings = self.routes.iter().filter_map(|route| route.crossing(&area));
+        let crossed: Vec<_> = crossings.chain(covered.iter().copied()).collect();
+        let room = |text: &String, covers: &[Rect]| {
+            let (w, h) = (width(text, face) + 4.0, (LINE - 2.0 * APART).min(area.h - 2.0));
+            let starts = [area.x].into_iter().chain(covers.iter().map(|cover| cover.x + cover.w));
+            let mut rooms = starts.map(|x| Rect {
+                x: x.max(self.plan.left()) + 3.0,
+                y: area.centre().1 - h / 2.0,
+                w,
+                h,
+            });
+            rooms.find(|room| {
+                room.x + w <= area.x + area.w
+                    && !covers.iter().any(|cover| cover.overlaps(room))
+                    && self.has_room(room)
+            })
+        };
+        let (text, room) = texts.iter().find_map(|text| {
+            let clear = if shuns_lines { room(text, &crossed) } else { None };
+            Some((text, clear.or_else(|| room(text, &covered))?))
+        })?;
+        Some(self.texts.write(text, room))
+    }
+
+    /// Writes in the middle of an area. The text may jut out a little, and further where no line is.
+    pub(super) fn centred(&mut self, area: Rect, texts: &[String]) -> Option<Label> {
+        let middle =
+            area.x.max(self.plan.left()).midpoint((area.x + area.w).min(self.plan.right()));
+        let (text, room) = texts.iter().find_map(|text| {
+            let room = Rect::around(
+                (middle, area.centre().1),
+                width(text, Face::Sans) + 6.0,
+                area.h.max(13.0) - 1.0,
+            );
+            let is_crossed = self.routes.iter().any(|route| route.touches(&room));
+            (room.w <= area.w + if is_crossed { 16.0 } else { 48.0 } && self.has_room(&room))
+                .then_some((text, room))
+        })?;
+        Some(self.texts.write(text, room))
+    }
+
+    /// Writes beside a route or on it, clear of all others. A label that `insists` may cover them: it is then centred on its own.
+    pub(super) fn along(&mut self, route: &Route, text: &str, insists: bool) -> Option<Label> {
+        let (frame, w) = (&self.plan.frame, width(text, Face::Sans) + 4.0);
+        let mut others = route.neighbours(&self.routes, w + 12.0);
+        others.remove(others.iter().position(|other| *other == route)?);
+        let (from, to) = (route.start.1, route.end.1);
+        let mut points = Vec::new();
+        for off in [0.0, -0.11, 0.11, -0.22, 0.22, -0.33, 0.33, 0.5] {
+            let heights = frame.gaps(from, to).map(|y| y + off * frame.lane);
+            points.extend(
+                heights
+                    .filter(|y| (from.min(to) + 5.0..from.max(to) - 5.0).contains(y))
+                    .map(|y| (route.x_at(y), y)),
+            );
+        }
+        points.push(route.at(0.5));
+        let crossings = |room: &Rect| others.iter().filter(|other| other.touches(room)).count();
+        let on = points
+            .iter()
+            .map(|at| Rect::around(*at, w, LINE - 2.0))
+            .filter(|room| self.is_free(room));
+        let aside = points.iter().flat_map(|&(x, y)| {
+            let lean = (route.x_at(y + LINE / 2.0) - route.x_at(y - LINE / 2.0)).abs() / 2.0;
+            let sides = [-1.0, 1.0].into_iter().take(if lean < LINE { 2 } else { 0 });
+            sides.map(move |side| Rect::around((x + side * (w / 2.0 + lean), y), w, LINE - 2.0))
+        });
+        // Between two lines, nobody could tell whose label it is.
+        let mut aside = aside.filter(|room| {
+            self.is_free(room) && crossings(&Rect::around(room.centre(), w + 20.0, LINE)) == 0
+        });
+        let room = aside
+            .next()
+            .or_else(|| on.min_by_key(crossings).filter(|room| insists || crossings(room) == 0))?;
+        Some(self.texts.write(text, room))
+    }
+
+    /// Writes the first text that fits next to a point, clear of lines.
+    pub(super) fn beside(&mut self, at: Point, texts: &[String]) -> Option<Label> {
+        // Between close lanes, nobody could tell whose word it is.
+        let rows: &[f64] = if self.plan.frame.lane >= 30.0 { &[1.0, -1.0, 0.0] } else { &[0.0] };
+        let (text, room) = self.around(at, texts, Face::Sans, rows, Space::is_clear)?;
+        Some(self.texts.write(text, room))
+    }
+
+    /// Writes a fault or the damage near a point, over lines and bars if need be, or right on it if it `is_centred`.
+    pub(super) fn tag(&mut self, at: Point, texts: &[String], is_centred: bool) -> Option<Label> {
+        let (first, near) = (texts.get(..1)?, [1.0, -1.0, 0.0]);
+        let on = Rect::around(at, width(&first[0], Face::Strong) + 8.0, LINE);
+        let find = |texts, rows: &[f64], fits: fn(&Self, &Rect) -> bool| {
+            self.around(at, texts, Face::Strong, rows, fits)
+        };
+        let (text, room) = (find(first, &near, Space::is_clear))
+            .or_else(|| find(texts, &near, Space::is_free))
+            .or_else(|| (is_centred && self.has_room(&on)).then_some((&first[0], on)))
+            .or_else(|| find(texts, &[1.0, -1.0, 0.0, 2.0, -2.0, 3.0, -3.0], Space::has_room))?;
+        Some(self.texts.write(text, room))
+    }
+
+    fn around<'t>(
+        &self,
+        (x, y): Point,
+        texts: &'t [String],
+        face: Face,
+        rows: &[f64],
+        fits: fn(&Self, &Rect) -> bool,
+    ) -> Option<(&'t String, Rect)> {
+        texts.iter().find_map(|text| {
+            let w = width(text, face) + if face == Face::Strong { 8.0 } else { 4.0 };
+            let places = rows.iter().flat_map(|row| {
+                let aside = w / 2.0 + if *row == 0.0 { 9.0 } else { 2.0 };
+                let shifts = [0.0, aside / 2.0, -aside / 2.0, aside, -aside]
+                    .into_iter()
+                    .skip(if *row == 0.0 { 3 } else { 0 });
+                shifts.map(move |shift| (x + shift, y + row * ROW))
+            });
+            Some((text, places.map(|at| Rect::around(at, w, LINE)).find(|room| fits(self, room))?))
+        })
+    }
+}

@@ -1,0 +1,136 @@
+//! Reads what the index lacks from the worlds of the drawn steps: row locks and who waits for them, the phases of a
+//! bank in doubt, and changes of balances.
+
+use super::Plan;
+use super::bars::{Bar, BarKind};
+use crate::kernel::NodeId;
+use crate::ledger::{Account, Cents, Claimed};
+use crate::protocols::card::{Item, LockState, Machine};
+use crate::protocols::simulation::Simulation;
+use crate::protocols::wording::Phrase;
+use crate::words::text::fill;
+use crate::words::{Text, narrate, stage};
+
+const LOCKS: [Text; 3] = [
+    Text::new("holds the lock on {}", "持有 {} 的锁"),
+    Text::new("locks {}", "锁住 {}"),
+    Text::new("lock", "持锁"),
+];
+const WAITS: [Text; 2] = [Text::new("waits for {}", "等待 {}"), Text::new("waits", "等待")];
+
+/// Across a longer fold, a kept world is nearer than a replay.
+const LONGEST_REPLAY: usize = 32;
+
+/// The look and the texts of a lane's bar.
+type LaneState = Option<(BarKind, Vec<String>)>;
+
+#[derive(Default)]
+pub(super) struct LaneStates {
+    pub(super) bars: Vec<Bar>,
+    /// The steps that change a balance, each with its texts: `alice −100.00`.
+    pub(super) money: Vec<(usize, Vec<String>)>,
+}
+
+impl LaneStates {
+    pub(super) fn of(plan: &Plan<'_>) -> LaneStates {
+        let (branch, mut states) = (plan.timeline.branch(), LaneStates::default());
+        // Replicas have their logs, which the postings show.
+        if plan.frame.is_strip || plan.machines.contains(&Machine::Replica) {
+            return states;
+        }
+        let mut world = branch.world(plan.track.base());
+        let mut locks = vec![Vec::new(); plan.names.len()];
+        let mut first_phases = vec![None; plan.names.len()];
+        let mut open: Vec<(usize, LaneState)> = vec![(0, None); plan.names.len()];
+        for (before, step) in plan.track.steps() {
+            if step > before {
+                match step - before {
+                    ..=LONGEST_REPLAY => branch.replay(&mut world, before, step - 1),
+                    _ => world = branch.world(step - 1),
+                }
+                let old = plan.index.is_news(step).then(|| world.books().accounts);
+                branch.replay(&mut world, step - 1, step);
+                states.money.extend(old.and_then(|old| Some((step, money(plan, &old, &world)?))));
+            }
+            for node in plan
+                .nodes()
+                .filter(|node| step != before + 1 || plan.index.node(step) == Some(*node))
+            {
+                locks[node.index()] = locks_on_card(&world, node);
+            }
+            for ((node, open), first) in plan.nodes().zip(&mut open).zip(&mut first_phases) {
+                let claim = plan.index.claims(step).iter().find(|claim| claim.lane == node);
+                let is_in_doubt = claim.is_some_and(|claim| claim.kind == Claimed::InDoubt);
+                let phase = is_in_doubt.then(|| world.badge(node)).flatten();
+                let state = match phase {
+                    Some(phase) => later_phase(plan, phase, first),
+                    None if claim.is_some() => None,
+                    None => locking(plan, node, &locks),
+                };
+                if state != open.1 {
+                    states.close(plan, node, std::mem::replace(open, (step, state)), step);
+                }
+            }
+        }
+        for (node, open) in plan.nodes().zip(open) {
+            states.close(plan, node, open, plan.position);
+        }
+        states
+    }
+
+    fn close(
+        &mut self,
+        plan: &Plan<'_>,
+        node: NodeId,
+        (since, state): (usize, LaneState),
+        last: usize,
+    ) {
+        self.bars
+            .extend(state.map(|(kind, texts)| Bar::new(plan, kind, node, (since, last), texts)));
+    }
+}
+
+/// Shows a phase of doubt, unless it is the `first`, which the claim's own bar names.
+fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> LaneState {
+    (*first.get_or_insert_with(|| phase.clone()) != phase)
+        .then(|| (BarKind::Record, vec![plan.words.phrase(&phase)]))
+}
+
+fn locks_on_card(world: &Simulation, node: NodeId) -> Vec<LockState> {
+    let items =
+        world.card(node).into_iter().flat_map(|card| card.memory.into_iter().chain(card.disk));
+    items.filter_map(|item| if let Item::Lock(lock) = item { Some(lock) } else { None }).collect()
+}
+
+/// Shows whom a node waits for, or else the rows that it has locked.
+fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState {
+    let (lang, locks) = (plan.words.lang, locks.iter().flatten());
+    let worded = |texts: &[Text], value: &str| {
+        texts.iter().map(|text| fill(text.say(lang), &[value])).collect()
+    };
+    if let Some(lock) = locks.clone().find(|lock| lock.waiting.contains(&node)) {
+        let holder = lock.holder.map_or(stage::LOCK.say(lang), |holder| plan.name(holder));
+        return Some((BarKind::Promised, worded(&WAITS, holder)));
+    }
+    // Where the lock has a bar at its server, a second one would read as the worker's belief.
+    if plan.is_served {
+        return None;
+    }
+    let names = locks
+        .filter(|lock| lock.holder == Some(node))
+        .filter_map(|lock| lock.name.as_ref().or(lock.note.as_ref()));
+    let names: Vec<_> = names.map(|name| plan.words.phrase(name)).collect();
+    (!names.is_empty()).then(|| (BarKind::Belief, worded(&LOCKS, &names.join(", "))))
+}
+
+/// Words the change of the first balance that differs from the `old` ones.
+fn money(plan: &Plan<'_>, old: &[Account], world: &Simulation) -> Option<Vec<String>> {
+    world.books().accounts.iter().find_map(|new| {
+        let old = old.iter().find(|old| old.owner == new.owner && old.balance != new.balance)?;
+        let owner =
+            narrate::account_name(plan.words.lang, plan.timeline.setup().entry.arena, new.owner);
+        let sign = if new.balance < old.balance { '−' } else { '+' };
+        let change = format!("{sign}{}", Cents((new.balance.0 - old.balance.0).abs()));
+        Some(vec![format!("{owner} {change}"), change])
+    })
+}

@@ -1,0 +1,120 @@
+//! Compare: another run above the one that is shown, on one timeline.
+
+use std::rc::Rc;
+
+use super::route::Route;
+use super::run::{Run, branch_name};
+use super::state::State;
+use crate::engine::{BranchId, Timeline};
+use crate::lessons::Side;
+use crate::words::text::labelled;
+use crate::words::{Lang, Text, Ui, narrate};
+
+pub(crate) const COMPARE: Text = Text::new("Compare", "对比");
+const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("Now", "现在")];
+
+/// The run to compare with.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum CompareWith {
+    /// The run before its last change, or a lesson's run without the fix.
+    JustLeft,
+    /// A branch of an open run.
+    Open(usize, BranchId),
+    Nothing,
+}
+
+#[derive(PartialEq)]
+pub(crate) struct RunComparison {
+    /// A copy, played to its end.
+    pub(super) earlier: Run,
+    shown: Run,
+    /// The screen and the tryout that it belongs to.
+    home: (Route, Option<usize>),
+}
+
+impl RunComparison {
+    /// Names the upper run (0) or the lower by what it has otherwise.
+    pub(super) fn name(&self, side: usize, lang: Lang) -> String {
+        let runs = [self.earlier.look(), self.shown.look()];
+        let (run, own, other) = (&runs[side], runs[side].setup(), runs[1 - side].setup());
+        let mut differences = Vec::new();
+        if std::ptr::eq(own.entry, other.entry) {
+            let settings =
+                own.settings.iter().filter(|set| other.settings.get(set.name) != Some(set.value));
+            differences.extend(settings.map(|setting| narrate::setting(lang, &setting)));
+        } else {
+            differences
+                .push(narrate::protocol_title(lang, own.entry.arena, own.entry.id).to_owned());
+        }
+        if own.seed != other.seed {
+            differences.push(labelled(lang, Ui::of(lang).seed, &own.seed.to_string()));
+        }
+        if differences.is_empty() && runs[0].current() != runs[1].current() {
+            differences.push(branch_name(run, run.current(), Ui::of(lang).branch));
+        }
+        differences.insert(0, SIDES[side].say(lang).to_owned());
+        differences.join(" · ")
+    }
+
+    /// Says how the upper run (0) ends, or how the lower one stands, and whether that is bad.
+    pub(super) fn verdict(&self, side: usize, lang: Lang) -> (String, bool) {
+        let run = [&self.earlier, &self.shown][side].look();
+        narrate::news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law))
+    }
+}
+
+impl State {
+    /// Tells whether a changed setting, a fault or a fix has left a run behind.
+    pub(crate) fn has_left_a_run(&self) -> bool {
+        self.run().can_undo() || self.is_at_fix() && self.run().tryout_number().is_some()
+    }
+
+    pub(super) fn compare(&mut self, rival: CompareWith) {
+        self.comparison = None;
+        let Some(mut earlier) = self.copy_of(rival) else { return };
+        self.make_way();
+        if self.run().lecture().is_some() {
+            earlier.seek(earlier.len());
+            if !self.is_at_fix() {
+                self.update_learn(super::learn::LearnMessage::ShowBefore(false));
+            }
+            self.come_back();
+        } else {
+            earlier.play_out();
+            self.change(Timeline::play_out);
+        }
+        (self.playing, self.selected, self.fit) = (false, None, true);
+        let (earlier, shown) = (Run::new(earlier), self.run().clone());
+        self.comparison = Some(Rc::new(RunComparison {
+            earlier,
+            home: (self.route(), shown.tryout_number()),
+            shown,
+        }));
+    }
+
+    fn copy_of(&self, rival: CompareWith) -> Option<Timeline> {
+        match (rival, self.run().lecture()) {
+            (CompareWith::Nothing, _) => None,
+            (CompareWith::JustLeft, Some(lecture)) => {
+                Some(lecture.rehearsed(Side::Mistake).clone())
+            }
+            (CompareWith::JustLeft, None) => Some(self.run().undone()?.look().clone()),
+            (CompareWith::Open(at, branch), _) => {
+                let mut copy = self.runs.get(at)?.look().clone();
+                copy.switch(branch);
+                Some(copy)
+            }
+        }
+    }
+
+    /// Ends a comparison whose screen has been left, or is needed for a sheet.
+    pub(super) fn end_stale_comparison(&mut self) {
+        let Some(comparison) = &self.comparison else { return };
+        if !comparison.shown.is(self.run())
+            || comparison.home != (self.route(), self.run().tryout_number())
+            || self.lab.is_open()
+        {
+            self.comparison = None;
+        }
+    }
+}

@@ -1,0 +1,339 @@
+//! Draws all that stays while the playhead moves.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::shapes::{curve, disc, path, plate, rectangle, shift, text, tip, unread, way};
+use super::target::TimelineTarget;
+use crate::kernel::Fate;
+use crate::key_moments::KeyKind;
+use crate::scene::labels::Rect;
+use crate::scene::{
+    Arrow, Bar, BarKind, BlockKind, KeyBadge, LaneBlock, Mark, MarkKind, Rank, Scene,
+};
+use crate::words::Lang;
+use crate::words::diagram::{diagram, fill};
+
+/// The layers from the bottom. Beyond the playhead, lines are dimmed much, texts a little, and the margins not at all.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Layer {
+    Lines,
+    Texts,
+    Margins,
+}
+
+#[derive(Properties)]
+pub(super) struct FigureProps {
+    pub(super) scene: Rc<Scene>,
+    pub(super) layer: Layer,
+    pub(super) lang: Lang,
+    /// The steps that are not faded.
+    pub(super) causes: Option<Vec<usize>>,
+    /// Whether it shows the player's run, and not the one that this is compared with.
+    pub(super) is_own: bool,
+}
+
+/// Another language or other causes make another scene.
+impl PartialEq for FigureProps {
+    fn eq(&self, other: &FigureProps) -> bool {
+        Rc::ptr_eq(&self.scene, &other.scene) && self.layer == other.layer
+    }
+}
+
+#[component]
+pub(super) fn Figure(props: &FigureProps) -> Html {
+    let parts = match (props.layer, props.scene.frame.is_strip) {
+        (Layer::Lines, false) => props.lines(),
+        (Layer::Texts, false) => props.texts(),
+        (Layer::Margins, false) => props.margins(),
+        (Layer::Texts, true) => props.strip(),
+        (_, true) => Vec::new(),
+    };
+    html! { <g transform={shift(props.scene.shift, 0.0)}>{ parts }</g> }
+}
+
+/// Draws a list. Yew matches items without keys from the end, and would change them all when one is added.
+pub(super) fn each<T>(items: impl IntoIterator<Item = T>, draw: impl FnMut(T) -> Html) -> Html {
+    numbered(&mut items.into_iter().map(draw))
+}
+
+fn numbered(drawn: &mut dyn Iterator<Item = Html>) -> Html {
+    html! { <g>{ drawn.enumerate().map(|(key, drawn)| html! { <g {key}>{ drawn }</g> }).collect::<Html>() }</g> }
+}
+
+impl FigureProps {
+    fn faded(&self, step: usize) -> Option<&'static str> {
+        self.causes.as_ref().filter(|causes| !causes.contains(&step)).map(|_| "diagram-faded")
+    }
+
+    fn lines(&self) -> Vec<Html> {
+        let (scene, frame) = (&self.scene, &self.scene.frame);
+        let lanes = scene.lanes.iter().filter(|lane| frame.has(lane.node));
+        let folds = scene.breaks.iter().filter(|fold| !fold.is_repeat);
+        vec![
+            each(lanes, |lane| {
+                path("diagram-lane", way((-8.0, lane.line), (frame.width, lane.line)))
+            }),
+            each(&scene.badges, |badge| self.pole(badge)),
+            each(&scene.bars, |one| bar(one)),
+            each(folds, |fold| {
+                let area = Rect {
+                    x: fold.x - fold.w / 2.0,
+                    y: frame.top,
+                    w: fold.w,
+                    h: frame.axis - frame.top,
+                };
+                let name = fill(diagram(self.lang).unfold, &[fold.hidden.to_string()]);
+                let class = classes!("diagram-gap", fold.is_opaque.then_some("diagram-opaque"));
+                TimelineTarget::Folded(fold.step - fold.hidden - 1, fold.step).area(
+                    class,
+                    &name,
+                    rectangle("", &area, 0.0),
+                )
+            }),
+            each(&scene.arrows, |arrow| self.of_arrow(arrow, shaft(arrow))),
+            each(scene.flights.iter().filter(|flight| flight.is_drawn), |flight| {
+                let (route, whole) = (&flight.route, curve(&flight.route));
+                let drawn = [
+                    path("diagram-reach", whole.clone()),
+                    path("diagram-to-go", whole),
+                    tip(route),
+                    unread(route, if flight.is_at_cut { f64::MIN } else { flight.end.0 }),
+                ];
+                TimelineTarget::Arrow(flight.number).area(
+                    classes!("diagram-arrow", flight.colour),
+                    &flight.name,
+                    Html::from_iter(drawn),
+                )
+            }),
+        ]
+    }
+
+    fn texts(&self) -> Vec<Html> {
+        let scene = &self.scene;
+        vec![
+            each(&scene.blocks, |block| {
+                of_block(block, rectangle("diagram-solid", &block.area, 4.0))
+            }),
+            each(
+                scene.bars.iter().filter(|bar| bar.label.is_some()),
+                |bar| html! { <g class={classes!("diagram-on-bar", look(bar))}>{ plate("diagram-bar-text", &bar.label) }</g> },
+            ),
+            each(scene.arrows.iter().filter(|arrow| arrow.label.is_some()), |arrow| {
+                self.of_arrow(arrow, plate("diagram-wire", &arrow.label))
+            }),
+            each(scene.flights.iter().filter(|flight| flight.label.is_some()), |flight| {
+                let class = classes!("diagram-arrow", "diagram-under-way", flight.colour);
+                TimelineTarget::Arrow(flight.number).area(
+                    class,
+                    &flight.name,
+                    plate("diagram-wire", &flight.label),
+                )
+            }),
+            each(&scene.blocks, |block| of_block(block, plate("diagram-block-text", &block.label))),
+            each(scene.marks.iter().filter(|mark| mark.has_sign || mark.label.is_some()), |mark| {
+                self.mark(mark, mark.has_sign)
+            }),
+        ]
+    }
+
+    fn margins(&self) -> Vec<Html> {
+        let (scene, frame) = (&self.scene, &self.scene.frame);
+        vec![
+            rectangle(
+                "diagram-gutter",
+                &Rect { x: -scene.shift, y: 0.0, w: frame.gutter, h: frame.height },
+                0.0,
+            ),
+            each(&scene.badges, |badge| {
+                let drawn = html! {
+                    <>
+                        { disc("diagram-disc", badge.at, 9.5) }
+                        <text class="diagram-number" transform={shift(badge.at.0, badge.at.1 + 4.2)}>{ badge.number }</text>{ " " }
+                        { text("diagram-title", &badge.label) }
+                    </>
+                };
+                let wrap = if self.is_own { TimelineTarget::button } else { TimelineTarget::area };
+                let name = format!("{} {}: {}", badge.number, badge.title, badge.sentence);
+                wrap(
+                    TimelineTarget::KeyMoment(badge.step),
+                    classes!("diagram-key", tone(badge.kind)),
+                    &name,
+                    drawn,
+                )
+            }),
+        ]
+    }
+
+    /// Leads from a key moment's number to its step. An expiry and a broken law cross all lanes.
+    fn pole(&self, badge: &KeyBadge) -> Html {
+        let (frame, (x, y)) = (&self.scene.frame, badge.target);
+        let crosses = matches!(badge.kind, KeyKind::Expiry | KeyKind::Damage);
+        let [from, bend, top] = [badge.at, (badge.at.0, frame.top - 4.0), (x, frame.top + 2.0)];
+        let d = [
+            way(from, bend),
+            way(bend, top),
+            way(top, (x, if crosses { frame.axis } else { y.max(top.1) })),
+        ]
+        .concat();
+        html! { <path class={classes!("diagram-pole", tone(badge.kind), crosses.then_some("diagram-across"))} {d} /> }
+    }
+
+    fn of_arrow(&self, arrow: &Arrow, drawn: Html) -> Html {
+        let weight = match arrow.rank {
+            _ if arrow.is_tagged => Some("diagram-fault diagram-bold"),
+            Rank::Key if !arrow.is_reply => Some("diagram-bold"),
+            Rank::Background => Some("diagram-minor diagram-routine"),
+            _ => arrow.is_reply.then_some("diagram-minor"),
+        };
+        let is_wrong =
+            self.scene.flags.iter().any(|flag| {
+                flag.step == arrow.step && flag.laws.iter().any(|law| !law.is_of_the_end)
+            });
+        let class = classes!(
+            "diagram-arrow",
+            arrow.colour,
+            weight,
+            is_wrong.then_some("diagram-wrong"),
+            self.faded(arrow.step)
+        );
+        TimelineTarget::Arrow(arrow.number).area(class, &arrow.name, drawn)
+    }
+
+    fn mark(&self, mark: &Mark, has_sign: bool) -> Html {
+        let is_fault = has_sign && mark.kind.is_fault();
+        let class = classes!(
+            "diagram-mark",
+            mark.colour,
+            mark.is_bold().then_some("diagram-telling"),
+            is_fault.then_some("diagram-fault"),
+            mark.is_wrong.then_some("diagram-wrong"),
+            self.faded(mark.step),
+        );
+        let is_lost = self
+            .scene
+            .arrows
+            .iter()
+            .any(|arrow| arrow.step == mark.step && arrow.fate == Fate::Dropped);
+        let glyph = match mark.kind {
+            _ if is_lost => "M-3.2-3.2l6.4 6.4m0-6.4l-6.4 6.4",
+            MarkKind::Crash => "M0-4.6V-.4M-2.7-2.7a3.9 3.9 0 1 0 5.4 0",
+            MarkKind::Pause => "M-2-3.2V3.2M2-3.2V3.2",
+            MarkKind::Start => "M-2-3.4L3.4 0L-2 3.4Z",
+            MarkKind::Clock => "M0-4V0L3 2",
+            MarkKind::Link => "M-5 0H-3M3 0H5M1.4-4L-1.4 4",
+            MarkKind::Message => "M-4.2-3H4.2V3H-4.2ZL0 .6L4.2-3",
+            _ => "M0-4.2V1M0 3.9v.2",
+        };
+        let drawn = html! {
+            <>
+                { plate("diagram-said", &mark.label) }
+                if has_sign {
+                    <g transform={shift(mark.at.0, mark.at.1)}><g class="diagram-sign"><circle r="8" /><path d={glyph} /></g></g>
+                } else {
+                    { disc("diagram-dot", mark.at, 2.2) }
+                }
+            </>
+        };
+        TimelineTarget::Step(mark.step).area(class, &mark.name, drawn)
+    }
+
+    /// Draws a strip: one rail, with a stem to each name.
+    fn strip(&self) -> Vec<Html> {
+        let (scene, y) = (&self.scene, self.scene.frame.rail());
+        let marks = scene.marks.iter().map(|mark| (mark.at.0, &mark.label));
+        let mut stems = String::new();
+        for (x, label) in marks.chain(scene.flags.iter().map(|flag| (flag.x, &flag.label))) {
+            let Some(label) = label else { continue };
+            // A name that stands aside is reached along the rail.
+            let aside = x.max(label.room.x + 2.0).min(label.room.x + label.room.w - 2.0);
+            let [bend, end] = [5.0, 11.0].map(|by: f64| y + by.copysign(label.room.y - y));
+            for pair in [(x, y), (x, bend), (aside, bend), (aside, end)].windows(2) {
+                stems += &way(pair[0], pair[1]);
+            }
+        }
+        vec![
+            path("diagram-rail", way((0.0, y), (scene.frame.length(), y))),
+            path("diagram-stems", stems),
+            each(&scene.blocks, |block| {
+                of_block(block, rectangle("diagram-solid", &block.area, 3.0))
+            }),
+            each(&scene.flags, |flag| {
+                TimelineTarget::Step(flag.step).area(
+                    classes!("diagram-flag"),
+                    &flag.name,
+                    plate("diagram-flag-text", &flag.label),
+                )
+            }),
+            each(&scene.marks, |mark| self.mark(mark, mark.is_wrong || mark.kind.is_fault())),
+        ]
+    }
+}
+
+fn tone(kind: KeyKind) -> &'static str {
+    match kind {
+        KeyKind::Damage => "diagram-wrong",
+        KeyKind::Fault | KeyKind::Expiry => "diagram-fault",
+        _ => "of-0",
+    }
+}
+
+/// Lists the classes that a bar shares with its text.
+fn look(bar: &Bar) -> Classes {
+    let kind = match bar.kind {
+        BarKind::Doubt => Some("diagram-doubt"),
+        BarKind::Promised => Some("diagram-promised"),
+        BarKind::Record | BarKind::Belief | BarKind::Booked => None,
+    };
+    classes!(kind, bar.colour)
+}
+
+fn bar(bar: &Bar) -> Html {
+    let area = Rect { x: bar.x, y: bar.y, w: bar.w.max(1.0), h: bar.h };
+    let rest = bar.expected.map(|end| Rect { x: bar.x + bar.w, w: end - bar.x - bar.w, ..area });
+    html! {
+        <g class={classes!("diagram-bar", "diagram-holder", look(bar))}>
+            <title>{ &bar.name }</title>
+            { rest.map(|rest| rectangle("diagram-expected", &rest, 4.0)) }
+            { rectangle("diagram-bar-ground", &area, 4.0) }
+        </g>
+    }
+}
+
+/// Wraps a part of a block. A press on a fault's block is one on its lane.
+fn of_block(block: &LaneBlock, drawn: Html) -> Html {
+    let class = match block.kind {
+        BlockKind::Repeat => {
+            return TimelineTarget::Folded(block.steps.0, block.steps.1).area(
+                classes!("diagram-repeat"),
+                &block.name,
+                drawn,
+            );
+        }
+        BlockKind::Crash => "diagram-block diagram-down",
+        BlockKind::Pause | BlockKind::Link => "diagram-block diagram-fault",
+    };
+    html! { <g {class}><title>{ &block.name }</title>{ drawn }</g> }
+}
+
+fn shaft(arrow: &Arrow) -> Html {
+    let (route, is_lost) = (&arrow.route, arrow.fate != Fate::Handled);
+    let class =
+        if is_lost || arrow.is_copy { "diagram-shaft diagram-dashed" } else { "diagram-shaft" };
+    // The cross stands clear of the block of a node that is down.
+    let y = route.end.1
+        - 5f64.copysign(arrow.end.1 - arrow.start.1) * f64::from(arrow.fate == Fate::NobodyThere);
+    let end = match is_lost {
+        true => {
+            html! { <path class="diagram-cross" transform={shift(arrow.end.0, y)} d="M-4-4l8 8m0-8l-8 8" /> }
+        }
+        false => tip(route),
+    };
+    Html::from_iter([
+        path("diagram-reach", curve(route)),
+        path(class, curve(route)),
+        unread(route, arrow.end.0),
+        end,
+    ])
+}

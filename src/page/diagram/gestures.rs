@@ -1,0 +1,318 @@
+//! Mouse, fingers and keys on the timeline.
+//!
+//! A press takes the playhead to an arrow or a point of a lane, and opens its menu. A drag delays a message under way,
+//! seeks on the axis, and pans anywhere else. The wheel and two fingers zoom.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::TimelineProps;
+use super::layout::TimelineLayout;
+use super::target::TimelineTarget;
+use crate::engine::Instruction;
+use crate::kernel::{Action, Span};
+use crate::page::menu::flight_of;
+use crate::page::selection::Selection;
+use crate::page::state::Act;
+use crate::scene::{Ahead, Scene, Zoom};
+
+/// A pointer that moves less has pressed.
+const SLACK: f64 = 5.0;
+/// A pull over so many units gives the longest delay.
+const LONGEST_PULL: f64 = 160.0;
+/// A press on folded steps opens at most one for so many units.
+const OPENED_STEP: f64 = 24.0;
+
+/// A message that is being dragged to the right.
+#[derive(Clone, Copy)]
+pub(super) struct Pull {
+    pub(super) number: u32,
+    pub(super) by: f64,
+    /// The way that is left to the drawing's edge.
+    room: f64,
+}
+
+impl Pull {
+    pub(super) fn delay(self) -> Span {
+        Ahead { start: 0.0, width: self.room.clamp(32.0, LONGEST_PULL) }.span(self.by)
+    }
+}
+
+struct Finger {
+    id: i32,
+    from: f64,
+    to: f64,
+}
+
+/// A drag. It keeps the scene that it began on, which moves under it.
+struct Grab {
+    scene: Rc<Scene>,
+    target: Option<TimelineTarget>,
+    fingers: Vec<Finger>,
+}
+
+pub(super) struct Gestures {
+    pub(super) room: NodeRef,
+    pub(super) drawing: NodeRef,
+    pub(super) layout: RefCell<TimelineLayout>,
+    grab: RefCell<Option<Grab>>,
+    /// Whether the last grab has moved, so that the click after it means nothing.
+    has_moved: Cell<bool>,
+    act: RefCell<Callback<Act>>,
+    redraw: UseForceUpdateHandle,
+}
+
+impl PartialEq for Gestures {
+    fn eq(&self, other: &Gestures) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[hook]
+pub(super) fn use_gestures(props: &TimelineProps) -> Rc<Gestures> {
+    let redraw = use_force_update();
+    let gestures = use_memo((), |()| {
+        let (room, drawing, layout, grab, has_moved, act) = Default::default();
+        Gestures { room, drawing, layout, grab, has_moved, act, redraw }
+    });
+    gestures.act.replace(props.act.clone());
+    use_effect_with(Rc::clone(&gestures), |gestures| {
+        let (own, options) = (Rc::clone(gestures), EventListenerOptions::enable_prevent_default());
+        let listen = |room: Element| {
+            EventListener::new_with_options(&room, "wheel", options, move |event| {
+                own.wheel(event.unchecked_ref())
+            })
+        };
+        let listener = gestures.room.cast::<Element>().map(listen);
+        move || drop(listener)
+    });
+    gestures
+}
+
+impl Gestures {
+    fn emit(&self, act: Act) {
+        let send = self.act.borrow().clone();
+        send.emit(act);
+    }
+
+    /// Returns the scene, and a pointer's place in it.
+    fn point(&self, event: &MouseEvent) -> Option<(Rc<Scene>, f64, f64)> {
+        let (scene, place) = (
+            self.layout.borrow().scene()?,
+            self.drawing.cast::<Element>()?.get_bounding_client_rect(),
+        );
+        let scale = scene.frame.width / place.width();
+        Some((
+            scene,
+            (f64::from(event.client_x()) - place.left()) * scale,
+            (f64::from(event.client_y()) - place.top()) * scale,
+        ))
+    }
+
+    /// Returns whether that changes the zoom.
+    pub(super) fn set_zoom(&self, zoom: Zoom) -> bool {
+        let is_new = std::mem::replace(&mut self.layout.borrow_mut().zoom, zoom) != zoom;
+        self.redraw.force_update();
+        is_new
+    }
+
+    /// Zooms at the playhead if that is in sight, and pans by a share of the axis.
+    pub(super) fn zoom_by(&self, factor: f64, pan: f64) {
+        let (scene, run) = (self.layout.borrow().scene(), self.layout.borrow().run());
+        let Some((scene, run)) = scene.zip(run) else { return };
+        let (x, frame) = (scene.x(run.look().position()), &scene.frame);
+        let x = if (frame.gutter..frame.width).contains(&x) { x } else { frame.width / 2.0 };
+        self.set_zoom(scene.zoomed(factor, x, x - pan * frame.length()));
+    }
+
+    fn wheel(&self, event: &WheelEvent) {
+        let Some((scene, x, _)) = self.point(event).filter(|(scene, ..)| !scene.frame.is_strip)
+        else {
+            return;
+        };
+        let scrolls = self
+            .room
+            .cast::<Element>()
+            .is_some_and(|room| room.scroll_height() > room.client_height() + 1);
+        let unit = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { 32.0 };
+        let (across, down) = (event.delta_x() * unit, event.delta_y() * unit);
+        let zoom = if event.shift_key() || across.abs() > down.abs() {
+            scene.zoomed(1.0, x, x - across - down)
+        } else if scrolls && !event.ctrl_key() {
+            return;
+        } else {
+            // A pinch on a touchpad comes as small turns with Ctrl.
+            let turn = down / if event.ctrl_key() { 100.0 } else { 400.0 };
+            scene.zoomed((-turn.clamp(-0.5, 0.5)).exp(), x, x)
+        };
+        if self.set_zoom(zoom) || event.ctrl_key() {
+            event.prevent_default();
+        }
+    }
+
+    pub(super) fn press(&self, event: &PointerEvent) {
+        let Some((scene, x, _)) = self.point(event).filter(|_| event.button() == 0) else { return };
+        let others = self
+            .grab
+            .take()
+            .filter(|_| !event.is_primary())
+            .into_iter()
+            .flat_map(|grab| grab.fingers);
+        let mut fingers: Vec<_> =
+            others.map(|finger| Finger { from: finger.to, ..finger }).collect();
+        let target = match TimelineTarget::of(event) {
+            _ if !fingers.is_empty() => None,
+            Some(TimelineTarget::Arrow(number)) if self.delay(number, Span::ZERO).is_some() => {
+                Some(TimelineTarget::Grip(number))
+            }
+            target => target,
+        };
+        fingers.push(Finger { id: event.pointer_id(), from: x, to: x });
+        self.has_moved.set(target == Some(TimelineTarget::Axis));
+        self.grab.replace(Some(Grab { scene, target, fingers }));
+        self.drag(event);
+    }
+
+    pub(super) fn drag(&self, event: &PointerEvent) {
+        let mut held = self.grab.borrow_mut();
+        let Some(Grab { scene, target, fingers }) = held.as_mut().filter(|_| event.buttons() != 0)
+        else {
+            return;
+        };
+        let finger = fingers.iter_mut().find(|finger| finger.id == event.pointer_id());
+        let Some((finger, (_, x, _))) = finger.zip(self.point(event)) else { return };
+        finger.to = x;
+        if !self.has_moved.get() && (x - finger.from).abs() < SLACK {
+            return;
+        }
+        self.has_moved.set(true);
+        // It fails only for a pointer that is gone.
+        let _ =
+            self.room.cast::<Element>().map(|room| room.set_pointer_capture(event.pointer_id()));
+        match (*target, &fingers[..]) {
+            (Some(TimelineTarget::Axis), _) => {
+                let step = (scene.step_at(x).round() as usize).min(scene.position);
+                drop(held);
+                self.emit(Act::Drag(step));
+            }
+            (Some(TimelineTarget::Grip(_)), _) | (_, []) => self.redraw.force_update(),
+            (_, [one]) => _ = self.set_zoom(scene.zoomed(1.0, one.from, one.to)),
+            (_, [one, other, ..]) => {
+                let [before, now] =
+                    [one.from - other.from, one.to - other.to].map(|apart| apart.abs().max(24.0));
+                self.set_zoom(scene.zoomed(
+                    now / before,
+                    one.from.midpoint(other.from),
+                    one.to.midpoint(other.to),
+                ));
+            }
+        }
+    }
+
+    pub(super) fn pulled(&self) -> Option<Pull> {
+        let grab = self.grab.borrow();
+        let Grab { scene, target: Some(TimelineTarget::Grip(number)), fingers } = grab.as_ref()?
+        else {
+            return None;
+        };
+        let Finger { from, to, .. } = fingers.first()?;
+        (to - from >= SLACK).then(|| Pull {
+            number: *number,
+            by: to - from,
+            room: scene.frame.width - from,
+        })
+    }
+
+    /// Makes the act that delays a message, if that is under way at the playhead.
+    fn delay(&self, number: u32, by: Span) -> Option<Act> {
+        let flight = flight_of(&self.layout.borrow().run()?.look(), number)?;
+        Some(Act::Give(vec![Instruction::Do(Action::Delay(flight.at, by))], None))
+    }
+
+    pub(super) fn release(&self, event: &PointerEvent) {
+        let delay = self.pulled().and_then(|pull| self.delay(pull.number, pull.delay()));
+        self.cancel(event);
+        delay.into_iter().for_each(|act| self.emit(act));
+    }
+
+    pub(super) fn cancel(&self, _: &PointerEvent) {
+        self.grab.take();
+        self.redraw.force_update();
+    }
+
+    pub(super) fn click(&self, event: &MouseEvent) {
+        // A screen reader clicks without a press.
+        if self.has_moved.take() && event.detail() > 0 {
+            return;
+        }
+        if let Some(target) = TimelineTarget::of(event) {
+            self.choose(target);
+        } else if let Some((scene, x, y)) =
+            self.point(event).filter(|(scene, x, _)| *x >= scene.frame.gutter)
+        {
+            let frame = &scene.frame;
+            let lane = scene.lanes.iter().find(|lane| {
+                frame.has(lane.node) && (lane.line - y).abs() <= (frame.lane / 2.0).min(28.0)
+            });
+            // A point between two steps is after the first.
+            self.go(
+                (scene.step_at(x + 3.0) as usize).min(scene.position),
+                lane.map(|lane| Selection::Node(lane.node)),
+            );
+        }
+    }
+
+    pub(super) fn key(&self, event: &KeyboardEvent) {
+        if let Some(target) = TimelineTarget::of(event)
+            && matches!(event.key().as_str(), "Enter" | " ")
+        {
+            event.prevent_default();
+            self.choose(target);
+        }
+    }
+
+    fn go(&self, step: usize, selection: Option<Selection>) {
+        self.emit(Act::Seek(step));
+        self.emit(Act::Select(selection));
+    }
+
+    fn choose(&self, target: TimelineTarget) -> Option<()> {
+        let (scene, run) = (self.layout.borrow().scene()?, self.layout.borrow().run()?);
+        let here = run.look().position();
+        match target {
+            TimelineTarget::Axis => {}
+            TimelineTarget::Step(step) => self.go(step, Some(Selection::Step(step))),
+            TimelineTarget::KeyMoment(step) => self.go(step, None),
+            TimelineTarget::Name(node) => self.go(here, Some(Selection::Node(node))),
+            TimelineTarget::Grip(number) => self.go(here, Some(Selection::Message(number))),
+            TimelineTarget::Arrow(number) => {
+                match scene.arrows.iter().find(|arrow| arrow.number == number) {
+                    Some(arrow) => self.go(arrow.step, Some(Selection::Step(arrow.step))),
+                    None => self.go(scene.position, Some(Selection::Message(number))),
+                }
+            }
+            TimelineTarget::Timer(nth) => {
+                let tick = scene.timers.get(nth)?;
+                self.go(here, Some(Selection::Timer { node: tick.node, name: tick.timer.clone() }));
+            }
+            TimelineTarget::Hinge(node) => {
+                let folded = &mut self.layout.borrow_mut().folded;
+                folded.retain(|other| *other != node);
+                folded.extend(scene.frame.has(node).then_some(node));
+                self.redraw.force_update();
+            }
+            TimelineTarget::Folded(first, last) => {
+                self.set_zoom(Zoom::Steps(
+                    first as f64,
+                    (last as f64).min(first as f64 + scene.frame.length() / OPENED_STEP),
+                ));
+            }
+        }
+        Some(())
+    }
+}

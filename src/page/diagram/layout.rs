@@ -1,0 +1,216 @@
+//! Decides what the timeline shows of a run, and keeps its layout until that changes.
+
+use std::rc::Rc;
+
+use super::TimelineProps;
+use crate::catalog::Setup;
+use crate::engine::{BranchId, Timeline};
+use crate::kernel::NodeId;
+use crate::key_moments::first_difference;
+use crate::page::comparison::RunComparison;
+use crate::page::run::Run;
+use crate::scene::{Focus, Frame, Scene, Sight, Viewport, Zoom};
+
+/// A forecast reaches so many steps further.
+const FORESEEN: usize = 120;
+/// A longer run has no forecast. While it plays, it is laid out again only when it has grown by a fiftieth.
+const LONG_RUN: usize = 300;
+/// The height of the heading of a compared run in diagram.css, and the least height of its drawing.
+const HEADING: i32 = 30;
+const LEAST_COMPARED: i32 = 150;
+
+#[derive(Clone)]
+pub(super) struct LaidOut {
+    pub(super) scene: Rc<Scene>,
+    /// The run that it is compared with, and the place of their first difference.
+    pub(super) earlier: Option<Rc<Scene>>,
+    pub(super) parting: Option<f64>,
+    /// The pixels for a unit of the scene.
+    pub(super) factor: f64,
+    pub(super) is_whole: bool,
+}
+
+/// All that tells one course of a run from another, however far each has been played.
+#[derive(PartialEq)]
+struct Course {
+    setup: Setup,
+    branch: BranchId,
+    /// The part of a lesson, its run, and the number of a tryout.
+    part: Option<(usize, usize, Option<usize>)>,
+    comparison: Option<Rc<RunComparison>>,
+    fit: bool,
+}
+
+#[derive(Default)]
+pub(super) struct TimelineLayout {
+    pub(super) zoom: Zoom,
+    pub(super) folded: Vec<NodeId>,
+    shown: Option<(Run, Course)>,
+    /// The playhead, and the furthest that it has been on this course.
+    position: usize,
+    furthest: usize,
+    /// A copy of a free run that has been played on. The axis and the lanes are its, so they stay while the run grows.
+    forecast: Option<Timeline>,
+    laid: Option<(Sight, LaidOut)>,
+}
+
+impl TimelineLayout {
+    pub(super) fn run(&self) -> Option<Run> {
+        self.shown.as_ref().map(|(run, _)| run.clone())
+    }
+
+    pub(super) fn scene(&self) -> Option<Rc<Scene>> {
+        self.laid.as_ref().map(|(_, laid)| Rc::clone(&laid.scene))
+    }
+
+    /// Returns the layout for a room of so many pixels. It is the one from before if only the playhead has moved.
+    pub(super) fn follow(&mut self, props: &TimelineProps, (width, height): (i32, i32)) -> LaidOut {
+        let run = props.run.look();
+        let height = if props.comparison.is_some() {
+            (height / 2 - HEADING).max(LEAST_COMPARED)
+        } else {
+            height
+        };
+        let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), props.lang);
+        self.note_course(props, viewport.width);
+        self.furthest = self.furthest.max(run.position());
+        let told = if props.is_live {
+            props.run.seen().max(self.furthest).min(run.len())
+        } else {
+            run.position()
+        };
+        self.keep_in_sight(run.position(), told);
+        let mut sight = Sight {
+            focus: focus(props),
+            zoom: self.zoom,
+            folded: self.folded.clone(),
+            ..Sight::up_to(told, viewport)
+        };
+        if let Some((known, laid)) = &self.laid {
+            let may_lag = props.is_playing && told > LONG_RUN && self.zoom == Zoom::Whole;
+            let told =
+                if may_lag && told.abs_diff(known.told) < told / 50 { known.told } else { told };
+            if *known == (Sight { told, horizon: known.horizon, ..sight.clone() }) {
+                return LaidOut { factor, ..laid.clone() };
+            }
+        }
+        let (scene, earlier, parting) = match &props.comparison {
+            Some(comparison) => {
+                let earlier = comparison.earlier.look();
+                let scenes = Scene::compared(&earlier, &run, &sight);
+                let steps = first_difference([(&earlier, earlier.len()), (&run, told)]);
+                let parting = scenes
+                    .iter()
+                    .zip(steps)
+                    .filter_map(|(scene, step)| Some(scene.x(step?)))
+                    .reduce(f64::min);
+                let [earlier, scene] = scenes;
+                (scene, Some(Rc::new(earlier)), parting)
+            }
+            None if props.is_live
+                && props.run.lecture().is_none()
+                && told <= LONG_RUN
+                && viewport.height >= Frame::STRIP =>
+            {
+                let forecast = self.foresee(&run);
+                sight.horizon = forecast.len();
+                (Scene::in_sight(forecast, &sight), None, None)
+            }
+            None => (Scene::in_sight(&run, &sight), None, None),
+        };
+        let laid = LaidOut {
+            scene: Rc::new(scene),
+            earlier,
+            parting,
+            factor,
+            is_whole: self.zoom == Zoom::Whole,
+        };
+        self.laid = Some((sight, laid.clone()));
+        laid
+    }
+
+    /// Begins anew for another course. Lanes stay folded as long as the machines are the same.
+    fn note_course(&mut self, props: &TimelineProps, width: f64) {
+        let run = props.run.look();
+        let course = Course {
+            setup: run.setup().clone(),
+            branch: run.current(),
+            part: props
+                .run
+                .lecture()
+                .map(|lecture| (lecture.number(), lecture.shown_run(), lecture.tryout_number())),
+            comparison: props.comparison.clone(),
+            fit: props.fit,
+        };
+        if self
+            .shown
+            .as_ref()
+            .is_some_and(|(shown, known)| shown.is(&props.run) && *known == course)
+        {
+            return;
+        }
+        let is_same_system = self
+            .shown
+            .as_ref()
+            .is_some_and(|(_, known)| known.setup.open().names() == run.world().names());
+        let folded = if is_same_system { std::mem::take(&mut self.folded) } else { Vec::new() };
+        let zoom = if props.fit { Zoom::Whole } else { Zoom::up_to(run.position() + 4, width) };
+        *self = TimelineLayout {
+            zoom,
+            folded,
+            shown: Some((props.run.clone(), course)),
+            position: run.position(),
+            ..TimelineLayout::default()
+        };
+    }
+
+    /// Keeps a zoomed view on its steps while the run grows, and turns the page when the playhead leaves it.
+    fn keep_in_sight(&mut self, position: usize, told: usize) {
+        let has_moved = std::mem::replace(&mut self.position, position) != position;
+        let Some(scene) = self.scene().filter(|_| self.zoom != Zoom::Whole) else { return };
+        let (first, last) = match self.zoom {
+            Zoom::Steps(first, last) => (first, last),
+            _ => (scene.step_at(scene.shift), scene.step_at(scene.shift + scene.frame.length())),
+        };
+        let (here, count) = (position as f64, (last - first).max(4.0));
+        let is_in_sight = match position <= scene.position {
+            true => (scene.frame.gutter..scene.frame.width).contains(&scene.x(position)),
+            false => here <= last,
+        };
+        if has_moved && !is_in_sight {
+            let first = (here - count * if here > first { 0.25 } else { 0.75 }).max(0.0);
+            self.zoom = Zoom::Steps(first, first + count);
+        } else if told != scene.position {
+            self.zoom = Zoom::Steps(first, first + count);
+        }
+    }
+
+    /// Plays a copy of the run on to where Play would stop, unless the last copy still goes its way.
+    fn foresee(&mut self, run: &Timeline) -> &Timeline {
+        self.forecast.take_if(|forecast| !forecast.branch().log().starts_with(run.branch().log()));
+        self.forecast.get_or_insert_with(|| {
+            let mut ahead = run.clone();
+            ahead.seek(run.len());
+            ahead.limit(run.len() + FORESEEN);
+            let has_broken = |run: &Timeline| {
+                run.index().breaks().last().is_some_and(|(_, step)| *step as usize == run.len())
+            };
+            while !has_broken(&ahead) && !ahead.is_quiet() && ahead.step().is_ok() {}
+            ahead
+        })
+    }
+}
+
+/// Collects the steps that the lesson's current part and "Why?" talk about.
+fn focus(props: &TimelineProps) -> Focus {
+    // The prologue, Fix it and the last part show a whole run, and tell no steps.
+    let lecture = props.run.lecture().filter(|lecture| {
+        lecture.is_on_its_way()
+            && lecture.number() > 0
+            && !lecture.is_at_fix()
+            && !lecture.ends()
+            && lecture.review_task().is_none()
+    });
+    let part = lecture.map(|lecture| lecture.target() + 1 - lecture.steps()..lecture.target() + 1);
+    Focus { part, named: props.causes.clone().unwrap_or_default() }
+}

@@ -1,0 +1,237 @@
+//! Draws what follows the playhead: its line and handle, the veil over what comes later, the lanes' names with their
+//! state, and a grip on each message under way.
+
+use yew::prelude::*;
+
+use super::TimelineProps;
+use super::figure::each;
+use super::gestures::Pull;
+use super::shapes::{curve, disc, path, plate, px, rectangle, shift, text, way};
+use super::target::TimelineTarget;
+use crate::page::comparison::RunComparison;
+use crate::page::selection::Selection;
+use crate::protocols::simulation::Health;
+use crate::scene::labels::{Face, Label, Rect, width};
+use crate::scene::{Frame, Lane, Scene, clock, duration};
+use crate::words::diagram::{diagram, fill};
+use crate::words::{Lang, Text};
+
+const FOLD: Text = Text::new("Fold the lane of {}", "折叠 {} 这一行");
+const UNFOLD: Text = Text::new("Open the lane of {}", "展开 {} 这一行");
+const DIFFERENCE: Text = Text::new("First difference", "第一处不同");
+
+/// More messages under way get no grip.
+const MOST_GRIPS: usize = 24;
+
+pub(super) fn veil(frame: &Frame, class: &'static str, x: f64) -> Html {
+    rectangle(class, &Rect { x, y: 0.0, w: frame.width - x, h: frame.height }, 0.0)
+}
+
+pub(super) fn line(frame: &Frame, x: f64) -> Html {
+    let d = if frame.is_strip {
+        String::new()
+    } else {
+        way((x, frame.top - 4.0), (x, frame.axis + 3.0))
+    };
+    path("diagram-playhead", d)
+}
+
+/// Marks where two runs first differ. Its name stands between them, on the axis of the upper one.
+pub(super) fn parting(frame: &Frame, x: f64, lang: Lang, is_lower: bool) -> Html {
+    let (name, band) = (
+        DIFFERENCE.say(lang),
+        Rect { x: x - 9.0, y: frame.top, w: 18.0, h: frame.axis - frame.top + 4.0 },
+    );
+    let w = width(name, Face::Strong) + 4.0;
+    let label = (!is_lower && x < frame.width).then(|| {
+        Label::at(name.into(), Face::Strong, (x - w / 2.0).min(frame.width - w), frame.axis + 12.0)
+    });
+    html! { <g class="diagram-parting">{ rectangle("diagram-parting-band", &band, 4.0) }{ plate("diagram-flag-text", &label) }</g> }
+}
+
+/// Names one of two compared runs, and says how it ends.
+pub(super) fn heading(comparison: &RunComparison, side: usize, lang: Lang) -> Html {
+    let (name, (verdict, is_bad)) = (comparison.name(side, lang), comparison.verdict(side, lang));
+    html! { <h2 class="diagram-heading"><span>{ name }</span>{ " " }<b class={classes!(is_bad.then_some("bad"))}>{ verdict }</b></h2> }
+}
+
+fn lanes(scene: &Scene) -> impl Iterator<Item = &Lane> {
+    let frame = &scene.frame;
+    let mut lanes: Vec<_> = scene
+        .lanes
+        .iter()
+        .map(|lane| &**lane)
+        .filter(|lane| frame.has(lane.node) || frame.is_folded(lane.node))
+        .collect();
+    crate::sorted::sort_by_key(&mut lanes, |lane| lane.line as i32);
+    lanes.into_iter()
+}
+
+fn name(lane: &Lane, frame: &Frame) -> Html {
+    html! { <text class={classes!("diagram-name", lane.colour)} x={px(frame.indent())} y={px(lane.line + 4.0)}>{ &lane.name }</text> }
+}
+
+/// Writes the names of lanes that cannot be pressed.
+pub(super) fn names(scene: &Scene) -> Html {
+    each(lanes(scene), |lane| name(lane, &scene.frame))
+}
+
+pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Pull>) -> Html {
+    let (run, frame, words) = (props.run.look(), &scene.frame, diagram(props.lang));
+    let (step, top) = (run.position(), if frame.is_strip { 0.0 } else { frame.axis });
+    let x = scene.x(step.min(scene.position));
+    let slider = rectangle(
+        "diagram-slider",
+        &Rect { x: frame.gutter, y: top, w: frame.width - frame.gutter, h: frame.height - top },
+        0.0,
+    );
+    let slider = TimelineTarget::Axis.area(Classes::new(), words.axis, slider);
+    if frame.is_strip {
+        // A ring, so that the sign of the current step shows through.
+        return Html::from_iter([disc("diagram-thumb", (x, frame.rail()), 7.5), slider]);
+    }
+    let now = clock(props.lang, run.now());
+    let (room, spoken) = (frame.knob(x, &now), fill(words.step, &[&step.to_string(), &now]));
+    let knob = plate("diagram-flag-text", &Some(Label { text: now, x, y: room.y + 13.2, room }));
+    let times = scene
+        .ticks
+        .iter()
+        .map(|tick| &tick.label)
+        .chain(scene.breaks.iter().map(|fold| &fold.label));
+    let time = |label: &Option<Label>| {
+        let is_covered = label.as_ref().is_some_and(|label| {
+            room.overlaps(&Rect { x: label.room.x + scene.shift, ..label.room })
+        });
+        text(if is_covered { "diagram-covered" } else { "diagram-time" }, label)
+    };
+    let chosen =
+        scene.arrows.iter().find(|arrow| props.selected == Some(Selection::Step(arrow.step)));
+    html! {
+        <>
+            <g transform={shift(scene.shift, 0.0)}>
+                { path("diagram-on", chosen.map(|arrow| curve(&arrow.route)).unwrap_or_default()) }
+                { each(times.filter(|label| label.is_some()), time) }
+                { grips(scene, props, pull) }
+                { timers(scene, props) }
+            </g>
+            { TimelineTarget::Step(step).button(classes!("diagram-now"), &spoken, knob) }
+            { slider }
+            <g>{ lanes(scene).map(|lane| head(lane, frame, props)).collect::<Html>() }</g>
+        </>
+    }
+}
+
+/// Draws a lane's name, which opens its menu, and the hinge that folds it.
+fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
+    let (node, words, is_open) = (lane.node, diagram(props.lang), frame.has(lane.node));
+    let state = match props.run.look().world().health(node) {
+        Some(Health::Paused) => words.paused,
+        Some(Health::Down) => words.crashed,
+        _ => "",
+    };
+    let h = (frame.height_of(node) - 1.0).min(40.0);
+    let ground = |class, x, w| rectangle(class, &Rect { x, y: lane.line - h / 2.0, w, h }, 5.0);
+    let hinge = html! {
+        <>
+            { ground("diagram-hit", 0.0, if is_open { frame.indent() - 2.0 } else { frame.gutter }) }
+            <path transform={shift(frame.indent() / 2.0, lane.line)} d={if is_open { "M-3-2h6l-3 5z" } else { "M-2-3v6l5-3z" }} />
+        </>
+    };
+    let head = html! {
+        <>
+            { ground("diagram-head-ground", frame.indent() - 2.0, frame.gutter - frame.indent() + 2.0) }
+            { name(lane, frame) }{ " " }
+            if let Some(below) = frame.note() {
+                <text class="diagram-note" x={px(frame.indent())} y={px(lane.line + 4.0 + below)}>{ state }</text>
+            }
+        </>
+    };
+    let class = classes!(
+        "diagram-head",
+        lane.colour,
+        (props.selected == Some(Selection::Node(node))).then_some("diagram-chosen")
+    );
+    let spoken = fill(words.node, &[format!("{} {state}", lane.name).trim_end()]);
+    html! {
+        <g key={node.0}>
+            { if is_open { TimelineTarget::Name(node).button(class, &spoken, head) } else { name(lane, frame) } }
+            if props.is_live {
+                { TimelineTarget::Hinge(node).button(classes!("diagram-hinge"), &fill(if is_open { FOLD } else { UNFOLD }.say(props.lang), &[&lane.name]), hinge) }
+            }
+        </g>
+    }
+}
+
+/// Draws a grip on each message that is under way at the playhead.
+fn grips(scene: &Scene, props: &TimelineProps, pull: Option<Pull>) -> Html {
+    let (run, words) = (props.run.look(), diagram(props.lang));
+    let known =
+        scene.arrows.iter().filter(|arrow| (arrow.sent..arrow.step).contains(&run.position()));
+    let known = known.map(|arrow| {
+        let [from, to] = [arrow.from, arrow.to].map(|node| &scene.lanes[node.index()].name);
+        let left =
+            fill(words.arrives_in, &[duration(run.index().time(arrow.step).minus(run.now()))]);
+        let name = if arrow.fate == crate::kernel::Fate::Handled {
+            format!("{} · {left}", fill(words.message, &[from, to, &arrow.text]))
+        } else {
+            arrow.name.clone()
+        };
+        (arrow.number, arrow.route.at(0.8), arrow.colour, name)
+    });
+    let open = scene.flights.iter().filter(|flight| {
+        flight.is_drawn && flight.sent <= run.position() && run.position() <= scene.position
+    });
+    let all = known.chain(open.map(|flight| {
+        (
+            flight.number,
+            if flight.is_at_cut { flight.route.end } else { flight.end },
+            flight.colour,
+            flight.name.clone(),
+        )
+    }));
+    let grip = |(number, (x, y), colour, name): (u32, (f64, f64), &'static str, String)| {
+        let pull = pull.filter(|pull| pull.number == number);
+        let by = pull.map_or(0.0, |pull| pull.by);
+        let later =
+            pull.map(|pull| fill(words.later_by, &[format!("+{}", duration(pull.delay()))]));
+        let later = later.map(|later| {
+            Label::at(later, Face::Strong, (scene.frame.length() - x - by - 48.0).min(-48.0), -20.0)
+        });
+        let drawn = html! {
+            <g transform={shift(x + by, y)}>
+                { path("diagram-to-go", way((-by, 0.0), (0.0, 0.0))) }
+                <circle class="diagram-hit" r="12" />
+                <circle class="diagram-grip" r="7" />
+                <path class="diagram-grip-sign" d="M-3-2.5l2.5 2.5l-2.5 2.5m3.5-5l2.5 2.5l-2.5 2.5" />
+                { plate("diagram-later", &later) }
+            </g>
+        };
+        let is_chosen = pull.is_some() || props.selected == Some(Selection::Message(number));
+        let class = classes!("diagram-handle", is_chosen.then_some("diagram-chosen"));
+        html! { <g key={number} class={classes!("diagram-flight", colour)}>{ TimelineTarget::Grip(number).button(class, &name, drawn) }</g> }
+    };
+    let in_sight = all.filter(|(_, (x, _), ..)| (0.0..scene.frame.width - scene.shift).contains(x));
+    html! { <g>{ in_sight.take(MOST_GRIPS).map(grip).collect::<Html>() }</g> }
+}
+
+/// Draws the timers that run after the last step, while the playhead is there.
+fn timers(scene: &Scene, props: &TimelineProps) -> Html {
+    let is_there = props.run.look().position() == scene.position;
+    let shown = scene.timers.iter().enumerate().filter(|(_, tick)| {
+        is_there && scene.frame.has(tick.node) && tick.at.0 + scene.shift < scene.frame.width
+    });
+    each(shown, |(nth, tick)| {
+        let drawn = html! {
+            <g transform={shift(tick.at.0, tick.at.1)}>
+                <circle class="diagram-hit" r="12" />
+                <path class="diagram-ring" d="M-6 0a6 6 0 0 1 12 0a6 6 0 0 1-12 0M0-3.4V0l2.4 1.7" />
+            </g>
+        };
+        let button = TimelineTarget::Timer(nth).button(
+            classes!("diagram-handle", "diagram-timer"),
+            &tick.name,
+            drawn,
+        );
+        Html::from_iter([button, text("diagram-timer-text", &tick.label)])
+    })
+}

@@ -1,0 +1,235 @@
+//! The menu of faults, which the stage and the timeline share.
+
+pub(super) mod lengths;
+
+use yew::prelude::*;
+
+use super::playground::cluster;
+use super::run::Run;
+use super::state::Act;
+use crate::engine::partition::{Cut, Partition};
+use crate::engine::slow::Slow;
+use crate::engine::{Instruction, Timeline};
+use crate::kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
+use crate::protocols::simulation::{FlightView, Health};
+use crate::scene::duration;
+use crate::stage::Icon;
+use crate::words::diagram::diagram;
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, gesture, stage as words};
+
+const TIME_OUT: Text = Text::new("Time out now", "立即超时");
+const JUMP: Span = Span::s(10);
+
+pub(super) struct MenuChoice {
+    pub(super) icon: Icon,
+    pub(super) text: String,
+    pub(super) act: Act,
+}
+
+impl MenuChoice {
+    pub(super) fn new(icon: Icon, text: impl Into<String>, actions: &[Action]) -> MenuChoice {
+        let act = Act::Give(actions.iter().copied().map(Instruction::Do).collect(), None);
+        MenuChoice { icon, text: text.into(), act }
+    }
+
+    /// Draws its button. `choose` gets its act, and whether a key has pressed it.
+    pub(super) fn button(self, class: &'static str, choose: &Callback<(Act, bool)>) -> Html {
+        let MenuChoice { icon, text, act } = self;
+        html! {
+            <button type="button" {class} onclick={choose.reform(move |event: MouseEvent| (act.clone(), event.detail() == 0))}>
+                <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d={icon.0} /></svg>{ text }
+            </button>
+        }
+    }
+}
+
+/// Finds a message that is under way at the playhead, by its number in the index.
+pub(super) fn flight_of(run: &Timeline, number: u32) -> Option<FlightView> {
+    let under_way = run.under_way(run.position());
+    run.world().flights().into_iter().find(|flight| under_way.number(flight.at) == Some(number))
+}
+
+/// The faults that a run offers at its playhead.
+pub(super) struct FaultMenu<'a> {
+    pub(super) run: &'a Run,
+    pub(super) lang: Lang,
+}
+
+impl FaultMenu<'_> {
+    pub(super) fn choice(
+        &self,
+        icon: Icon,
+        text: Text,
+        value: &str,
+        actions: &[Action],
+    ) -> MenuChoice {
+        MenuChoice::new(icon, fill(text.say(self.lang), &[value]), actions)
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.run.look().world().names().swap_remove(node.index())
+    }
+
+    /// Returns the action that a lesson waits for.
+    fn wanted(&self) -> Option<Action> {
+        self.run.lecture()?.solution()
+    }
+
+    /// Returns the length that a fault has unless another is chosen.
+    pub(super) fn a_while(&self, longest_timer: Span) -> Span {
+        match self.wanted() {
+            Some(Action::Delay(_, by)) => by,
+            _ => lengths::outlasting(longest_timer),
+        }
+    }
+
+    /// Returns the act that cuts these links, unless all are cut.
+    pub(super) fn cut(&self, links: impl Iterator<Item = Cut>) -> Option<Act> {
+        let cut = self.run.look().world().cuts();
+        let whole = links.filter(|link| !cut.contains(link));
+        let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
+        (!cuts.is_empty()).then_some(Act::Give(cuts, None))
+    }
+
+    pub(super) fn reconnect(&self, partition: &Partition) -> MenuChoice {
+        let heals: Vec<_> = partition.cuts().map(|(from, to)| Action::Heal(from, to)).collect();
+        self.choice(Icon::TICK, words::RECONNECT, "", &heals)
+    }
+
+    pub(super) fn for_node(&self, node: NodeId, lasts: Span) -> Vec<MenuChoice> {
+        let run = self.run.look();
+        let (world, one) =
+            (run.world(), |icon, text, action| self.choice(icon, text, "", &[action]));
+        let crash = one(Icon::POWER, words::CRASH, Action::Crash { node, keep: 0 });
+        let mut choices = match world.health(node) {
+            Some(Health::Up) => {
+                let act = Act::Give(vec![Instruction::Do(Action::Pause(node))], Some(lasts));
+                let timed = MenuChoice {
+                    act,
+                    ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
+                };
+                vec![crash, one(Icon::PAUSE, words::PAUSE, Action::Pause(node)), timed]
+            }
+            Some(Health::Paused) => {
+                vec![crash, one(Icon::RESUME, words::RESUME, Action::Resume(node))]
+            }
+            _ => vec![one(Icon::RESTART, words::RESTART, Action::Restart(node))],
+        };
+        choices.extend(self.for_lesson(node));
+        let partition = Partition::around(node, &world.machines());
+        choices.push(match self.cut(partition.cuts()) {
+            Some(act) => MenuChoice { act, ..self.choice(Icon::SCISSORS, words::CUT_OFF, "", &[]) },
+            None => self.reconnect(&partition),
+        });
+        // A replica's wait for a leader.
+        let timers = cluster::time_out(world, node);
+        if world.health(node) == Some(Health::Up) && !timers.is_empty() {
+            choices.push(MenuChoice {
+                act: Act::Give(timers, None),
+                ..self.choice(Icon::CLOCK, TIME_OUT, "", &[])
+            });
+        }
+        choices
+    }
+
+    /// Offers the fault that a lesson waits for, where a card has no such button: that of a clock on every card, since the
+    /// victim is the learner's choice; and a cut, since envelopes may cover all of a wire on a phone.
+    fn for_lesson(&self, node: NodeId) -> Option<MenuChoice> {
+        let action = match self.wanted()? {
+            Action::Jump(_, jump) => Action::Jump(node, jump),
+            Action::Skew(_, rate) => Action::Skew(node, rate),
+            cut @ Action::Cut(from, to) if from == node => {
+                return Some(self.choice(Icon::SCISSORS, words::CUT_TO, &self.name(to), &[cut]));
+            }
+            _ => return None,
+        };
+        Some(self.choice(Icon::CLOCK, gesture::of_clock(action), "", &[action]))
+    }
+
+    /// Lists the rarer faults of a node: a crash between two sends, its timers and clock, and single links.
+    pub(super) fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
+        let (run, said) = (self.run.look(), diagram(self.lang));
+        let mut choices = self.for_timers(node, None);
+        let crash = Action::CrashSending { node, sends: 1 };
+        choices.extend(
+            run.world()
+                .world()
+                .may(&crash)
+                .ok()
+                .map(|()| MenuChoice::new(Icon::POWER, said.crash_sending, &[crash])),
+        );
+        for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
+            let text = fill(said.jump_by, &[format!("{sign}{}", duration(JUMP))]);
+            choices.push(MenuChoice::new(Icon::CLOCK, text, &[Action::Jump(node, jump)]));
+        }
+        for (factor, permille) in [("2", 2_000), ("½", 500), ("1", 1_000)] {
+            let skew = |rate| {
+                MenuChoice::new(
+                    Icon::CLOCK,
+                    fill(said.skew_by, &[factor]),
+                    &[Action::Skew(node, rate)],
+                )
+            };
+            choices.extend(Rate::permille(permille).map(skew));
+        }
+        for other in run.world().world().node_ids().filter(|other| *other != node) {
+            let (icon, [_, text], action) = self.cut_or_mend((node, other));
+            choices.push(self.choice(icon, text, &self.name(other), &[action]));
+        }
+        choices
+    }
+
+    /// Offers to fire the timers of a node that runs, or only the one of this name.
+    pub(super) fn for_timers(&self, node: NodeId, only: Option<&str>) -> Vec<MenuChoice> {
+        let (run, said) = (self.run.look(), diagram(self.lang));
+        let mut timers = run.world().timers(node);
+        timers.retain(|timer| {
+            run.world().world().may(&timer.fire).is_ok()
+                && only.is_none_or(|name| name == timer.name)
+        });
+        let choices = timers.into_iter().map(|timer| MenuChoice {
+            icon: Icon::CLOCK,
+            text: labelled(self.lang, said.fire_now, &said.phrase(&timer.title)),
+            act: Act::Give(vec![Instruction::Fire { node, timer: timer.name }], None),
+        });
+        choices.collect()
+    }
+
+    pub(super) fn for_message(&self, at: InFlight, by: Span) -> [MenuChoice; 3] {
+        [
+            self.choice(Icon::CLOCK, words::DELAY, &duration(by), &[Action::Delay(at, by)]),
+            self.choice(Icon::CROSS, words::LOSE, "", &[Action::Drop(at)]),
+            self.choice(Icon::COPY, words::DUPLICATE, "", &[Action::Duplicate(at)]),
+        ]
+    }
+
+    fn cut_or_mend(&self, (from, to): Cut) -> (Icon, [Text; 2], Action) {
+        match self.run.look().world().cuts().contains(&(from, to)) {
+            true => (Icon::TICK, [words::MEND, words::MEND_TO], Action::Heal(from, to)),
+            false => (Icon::SCISSORS, [words::CUT, words::CUT_TO], Action::Cut(from, to)),
+        }
+    }
+
+    pub(super) fn for_wire(&self, directions: [Cut; 2], by: Span) -> Vec<MenuChoice> {
+        let slow = |(from, to): Cut| {
+            let action = |by| Slow { from, to, by }.action();
+            match self.run.look().slow_wires().iter().any(|slow| (slow.from, slow.to) == (from, to))
+            {
+                true => (Icon::TICK, [words::FAST, words::FAST_TO], action(Span::ZERO)),
+                false => (Icon::CLOCK, [words::SLOW, words::SLOW_TO], action(by)),
+            }
+        };
+        let mut choices = Vec::new();
+        for ways @ [(icon, texts, there), (_, others, back)] in
+            [directions.map(|link| self.cut_or_mend(link)), directions.map(slow)]
+        {
+            choices
+                .extend((texts == others).then(|| self.choice(icon, texts[0], "", &[there, back])));
+            for ((icon, [_, one_way], action), (_, to)) in ways.into_iter().zip(directions) {
+                choices.push(self.choice(icon, one_way, &self.name(to), &[action]));
+            }
+        }
+        choices
+    }
+}

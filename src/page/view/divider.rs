@@ -1,0 +1,60 @@
+//! The divider between stage and timeline, which is dragged, or moved with the arrow keys.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::context::use_lang;
+use crate::words::Text;
+
+const NAME: Text = Text::new("Height of the timeline", "时间线的高度");
+
+/// The least and the most percent of the pictures' height for the timeline.
+const LEAST: i32 = 20;
+const MOST: i32 = 75;
+/// Its share in player.css, and the change for a key.
+const USUAL: i32 = 36;
+const STEP: i32 = 5;
+
+#[component]
+pub(super) fn Divider() -> Html {
+    let (lang, percent) = (use_lang(), use_state_eq(|| USUAL));
+    let now = *percent;
+    let set = Callback::from(move |(pictures, wanted): (Element, i32)| {
+        let share = wanted.clamp(LEAST, MOST);
+        percent.set(share);
+        // The Content-Security-Policy forbids a `style` attribute. This fails only for a read-only style.
+        let _ = pictures
+            .unchecked_into::<HtmlElement>()
+            .style()
+            .set_property("--split", &format!("{share}%"));
+    });
+    let drag = set.filter_reform(|event: PointerEvent| {
+        let divider = event.target_dyn_into::<Element>()?;
+        if event.type_() == "pointerdown" {
+            divider.set_pointer_capture(event.pointer_id()).ok()?;
+        }
+        let pictures =
+            divider.parent_element().filter(|_| divider.has_pointer_capture(event.pointer_id()))?;
+        let room = pictures.get_bounding_client_rect();
+        Some((
+            pictures,
+            (100.0 * (room.bottom() - f64::from(event.client_y())) / room.height()).round() as i32,
+        ))
+    });
+    let key = set.filter_reform(move |event: KeyboardEvent| {
+        let by = match event.key().as_str() {
+            "ArrowUp" => STEP,
+            "ArrowDown" => -STEP,
+            _ => return None,
+        };
+        event.prevent_default();
+        Some((event.target_dyn_into::<Element>()?.parent_element()?, now + by))
+    });
+    let drag = Callback::from(move |event| _ = drag.emit(event));
+    html! {
+        <div class="divider" role="separator" tabindex="0" aria-label={NAME.say(lang)} aria-valuenow={now.to_string()}
+            aria-valuemin={LEAST.to_string()} aria-valuemax={MOST.to_string()}
+            onpointerdown={drag.clone()} onpointermove={drag} onkeydown={move |event| _ = key.emit(event)} />
+    }
+}
