@@ -3,15 +3,18 @@
 use std::rc::Rc;
 
 use super::route::Route;
-use super::run::{Run, branch_name};
+use super::run::Run;
 use super::state::State;
-use crate::engine::{BranchId, Timeline};
+use crate::engine::{BranchId, Timeline, interference};
 use crate::lessons::Side;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate};
 
 pub(crate) const COMPARE: Text = Text::new("Compare", "对比");
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("Now", "现在")];
+
+/// The most faults in the name of a run.
+const MOST_FAULTS: usize = 2;
 
 /// The run to compare with.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -28,6 +31,8 @@ pub(crate) struct RunComparison {
     /// A copy, played to its end.
     pub(super) earlier: Run,
     shown: Run,
+    /// A copy of that, at its result.
+    result: Run,
     /// The screen and the tryout that it belongs to.
     home: (Route, Option<usize>),
 }
@@ -35,7 +40,7 @@ pub(crate) struct RunComparison {
 impl RunComparison {
     /// Names the upper run (0) or the lower by what it has otherwise.
     pub(super) fn name(&self, side: usize, lang: Lang) -> String {
-        let runs = [self.earlier.look(), self.shown.look()];
+        let runs = [self.earlier.look(), self.result.look()];
         let (run, own, other) = (&runs[side], runs[side].setup(), runs[1 - side].setup());
         let mut differences = Vec::new();
         if std::ptr::eq(own.entry, other.entry) {
@@ -49,16 +54,21 @@ impl RunComparison {
         if own.seed != other.seed {
             differences.push(labelled(lang, Ui::of(lang).seed, &own.seed.to_string()));
         }
-        if differences.is_empty() && runs[0].current() != runs[1].current() {
-            differences.push(branch_name(run, run.current(), Ui::of(lang).branch));
+        if own == other {
+            let [own, others] =
+                [run, &runs[1 - side]].map(|run| interference::list(run, run.len()));
+            let further = own.iter().filter(|made| !made.is_routine() && !others.contains(made));
+            differences.extend(
+                further.take(MOST_FAULTS).map(|made| narrate::interference(lang, run, made)),
+            );
         }
         differences.insert(0, SIDES[side].say(lang).to_owned());
         differences.join(" · ")
     }
 
-    /// Says how the upper run (0) ends, or how the lower one stands, and whether that is bad.
+    /// Says how the upper run (0) or the lower one ends, and whether that is bad.
     pub(super) fn verdict(&self, side: usize, lang: Lang) -> (String, bool) {
-        let run = [&self.earlier, &self.shown][side].look();
+        let run = [&self.earlier, &self.result][side].look();
         narrate::news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law))
     }
 }
@@ -85,8 +95,10 @@ impl State {
         }
         (self.playing, self.selected, self.fit) = (false, None, true);
         let (earlier, shown) = (Run::new(earlier), self.run().clone());
+        let result = Run::new(shown.look().clone());
         self.comparison = Some(Rc::new(RunComparison {
             earlier,
+            result,
             home: (self.route(), shown.tryout_number()),
             shown,
         }));

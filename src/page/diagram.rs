@@ -106,7 +106,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
         let summary = format!("{id}-{side}");
         html! {
             <>
-                { props.comparison.as_ref().map(|comparison| playhead::heading(comparison, side, props.lang)).unwrap_or_default() }
+                { laid.headings[side].clone() }
                 <p id={summary.clone()} class="diagram-summary">{ &scene.summary }</p>
                 <svg class={classes!("diagram-drawing", frame.is_strip.then_some("diagram-strip"), (!is_own).then_some("diagram-earlier"))}
                     width={px(frame.width * laid.factor)} height={px(frame.height * laid.factor)}

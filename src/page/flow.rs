@@ -5,7 +5,7 @@
 
 use super::pace::SHORTEST_MS;
 use crate::catalog::Setup;
-use crate::engine::Timeline;
+use crate::engine::{BranchId, Timeline};
 use crate::kernel::{Action, InFlight, NodeId, Span};
 use crate::key_moments::KeyMoment;
 use crate::protocols::card::{Item, Machine};
@@ -25,10 +25,10 @@ const LONGEST_WAIT_MS: f64 = 5_000.0;
 /// A cluster's messages get faster after so many legs without a wait, as when a log is repaired.
 const CALM_LEGS: u32 = 8;
 
-/// The time to read the sentence of a key moment, and to watch other steps.
-const KEY_MOMENT_MS: f64 = 1_300.0;
+/// The time for the leg after a key moment, whose sentence stays until the next one, and after other steps.
+const KEY_MOMENT_MS: f64 = 1_000.0;
 const NEWS_MS: f64 = 500.0;
-const ROUTINE_MS: f64 = 340.0;
+const ROUTINE_MS: f64 = 320.0;
 
 /// The way from the current step to the next picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,6 +85,8 @@ struct Lease {
     /// The name of its timer, or empty for one on a card.
     name: String,
     left: Span,
+    /// Whether it runs out, as last found for an end, a branch and its length.
+    outlook: Option<((Span, BranchId, usize), Option<bool>)>,
 }
 
 impl Leg {
@@ -211,7 +213,14 @@ impl Pacer {
             let whole = lease.left.max(self.leases[at].left);
             self.leases[at].left = whole;
             // Nobody knows yet whether it will, but one that was renewed for long will hardly do so.
-            lease.runs_out(run, whole).unwrap_or(repeats < 4 * MOST_STEPS).then_some(whole)
+            let asked = (run.now() + lease.left, run.current(), run.len());
+            let known = &mut self.leases[at].outlook;
+            known.take_if(|(question, _)| *question != asked);
+            known
+                .get_or_insert_with(|| (asked, lease.runs_out(run, whole)))
+                .1
+                .unwrap_or(repeats < 4 * MOST_STEPS)
+                .then_some(whole)
         };
         leases(run.world()).into_iter().filter_map(whole).min()
     }
@@ -241,7 +250,12 @@ fn leases(world: &Simulation) -> Vec<Lease> {
     let mut all = Vec::new();
     for (node, machine) in (0..).map(NodeId).zip(world.machines()) {
         let timers = world.timers(node).into_iter().filter(|timer| timer.ends_lease);
-        all.extend(timers.map(|timer| Lease { node, name: timer.name, left: timer.remaining }));
+        all.extend(timers.map(|timer| Lease {
+            node,
+            name: timer.name,
+            left: timer.remaining,
+            outlook: None,
+        }));
         // A replica's card has its whole log, and its leases are timers.
         let card = (machine != Machine::Replica).then(|| world.card(node)).flatten();
         for item in card.into_iter().flat_map(|card| card.memory.into_iter().chain(card.disk)) {
@@ -250,7 +264,7 @@ fn leases(world: &Simulation) -> Vec<Lease> {
                 Item::Slip(slip) => slip.left,
                 _ => None,
             };
-            all.extend(left.map(|left| Lease { node, name: String::new(), left }));
+            all.extend(left.map(|left| Lease { node, name: String::new(), left, outlook: None }));
         }
     }
     all.retain(|lease| !lease.left.is_zero());

@@ -190,7 +190,7 @@ struct GridProps {
 
 #[component]
 fn Grid(GridProps { grid }: &GridProps) -> Html {
-    html! { <g class="s-grid" role="img"><title>{ &grid.spoken }</title>{ shapes(&grid.shapes) }</g> }
+    html! { <g class="s-grid" role="img"><title>{ &grid.spoken }</title>{ for grid.parts().map(|part| layer("", part.to_vec())) }</g> }
 }
 
 #[derive(Properties, PartialEq)]

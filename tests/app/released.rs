@@ -17,6 +17,7 @@ use faultline::page::state::{Act, State};
 use faultline::page::view::app::{App, AppProps};
 use faultline::page::view::written;
 use faultline::words::Lang;
+use faultline_tiers::by_tier;
 use serde_json::{Value, json};
 
 /// A name and a link on each line: to a run, a part of a lesson or a course.
@@ -94,10 +95,14 @@ fn sessions() -> impl Iterator<Item = (String, String)> {
 
 #[test]
 fn every_released_session_comes_back_whole() {
-    for (name, session) in sessions() {
+    let is_corrected = |name: &String| CORRECTED.contains(&name.as_str());
+    let chosen = sessions()
+        .enumerate()
+        .filter(|(nth, (name, _))| nth % by_tier(12, 1) == 0 || is_corrected(name));
+    for (_, (name, session)) in chosen {
         println!("{name}");
         let page = restore(&session, fresh()).expect("a session");
-        if CORRECTED.contains(&name.as_str()) {
+        if is_corrected(&name) {
             assert_eq!(page.notice, Some(Notice::Corrected { run: 1, in_editor: true }));
             assert!(page.at == 1 && page.run().look().position() > 0, "it plays as far as it can");
             let script = page.draft.expect("the run's script");

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use faultline_tiers::{by_tier, is_thorough};
 use serde_json::Value;
 
 use crate::common::command::{json, run, run_with_input};
@@ -33,7 +34,7 @@ const RUNS: [(&[&str], &str); 19] = [
     (&["experiment", "costs-commit"], ""),
     (&["experiment", "lock-tries", "--seeds", "1..2"], ""),
     (&["rush-hour", "lock/none", "--rate", "1", "--fault", "at 9s pause worker-a 40s"], ""),
-    (&["trials", "lock"], ""),
+    (&["trials", "commit"], ""),
     (
         &["linearizable", "--model", "register", "-"],
         "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n{\"process\":0,\"type\":\"ok\",\"value\":1}\n",
@@ -65,7 +66,10 @@ fn fields(path: &str, value: &Value, all: &mut BTreeSet<String>) {
 #[test]
 fn no_field_of_json_goes_away() {
     let mut found = BTreeSet::new();
-    for (arguments, input) in RUNS {
+    // Only locks have contended costs, and their trials take long.
+    for (arguments, input) in
+        RUNS.into_iter().chain(by_tier(None, Some((&["trials", "lock"][..], ""))))
+    {
         let arguments = [arguments, &["--json"]].concat();
         let output = if input.is_empty() {
             run(&arguments)
@@ -76,7 +80,10 @@ fn no_field_of_json_goes_away() {
     }
     let known: BTreeSet<String> =
         include_str!("../data/json_fields.txt").lines().map(str::to_owned).collect();
-    let gone: Vec<_> = known.difference(&found).collect();
+    let gone: Vec<_> = known
+        .difference(&found)
+        .filter(|field| is_thorough() || !field.contains("contended"))
+        .collect();
     assert!(gone.is_empty(), "these fields are gone: {gone:#?}");
     let new: Vec<_> = found.difference(&known).collect();
     assert!(new.is_empty(), "add these to json_fields.txt: {new:#?}");

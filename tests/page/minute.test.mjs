@@ -121,7 +121,7 @@ test("playing goes on from what was done in a lesson", async () => {
   await page.getByRole("button", { name: "Play", exact: true }).click();
   for (let ticks = 0; ticks < 50 && (await place(page)).step === step; ticks++) await page.clock.runFor(100);
   await stepIs(page, step + 1);
-  await page.locator(".diagram-head", { hasText: "worker-b" }).getByText("crashed").waitFor();
+  await page.locator(".diagram-head", { hasText: "worker-b" }).getByText("crashed", { exact: true }).waitFor();
   await close();
 });
 

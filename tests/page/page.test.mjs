@@ -166,7 +166,7 @@ for (const [by, open] of [
     await walk(page, 1);
     const use = async (tool) => {
       if (!(await dock(page).isVisible())) await open(page, message(page).first());
-      const button = dock(page).getByRole("button", { name: tool });
+      const button = dock(page).getByRole("button", { name: tool, exact: true });
       await (by === "mouse" ? button.click() : button.press("Enter"));
     };
     await message(page).waitFor(); // just one

@@ -91,3 +91,16 @@ test("in the past, a message under way is dragged to delay it", async () => {
   await page.locator(".faults").getByText("delay “lock?”").waitFor();
   await close();
 });
+
+// One `:has()` that is followed by a universal selector, in any style sheet, has Chromium restyle the page in every frame.
+test("a step restyles only a small part of the page", async () => {
+  const { page, close } = await expired("both");
+  await page.keyboard.press("PageUp");
+  await site.browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.keyboard.press("ArrowLeft");
+  await stepIs(page, 39);
+  const restyled = JSON.parse(await site.browser.stopTracing()).traceEvents.map((event) => event.args?.elementCount ?? 0);
+  const [most, all] = [Math.max(...restyled), await page.locator("main *").count()];
+  assert(most > 0 && most < all / 3, `${most} of ${all}`);
+  await close();
+});

@@ -50,10 +50,10 @@ test("after a fault, or any press of the mouse, Space plays", async () => {
   await dock(page).getByRole("button", { name: "Crash", exact: true }).click();
   await stepIs(page, 5);
   await plays();
-  await lane(page, "worker-a").getByText("crashed").waitFor();
+  await lane(page, "worker-a").getByText("crashed", { exact: true }).waitFor();
   await lane(page, "worker-a").click();
   await dock(page).getByRole("button", { name: "Restart", exact: true }).press("Enter");
-  await lane(page, "worker-a").getByText("crashed").waitFor({ state: "detached" });
+  await lane(page, "worker-a").getByText("crashed", { exact: true }).waitFor({ state: "detached" });
   await plays();
   await page.getByRole("button", { name: "One step back" }).click();
   const { step } = await place(page);

@@ -38,7 +38,15 @@ const LAYERS: &[(&str, &[Layer])] = &[
         "crates/lessons/src",
         &[("scripts", &[]), ("listings", &["scripts"]), ("lessons", &["scripts", "listings"])],
     ),
-    ("crates/pictures/src", &[("scene", &[]), ("stage", &["scene"])]),
+    (
+        "crates/pictures/src",
+        &[
+            ("faults", &[]),
+            ("key_moments", &["faults"]),
+            ("scene", &["faults", "key_moments"]),
+            ("stage", &["scene"]),
+        ],
+    ),
     // The app's `lab` is left out: it keeps an old path to what the page draws.
     (
         "src",

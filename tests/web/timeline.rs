@@ -76,11 +76,16 @@ async fn one_press_compares_with_the_run_just_left_also_after_a_reload() {
     page.press(button("on").inside(group("Fencing tokens*"))).await;
     page.reload().await;
     page.press(button("Compare")).await;
+    page.keys(&["Home"]).await;
     page.has(heading("Before · Fencing tokens: off Order 42 charged twice"));
     page.has(heading("Now · Fencing tokens: on Order 42 charged once"));
     page.has(label("First difference"));
     page.keys(&["Escape"]).await;
     page.lacks(heading("Before*"));
+    page.press(label("charge #2")).await;
+    page.press(in_menu("Lose")).await;
+    page.press(button("Compare")).await;
+    page.has(heading("Now · lose “charge #2”*"));
 }
 
 #[wasm_bindgen_test]

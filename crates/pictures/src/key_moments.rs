@@ -15,7 +15,7 @@ use crate::sorted;
 
 /// The most key moments of a run.
 const MOST: usize = 8;
-/// Of a long run, only so many of the latest news are looked at, besides faults and broken laws.
+/// Of a long run, only so many of the latest news, events and claims are looked at, besides faults and broken laws.
 const RECENT: usize = 96;
 
 static EXPIRIES: [&Verb; 2] = [&lock::event::EXPIRES, &queue::event::RETURNS];
@@ -65,7 +65,8 @@ impl KeyMoment {
         let news = index.news().iter().rev().map(|(step, _)| *step as usize);
         let events = index.events_between(0, last).iter().rev().map(|(step, _)| *step as usize);
         let mut steps: Vec<_> = news.filter(|step| *step <= last).take(RECENT).collect();
-        steps.extend(events.take(RECENT));
+        let claims = index.claim_changes()[1..].iter().rev().map(|(step, _)| *step as usize);
+        steps.extend(events.take(RECENT).chain(claims.filter(|step| *step <= last).take(RECENT)));
         steps.extend(RunFault::up_to(run, last).rev().take(2 * MOST).map(|fault| fault.step));
         steps.extend(index.standing_breaks(last).map(|(_, step)| *step as usize));
         sorted::sort(&mut steps);

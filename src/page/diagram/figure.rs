@@ -183,19 +183,16 @@ impl FigureProps {
     fn of_arrow(&self, arrow: &Arrow, drawn: Html) -> Html {
         let weight = match arrow.rank {
             _ if arrow.is_tagged => Some("diagram-fault diagram-bold"),
+            _ if arrow.is_late => Some("diagram-fault"),
             Rank::Key if !arrow.is_reply => Some("diagram-bold"),
             Rank::Background => Some("diagram-minor diagram-routine"),
             _ => arrow.is_reply.then_some("diagram-minor"),
         };
-        let is_wrong =
-            self.scene.flags.iter().any(|flag| {
-                flag.step == arrow.step && flag.laws.iter().any(|law| !law.is_of_the_end)
-            });
         let class = classes!(
             "diagram-arrow",
             arrow.colour,
             weight,
-            is_wrong.then_some("diagram-wrong"),
+            arrow.does_harm.then_some("diagram-wrong"),
             self.faded(arrow.step)
         );
         TimelineTarget::Arrow(arrow.number).area(class, &arrow.name, drawn)

@@ -2,7 +2,10 @@
 
 use std::rc::Rc;
 
+use yew::Html;
+
 use super::TimelineProps;
+use super::playhead::heading;
 use crate::catalog::Setup;
 use crate::engine::{BranchId, Timeline};
 use crate::kernel::NodeId;
@@ -25,6 +28,7 @@ pub(super) struct LaidOut {
     /// The run that it is compared with, and the place of their first difference.
     pub(super) earlier: Option<Rc<Scene>>,
     pub(super) parting: Option<f64>,
+    pub(super) headings: [Html; 2],
     /// The pixels for a unit of the scene.
     pub(super) factor: f64,
     pub(super) is_whole: bool,
@@ -45,6 +49,7 @@ struct Course {
 pub(super) struct TimelineLayout {
     pub(super) zoom: Zoom,
     pub(super) folded: Vec<NodeId>,
+    lanes: Vec<NodeId>,
     shown: Option<(Run, Course)>,
     /// The playhead, and the furthest that it has been on this course.
     position: usize,
@@ -84,13 +89,21 @@ impl TimelineLayout {
             focus: focus(props),
             zoom: self.zoom,
             folded: self.folded.clone(),
+            lanes: self.lanes.clone(),
             ..Sight::up_to(told, viewport)
         };
         if let Some((known, laid)) = &self.laid {
             let may_lag = props.is_playing && told > LONG_RUN && self.zoom == Zoom::Whole;
             let told =
                 if may_lag && told.abs_diff(known.told) < told / 50 { known.told } else { told };
-            if *known == (Sight { told, horizon: known.horizon, ..sight.clone() }) {
+            if *known
+                == (Sight {
+                    told,
+                    horizon: known.horizon,
+                    lanes: known.lanes.clone(),
+                    ..sight.clone()
+                })
+            {
                 return LaidOut { factor, ..laid.clone() };
             }
         }
@@ -118,7 +131,15 @@ impl TimelineLayout {
             }
             None => (Scene::in_sight(&run, &sight), None, None),
         };
+        if !scene.frame.is_strip && sight.horizon > 0 {
+            self.lanes = scene.frame.lanes().collect();
+        }
         let laid = LaidOut {
+            headings: props
+                .comparison
+                .as_ref()
+                .map(|comparison| [0, 1].map(|side| heading(comparison, side, props.lang)))
+                .unwrap_or_default(),
             scene: Rc::new(scene),
             earlier,
             parting,
@@ -129,7 +150,7 @@ impl TimelineLayout {
         laid
     }
 
-    /// Begins anew for another course. Lanes stay folded as long as the machines are the same.
+    /// Begins anew for another course. Lanes stay as they are as long as the machines are the same.
     fn note_course(&mut self, props: &TimelineProps, width: f64) {
         let run = props.run.look();
         let course = Course {
@@ -149,15 +170,17 @@ impl TimelineLayout {
         {
             return;
         }
-        let is_same_system = self
-            .shown
-            .as_ref()
-            .is_some_and(|(_, known)| known.setup.open().names() == run.world().names());
-        let folded = if is_same_system { std::mem::take(&mut self.folded) } else { Vec::new() };
+        let is_same_system = self.shown.as_ref().is_some_and(|(_, known)| {
+            std::ptr::eq(known.setup.entry, run.setup().entry)
+                && known.setup.open().names() == run.world().names()
+        });
+        let TimelineLayout { folded, lanes, .. } =
+            if is_same_system { std::mem::take(self) } else { TimelineLayout::default() };
         let zoom = if props.fit { Zoom::Whole } else { Zoom::up_to(run.position() + 4, width) };
         *self = TimelineLayout {
             zoom,
             folded,
+            lanes,
             shown: Some((props.run.clone(), course)),
             position: run.position(),
             ..TimelineLayout::default()

@@ -56,15 +56,7 @@ pub(super) fn heading(comparison: &RunComparison, side: usize, lang: Lang) -> Ht
 }
 
 fn lanes(scene: &Scene) -> impl Iterator<Item = &Lane> {
-    let frame = &scene.frame;
-    let mut lanes: Vec<_> = scene
-        .lanes
-        .iter()
-        .map(|lane| &**lane)
-        .filter(|lane| frame.has(lane.node) || frame.is_folded(lane.node))
-        .collect();
-    crate::sorted::sort_by_key(&mut lanes, |lane| lane.line as i32);
-    lanes.into_iter()
+    scene.frame.lanes().map(|node| &*scene.lanes[node.index()])
 }
 
 fn name(lane: &Lane, frame: &Frame) -> Html {

@@ -118,6 +118,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         run.lecture().filter(|_| !state.lab.is_open()).map(|_| "told"),
         state.comparison.is_some().then_some("comparing"),
         has_lanes.then_some("has-lanes"),
+        state.selected.is_some().then_some("docked"),
+        (state.leg().is_some() && !state.still).then_some("flowing"),
         panes.is_called.then_some("called"),
         (state.shows_code == Some(true)).then_some("wants-code"),
         state.shows_more().then_some("more"),

@@ -5,7 +5,7 @@ use super::labels::Label;
 use super::lettering::Rank;
 use super::route::Route;
 use crate::engine::{Index, MessageLine};
-use crate::kernel::{Action, Fate, NodeId};
+use crate::kernel::{Action, Fate, NodeId, Span};
 use crate::words::Text;
 use crate::words::diagram::fill;
 
@@ -43,6 +43,12 @@ pub struct Arrow {
     /// Whether a fault's tag names it: it was lost, delayed or duplicated.
     #[doc(hidden)]
     pub is_tagged: bool,
+    /// Whether a cut, a slow wire or a delay has held it up.
+    #[doc(hidden)]
+    pub is_late: bool,
+    /// Whether its arrival breaks a law. The last of several votes does not by itself.
+    #[doc(hidden)]
+    pub does_harm: bool,
     /// The step that sent it, or the request that it answers.
     pub(super) round: usize,
     pub(super) short: String,
@@ -50,6 +56,8 @@ pub struct Arrow {
 
 /// Where a lost message ends, as a part of its way.
 const LOST_AT: f64 = 0.62;
+/// No message takes so long without a fault.
+const LATE: Span = Span::s(2);
 
 /// Lays out the messages that end in the drawn steps, or pass out of sight, without labels yet.
 pub(super) fn ended(plan: &Plan<'_>) -> Vec<Arrow> {
@@ -90,6 +98,11 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         [plan.name(line.from), plan.name(line.to), glossed.as_ref().unwrap_or(&arrival.text)];
     let end = (plan.track.x(step), from + (to - from) * way);
     let door = (way == 1.0).then(|| door(plan, line, step)).flatten();
+    let (short, took) =
+        (words.phrase(&arrival.short), plan.index.time(step).minus(plan.index.time(sent)));
+    let is_late = fate == Fate::Handled && door.is_none() && took >= LATE;
+    let breaks =
+        plan.index.breaks().iter().any(|(law, at)| *at as usize == step && !law.is_of_the_end);
     Some(Arrow {
         number,
         from: line.from,
@@ -105,8 +118,10 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         rank: plan.rank(step),
         is_reply: request.is_some(),
         is_tagged: false,
+        is_late,
+        does_harm: breaks && plan.index.causes(step).len() == 1,
         round: request.map_or(sent, |request| request.sent as usize),
-        short: words.phrase(&arrival.short),
+        short: if is_late { format!("{short} +{}", plan.duration(took)) } else { short },
         label: None,
         text: arrival.text.clone(),
         gloss: arrival.gloss,

@@ -87,7 +87,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
                 || is_busy(plan.index.health_changes(), before, step);
             let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
             let is_repeat = (before + 1..step).all(|step| track.repeats.has(step));
-            let label = (hidden >= MANY && !is_repeat && !plan.frame.is_strip)
+            let label = (hidden >= MANY && w >= 32.0 && !is_repeat && !plan.frame.is_strip)
                 .then(|| write(&text(), x, 8.0))
                 .flatten();
             breaks.push(Break { step, hidden, x, w, is_repeat, is_opaque, label });

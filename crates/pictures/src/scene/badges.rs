@@ -34,9 +34,13 @@ pub(super) fn badges(plan: &Plan<'_>, items: &Items) -> Vec<KeyBadge> {
         let node = plan.index.node(step).filter(|node| frame.has(*node));
         let block =
             items.blocks.iter().find(|block| block.steps.0 == step).map(|block| block.area.y);
-        let mark = || items.marks.iter().find(|mark| mark.step == step).map(|mark| mark.at.1);
-        let target =
-            (x, node.map(|node| frame.line(node)).or(block).or_else(mark).unwrap_or(frame.top));
+        let mark = || items.marks.iter().find(|mark| mark.step == step).map(|mark| mark.at);
+        let target = node
+            .map(|node| frame.line(node))
+            .or(block)
+            .map(|y| (x, y))
+            .or_else(mark)
+            .unwrap_or((x, frame.top));
         if (plan.left()..plan.right()).contains(&x) {
             let (title, sentence) = (moment.title(run, lang), moment.sentence(run, lang));
             badges.push(KeyBadge {

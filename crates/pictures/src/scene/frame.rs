@@ -62,9 +62,10 @@ pub struct Frame {
     /// Whether there is room only for one rail, which all nodes share.
     #[doc(hidden)]
     pub is_strip: bool,
-    /// The row of each node. Those of folded lanes follow the `open` ones.
+    /// The row of each node.
     rows: [u8; NO_ROW as usize],
-    open: u8,
+    /// One bit for each row that is folded.
+    folded: u64,
     /// Whether what nodes have booked stands below their bars, not in their place.
     pub(super) two_rows: bool,
 }
@@ -91,8 +92,9 @@ impl Frame {
         let (top, below, least) = if is_strip { (4.0, 4.0, 0.5) } else { (28.0, 24.0, LEAST) };
         let (folded, open): (Vec<NodeId>, Vec<_>) =
             lanes.iter().partition(|node| !is_strip && folded.contains(node));
-        let mut rows = [NO_ROW; NO_ROW as usize];
-        for (row, node) in (0..NO_ROW).zip(open.iter().chain(&folded)) {
+        let (mut rows, mut folded_rows) = ([NO_ROW; NO_ROW as usize], 0);
+        for (row, node) in (0..NO_ROW).zip(lanes) {
+            folded_rows |= u64::from(folded.contains(node)) << row;
             rows.get_mut(node.index()).into_iter().for_each(|place| *place = row);
         }
         let count = open.len().max(1) as f64;
@@ -124,7 +126,7 @@ impl Frame {
             reserve,
             is_strip,
             rows,
-            open: open.len() as u8,
+            folded: folded_rows,
             // A replica has a leader and a log.
             two_rows: !timeline.world().nodes_as(Role::Replica).is_empty(),
         }
@@ -180,12 +182,12 @@ impl Frame {
     /// Tells whether a node has an open lane.
     #[doc(hidden)]
     pub fn has(&self, node: NodeId) -> bool {
-        self.row(node) < self.open
+        self.row(node) < NO_ROW && !self.is_folded(node)
     }
 
     #[doc(hidden)]
     pub fn is_folded(&self, node: NodeId) -> bool {
-        (self.open..NO_ROW).contains(&self.row(node))
+        self.folded.unbounded_shr(self.row(node).into()) & 1 == 1
     }
 
     /// Returns the height of a node's lane.
@@ -226,8 +228,19 @@ impl Frame {
     }
 
     pub fn lane_top(&self, node: NodeId) -> f64 {
-        let (row, open) = (self.row(node), self.row(node).min(self.open));
-        self.top + self.lane * f64::from(open) + FOLDED * f64::from(row - open)
+        self.row_top(self.row(node))
+    }
+
+    fn row_top(&self, row: u8) -> f64 {
+        let folded = f64::from(self.folded.unbounded_shl((NO_ROW - row).into()).count_ones());
+        self.top + self.lane * (f64::from(row) - folded) + FOLDED * folded
+    }
+
+    /// Lists the nodes that have a lane, from the top.
+    #[doc(hidden)]
+    pub fn lanes(&self) -> impl Iterator<Item = NodeId> {
+        (0..NO_ROW)
+            .map_while(|row| Some(NodeId(self.rows.iter().position(|own| *own == row)? as u8)))
     }
 
     /// Returns the height of a strip's rail.
@@ -271,9 +284,11 @@ impl Frame {
 
     /// Lists the middles of the gaps between lanes, on the way from one height to another.
     pub(super) fn gaps(&self, from: f64, to: f64) -> impl Iterator<Item = f64> {
-        let [from, to] = [from, to].map(|y| ((y - self.top) / self.lane) as i32);
-        let rows =
-            (0..(to - from).abs()).map(move |n| if to > from { from + n + 1 } else { from - n });
-        rows.map(|row| self.top + self.lane * f64::from(row))
+        let tops = (1..NO_ROW).map(|row| self.row_top(row)).take_while(|top| *top < from.max(to));
+        let mut gaps: Vec<_> = tops.filter(|top| *top > from.min(to)).collect();
+        if to < from {
+            gaps.reverse();
+        }
+        gaps.into_iter()
     }
 }

@@ -146,10 +146,11 @@ fn label_arrows(
         let is_new = !arrows.iter().any(|other| {
             other.label.is_some() && (other.from, &other.short) == (arrow.from, &arrow.short)
         });
+        let is_roomy = space.plan.frame.lane >= 1.5 * CLOSE && !space.plan.frame.is_narrow();
         let insists = arrow.rank == Rank::Key
             || shares
             || is_new
-            || !arrow.is_reply && arrow.rank <= Rank::News;
+            || !arrow.is_reply && (arrow.rank <= Rank::News || is_roomy);
         arrows[nth].label = space.along(&arrow.route, &text, insists);
     }
 }

@@ -136,6 +136,8 @@ pub struct Sight {
     pub focus: Focus,
     pub zoom: Zoom,
     pub folded: Vec<NodeId>,
+    /// The lanes as the viewer knows them. They keep that order until another one is needed.
+    pub lanes: Vec<NodeId>,
 }
 
 impl Sight {
@@ -148,6 +150,7 @@ impl Sight {
             focus: Focus::default(),
             zoom: Zoom::Whole,
             folded: Vec::new(),
+            lanes: Vec::new(),
         }
     }
 }
@@ -173,7 +176,12 @@ impl Scene {
     pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
         if !frame.is_strip {
-            let (lanes, names) = (order::lanes(&[timeline]), timeline.world().names());
+            let (mut lanes, names) = (order::lanes(&[timeline]), timeline.world().names());
+            if lanes.iter().all(|node| sight.lanes.contains(node)) {
+                crate::sorted::sort_by_key(&mut lanes, |node| {
+                    sight.lanes.iter().position(|known| known == node)
+                });
+            }
             frame = Frame::of(&sight.viewport, timeline, &lanes, &sight.folded, &names);
         }
         Scene::framed(timeline, sight, frame)

@@ -131,6 +131,9 @@ fn money(plan: &Plan<'_>, old: &[Account], world: &Simulation) -> Option<Vec<Str
             narrate::account_name(plan.words.lang, plan.timeline.setup().entry.arena, new.owner);
         let sign = if new.balance < old.balance { '−' } else { '+' };
         let change = format!("{sign}{}", Cents((new.balance.0 - old.balance.0).abs()));
+        // Beside an overdraft, a change would be taken for the balance.
+        let change =
+            if new.balance.0 < 0 { format!("{} → {}", old.balance, new.balance) } else { change };
         Some(vec![format!("{owner} {change}"), change])
     })
 }

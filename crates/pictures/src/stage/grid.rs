@@ -6,7 +6,6 @@ use super::needs::Cast;
 use super::pen::{FAULT, INHERITED, Pen, Point, Shape, WRONG, around, bold, plain};
 use super::{Icon, Layout, Moment, StageNeeds, log};
 use crate::engine::Timeline;
-use crate::engine::index::Posting;
 use crate::kernel::{Action, NodeId};
 use crate::protocols::card::{Cell, Item};
 use crate::protocols::wording::Phrase;
@@ -67,14 +66,15 @@ impl Row {
     pub(super) fn recall(&mut self, run: &Timeline, node: NodeId) {
         let changes = run.index().posting_changes();
         let past = &changes[..changes.partition_point(|(at, _)| *at as usize <= run.position())];
-        let drops = |change: &&[(u32, Vec<Posting>)]| {
-            let step = change[1].0 as usize;
-            run.index().node(step) == Some(node)
+        let since = past[past.len().saturating_sub(REMEMBERED)].0 as usize;
+        let drops = |step: &usize| {
+            run.index().node(*step) == Some(node)
                 && matches!(run.branch().log()[step - 1].step.action, Action::Deliver(_))
-                && loses_payment(&change[0].1, &change[1].1, node)
         };
-        let Some(change) = past.windows(2).rev().take(REMEMBERED).find(drops) else { return };
-        let before = run.branch().world(change[1].0 as usize - 1).card(node).unwrap_or_default();
+        let mut losses =
+            run.index().losses_between(since, run.position()).iter().map(|step| *step as usize);
+        let Some(step) = losses.rfind(drops) else { return };
+        let before = run.branch().world(step - 1).card(node).unwrap_or_default();
         let cells = before.disk.into_iter().flat_map(|item| match item {
             Item::Log(cells) => cells,
             _ => Vec::new(),
@@ -95,16 +95,6 @@ impl Row {
     pub(super) fn last(&self) -> u32 {
         self.cells.last().map_or(0, |cell| cell.index)
     }
-}
-
-fn loses_payment(before: &[Posting], after: &[Posting], node: NodeId) -> bool {
-    let mut kept = Vec::new();
-    for posting in after.iter().filter(|posting| posting.at == node) {
-        let number = posting.payment.0 as usize;
-        kept.resize(kept.len().max(number + 1), false);
-        kept[number] = true;
-    }
-    before.iter().any(|it| it.at == node && kept.get(it.payment.0 as usize) != Some(&true))
 }
 
 /// Returns the least size of a cast's grid and the largest: nothing if it has no logs.
@@ -130,9 +120,16 @@ pub struct GridDrawing {
     pub shapes: Vec<Shape>,
     /// All that it shows, for screen readers.
     pub spoken: String,
+    /// The places in `shapes` that part one cell from the next.
+    bounds: Vec<usize>,
 }
 
 impl GridDrawing {
+    /// Groups its shapes by cell, empty ones too, so that a new entry changes no other group.
+    pub fn parts(&self) -> impl Iterator<Item = &[Shape]> {
+        self.bounds.windows(2).map(|pair| &self.shapes[pair[0]..pair[1]])
+    }
+
     pub fn of(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Option<GridDrawing> {
         let (area, mut pen, lang) = (layout.grid?, Pen::default(), survey.lang);
         let row = |node: &NodeId| Some((*node, moment.nodes[node.index()].row.as_ref()?));
@@ -171,6 +168,7 @@ impl GridDrawing {
         }
         pen.spoken.truncate(spoken);
 
+        let mut bounds = vec![0];
         for (nth, (node, row)) in rows.into_iter().enumerate() {
             let first = place(*indexes.start(), nth);
             let y = first.centre().1;
@@ -181,8 +179,12 @@ impl GridDrawing {
                 let text = column.said(&ENDS_AT.with([row.last().into()]));
                 column.pen.text("s-quiet", plain(13.5), (x, y), w, &text);
             }
-            for cell in indexes.clone().filter_map(|index| row.at(index)) {
-                column.grid_cell(cell, place(cell.index, nth));
+            bounds.push(column.pen.shapes.len());
+            for index in indexes.clone() {
+                row.at(index)
+                    .into_iter()
+                    .for_each(|cell| column.grid_cell(cell, place(index, nth)));
+                bounds.push(column.pen.shapes.len());
             }
             for old in row.overwritten.iter().filter(|old| indexes.contains(&old.index)) {
                 column.overwritten(old, place(old.index, nth));
@@ -197,7 +199,8 @@ impl GridDrawing {
         for shape in pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
             shape.colour = moment.alarm();
         }
-        Some(GridDrawing { spoken: pen.spoken.join(", "), shapes: pen.shapes })
+        bounds.push(pen.shapes.len());
+        Some(GridDrawing { bounds, spoken: pen.spoken.join(", "), shapes: pen.shapes })
     }
 }
 

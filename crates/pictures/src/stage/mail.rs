@@ -113,7 +113,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
             }),
         }
     }
-    let arrived = run.record(step).and_then(|record| record.arrived.clone());
+    let arrived = run.branch().cached_record(step).and_then(|record| record.arrived.clone());
     if let (Some(it), [(_, number)]) = (arrived, run.index().arrivals_between(step, step)) {
         let post = if it.fate == Fate::Handled { Post::Read } else { Post::Lost(it.fate) };
         all.push(envelope(*number, it.at, post, &it.short, it.text));

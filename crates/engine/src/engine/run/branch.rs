@@ -85,6 +85,8 @@ pub struct Branch {
     index: Index,
     /// At the end.
     director: Director,
+    /// The record of the last step, which a run that plays asks for each time.
+    latest: Option<Rc<StepRecord>>,
     records: RefCell<VecDeque<Rc<Stretch>>>,
     /// Two generations, the newer first. A record that is still asked for outlives its generation.
     singles: RefCell<[LiteMap<usize, Rc<StepRecord>>; 2]>,
@@ -101,6 +103,7 @@ impl Branch {
             kept: vec![Kept::of(world, &index, &director)],
             index,
             director,
+            latest: None,
             records: RefCell::default(),
             singles: RefCell::default(),
         }
@@ -116,6 +119,7 @@ impl Branch {
             kept: self.kept[..=step / STRIDE].to_vec(),
             index: self.index.until(step, self.under_way(step), self.world(step).score()),
             director: self.director(step).into_owned(),
+            latest: None,
             records: RefCell::default(),
             singles: RefCell::default(),
         }
@@ -164,13 +168,14 @@ impl Branch {
         world
     }
 
-    pub(super) fn push(&mut self, entry: Entry, record: &StepRecord, world: &Simulation) {
+    pub(super) fn push(&mut self, entry: Entry, record: StepRecord, world: &Simulation) {
         let now = self.index.time(self.len()) + entry.step.wait;
         self.director.follow(&entry, record.events.iter(), now);
         self.director.strike(record.crashed_mid_step(), now);
-        self.director.slow.follow(record);
+        self.director.slow.follow(&record);
         self.log.push(entry);
-        self.index.push(entry.by, record, world, &self.director);
+        self.index.push(entry.by, &record, world, &self.director);
+        self.latest = Some(Rc::new(record));
         if self.log.len().is_multiple_of(STRIDE) {
             self.kept.push(Kept::of(world, &self.index, &self.director));
         }
@@ -201,26 +206,34 @@ impl Branch {
     /// Indices into [`Index::messages`].
     pub fn under_way(&self, step: usize) -> UnderWay {
         let number = step.min(self.len()) / STRIDE;
-        let mut under_way = UnderWay::clone(&self.kept[number].under_way);
-        for record in self.stretch(number, step).records.iter().take(step - number * STRIDE) {
-            under_way.go_on(record);
-        }
-        under_way
+        self.index.carry(UnderWay::clone(&self.kept[number].under_way), number * STRIDE, step)
     }
 
     /// Steps count from 1.
     pub fn record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let at = step.checked_sub(1).filter(|at| *at < self.len())?;
-        self.stretch(at / STRIDE, step).records.get(at % STRIDE).cloned()
+        match &self.latest {
+            Some(latest) if step == self.len() => Some(Rc::clone(latest)),
+            _ => self.stretch(at / STRIDE, step).records.get(at % STRIDE).cloned(),
+        }
     }
 
-    /// Returns a record and caches it by itself: a picture of the whole run needs, in every frame, a few steps from
+    /// Rebuilds one record. Beyond the stretches that can be kept, it spares those before it.
+    fn single_record(&self, step: usize) -> Option<Rc<StepRecord>> {
+        if !(KEPT_STRETCHES * STRIDE..self.len()).contains(&step) {
+            return self.record(step);
+        }
+        let rng = &mut self.seed.rng(step as u64 - 1);
+        self.world(step - 1).apply(&self.log[step - 1].step, rng).ok().map(Rc::new)
+    }
+
+    /// Returns a record and caches it by itself: a picture of the whole run needs a few steps from
     /// more stretches than are kept.
     #[doc(hidden)]
     pub fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let [newer, older] = &mut *self.singles.borrow_mut();
         if !newer.contains_key(&step) {
-            let record = older.get(&step).cloned().or_else(|| self.record(step))?;
+            let record = older.get(&step).cloned().or_else(|| self.single_record(step))?;
             if newer.len() >= KEPT_SINGLES {
                 *older = std::mem::take(newer);
             }

@@ -56,8 +56,12 @@ pub struct Index {
     /// leaving.
     arrivals: Vec<(u32, u32)>,
     under_way: UnderWay,
+    /// Every change of it, so that it can be had for any step without a replay.
+    traffic: Vec<(u32, Traffic)>,
     claims: Vec<(u32, Vec<Claim>)>,
     postings: Vec<(u32, Vec<Posting>)>,
+    /// The steps whose node no longer has a payment that it had.
+    losses: Vec<u32>,
     healths: Vec<(u32, Vec<Health>)>,
     /// The steps at which laws broke. A law breaks again only after a recovery.
     breaks: Vec<(Law, u32)>,
@@ -83,8 +87,10 @@ impl Index {
             messages: Vec::new(),
             arrivals: Vec::new(),
             under_way: UnderWay::default(),
+            traffic: Vec::new(),
             claims: vec![(0, score.claims.clone())],
             postings: vec![(0, postings(&score.books))],
+            losses: Vec::new(),
             healths: vec![(0, healths(world))],
             breaks: Vec::new(),
             recoveries: Vec::new(),
@@ -214,6 +220,12 @@ impl Index {
         &self.postings
     }
 
+    /// Lists the steps among `first..=last` in which a node dropped a payment, as a replica does from its log.
+    #[doc(hidden)]
+    pub fn losses_between(&self, first: usize, last: usize) -> &[u32] {
+        between(&self.losses, first, last, |step| *step)
+    }
+
     pub fn health_changes(&self) -> &[(u32, Vec<Health>)] {
         &self.healths
     }
@@ -302,7 +314,13 @@ impl Index {
         self.fresh.push(step, record, by != By::Director, news.is_some());
         self.news.extend(news.map(|news| (step, news)));
         push_changed(&mut self.claims, step, &score.claims);
-        push_changed(&mut self.postings, step, &postings(&score.books));
+        let (before, after) = (since(&self.postings, self.len()), postings(&score.books));
+        if *before != after {
+            self.losses.extend(
+                record.node.filter(|node| loses_payment(before, &after, *node)).map(|_| step),
+            );
+            self.postings.push((step, after));
+        }
         self.score = score;
         push_changed(&mut self.healths, step, &healths(world));
     }
@@ -317,8 +335,10 @@ impl Index {
             messages: self.messages.iter().filter(|line| keep(&line.sent)).copied().collect(),
             arrivals: self.arrivals.iter().filter(|(at, _)| keep(at)).copied().collect(),
             under_way,
+            traffic: between(&self.traffic, 0, step, |(at, _)| *at).to_vec(),
             claims: self.claims.iter().filter(|(at, _)| keep(at)).cloned().collect(),
             postings: self.postings.iter().filter(|(at, _)| keep(at)).cloned().collect(),
+            losses: self.losses.iter().copied().filter(keep).collect(),
             healths: self.healths.iter().filter(|(at, _)| keep(at)).cloned().collect(),
             breaks: self.breaks.iter().filter(|(_, at)| keep(at)).copied().collect(),
             recoveries: self.recoveries.iter().filter(|(_, at)| keep(at)).copied().collect(),
@@ -335,19 +355,45 @@ impl Index {
     }
 
     fn follow_messages(&mut self, step: u32, record: &StepRecord) {
-        let (messages, arrivals) = (&mut self.messages, &mut self.arrivals);
-        self.under_way.follow(record, |news| match news {
-            MessageNews::Ended(number, fate) => {
-                arrivals.push((step, number));
-                if let Some(message) = messages.get_mut(number as usize) {
-                    message.ended = Some((step, fate));
-                }
-            }
-            MessageNews::Began(at, nth_send) => {
-                let (from, to) = (at.from, at.to);
-                messages.push(MessageLine { from, to, sent: step, nth_send, ended: None });
-            }
+        if let Some(arrived) = &record.arrived
+            && let Some(number) = self.under_way.number(arrived.at)
+        {
+            self.arrivals.push((step, number));
+            self.messages[number as usize].ended = Some((step, arrived.fate));
+            self.note(step, Traffic::Ended(arrived.at));
+        }
+        match (record.moved, record.step.action) {
+            (Some((_, copy)), Action::Duplicate(_)) => self.begin(step, copy, None),
+            (Some((from, to)), _) => self.note(step, Traffic::Moved(from, to)),
+            (None, _) => {}
+        }
+        for (nth, sent) in (0..).zip(&record.sent) {
+            self.begin(step, sent.at, Some(nth));
+        }
+    }
+
+    fn begin(&mut self, step: u32, at: InFlight, nth_send: Option<u16>) {
+        self.messages.push(MessageLine {
+            from: at.from,
+            to: at.to,
+            sent: step,
+            nth_send,
+            ended: None,
         });
+        self.note(step, Traffic::Began(at));
+    }
+
+    fn note(&mut self, step: u32, traffic: Traffic) {
+        self.under_way.follow(traffic);
+        self.traffic.push((step, traffic));
+    }
+
+    /// Takes the messages that are under way after step `from` on to those after step `to`.
+    pub(super) fn carry(&self, mut under_way: UnderWay, from: usize, to: usize) -> UnderWay {
+        for (_, traffic) in between(&self.traffic, from + 1, to, |(step, _)| *step) {
+            under_way.follow(*traffic);
+        }
+        under_way
     }
 }
 
@@ -359,11 +405,13 @@ pub struct UnderWay {
     begun: u32,
 }
 
-enum MessageNews {
-    Ended(u32, Fate),
-    /// The next number goes to the message at this place; the second is its place among the step's
-    /// sends.
-    Began(InFlight, Option<u16>),
+/// A change of the messages on a link.
+#[derive(Clone, Copy, Debug)]
+enum Traffic {
+    /// The next number goes to the message at this place.
+    Began(InFlight),
+    Moved(InFlight, InFlight),
+    Ended(InFlight),
 }
 
 impl UnderWay {
@@ -380,33 +428,17 @@ impl UnderWay {
         self.len() == 0
     }
 
-    pub(super) fn go_on(&mut self, record: &StepRecord) {
-        self.follow(record, |_| {});
-    }
-
-    fn follow(&mut self, record: &StepRecord, mut tell: impl FnMut(MessageNews)) {
-        if let Some(arrived) = &record.arrived
-            && let Some(number) = self.take(arrived.at)
-        {
-            tell(MessageNews::Ended(number, arrived.fate));
-        }
-        if let Some((from, to)) = record.moved {
-            if matches!(record.step.action, Action::Duplicate(_)) {
-                self.begin(to);
-                tell(MessageNews::Began(to, None));
-            } else if let Some(number) = self.take(from) {
-                self.insert(to, number);
+    fn follow(&mut self, traffic: Traffic) {
+        match traffic {
+            Traffic::Began(at) => {
+                self.insert(at, self.begun);
+                self.begun += 1;
             }
+            Traffic::Moved(from, to) => {
+                self.take(from).into_iter().for_each(|number| self.insert(to, number))
+            }
+            Traffic::Ended(at) => _ = self.take(at),
         }
-        for (nth, sent) in (0..).zip(&record.sent) {
-            self.begin(sent.at);
-            tell(MessageNews::Began(sent.at, Some(nth)));
-        }
-    }
-
-    fn begin(&mut self, at: InFlight) {
-        self.insert(at, self.begun);
-        self.begun += 1;
     }
 
     fn insert(&mut self, at: InFlight, number: u32) {
@@ -453,6 +485,14 @@ fn postings(books: &Books) -> Vec<Posting> {
         }
     }
     postings
+}
+
+fn loses_payment(before: &[Posting], after: &[Posting], node: NodeId) -> bool {
+    let same = before.iter().zip(after).take_while(|(old, new)| old == new).count();
+    let is_kept = |old: &Posting| {
+        after[same..].iter().any(|new| (new.at, new.payment) == (node, old.payment))
+    };
+    before[same..].iter().any(|old| old.at == node && !is_kept(old))
 }
 
 fn healths(world: &Simulation) -> Vec<Health> {

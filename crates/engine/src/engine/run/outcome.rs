@@ -32,6 +32,9 @@ impl Timeline {
     /// Lists the laws that are broken at the current step, the most serious first, each with the step that broke it.
     #[doc(hidden)]
     pub fn broken(&self) -> Vec<(Law, u32)> {
+        if self.index().standing_breaks(self.position()).next().is_none() {
+            return Vec::new();
+        }
         judge(self).into_iter().filter_map(|report| Some((report.law, report.broken_at?))).collect()
     }
 

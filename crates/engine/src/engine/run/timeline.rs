@@ -429,7 +429,7 @@ impl Timeline {
         let rng = &mut self.setup.seed.rng(self.position as u64);
         let record = self.world.apply(&step, rng)?;
         let branch = &mut self.branches[self.current.0];
-        branch.push(Entry { step, by }, &record, &self.world);
+        branch.push(Entry { step, by }, record, &self.world);
         self.position += 1;
         Ok(())
     }

@@ -347,13 +347,13 @@ const fn keys(lang: Lang) -> [(&'static str, &'static str); 16] {
             "p n  PageUp PageDown",
             Text::new(
                 "previous, next part of the lesson; in the Playground, key moment",
-                "课程的上一节、下一节；自由运行时是上一个、下一个关键时刻",
+                "课程的上一节、下一节；在演练场里是上一个、下一个关键时刻",
             )
             .say(lang),
         ),
         (
             "+ − 0",
-            Text::new("zoom the timeline in, out, to fit", "时间线：放大、缩小、全览").say(lang),
+            Text::new("zoom the timeline in, out, to fit", "时间线：放大、缩小、全程").say(lang),
         ),
         ("[ ]", Text::new("pan the timeline left, right", "时间线：左移、右移").say(lang)),
         ("1–9", Text::new("choose that answer to a question", "选择问题的第几个答案").say(lang)),
