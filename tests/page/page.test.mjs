@@ -28,7 +28,7 @@ test("journey: a reload comes back to the same step of the same branch, even at 
   await fork(3, "redis", "Pause");
   await walk(page, 2);
   await expect(branches(page)).toHaveCount(3);
-  await branches(page).nth(1).getByRole("button").click();
+  await branches(page).nth(1).locator(".line").click();
   await page.getByRole("slider", { name: "Step" }).fill("5");
   await stepIs(page, 5);
   const view = () => page.locator("main").ariaSnapshot();
@@ -37,7 +37,7 @@ test("journey: a reload comes back to the same step of the same branch, even at 
   await page.reload();
   await stepIs(page, 5);
   await expect.poll(view).toBe(before);
-  assert.equal(await branches(page).locator("[aria-current=true]").innerText(), await branches(page).nth(1).getByRole("button").innerText());
+  assert.equal(await branches(page).locator("[aria-current=true]").innerText(), await branches(page).nth(1).locator(".line").innerText());
   await close();
 });
 
@@ -94,7 +94,7 @@ test("every key does what the ? sheet says", async () => {
   await page.keyboard.press("?");
   await page.getByRole("dialog").waitFor();
   const listed = await page.getByRole("dialog").locator("kbd").allInnerTexts();
-  const all = ["←", "→", "Space", "Home", "End", ",", ".", "p", "n", "PageUp", "PageDown", "1–9", "f", "v", "h", "s", "t", "l", "?", "Esc"];
+  const all = ["←", "→", "Space", "Home", "End", ",", ".", "p", "n", "PageUp", "PageDown", "+", "−", "0", "[", "]", "1–9", "f", "v", "h", "s", "t", "l", "?", "Esc"];
   assert.deepEqual(listed, all);
   await page.keyboard.press("ArrowRight"); // a sheet keeps its keys
   await page.keyboard.press("Escape");

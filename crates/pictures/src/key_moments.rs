@@ -73,7 +73,9 @@ impl KeyMoment {
         steps.dedup();
         // Each further one of a kind weighs less, so that many faults leave room for what they lead to.
         let mut weighed: Vec<(usize, KeyMoment)> = Vec::new();
-        for moment in steps.into_iter().rev().filter_map(|step| KeyMoment::at(run, step)) {
+        for moment in
+            steps.into_iter().rev().filter_map(|step| KeyMoment::seen_from(run, step, last))
+        {
             let later = weighed.iter().filter(|(_, other)| other.kind == moment.kind).count();
             weighed.push((moment.kind as usize + 2 * later, moment));
         }
@@ -90,11 +92,16 @@ impl KeyMoment {
 
     /// Tells what would make a step a key moment, in a run with few of them.
     pub fn at(run: &Timeline, step: usize) -> Option<KeyMoment> {
+        KeyMoment::seen_from(run, step, step)
+    }
+
+    /// Judges a step with what is known at a `later` one: a blockage that has ended by then is no damage.
+    fn seen_from(run: &Timeline, step: usize, later: usize) -> Option<KeyMoment> {
         let index = run.index();
         let events = || index.events_between(step, step).iter().map(|(_, event)| event);
         let among = |verbs: &[&Verb]| events().find(|event| verbs.contains(&event.verb));
         let is_inside = |event: &&Event| run.world().role(event.node) != Some(Role::Gateway);
-        let (kind, event) = if index.breaks().iter().any(|(_, at)| *at as usize == step) {
+        let (kind, event) = if index.standing_breaks(later).any(|(_, at)| *at as usize == step) {
             (KeyKind::Damage, events().next_back())
         } else if let Some(fault) = RunFault::at(run, step) {
             (if fault.is_repair() { KeyKind::Repair } else { KeyKind::Fault }, None)
@@ -112,7 +119,9 @@ impl KeyMoment {
             (kind, events().next_back())
         } else if books_money(run, step) {
             (KeyKind::Money, Some(among(&[&lock::event::CHARGES]).or(events().next_back())?))
-        } else if let Some(event) = among(&DECISIONS) {
+        } else if let Some(event) =
+            among(&DECISIONS).or(events().find(|event| event.number("rows") == Some(0)))
+        {
             (KeyKind::Decision, Some(first_of_its_kind(index, step, event)?))
         } else {
             (KeyKind::Premise, Some(first_of_its_kind(index, step, among(&PREMISES)?)?))

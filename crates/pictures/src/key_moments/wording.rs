@@ -51,7 +51,7 @@ impl KeyMoment {
 
     fn breach(&self, run: &Timeline) -> Option<Text> {
         let (law, _) = run.index().breaks().iter().find(|(_, step)| *step as usize == self.step)?;
-        Some(law.breach)
+        Some(run.as_it_stands(*law).breach)
     }
 
     fn has_rival(&self, run: &Timeline) -> bool {
