@@ -12,7 +12,7 @@ const NAME: Text = Text::new("Height of the timeline", "时间线的高度");
 /// The least and the most percent of the pictures' height for the timeline.
 const LEAST: i32 = 20;
 const MOST: i32 = 75;
-/// Its share in player.css, and the change for a key.
+/// The Playground's share in player.css, and the change for a key.
 const USUAL: i32 = 36;
 const STEP: i32 = 5;
 
@@ -42,14 +42,17 @@ pub(super) fn Divider() -> Html {
             (100.0 * (room.bottom() - f64::from(event.client_y())) / room.height()).round() as i32,
         ))
     });
-    let key = set.filter_reform(move |event: KeyboardEvent| {
+    let key = set.filter_reform(|event: KeyboardEvent| {
         let by = match event.key().as_str() {
             "ArrowUp" => STEP,
             "ArrowDown" => -STEP,
             _ => return None,
         };
         event.prevent_default();
-        Some((event.target_dyn_into::<Element>()?.parent_element()?, now + by))
+        let divider = event.target_dyn_into::<Element>()?;
+        let (pictures, timeline) = (divider.parent_element()?, divider.next_element_sibling()?);
+        let share = 100 * (timeline.client_height() + 1) / pictures.client_height().max(1);
+        Some((pictures, share + by))
     });
     let drag = Callback::from(move |event| _ = drag.emit(event));
     html! {

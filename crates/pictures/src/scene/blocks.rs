@@ -94,7 +94,9 @@ fn of_fault(plan: &Plan<'_>, fault: &RunFault) -> Vec<LaneBlock> {
         };
         let timed = [full, word].map(|what| fill(text.say(lang), &[what, &plan.duration(length)]));
         let mut texts = if length.is_zero() { vec![full.to_owned()] } else { timed.into() };
-        texts.extend((!length.is_zero()).then(|| format!("{word} {}", plan.duration(length))));
+        let more = if text == SO_FAR { "…" } else { "" };
+        texts
+            .extend((!length.is_zero()).then(|| format!("{word} {}{more}", plan.duration(length))));
         texts.push(word.to_owned());
         block(plan, kind, node, (fault.step, last), texts)
     };

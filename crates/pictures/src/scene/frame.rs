@@ -21,7 +21,9 @@ impl Viewport {
     /// So text grows with the room.
     #[doc(hidden)]
     pub fn enlarged((width, height): (f64, f64), lang: Lang) -> (Viewport, f64) {
-        let by_height = if height > 0.0 { 0.88 + height / 1_050.0 } else { 1.2 };
+        // Labels have 13 pixels in a height of 220, and 16 from 430 on.
+        let grown = (0.88 + height / 1_050.0).max((0.55 + height / 540.0).min(1.35));
+        let by_height = if height > 0.0 { grown } else { 1.2 };
         let factor = (0.7 + width / 1_650.0).min(by_height).clamp(1.0, 2.0);
         let factor = if (1.0..1.1 * Frame::STRIP).contains(&height) { 1.0 } else { factor };
         let [width, height] = [width, height].map(|length| (length / factor).floor());

@@ -150,7 +150,7 @@ fn label_arrows(
         let insists = arrow.rank == Rank::Key
             || shares
             || is_new
-            || !arrow.is_reply && (arrow.rank <= Rank::News || is_roomy);
+            || !arrow.is_reply && arrow.rank <= if is_roomy { Rank::Other } else { Rank::News };
         arrows[nth].label = space.along(&arrow.route, &text, insists);
     }
 }
