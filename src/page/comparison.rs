@@ -81,6 +81,9 @@ impl State {
 
     pub(super) fn compare(&mut self, rival: CompareWith) {
         self.comparison = None;
+        if self.screen.is_home {
+            return;
+        }
         let Some(mut earlier) = self.copy_of(rival) else { return };
         self.make_way();
         if self.run().lecture().is_some() {
