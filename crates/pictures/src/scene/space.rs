@@ -92,7 +92,7 @@ impl Space<'_> {
     /// Writes beside a route or on it, clear of all others. A label that `insists` may cover them: it is then centred on its own.
     pub(super) fn along(&mut self, route: &Route, text: &str, insists: bool) -> Option<Label> {
         let (frame, w) = (&self.plan.frame, width(text, Face::Sans) + 4.0);
-        let mut others = route.neighbours(&self.routes, w + 12.0);
+        let mut others = route.neighbours(&self.routes, w + 2.0 * LINE);
         others.remove(others.iter().position(|other| *other == route)?);
         let (from, to) = (route.start.1, route.end.1);
         let mut points = Vec::new();
@@ -112,7 +112,7 @@ impl Space<'_> {
             .filter(|room| self.is_free(room));
         let aside = points.iter().flat_map(|&(x, y)| {
             let lean = (route.x_at(y + LINE / 2.0) - route.x_at(y - LINE / 2.0)).abs() / 2.0;
-            let sides = [-1.0, 1.0].into_iter().take(if lean < LINE { 2 } else { 0 });
+            let sides = [-1.0, 1.0].into_iter().take(if lean < 0.75 * LINE { 2 } else { 0 });
             sides.map(move |side| Rect::around((x + side * (w / 2.0 + lean), y), w, LINE - 2.0))
         });
         // Between two lines, nobody could tell whose label it is.

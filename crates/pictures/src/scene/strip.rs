@@ -91,7 +91,10 @@ pub(super) fn label(plan: &Plan<'_>, flags: &mut [Flag], marks: &mut Vec<Mark>) 
             let face = if priority == Priority::Damage { Face::Strong } else { Face::Sans };
             names[nth].chosen = Some((text, width(&names[nth].texts[text], face) + 6.0));
             if priority <= Priority::Fault && text == 0 && rows(plan, &names).is_none() {
-                names[nth].reach = REACH;
+                names
+                    .iter_mut()
+                    .filter(|name| name.priority == priority)
+                    .for_each(|name| name.reach = REACH);
             }
             if rows(plan, &names).is_none() {
                 names[nth].chosen = chosen;
@@ -209,11 +212,11 @@ fn arrange(plan: &Plan<'_>, names: &[Name<'_>]) -> Option<Vec<(usize, Rect)>> {
         ends[row] = x + w + GAP;
         rooms.push((nth, Rect { x, y: rail + [-ROW, ROW][row] - LINE / 2.0, w, h: LINE }));
     }
-    // All stand as far left as they can. Flags stay there, and the others move towards their middles.
+    // All stand as far left as they can. Flags at their poles stay there, and the others move towards their middles.
     let mut starts = [plan.right(); 2];
     for (nth, room) in rooms.iter_mut().rev() {
         let (name, start) = (&names[*nth], &mut starts[usize::from(room.y > rail)]);
-        if name.priority != Priority::Damage {
+        if name.priority != Priority::Damage || name.reach > 0.0 {
             room.x = (name.x - room.w / 2.0).min(*start - room.w).max(room.x);
         }
         *start = room.x - GAP;
