@@ -122,14 +122,27 @@ impl State {
         }
     }
 
-    /// Ends a comparison whose screen has been left, or is needed for a sheet.
+    /// Ends a comparison when its screen or its branch is left, or a sheet opens.
     pub(super) fn end_stale_comparison(&mut self) {
         let Some(comparison) = &self.comparison else { return };
         if !comparison.shown.is(self.run())
             || comparison.home != (self.route(), self.run().tryout_number())
+            || comparison.result.look().current() != self.run().look().current()
             || self.lab.is_open()
         {
             self.comparison = None;
         }
     }
+}
+
+#[test]
+fn another_branch_ends_a_comparison_and_its_verdict() {
+    use super::state::Act;
+    let mut page = State::new(Lang::En, true);
+    page.open_anew(Run::new(super::opening::first()));
+    page.change(Timeline::fork);
+    page.update(super::message::Message::Compare(CompareWith::Open(page.at, BranchId(0))));
+    assert!(page.comparison.is_some());
+    page.act(Act::Branch(BranchId(0)));
+    assert!(page.comparison.is_none());
 }
