@@ -24,6 +24,7 @@ mod sweep;
 mod text;
 mod transcript;
 mod trials;
+mod weak_spots;
 mod why;
 
 pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
@@ -82,6 +83,9 @@ enum Command {
     Why(why::Why),
     /// Try other values of a script's numbers: how long may the pause be before it does harm?
     Sweep(sweep::SweepAll),
+    /// Try one fault at every step of a run, and show where it would hurt
+    #[command(after_help = weak_spots::EXIT_CODES)]
+    WeakSpots(weak_spots::WeakSpots),
     /// Measure a chance over many seeds, as a curve
     Experiment(experiment::Measure),
     /// Run a thousand customers under the same faults, and count what becomes of them
@@ -230,6 +234,9 @@ pub fn main() -> ExitCode {
         }
         Command::RushHour(rush) => {
             rush.play().map(|played| (played.outcome(), rush.write(&played, &mut out)))
+        }
+        Command::WeakSpots(spots) => {
+            spots.paint().map(|maps| (spots.outcome(&maps), spots.write(&maps, &mut out)))
         }
         Command::Trials(trials) => {
             trials.report().map(|rows| (Outcome::Good, trials.write(&rows, &mut out)))

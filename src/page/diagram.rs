@@ -9,7 +9,7 @@ mod figure;
 mod gestures;
 mod layout;
 mod playhead;
-mod shapes;
+pub(super) mod shapes;
 mod size;
 mod target;
 #[cfg(test)]
@@ -82,6 +82,15 @@ pub(crate) struct TimelineProps {
     pub(crate) is_playing: bool,
     #[prop_or_default]
     pub(crate) comparison: Option<Rc<RunComparison>>,
+}
+
+/// Draws a scene without a playhead, as its lines and its texts, for a picture that has something between them.
+pub(super) fn under_and_over(scene: &Rc<Scene>, lang: Lang) -> [Html; 2] {
+    let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} is_own=false /> };
+    [
+        layer(Layer::Lines),
+        Html::from_iter([layer(Layer::Texts), layer(Layer::Margins), playhead::names(scene)]),
+    ]
 }
 
 thread_local! {

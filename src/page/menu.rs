@@ -16,9 +16,12 @@ use crate::scene::duration;
 use crate::stage::Icon;
 use crate::words::diagram::diagram;
 use crate::words::text::{fill, labelled};
-use crate::words::{Lang, Text, gesture, stage as words};
+use crate::words::{Lang, Text, gesture, narrate, stage as words};
 
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
+const RESTART: Text = Text::new("Restart {}", "重启 {}");
+/// A node's next message is looked for in so many steps.
+const FORESEEN: usize = 40;
 const JUMP: Span = Span::s(10);
 
 pub(super) struct MenuChoice {
@@ -116,6 +119,9 @@ impl FaultMenu<'_> {
             }
             _ => vec![one(Icon::RESTART, words::RESTART, Action::Restart(node))],
         };
+        if world.health(node) != Some(Health::Down) {
+            choices.extend(self.restarts());
+        }
         choices.extend(self.for_lesson(node));
         let partition = Partition::around(node, &world.machines());
         choices.push(match self.cut(partition.cuts()) {
@@ -151,14 +157,19 @@ impl FaultMenu<'_> {
     pub(super) fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
         let (run, said) = (self.run.look(), diagram(self.lang));
         let mut choices = self.for_timers(node, None);
+        let mut ahead = run.clone();
+        let mut steps = (0..FORESEEN)
+            .map_while(|_| ahead.step().ok().and_then(|()| ahead.record(ahead.position())));
+        let sends = steps.any(|record| record.node == Some(node) && !record.sent.is_empty());
+        let named = if sends { self.within_step(&ahead, ahead.position()) } else { Vec::new() };
         let crash = Action::CrashSending { node, sends: 1 };
-        choices.extend(
-            run.world()
-                .world()
-                .may(&crash)
-                .ok()
-                .map(|()| MenuChoice::new(Icon::POWER, said.crash_sending, &[crash])),
-        );
+        match run.world().world().may(&crash) {
+            Ok(()) if named.is_empty() => {
+                choices.push(MenuChoice::new(Icon::POWER, said.crash_sending, &[crash]))
+            }
+            Ok(()) => choices = named.into_iter().chain(choices).collect(),
+            Err(_) => {}
+        }
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
             let text = fill(said.jump_by, &[format!("{sign}{}", duration(JUMP))]);
             choices.push(MenuChoice::new(Icon::CLOCK, text, &[Action::Jump(node, jump)]));
@@ -178,6 +189,39 @@ impl FaultMenu<'_> {
             choices.push(self.choice(icon, text, &self.name(other), &[action]));
         }
         choices
+    }
+
+    /// Offers the crashes in the middle of a step by name. They are armed before it.
+    pub(super) fn within_step(&self, run: &Timeline, step: usize) -> Vec<MenuChoice> {
+        let choice = |sends| {
+            let crash = Action::CrashSending { node: run.index().node(step)?, sends };
+            Some(MenuChoice::new(
+                Icon::POWER,
+                narrate::crash_within(self.lang, run, step, sends)?,
+                &[crash],
+            ))
+        };
+        run.crash_points(step).filter_map(choice).collect()
+    }
+
+    /// Offers to restart the nodes that are down, once the run is stuck without them.
+    pub(super) fn restarts(&self) -> Vec<MenuChoice> {
+        let run = self.run.look();
+        let down = run
+            .world()
+            .world()
+            .node_ids()
+            .filter(|node| run.world().health(*node) == Some(Health::Down));
+        let is_blocked = || {
+            run.is_undisturbed_from_here() && run.broken().iter().any(|(law, _)| law.is_of_the_end)
+                || run.is_stuck()
+        };
+        let down: Vec<_> = down
+            .map(|node| {
+                self.choice(Icon::RESTART, RESTART, &self.name(node), &[Action::Restart(node)])
+            })
+            .collect();
+        if !down.is_empty() && is_blocked() { down } else { Vec::new() }
     }
 
     /// Offers to fire the timers of a node that runs, or only the one of this name.

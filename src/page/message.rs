@@ -12,6 +12,7 @@ use super::rush::RushMessage;
 use super::state::{Act, DisplayMode, State};
 use super::teach::TeachMessage;
 use super::teach::homework::HomeworkMessage;
+use super::weak_spots::SpotsMessage;
 use crate::engine::interference::Interference;
 use crate::engine::script::View;
 use crate::kernel::NodeId;
@@ -45,6 +46,7 @@ pub(crate) enum Message {
     View(Option<View>),
     Playground(Choice),
     Rush(RushMessage),
+    WeakSpots(SpotsMessage),
     /// Play these faults in the place of the run's own, to their result.
     Replay(Vec<Interference>),
     Teach(TeachMessage),
@@ -84,6 +86,7 @@ impl State {
                 self.begin_playing();
             }
             Message::Rush(message) => self.in_rush(message),
+            Message::WeakSpots(message) => self.in_weak_spots(message),
             Message::Replay(faults) => self.replay_with(&faults),
             Message::Teach(message) => self.in_teach(message),
             Message::Homework(message) => self.in_homework(message),
@@ -128,6 +131,7 @@ impl State {
         self.go_on_to_attack();
         self.keep_changed_try();
         self.end_stale_comparison();
+        self.renew_weak_spots();
         // What the worker is to compute for that.
         self.renew_form();
         self.judge_next();

@@ -3,12 +3,16 @@
 mod inline;
 mod selector;
 
-use yew::Callback;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
 
 use super::diagram::{Diagram, DiagramProps};
 use super::run::Run;
 use super::view::written;
+use super::weak_spots::poster::poster;
 use crate::engine::Timeline;
+use crate::engine::weak_spots::SpotPlan;
+use crate::lab::weak_spots::SpotMap;
 use crate::words::Lang;
 
 /// In pixels. The height follows from the number of lanes.
@@ -16,7 +20,7 @@ const WIDTH: i32 = 1280;
 const STYLE: &str = include_str!("../../static/diagram.css");
 
 pub fn of(timeline: Timeline, lang: Lang) -> String {
-    let diagram = written::<Diagram>(DiagramProps {
+    file(&written::<Diagram>(DiagramProps {
         timeline: Run::new(timeline),
         lang,
         size: (WIDTH, 0),
@@ -24,7 +28,19 @@ pub fn of(timeline: Timeline, lang: Lang) -> String {
         selected: None,
         causes: None,
         act: Callback::noop(),
-    });
+    }))
+}
+
+pub(crate) fn of_weak_spots(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> String {
+    #[component]
+    fn Drawn(ChildrenProps { children }: &ChildrenProps) -> Html {
+        children.clone()
+    }
+    file(&written::<Drawn>(ChildrenProps { children: poster(plan, map, lang) }))
+}
+
+/// Makes a file of the first drawing in some markup.
+fn file(diagram: &str) -> String {
     // A script's texts may contain characters that XML forbids.
     let is_forbidden = |it: char| it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}');
     let diagram = diagram.replace(is_forbidden, " ");

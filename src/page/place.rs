@@ -14,6 +14,7 @@ use super::teach::class::Stage;
 use super::teach::homework::view as homework;
 use super::teach::turning::SlidePosition;
 use crate::kernel::NodeId;
+use crate::lab::weak_spots;
 use crate::lessons;
 use crate::words::narrate::protocol_title;
 use crate::words::{Text, rush};
@@ -94,7 +95,9 @@ impl State {
         if let Some(route) = self.homework_route().filter(|_| self.shows_homework()) {
             return route;
         }
-        if let Some(route) = self.rush_shown().and(self.rush_route()) {
+        if let Some(route) =
+            self.rush_shown().and(self.rush_route()).or_else(|| self.weak_spots_route())
+        {
             return route;
         }
         let Screen { place, is_home } = self.screen;
@@ -114,6 +117,9 @@ impl State {
         }
         if self.screen.is_home {
             return self.screen.place.title().say(self.lang).into();
+        }
+        if self.weak_spots.shown.is_some() {
+            return [weak_spots::words::TITLE.say(self.lang), &self.title_of_run()].join(" · ");
         }
         self.title_of_run()
     }
@@ -155,6 +161,7 @@ impl State {
 
     pub(crate) fn go(&mut self, route: &Route) {
         let from = self.route();
+        self.close_weak_spots();
         self.dialog = None;
         self.notice.take_if(|notice| notice.is_answer());
         self.enter_place(route.place());
@@ -166,6 +173,10 @@ impl State {
                     self.go_home(Place::Learn);
                     self.notice = Some(Notice::Link(NO_HOMEWORK.say(self.lang).into()));
                 }
+            }
+            Route::WeakSpots(place, entry, fault) => {
+                self.go(&Route::Run(*place, entry));
+                self.follow_to_weak_spots(fault);
             }
             Route::Rush(text) => self.open_rush(text, from),
             _ if self.shows_own_run() && *route == Route::of_run(route.place(), self.run()) => {

@@ -10,6 +10,7 @@
 //! | `learn/homework/locks-break.balance-fix` | exercises as homework |
 //! | `playground/agree/raft` | a run; other places have theirs too |
 //! | `playground/lock/redis/rush-hour?loss=2` | its rush hour, with the options of `faultline rush-hour` |
+//! | `playground/lock/redis/weak-spots/pause-40s` | its weak spots; without a fault, for the classic one |
 //! | `lesson-double-spend-3`, `play-agree/raft`, `learn/double-spend/fix/attack` | the released forms, which are only read |
 //!
 //! A link that carries a run or a course is no route: it is opened once, and then gives way to one.
@@ -35,6 +36,8 @@ pub(crate) enum Route {
         part: String,
     },
     Run(Place, &'static Entry),
+    /// A run's weak spots for a fault, which may be wrong or empty.
+    WeakSpots(Place, &'static Entry, String),
     Table(&'static Chapter),
     /// A protocol and options, as `RushHour::read` takes them. They may be wrong.
     Rush(String),
@@ -42,6 +45,7 @@ pub(crate) enum Route {
     Homework(String),
 }
 
+pub(super) const WEAK_SPOTS: &str = "weak-spots";
 const RUSH_HOUR: &str = "rush-hour";
 
 /// The escapes that chats and mail programs put into an address.
@@ -107,6 +111,11 @@ impl Route {
             [arena, id] if let Some(entry) = catalog::find(arena, id) => {
                 Some(Route::Run(place, entry))
             }
+            [arena, id, WEAK_SPOTS, ref fault @ ..]
+                if let Some(entry) = catalog::find(arena, id) =>
+            {
+                Some(Route::WeakSpots(place, entry, fault.concat()))
+            }
             [id, ref part @ ..] => {
                 let part = part.join("/").replace("fix/attack", lessons::FIX_IT);
                 Some(Route::moved(place, id, &part).unwrap_or(Route::Lesson {
@@ -139,16 +148,19 @@ impl Route {
 
     pub(crate) fn place(&self) -> Place {
         match self {
-            Route::Home(place) | Route::Lesson { place, .. } | Route::Run(place, _) => *place,
+            Route::Home(place)
+            | Route::Lesson { place, .. }
+            | Route::Run(place, _)
+            | Route::WeakSpots(place, ..) => *place,
             Route::Table(_) | Route::Homework(_) => Place::Learn,
             Route::Rush(_) => Place::Playground,
         }
     }
 
-    /// Leaves out a lesson's part or a rush hour's options, which share one entry in the browser's history.
+    /// Leaves out a lesson's part, a map's fault or a rush hour's options, which share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
         match &mut self {
-            Route::Lesson { part, .. } => part.clear(),
+            Route::Lesson { part, .. } | Route::WeakSpots(.., part) => part.clear(),
             Route::Rush(text) => text.truncate(split_options(text).0.len()),
             Route::Home(_) | Route::Run(..) | Route::Table(_) | Route::Homework(_) => {}
         }
@@ -189,6 +201,9 @@ impl fmt::Display for Route {
             Route::Rush(text) => {
                 let (protocol, options) = split_options(text);
                 write!(f, "/{protocol}/{RUSH_HOUR}{options}")
+            }
+            Route::WeakSpots(_, entry, fault) => {
+                write!(f, "/{}/{WEAK_SPOTS}/{fault}", playground::id(entry))
             }
             Route::Run(_, entry) => write!(f, "/{}", playground::id(entry)),
         }

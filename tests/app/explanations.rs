@@ -303,23 +303,10 @@ fn what_if_moves_a_restart_that_was_made_by_hand() {
 
 #[test]
 #[ignore = "thorough"]
-fn what_if_crashes_the_coordinator_some_steps_earlier_and_later() {
-    let by_rule = "run commit/two-phase\nat 0s submit transfer 7\n\
-        when bank-south promises crash transfers\nplay until quiet\n";
-    for script in [COORDINATOR_CRASHES, by_rule] {
-        let mut session = Session::with(script);
-        session.ask("what-if", None);
-        assert_eq!(
-            rows(&session, "When to crash transfers"),
-            [
-                "3 steps earlier: Transfer 7 not done; transfer never settled",
-                "1 step earlier: Transfer 7 blocked: banks in doubt",
-                "1 step later: Transfer 7 blocked: banks in doubt",
-                "2 steps later: Transfer 7 done",
-            ]
-        );
-        let after_the_decision = listed(&session, "When to crash transfers").remove(3);
-        session.act(Act::Lab(LabAct::Visit(after_the_decision.place.expect("a run"))));
-        assert_eq!(headline(Lang::En, &session), "Transfer 7 done");
-    }
+fn what_if_brings_back_a_coordinator_that_crashed_between_two_sends() {
+    let mut session = Session::with(
+        "run commit/two-phase\nat 0s submit transfer 7\nplay 5 steps\ncrash transfers sending 0\nplay until quiet\n",
+    );
+    session.ask("what-if", None);
+    assert_eq!(listed(&session, "transfers comes back after: never")[0].tone, Tone::Good);
 }

@@ -34,6 +34,7 @@ const RUNS: [(&[&str], &str); 19] = [
     (&["experiment", "costs-commit"], ""),
     (&["experiment", "lock-tries", "--seeds", "1..2"], ""),
     (&["rush-hour", "lock/none", "--rate", "1", "--fault", "at 9s pause worker-a 40s"], ""),
+    (&["weak-spots", "commit/two-phase"], ""),
     (&["trials", "commit"], ""),
     (
         &["linearizable", "--model", "register", "-"],

@@ -28,4 +28,5 @@ mod sql_snapshot;
 mod sql_transcript;
 #[cfg(target_os = "linux")]
 mod terminal;
+mod weak_spots;
 mod workers;

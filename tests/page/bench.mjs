@@ -1,10 +1,11 @@
 // Measures the built page in the browser: how soon a first step can be taken, how a long run scrubs,
 // what a paused page costs, how fast its laboratory searches and judges fixes, and how soon a class has handed in.
 // Arguments choose among its PARTS: `node tests/page/bench.mjs frames`.
+import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
-import { ACTIVITIES, ignore, root, showPane, start, started } from "./harness.mjs";
+import { ACTIVITIES, faultline, ignore, root, showPane, start, started } from "./harness.mjs";
 import { audit, machines } from "./lighthouse.mjs";
 import { place, runScript, sheet } from "./visitor.mjs";
 
@@ -375,6 +376,40 @@ async function rushHour(site) {
   await close();
 }
 
+/** Presses the chosen kind of fault again: the time until its map and its fixes are painted, and the longest frame meanwhile. */
+const timeToPaint = (kind) =>
+  new Promise((done) => {
+    const began = performance.now();
+    let [last, longest] = [began, 0];
+    const frame = () => {
+      const now = performance.now();
+      [last, longest] = [now, Math.max(longest, now - last)];
+      if (document.querySelector(".weak-spots[aria-busy=false]")) done([now - began, longest]);
+      else requestAnimationFrame(frame);
+    };
+    kind.click();
+    setTimeout(frame);
+  });
+
+/** Each protocol's classic fault, with the worker running. */
+async function weakSpots(site) {
+  const { page, close } = await site.open({ first: true, path: "#playground" });
+  const [times, frames] = [{}, []];
+  for (const { arena, id } of JSON.parse(execFileSync(faultline, ["list", "--json"]))) {
+    await page.goto(`${site.url}#playground/${arena}/${id}/weak-spots`);
+    await page.waitForURL(`**/${id}/weak-spots/*`);
+    const [time, frame] = await page.locator(".weak-spots[aria-busy=false] [aria-pressed=true]").evaluate(timeToPaint);
+    times[`${arena}/${id}`] = time;
+    frames.push(frame);
+  }
+  console.log("Weak spots:");
+  for (const id of ["lock/redis", "commit/two-phase"]) row(`${id} (budget 300 ms)`, [times[id]]);
+  row("nine protocols in ten (budget 2,000 ms)", [at(0.9, Object.values(times))]);
+  row("all protocols", Object.values(times));
+  row("the longest frame of each", frames);
+  await close();
+}
+
 /** One student's two solutions under many names; the trainer's page replays each. */
 async function homework(site) {
   const student = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/homework/locks-break.locks-fix" });
@@ -393,7 +428,7 @@ async function homework(site) {
   await close();
 }
 
-const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, class: handIns, homework };
+const PARTS = { visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, rush: rushHour, spots: weakSpots, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

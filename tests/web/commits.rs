@@ -46,3 +46,18 @@ async fn caption_and_verdict_name_the_same_damage() {
     page.has(verdict("*debited twice*"));
     page.has(part(".caption").named("*debited twice*"));
 }
+
+#[wasm_bindgen_test]
+async fn a_crash_after_the_decision_is_on_disk_commits_at_the_restart() {
+    let page = Page::open("#playground/commit/two-phase").await;
+    page.step_until(on_stage("Envelope from bank-south to transfers*")).await;
+    page.cause("transfers, coordinator*", "More*").await;
+    page.has(button("Crash transfers after sending “COMMIT” to bank-north"));
+    page.press(button("Crash transfers after writing, before sending")).await;
+    page.lacks(button("Restart transfers"));
+    page.press(button("To the end")).await;
+    page.has(verdict("Transfer 7 blocked: banks in doubt"));
+    page.press(button("Restart transfers")).await;
+    page.press(button("To the end")).await;
+    page.has(verdict("Transfer 7 blocked for *, then done*"));
+}

@@ -104,8 +104,9 @@ impl Ask {
     pub fn write(&self) -> String {
         let scripts: Vec<_> =
             self.runs.iter().filter_map(|run| Script::parse(&run.script).ok()).collect();
-        let needs =
-            |language| scripts.iter().any(|it| it.setup.settings.program_in(language).is_some());
+        let needs = |language| {
+            scripts.iter().any(|script| script.setup.entry.knobs.language() == Some(language))
+        };
         let (needs_python, needs_sql) = (needs(Language::Python), needs(Language::Sql));
         json::write(&Envelope { needs_python, needs_sql, ask: self })
     }
@@ -174,7 +175,9 @@ mod tests {
     #[test]
     fn only_a_run_with_a_program_needs_python() {
         let own = crate::engine::program::script_of("def pay(order):\n    pass\n");
-        for (script, needs_python) in [(own, true), ("run lock/none\n".into(), false)] {
+        for (script, needs_python) in
+            [(own, true), ("run lock/python\n".into(), true), ("run lock/none\n".into(), false)]
+        {
             let runs = vec![Shown { title: "\nprogram\n".into(), script, step: 0 }];
             let ask =
                 Ask { number: 1, lang: Lang::En, command: Command::History, values: vec![], runs };

@@ -46,6 +46,8 @@ pub mod table;
 mod transcript;
 pub mod verdict;
 mod waves;
+#[doc(hidden)]
+pub mod weak_spots;
 pub mod what_if;
 pub mod why;
 

@@ -6,6 +6,7 @@ use crate::ask::{Ask, Report};
 use crate::fix::{FixAsk, FixReport};
 use crate::json;
 use crate::rush::{RushAsk, RushReport};
+use crate::weak_spots::{SpotsAsk, SpotsReport};
 
 /// The kinds of work that the worker does side by side.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,6 +17,7 @@ pub enum Topic {
     Sheet,
     Fix,
     Rush,
+    Spots,
 }
 
 impl Topic {
@@ -34,6 +36,7 @@ pub(crate) enum ToWorker {
     Sheet(Ask),
     Fix(FixAsk),
     Rush(RushAsk),
+    Spots(SpotsAsk),
 }
 
 impl ToWorker {
@@ -42,6 +45,7 @@ impl ToWorker {
             Topic::Sheet => Ask::read(text).map(ToWorker::Sheet),
             Topic::Fix => json::read(text).map(ToWorker::Fix),
             Topic::Rush => json::read(text).map(ToWorker::Rush),
+            Topic::Spots => json::read(text).map(ToWorker::Spots),
         }
     }
 }
@@ -50,6 +54,7 @@ pub enum FromWorker {
     Sheet(Report),
     Fix(FixReport),
     Rush(RushReport),
+    Spots(SpotsReport),
 }
 
 impl FromWorker {
@@ -59,6 +64,7 @@ impl FromWorker {
             Topic::Sheet => json::read(text).map(FromWorker::Sheet),
             Topic::Fix => json::read(text).map(FromWorker::Fix),
             Topic::Rush => json::read(text).map(FromWorker::Rush),
+            Topic::Spots => json::read(text).map(FromWorker::Spots),
         }
     }
 }

@@ -15,6 +15,7 @@ use super::message::ToWorker;
 use super::rush::Crowd;
 use super::sheet::{Place, Sheet, Tone};
 use super::table::Table;
+use super::weak_spots::SpotPainter;
 use super::what_if::WhatIf;
 use super::why::Why;
 use crate::catalog;
@@ -79,6 +80,8 @@ pub struct Runner {
     judge_told_ms: f64,
     /// The customers of a rush hour. They go before the job, too.
     crowd: Crowd,
+    /// The map of weak spots. It is in sight, so it goes first.
+    painter: Option<SpotPainter>,
 }
 
 impl Runner {
@@ -87,6 +90,10 @@ impl Runner {
         let ask = match ToWorker::read(text)? {
             ToWorker::Sheet(ask) => ask,
             ToWorker::Fix(ask) => return self.judge.ask(&ask),
+            ToWorker::Spots(ask) => {
+                self.painter = ask.painter();
+                return self.painter.is_none().then(|| ask.refusal());
+            }
             ToWorker::Rush(ask) => {
                 self.crowd = Crowd::of(ask);
                 return None;
@@ -123,11 +130,18 @@ impl Runner {
     /// Whether there is work to do now.
     pub fn is_busy(&self) -> bool {
         let has_job = self.job.is_some() && !self.state.done && !self.state.paused;
-        has_job || self.judge.is_busy() || self.crowd.is_busy()
+        has_job || self.judge.is_busy() || self.crowd.is_busy() || self.painter.is_some()
     }
 
     /// Works for one slice. `clock` is in milliseconds. Returns an answer if a report is due.
     pub fn work(&mut self, clock: impl Fn() -> f64) -> Option<String> {
+        if let Some(painter) = &mut self.painter {
+            let begun = clock();
+            // Each report draws the map again.
+            let report = painter.work(&|| clock() - begun < 3.0 * SLICE_MS);
+            self.painter.take_if(|painter| painter.is_done());
+            return Some(report);
+        }
         if self.crowd.is_busy() {
             let begun = clock();
             return Some(self.crowd.work(&|| clock() - begun < SLICE_MS));

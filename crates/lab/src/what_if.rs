@@ -10,9 +10,8 @@ use super::runner::{Job, Working};
 use super::sheet::{Bar, Block, Field, Item, Kind, Lane, Place, Sheet, Tone};
 use crate::engine::Timeline;
 use crate::engine::lost::{Lost, WAYS};
-use crate::engine::outage::{Outage, Shift, Shifts};
 use crate::engine::script::Script;
-use crate::engine::what_if::{Dial, Ending, Stretch, Sweep};
+use crate::engine::what_if::{Ending, Stretch, Sweep};
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, narrate, what_if as say};
 
@@ -26,8 +25,6 @@ pub const SHOWN: &str = "shown";
 const WIDTH: u64 = 1_000;
 /// What a label needs of it.
 const ROOM: u32 = 300;
-/// Only the first crashes and pauses of a run are tried at other steps.
-const MOST_SHIFTED: usize = 2;
 
 const SAME_LAWS: Text = Text::new("each breaks the same laws", "违反的不变量都一样");
 
@@ -36,7 +33,6 @@ pub struct WhatIf {
     /// `None` if the run broke no law.
     lost: Option<Lost>,
     sweeps: Vec<Sweep>,
-    shifts: Vec<Shifts>,
     /// The runs that the sheet leads to, by dial and value. The sheet is made anew at every move of a slider.
     turned: RefCell<LiteMap<(usize, u64), Shown>>,
 }
@@ -45,8 +41,7 @@ impl WhatIf {
     pub fn of(mut run: Timeline) -> WhatIf {
         run.play_out();
         let sweeps = Sweep::with_returns(&run).into_iter().map(Sweep::widened).collect();
-        let shifts = Outage::all(&run).into_iter().take(MOST_SHIFTED).map(Shifts::of).collect();
-        WhatIf { lost: Lost::of(&run), sweeps, shifts, run, turned: RefCell::default() }
+        WhatIf { lost: Lost::of(&run), sweeps, run, turned: RefCell::default() }
     }
 
     /// Step by step, how many ways to go on end badly, and the step that decided it.
@@ -139,25 +134,6 @@ impl WhatIf {
         sheet.blocks.push(Block::List(items));
     }
 
-    /// Adds the results of moving a crash or a pause to the steps around it.
-    fn shifts(&self, lang: Lang, shifts: &Shifts, sheet: &mut Sheet) {
-        let item = |shift: &Shift| {
-            sheet.runs.push(shift.script.clone());
-            Item {
-                at: say::shift(lang, shift.by),
-                text: say::ending(lang, self.run.setup().entry.arena, &shift.ending),
-                tone: tone(&shift.ending, shift.is_unsettled),
-                place: Some(Place { run: sheet.runs.len() as u32, step: shift.steps as u32 }),
-                ..Item::default()
-            }
-        };
-        let items: Vec<Item> = shifts.found.iter().map(item).collect();
-        if !items.is_empty() {
-            let when = say::when(lang, &self.run.world().names(), &shifts.outage.fault);
-            sheet.blocks.extend([Block::Heading(when), Block::List(items)]);
-        }
-    }
-
     /// Adds the run with another value to the sheet's.
     fn place(&self, dial: usize, value: u64, runs: &mut Vec<String>) -> Place {
         let mut known = self.turned.borrow_mut();
@@ -186,9 +162,7 @@ fn tone(ending: &Ending, is_unsettled: bool) -> Tone {
 impl Job for WhatIf {
     fn work(&mut self) -> bool {
         let is_open = self.lost.as_mut().is_some_and(|lost| lost.go_on(&self.run));
-        !is_open
-            && !self.sweeps.iter_mut().any(|sweep| sweep.go_on(&self.run))
-            && !self.shifts.iter_mut().any(|shifts| shifts.go_on(&self.run))
+        !is_open && !self.sweeps.iter_mut().any(|sweep| sweep.go_on(&self.run))
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
@@ -203,16 +177,8 @@ impl Job for WhatIf {
         sheet = sheet.saying(Tone::Quiet, gloss.say(lang));
         let matters = |dial: &usize| self.sweeps[*dial].matters();
         let (matter, others): (Vec<usize>, Vec<usize>) = (0..self.sweeps.len()).partition(matters);
-        let is_fault = |dial: &usize| matches!(self.sweeps[*dial].dial, Dial::Fault(..));
-        let (faults, settings) = matter.split_at(matter.partition_point(is_fault));
-        for dial in faults {
-            self.sweep(lang, *dial, &mut sheet, state);
-        }
-        for shifts in self.shifts.iter().filter(|_| state.done) {
-            self.shifts(lang, shifts, &mut sheet);
-        }
-        for dial in settings {
-            self.sweep(lang, *dial, &mut sheet, state);
+        for dial in matter {
+            self.sweep(lang, dial, &mut sheet, state);
         }
         if !state.done {
             return sheet;

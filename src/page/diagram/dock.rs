@@ -95,7 +95,12 @@ impl Offer {
                         ));
                     }
                 }
-                Offer { changed: Some(step), ..offer }
+                offer.usual.extend(at_step(here, menu.restarts()));
+                Offer {
+                    changed: Some(step),
+                    more: at_step(step - 1, menu.within_step(&run, step)),
+                    ..offer
+                }
             }
         })
     }

@@ -3,31 +3,31 @@
 use yew::prelude::*;
 
 use crate::scene::Route;
-pub(super) use crate::scene::digits::tenths as px;
+pub(crate) use crate::scene::digits::tenths as px;
 use crate::scene::labels::{Label, Rect};
 
 type Point = (f64, f64);
 
-pub(super) fn path(class: &'static str, d: String) -> Html {
+pub(crate) fn path(class: &'static str, d: String) -> Html {
     html! { <path {class} {d} /> }
 }
 
-pub(super) fn rectangle(class: &'static str, area: &Rect, radius: f64) -> Html {
+pub(crate) fn rectangle(class: &'static str, area: &Rect, radius: f64) -> Html {
     html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.w.max(0.0))} height={px(area.h)} rx={px(radius)} /> }
 }
 
-pub(super) fn disc(class: &'static str, (x, y): Point, radius: f64) -> Html {
+pub(crate) fn disc(class: &'static str, (x, y): Point, radius: f64) -> Html {
     html! { <circle {class} cx={px(x)} cy={px(y)} r={px(radius)} /> }
 }
 
 /// Writes a text from the left of its room.
-pub(super) fn text(class: &'static str, label: &Option<Label>) -> Html {
+pub(crate) fn text(class: &'static str, label: &Option<Label>) -> Html {
     let Some(label) = label else { return Html::default() };
     html! { <text {class} x={px(label.x)} y={px(label.y)}>{ &label.text }</text> }
 }
 
 /// Centres a text on a plate, which covers the lines below it.
-pub(super) fn plate(class: &'static str, label: &Option<Label>) -> Html {
+pub(crate) fn plate(class: &'static str, label: &Option<Label>) -> Html {
     let Some(Label { text, room, y, .. }) = label else { return Html::default() };
     html! {
         <>
@@ -38,7 +38,7 @@ pub(super) fn plate(class: &'static str, label: &Option<Label>) -> Html {
 }
 
 /// Moves an item that is drawn around 0 0.
-pub(super) fn shift(x: f64, y: f64) -> String {
+pub(crate) fn shift(x: f64, y: f64) -> String {
     format!("translate({})", point((x, y)))
 }
 
@@ -47,12 +47,12 @@ fn point((x, y): Point) -> String {
 }
 
 /// Writes the path of a straight line.
-pub(super) fn way(from: Point, to: Point) -> String {
+pub(crate) fn way(from: Point, to: Point) -> String {
     format!("M{}L{}", point(from), point(to))
 }
 
 /// Writes the path of a route.
-pub(super) fn curve(route: &Route) -> String {
+pub(crate) fn curve(route: &Route) -> String {
     let [start, middle, end] = [0.0, 0.5, 1.0].map(|part| route.at(part));
     let control =
         (2.0 * middle.0 - start.0.midpoint(end.0), 2.0 * middle.1 - start.1.midpoint(end.1));
@@ -60,7 +60,7 @@ pub(super) fn curve(route: &Route) -> String {
 }
 
 /// Draws an arrow's head.
-pub(super) fn tip(route: &Route) -> Html {
+pub(crate) fn tip(route: &Route) -> Html {
     let (from, (x, y)) = (route.at(0.95), route.end);
     let length = (x - from.0).hypot(y - from.1).max(0.01);
     let (dx, dy) = ((x - from.0) / length, (y - from.1) / length);
@@ -69,7 +69,7 @@ pub(super) fn tip(route: &Route) -> Html {
 }
 
 /// Draws the time that a message lies unread, from the end of its route up to `x`.
-pub(super) fn unread(route: &Route, x: f64) -> Html {
+pub(crate) fn unread(route: &Route, x: f64) -> Html {
     if x > route.end.0 {
         path("diagram-unread", way(route.end, (x, route.end.1)))
     } else {

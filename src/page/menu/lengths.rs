@@ -98,7 +98,7 @@ impl Timers {
     }
 
     /// Lists the lengths to choose from, the shortest first.
-    fn lengths(&self) -> Vec<Span> {
+    pub(crate) fn lengths(&self) -> Vec<Span> {
         let beyond = |timer: &Timer| {
             USUAL.into_iter().chain(OTHERS).filter(|length| *length > timer.length).min()
         };

@@ -52,11 +52,7 @@ impl State {
             PlayAct::Approach(nth) => self.take_task(nth),
             PlayAct::RemoveFault(nth) => self.edit(nth, |list| drop(list.remove(nth))),
             PlayAct::FaultLasts(nth, length) => self.edit(nth, |list| list[nth].set_length(length)),
-            PlayAct::Undo => {
-                if let Some(run) = self.run().undone() {
-                    self.put(run);
-                }
-            }
+            PlayAct::Undo => self.undo(),
             PlayAct::BeginAgain => self.begin_again(),
             PlayAct::Risk(settings) => self.flip(&settings),
         }
@@ -311,7 +307,7 @@ impl State {
     }
 
     /// Shows another course in the place of the run. A run stays open beside it if it has more than the new one says.
-    fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
+    pub(crate) fn revise(&mut self, (timeline, lapses): (Timeline, Vec<Lapse>)) {
         let run = self.run().revised(timeline);
         if self.is_free()
             && self.run().script().is_none()
@@ -324,14 +320,14 @@ impl State {
         self.notice = (!lapses.is_empty()).then_some(Notice::Lapsed(lapses));
     }
 
-    fn put(&mut self, run: Run) {
+    pub(crate) fn put(&mut self, run: Run) {
         self.replace_run(self.at, run);
         self.show_run(self.at);
     }
 }
 
 /// Goes to the damage of a run that is played out, or else to the step at which its cure works.
-fn seek_result(run: &mut Timeline) {
+pub(crate) fn seek_result(run: &mut Timeline) {
     run.seek(run.len());
     if !run.broken().is_empty() {
         return run.seek(run.telling_step());

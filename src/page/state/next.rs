@@ -18,6 +18,9 @@ impl State {
     /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides, Fix it,
     /// the votes, the lesson's parts.
     pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, is_told: bool) {
+        if self.click_weak_spots(onward) {
+            return;
+        }
         if !self.has_lesson_at_hand() {
             if !self.screen.is_home {
                 self.go_to_key_moment(onward);

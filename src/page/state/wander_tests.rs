@@ -20,7 +20,10 @@ use crate::page::{playground, saved, scripts};
 fn reloaded(page: &State) -> State {
     let page = &page.without_solution().unwrap_or_else(|| page.clone());
     let fresh = State { guise: page.guise, ..State::new(Lang::En, true) };
-    let again = saved::restore(&saved::save(page), fresh).expect("a session");
+    let mut again = saved::restore(&saved::save(page), fresh).expect("a session");
+    if let Some(address) = page.weak_spots_route() {
+        again.act(Act::Follow(address.to_string()));
+    }
     let runs = |page: &State| {
         let runs = page.runs.iter().map(|it| {
             (scripts::text(&it.look()), it.look().fingerprint(), it.look().branches().len())

@@ -34,7 +34,8 @@ pub(super) fn use_next(state: &State) {
     let part = state.run().lecture().map(|lecture| (lecture.lesson().id, lecture.number()));
     let has_tried =
         state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some());
-    let phase = (has_tried, state.shows_question(), state.is_at_fix());
+    let phase =
+        (has_tried, state.shows_question(), state.is_at_fix(), state.weak_spots.shown.is_some());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);
     let before = use_mut_ref(|| screen);
     use_effect(move || {

@@ -67,10 +67,14 @@ pub(crate) fn is_shortcut(event: &KeyboardEvent) -> bool {
     !is_modified && focus.is_some_and(|focus| !focus.writing && !focus.clicking)
 }
 
-/// Tells whether a key's act fits the screen. A place's home leaves the player's keys to the browser.
+/// Tells whether a key's act fits the screen. A place's home and a map leave the player's keys to the browser.
 fn applies(act: &Act) -> bool {
-    matches!(act, Act::NextLang | Act::NextTheme | Act::Dialog(Some(Dialog::Keys)))
-        || !matches!(gloo::utils::document().query_selector("main.home"), Ok(Some(_)))
+    let screens = match act {
+        Act::NextLang | Act::NextTheme | Act::Dialog(Some(Dialog::Keys)) => return true,
+        Act::Escape | Act::Present | Act::Clicker { .. } | Act::Lesson { .. } => "main.home",
+        _ => "main.home, main.weak-spots",
+    };
+    !matches!(gloo::utils::document().query_selector(screens), Ok(Some(_)))
 }
 
 /// Finds the answer on the screen that a digit chooses.

@@ -27,13 +27,15 @@ use crate::page::learn::view::challenge::challenge;
 use crate::page::learn::view::ending::before_and_after;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
+use crate::page::place::Place;
 use crate::page::playground::view::cluster::ClusterBar;
 use crate::page::playground::view::story::free_play;
-use crate::page::state::{Act, State, Tab};
+use crate::page::state::{Act, DisplayMode, State, Tab};
 use crate::page::teach::view::agenda::opening;
 use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::{slide, text_slide};
+use crate::page::weak_spots::view::ToWeakSpots;
 use crate::protocols::program::Language;
 use crate::scene::Frame;
 use crate::words::Ui;
@@ -109,6 +111,12 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
         Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
+    let has_weak_spots = state.map_behind_undo().is_some()
+        || state.is_free()
+            && state.screen.place == Place::Playground
+            && state.guise != DisplayMode::Embedded
+            && !panes.has_band
+            && !state.lab.is_open();
     let has_lanes = f64::from(size.1) >= Frame::STRIP;
     let class = classes!(
         "page",
@@ -156,6 +164,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { lanes_place(state, &act, &place, size) }
                 </section>
                 { dock(state, &act) }
+                if has_weak_spots { <ToWeakSpots has_undo={state.map_behind_undo().is_some()} /> }
                 { board(&facts) }
                 if !state.hides_tools() { <Tools open={state.tabs.clone()} /> }
             </div>

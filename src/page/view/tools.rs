@@ -2,11 +2,14 @@
 
 use yew::prelude::*;
 
-use super::context::{use_act, use_lang};
+use super::context::{use_act, use_lang, use_send};
 use super::laws::ask;
 use super::on_click;
+use crate::lab::weak_spots::words::TITLE;
 use crate::lab::{Command, Goal};
+use crate::page::message::Message;
 use crate::page::state::{Act, Dialog, Tab};
+use crate::page::weak_spots::SpotsMessage;
 use crate::words::{Text, Ui};
 
 const SETTINGS: Text = Text::new("Settings", "设置");
@@ -19,7 +22,7 @@ pub(super) struct ToolsProps {
 
 #[component]
 pub(super) fn Tools(ToolsProps { open }: &ToolsProps) -> Html {
-    let (lang, act) = (use_lang(), use_act());
+    let (lang, act, send) = (use_lang(), use_act(), use_send());
     let ui = Ui::of(lang);
     let panels = Tab::ALL.into_iter().zip([ui.steps, ui.laws, ui.inspector, ui.runs]);
     let others = [
@@ -35,6 +38,7 @@ pub(super) fn Tools(ToolsProps { open }: &ToolsProps) -> Html {
             for (label, does) in others {
                 <button type="button" onclick={on_click(&act, does)}>{ label }</button>
             }
+            <button type="button" onclick={send.reform(|_| Message::WeakSpots(SpotsMessage::Open))}>{ TITLE.say(lang) }</button>
             for (tab, label) in panels {
                 <button type="button" aria-expanded={open.contains(&tab).to_string()}
                     onclick={on_click(&act, Act::Tab(tab))}>{ label }</button>

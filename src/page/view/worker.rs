@@ -63,13 +63,13 @@ impl Drop for Connection {
 /// Sends new asks, and passes the answers on.
 #[hook]
 pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
-    use_worker_for(lab, [None, None], act);
+    use_worker_for(lab, Default::default(), act);
 }
 
-/// Also sends each new request of Fix it and of Rush hour.
+/// Also sends each new request of Fix it, Rush hour and Weak spots.
 #[hook]
-pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 2], act: &Callback<Act>) {
-    let [fix, rush] = requests;
+pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 3], act: &Callback<Act>) {
+    let [fix, rush, spots] = requests;
     let (connection, act) = (use_mut_ref(|| None::<Connection>), act.clone());
     let send = move |text: Rc<str>| {
         if tell(&mut connection.borrow_mut(), &text, &act).is_none() {
@@ -80,6 +80,7 @@ pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 2], act: &Ca
     let send_request =
         move |request: &Option<Rc<str>>| request.iter().cloned().for_each(send_request);
     use_effect_with(fix, send_request.clone());
+    use_effect_with(spots, send_request.clone());
     use_effect_with(rush, send_request);
     let told = use_mut_ref(|| 0);
     let outgoing: Vec<_> = lab.outgoing(*told.borrow()).collect();

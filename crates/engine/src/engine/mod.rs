@@ -23,7 +23,7 @@ pub use replay::rerun;
 pub use run::{branch, director, index, instruction, timeline, undone};
 
 #[doc(hidden)]
-pub use explain::{cures, outage};
+pub use explain::{cures, weak_spots};
 #[doc(hidden)]
 pub use measure::rush;
 #[doc(hidden)]

@@ -71,25 +71,6 @@ pub fn value(lang: Lang, dial: &Dial, value: u64) -> String {
     }
 }
 
-/// `When to crash transfers`
-#[doc(hidden)]
-pub fn when(lang: Lang, names: &[String], fault: &Instruction) -> String {
-    let when = Text::new("When to {}", "{}：早一点或晚一点").say(lang);
-    fill(when, &[instruction_phrase(lang, names, fault, None)])
-}
-
-/// `1 step earlier`
-#[doc(hidden)]
-pub fn shift(lang: Lang, by: isize) -> String {
-    let text = match by {
-        ..-1 => Text::new("{} steps earlier", "提前 {} 步"),
-        -1 => Text::new("{} step earlier", "提前 {} 步"),
-        1 => Text::new("{} step later", "推迟 {} 步"),
-        _ => Text::new("{} steps later", "推迟 {} 步"),
-    };
-    fill(text.say(lang), &[by.abs().to_string()])
-}
-
 /// `up to 29.9 s`
 pub fn range(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     let say = |at| value(lang, &sweep.dial, at);

@@ -138,6 +138,8 @@ pub struct Sight {
     pub folded: Vec<NodeId>,
     /// The lanes as the viewer knows them. They keep that order until another one is needed.
     pub lanes: Vec<NodeId>,
+    /// Whether it has only messages and faults, and leaves the lanes free to be painted. It then has all of `lanes`.
+    pub is_bare: bool,
 }
 
 impl Sight {
@@ -151,6 +153,7 @@ impl Sight {
             zoom: Zoom::Whole,
             folded: Vec::new(),
             lanes: Vec::new(),
+            is_bare: false,
         }
     }
 }
@@ -177,7 +180,11 @@ impl Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
         if !frame.is_strip {
             let (mut lanes, names) = (order::lanes(&[timeline]), timeline.world().names());
-            if lanes.iter().all(|node| sight.lanes.contains(node)) {
+            if sight.is_bare {
+                let idle: Vec<_> =
+                    sight.lanes.iter().filter(|node| !lanes.contains(node)).collect();
+                lanes.extend(idle);
+            } else if lanes.iter().all(|node| sight.lanes.contains(node)) {
                 crate::sorted::sort_by_key(&mut lanes, |node| {
                     sight.lanes.iter().position(|known| known == node)
                 });
@@ -218,7 +225,12 @@ impl Scene {
         let (focus, length) = (&sight.focus, frame.length());
         let story = Story::of_run(timeline, sight.horizon, focus, length);
         let zoom = if frame.is_strip { Zoom::Whole } else { sight.zoom };
-        let track = Track::new(story.places(focus, length), story, sight.told, zoom, length);
+        let mut places = story.places(focus, length);
+        if sight.is_bare {
+            let factor = length / places[places.len() - 1].1.max(1.0);
+            places.iter_mut().for_each(|(_, x)| *x *= factor);
+        }
+        let track = Track::new(places, story, sight.told, zoom, length);
         Scene::planned(Plan::new(timeline, sight, frame, track))
     }
 
@@ -294,7 +306,7 @@ fn every_lane(timeline: &Timeline, viewport: &Viewport) -> Frame {
 /// Lays out what lies among the lanes: bars and blocks, then the lines that end at them, then texts in the room that is left.
 fn items(plan: &mut Plan<'_>) -> Items {
     let (has_lanes, states, mut bars) = (!plan.frame.is_strip, LaneStates::of(plan), Vec::new());
-    if has_lanes {
+    if has_lanes && !plan.is_bare {
         bars = [postings::postings(plan), bars::bars(plan), states.bars].concat();
         bars.retain(|bar| plan.frame.has(bar.lane) && plan.is_in_sight(&bar.area()));
     }
@@ -323,6 +335,17 @@ fn items(plan: &mut Plan<'_>) -> Items {
         arrow.is_tagged = marks.iter().any(|mark| mark.message == Some(arrow.number));
     }
     let mut items = Items { blocks, bars, arrows, flights, timers, marks };
+    if plan.is_bare {
+        items.timers.clear();
+        items.marks.retain(|mark| mark.kind.is_fault());
+        let frame = plan.frame;
+        plan.covered.extend(frame.lanes().map(|node| labels::Rect {
+            x: 0.0,
+            y: frame.bar(node),
+            w: frame.width,
+            h: frame.bar_height(),
+        }));
+    }
     if has_lanes {
         lettering::label(plan, &mut items);
     }

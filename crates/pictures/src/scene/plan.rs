@@ -29,6 +29,7 @@ pub(super) struct Plan<'a> {
     pub(super) names: Vec<String>,
     /// Whether a service keeps the lock.
     pub(super) is_served: bool,
+    pub(super) is_bare: bool,
     focus: &'a Focus,
     palette: Vec<&'static str>,
 }
@@ -52,7 +53,7 @@ impl<'a> Plan<'a> {
             frame,
             ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
             track,
-            key_moments: if frame.is_strip {
+            key_moments: if frame.is_strip || sight.is_bare {
                 Vec::new()
             } else {
                 KeyMoment::up_to(timeline, position)
@@ -61,6 +62,7 @@ impl<'a> Plan<'a> {
             machines: world.machines(),
             names: world.names(),
             is_served: claims::is_served(timeline.index()),
+            is_bare: sight.is_bare,
             focus: &sight.focus,
             palette: palette(&world),
             world,

@@ -34,6 +34,8 @@ pub mod simulation;
 pub mod timeouts;
 pub mod trial;
 pub mod wallet;
+#[doc(hidden)]
+pub mod weakness;
 pub mod wording;
 
 pub use entry::{Arena, Entry, Name, Notes, Outcome};

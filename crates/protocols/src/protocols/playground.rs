@@ -7,6 +7,7 @@ use super::Arena;
 use super::card::Machine;
 use super::settings::{Quantity, Settings};
 use super::simulation::{Health, Simulation};
+use super::weakness::Weakness;
 use crate::kernel::NodeId;
 use crate::ledger::{Claimed, Settlement};
 use crate::text::Text;
@@ -25,6 +26,7 @@ pub struct Playground {
     pub tries: &'static [Try],
     /// A task in which a delay alone does damage, and its script.
     pub delay: Option<(Text, &'static str)>,
+    pub weaknesses: &'static [Weakness],
 }
 
 /// The usual value of [`Playground::counted_as`].

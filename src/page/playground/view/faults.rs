@@ -8,6 +8,7 @@ use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{Timeline, Trigger};
 use crate::kernel::{Action, Span};
 use crate::page::learn::view::lesson::on_press;
+use crate::page::menu::FaultMenu;
 use crate::page::playground;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::view::context::{use_act, use_lang};
@@ -20,7 +21,7 @@ use crate::words::{Lang, Text, Ui, narrate};
 
 const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");
-const UNDO: Text = Text::new("Undo", "撤销");
+pub(crate) const UNDO: Text = Text::new("Undo", "撤销");
 const REMOVE: Text = Text::new("Remove", "删除");
 const LEFT_BEHIND: Text = Text::new(
     "You went back, so this is a new branch. It lacks what came later: {}.",
@@ -51,6 +52,8 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
     }
     let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
     let unlisted = earlier.len() + older_deposits;
+    let restarts =
+        if state.playing { Vec::new() } else { FaultMenu { run: state.run(), lang }.restarts() };
     let has_requests = own.iter().any(|(_, made)| {
         matches!(made.action(), Some(Action::Command(_) | Action::Fire { .. }) | None)
     });
@@ -65,6 +68,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
             if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| line(lang, &run, &all, *nth, act)) }</ul>
+            { for restarts.into_iter().map(|restart| restart.button("restart", &act.reform(|(restart, _)| restart))) }
             <LeftBehind run={state.run().clone()} />
         </section>
     }

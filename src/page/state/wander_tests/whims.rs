@@ -7,6 +7,7 @@ use crate::catalog;
 use crate::engine::partition::Partition;
 use crate::engine::rush::Dial;
 use crate::engine::script::View;
+use crate::engine::weak_spots::{Spot, SpotFault, SpotTarget};
 use crate::engine::{Instruction, Timeline, cures, interference};
 use crate::kernel::{Action, Jump, NodeId, Span};
 use crate::lab::{Command, Goal};
@@ -31,18 +32,20 @@ use crate::page::state::{Act, Dialog, DisplayMode, LabAct, PlayAct, State};
 use crate::page::teach::TeachMessage;
 use crate::page::teach::homework::HomeworkMessage;
 use crate::page::teach::turning::SlidePosition;
+use crate::page::weak_spots::SpotsMessage;
 
 /// The number of variants of [`Message`]. A new one gets an arm in [`whim`].
-pub(super) const KINDS: usize = 26;
+pub(super) const KINDS: usize = 27;
 
 /// Makes a message, or none if the chosen kind has no control on the screen.
 pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
     let (nth, is_player) = (rng.random_range(0..4), !page.screen.is_home);
     let is_free = is_player && page.is_free();
     let is_review = is_player && page.run().review_task().is_some();
-    Some(match rng.random_range(0..66) {
+    Some(match rng.random_range(0..67) {
         0..=24 if is_player && page.is_at_fix() => Message::Fix(fix(rng)?),
         0..=24 if page.rush_shown().is_some() => Message::Rush(rush(rng)?),
+        0..=24 if page.weak_spots.shown.is_some() => Message::WeakSpots(on_map(rng)?),
         0..=24 if is_review => Message::Review(review(rng, page)?),
         0..=15 if page.shows_slides() => Message::Act(Act::Clicker { onward: nth > 0 }),
         0..=29 => Message::Act(act(rng, page)?),
@@ -73,12 +76,20 @@ pub(super) fn whim(rng: &mut Pcg32, page: &State) -> Option<Message> {
         62 if is_free => Message::ToggleStream,
         63 if is_free => Message::DepositAt(NodeId(1)),
         64 => Message::KeyMoment { onward: nth > 0 },
+        66 => Message::WeakSpots(SpotsMessage::Open),
         65 => Message::Compare(one(
             rng,
             &[CompareWith::JustLeft, CompareWith::Open(nth, crate::engine::BranchId(0))],
         )?),
         _ => return None,
     })
+}
+
+fn on_map(rng: &mut Pcg32) -> Option<SpotsMessage> {
+    use SpotsMessage::{Around, Close, Fix, Try, Watch};
+    let (nth, fault) = (rng.random_range(0..4), one(rng, &SpotFault::all(Span::s(1)))?);
+    let spot = Spot { after: 0, node: 1, target: SpotTarget::Lane };
+    one(rng, &[Close, Try(fault), Around(50 * nth), Fix(nth), Watch(nth, spot)])
 }
 
 fn one<T: Clone>(rng: &mut Pcg32, all: &[T]) -> Option<T> {

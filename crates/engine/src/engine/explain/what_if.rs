@@ -323,11 +323,6 @@ impl Ending {
         }
     }
 
-    /// Tells whether the same laws break, and the payments end alike.
-    pub(super) fn is_like(&self, other: &Ending, arena: &Arena) -> bool {
-        self.broken == other.broken && self.payments(arena) == other.payments(arena)
-    }
-
     /// Tells whether a payment is made again and again. Nobody needs the border between 90 and 91 times.
     fn is_runaway(&self) -> bool {
         self.books.payments.iter().any(|payment| payment.times() > 2)

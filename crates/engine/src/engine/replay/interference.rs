@@ -136,10 +136,7 @@ pub(crate) fn play(
     if timing == Timing::ByCue {
         numbers.match_servers(old.world(), &setup.open());
     }
-    // A wait by hand is a step, and the steps after it keep their latencies only if it stays.
-    let keeps_waits = std::ptr::eq(setup.entry, old.setup().entry);
     let (mut rules, mut lapses) = (Vec::new(), Vec::new());
-    let missing = |step| Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) };
     for one in list {
         let Source::Rule(trigger, line) = one.source else { continue };
         // In another arena, what a rule waits for may never happen.
@@ -155,16 +152,45 @@ pub(crate) fn play(
         }
     }
     let mut new = Timeline::new(setup, rules);
-    let mut since = 0;
+    lapses.extend(give_by_hand((old, 0), list, &mut new, &numbers, timing));
+    (new, lapses)
+}
+
+/// Does to `new` what was done by hand to `old` after a step that both have.
+pub(in crate::engine) fn resume(old: &Timeline, step: usize, new: &mut Timeline) {
+    let mut later =
+        list(old, old.len()).into_iter().flat_map(Interference::split).collect::<Vec<_>>();
+    later.retain(|made| matches!(&made.source, Source::Hand(steps, _) if steps.start > step));
+    if !later.is_empty() {
+        let numbers = Renumbering::between(old.world(), new.world());
+        give_by_hand((old, step), &later, new, &numbers, Timing::ByCue);
+    }
+}
+
+fn missing(step: usize) -> Lapse {
+    Lapse { step, why: Refusal::NoSuchNode(NodeId(u8::MAX)) }
+}
+
+/// Gives a list's steps by hand to a run that stands where the old one stood at the step `since`.
+fn give_by_hand(
+    (old, mut since): (&Timeline, usize),
+    list: &[Interference],
+    new: &mut Timeline,
+    numbers: &Renumbering,
+    timing: Timing,
+) -> Vec<Lapse> {
+    // A wait by hand is a step, and the steps after it keep their latencies only if it stays.
+    let (keeps_waits, mut lapses) =
+        (std::ptr::eq(new.setup().entry, old.setup().entry), Vec::new());
     for one in list.iter().filter(|it| keeps_waits || !it.is_routine()) {
         let Source::Hand(steps, wait) = &one.source else { continue };
         let step = cue::Step { old, number: steps.start, wait: *wait };
         let is_cued = timing == Timing::ByCue && list.len() <= MOST_CUED;
         let cued = (is_cued && wait.is_zero() && !one.is_repair())
-            .then(|| step.find_cue(&mut new, since, &one.instructions[0], &numbers));
+            .then(|| step.find_cue(new, since, &one.instructions[0], numbers));
         let (mut wait, message) = cued.flatten().unwrap_or_else(|| {
             let time = if is_cued { new.now() } else { old.index().time(since) };
-            (step.wait_for(&mut new, (since, time)), None)
+            (step.wait_for(new, (since, time)), None)
         });
         since = steps.end - 1;
         let mut given = Vec::new();
@@ -181,7 +207,7 @@ pub(crate) fn play(
             lapses.push(Lapse { step: steps.start, why: *why });
         }
     }
-    (new, lapses)
+    lapses
 }
 
 /// Plays a run up to its current step under a setup that only has more work to offer.

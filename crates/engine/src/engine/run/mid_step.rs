@@ -1,9 +1,24 @@
 //! Crashes in the middle of a step. `crash NODE sending N` only arms one: it strikes at a later step, or never.
 
+use std::ops::Range;
+
+use super::news::is_fault;
 use super::timeline::Timeline;
 use crate::kernel::{Action, NodeId};
 
 impl Timeline {
+    /// Lists after how many of a step's messages a crash differs from one before the step, and from one after it.
+    #[doc(hidden)]
+    pub fn crash_points(&self, step: usize) -> Range<u16> {
+        match self.record(step) {
+            Some(record) if !is_fault(record.step.action) => {
+                let writes = record.forced || record.changes.iter().any(|change| change.on_disk);
+                u16::from(!writes)..record.sent.len() as u16
+            }
+            _ => 0..0,
+        }
+    }
+
     /// Finds the step of this branch in which the crash strikes that was armed at the step `armed`.
     #[doc(hidden)]
     pub fn strikes_at(&self, armed: usize) -> Option<usize> {

@@ -47,6 +47,28 @@ impl Timeline {
             || self.world().laws().iter().any(|law| law.judge(&score, false) == Verdict::Undecided)
     }
 
+    /// Tells whether a request has left something open that nothing will settle by itself.
+    #[doc(hidden)]
+    pub fn is_stuck(&self) -> bool {
+        let is_asked = self
+            .world()
+            .books()
+            .payments
+            .iter()
+            .any(|payment| payment.settlement != Settlement::NotSubmitted);
+        is_asked && self.is_unsettled() && self.is_quiet()
+    }
+
+    /// Tells whether a customer waits for an answer, or has given up.
+    #[doc(hidden)]
+    pub fn has_unanswered_customer(&self) -> bool {
+        self.world()
+            .books()
+            .payments
+            .iter()
+            .any(|payment| matches!(payment.settlement, Settlement::Open | Settlement::GivenUp))
+    }
+
     /// Tells whether a viewer would take the current step for the run's result.
     pub(in crate::engine) fn looks_decided(&self) -> bool {
         self.position() > 0

@@ -89,6 +89,22 @@ impl Timeline {
         }
     }
 
+    /// Copies the current branch up to a step, as a run of its own.
+    pub(in crate::engine) fn until(&self, step: usize) -> Timeline {
+        let mut trunk = self.branch().fork(self.current, step);
+        trunk.parent = None;
+        Timeline {
+            setup: self.setup.clone(),
+            rules: self.rules.clone(),
+            world: trunk.world(step),
+            branches: vec![trunk],
+            current: BranchId(0),
+            position: step,
+            most_steps: MOST_STEPS,
+            awaits_second_click: false,
+        }
+    }
+
     /// Playing stops at this length.
     pub fn limit(&mut self, steps: usize) {
         self.most_steps = steps.min(MOST_STEPS);

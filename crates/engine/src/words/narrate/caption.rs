@@ -7,7 +7,7 @@
 
 mod cause;
 mod changes;
-mod matter;
+pub(super) mod matter;
 mod messages;
 
 use super::steps::{acting, crash_clause, event_clauses, ignored_clause, timer_clauses};

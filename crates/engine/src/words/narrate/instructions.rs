@@ -140,6 +140,28 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     lasting(lang, what, fault.lasts)
 }
 
+/// Names the crash within a step at which so many of its messages have left: `Crash transfers after writing, before sending`.
+pub fn crash_within(lang: Lang, run: &Timeline, step: usize, sends: u16) -> Option<String> {
+    let (record, names) = (run.record(step)?, run.world().names());
+    let node = name(&names, record.node?);
+    let Some(last) = sends.checked_sub(1) else {
+        return Some(say(
+            lang,
+            "Crash {} after writing, before sending",
+            "让 {} 在写盘之后、发送之前崩溃",
+            &[&node],
+        ));
+    };
+    let sent = record.sent.get(usize::from(last))?;
+    let (message, to) = (quoted(&phrase(lang, &sent.short)), name(&names, sent.at.to));
+    Some(say(
+        lang,
+        "Crash {} after sending {} to {}",
+        "让 {0} 向 {2} 发出{1}后崩溃",
+        &[&node, &message, &to],
+    ))
+}
+
 fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {
     let Source::Hand(steps, _) = &it.source else { return None };
     let line = run.index().messages().get(run.under_way(steps.start - 1).number(at)? as usize)?;

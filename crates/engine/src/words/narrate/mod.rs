@@ -24,12 +24,12 @@ mod undone;
 mod units;
 
 #[doc(hidden)]
-pub use caption::caption;
+pub use caption::{caption, matter::blockers};
 pub use events::event_sentence;
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;
 #[doc(hidden)]
-pub use instructions::{groups, interference, suggestion};
+pub use instructions::{crash_within, groups, interference, suggestion};
 pub use labels::phrase;
 pub use laws::verdict_word;
 #[doc(hidden)]

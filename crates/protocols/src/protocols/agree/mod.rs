@@ -26,6 +26,7 @@ pub mod raft;
 mod shared_gateway;
 mod trials;
 pub mod wal;
+mod weaknesses;
 pub mod wire;
 mod words;
 pub mod zab;

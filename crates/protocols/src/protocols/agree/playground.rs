@@ -14,6 +14,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
+    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[Request {
         label: Text::new("Deposit", "存款"),
         command: "submit",

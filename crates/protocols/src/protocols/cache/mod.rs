@@ -22,6 +22,7 @@ pub mod nodes;
 pub(super) mod playground;
 pub mod through;
 mod trials;
+mod weaknesses;
 pub mod wire;
 mod words;
 

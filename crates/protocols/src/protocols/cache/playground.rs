@@ -10,6 +10,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
+    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[
         Request {
             label: Text::new("Pay 80.00", "支付 80.00"),

@@ -210,7 +210,7 @@ impl Customer {
     fn on_receipt(&self, browser: &mut Browser, is_paid: bool, cx: &mut Context) {
         let Pages { awaits_link, behind, has_paid, .. } = browser.pages.0;
         if awaits_link || behind.is_some() {
-            let pages = Pages { awaits_link, has_paid: has_paid || is_paid, ..Pages::default() };
+            let pages = Pages { has_paid: has_paid || is_paid, ..Pages::default() };
             *browser = Browser { pages: Rare(pages), ..Browser::default() };
             cx.cancel_timer(Timer::Pay);
             cx.set_timer(Timer::AskAgain, PATIENCE);

@@ -21,6 +21,7 @@ mod redis;
 mod server;
 mod shops;
 mod trials;
+mod weaknesses;
 mod wire;
 mod words;
 

@@ -34,6 +34,7 @@ pub mod three_phase;
 mod trials;
 pub mod two_phase;
 pub mod verify_update;
+mod weaknesses;
 pub mod wire;
 mod words;
 

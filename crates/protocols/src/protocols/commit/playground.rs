@@ -11,6 +11,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
+    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[
         Request {
             label: Text::new("Transfer", "转账"),

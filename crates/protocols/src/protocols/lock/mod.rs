@@ -35,6 +35,7 @@ mod short;
 pub mod sql;
 mod timers;
 mod trials;
+mod weaknesses;
 pub mod wire;
 mod words;
 pub mod worker;

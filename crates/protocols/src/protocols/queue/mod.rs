@@ -22,6 +22,7 @@ pub mod polling;
 pub mod redis;
 mod short;
 mod trials;
+mod weaknesses;
 pub mod wire;
 mod words;
 pub mod worker;

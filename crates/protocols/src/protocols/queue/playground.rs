@@ -12,6 +12,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
+    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[Request {
         label: Text::new("Send the batch again", "再提交一次"),
         command: "submit",

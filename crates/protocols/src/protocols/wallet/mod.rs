@@ -39,6 +39,7 @@ pub mod transcript;
 mod trials;
 mod unread;
 mod view;
+mod weaknesses;
 mod wire;
 mod words;
 

@@ -7,6 +7,7 @@ use crate::text::Text;
 pub(crate) static PLAYGROUND: Playground = Playground {
     arena: &super::ARENA,
     guarantees: GUARANTEES,
+    weaknesses: super::weaknesses::WEAKNESSES,
     requests: &[],
     counted_as: REQUESTS,
     has_rush_hour: true,

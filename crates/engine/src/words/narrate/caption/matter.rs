@@ -32,8 +32,38 @@ pub(super) fn damage(lang: Lang, run: &Timeline, is_idle: bool) -> Option<(Strin
     Some((breach, obstacles))
 }
 
-/// Lists who waits, who keeps a lock, and who is away.
+/// Lists the [`blockers`], and who is away.
 fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
+    let away = [
+        (Text::new("{} {} down", "{} 已宕机"), Health::Down),
+        (Text::new("{} {} paused", "{} 已暂停"), Health::Paused),
+    ];
+    let away = away.map(|(words, health)| {
+        said_of(lang, world, words, &|node| world.health(node) == Some(health))
+    });
+    blockers(lang, world).into_iter().chain(away.into_iter().flatten()).collect()
+}
+
+/// Says something of some nodes, if there are any.
+fn said_of(
+    lang: Lang,
+    world: &Simulation,
+    words: Text,
+    is_one: &dyn Fn(NodeId) -> bool,
+) -> Option<String> {
+    let names = world.names();
+    let who: Vec<String> = world
+        .world()
+        .node_ids()
+        .filter(|node| is_one(*node))
+        .map(|node| name(&names, node))
+        .collect();
+    let is = if who.len() == 1 { "is" } else { "are" };
+    (!who.is_empty()).then(|| fill(words.say(lang), &[list(lang, &who).as_str(), is]))
+}
+
+/// Lists who waits, and who keeps a lock or money.
+pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
     let (names, claims) = (world.names(), world.score().claims);
     let nodes = || (0..names.len() as u8).map(NodeId);
     let cards: Vec<_> = nodes().filter_map(|node| world.card(node)).collect();
@@ -50,12 +80,7 @@ fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     }
     let is_queued = !told.is_empty();
     let mut tell = |words: Text, is_one: &dyn Fn(NodeId) -> bool| {
-        let who: Vec<String> =
-            nodes().filter(|node| is_one(*node)).map(|node| name(&names, node)).collect();
-        if !who.is_empty() {
-            let is = if who.len() == 1 { "is" } else { "are" };
-            told.push(fill(words.say(lang), &[list(lang, &who).as_str(), is]));
-        }
+        told.extend(said_of(lang, world, words, is_one))
     };
     let has = |kind: Claimed, node| kind.among(&claims).any(|claim| claim.lane == node);
     tell(Text::new("{} {} in doubt", "{} 仍未决"), &|node| has(Claimed::InDoubt, node));
@@ -64,10 +89,6 @@ fn obstacles(lang: Lang, world: &Simulation) -> Vec<String> {
     });
     tell(Text::new("the lock still belongs to {}", "锁仍登记在 {} 名下"), &|node| {
         !is_queued && Claimed::OnRecord.among(&claims).any(|claim| claim.whose == node)
-    });
-    tell(Text::new("{} {} down", "{} 已宕机"), &|node| world.health(node) == Some(Health::Down));
-    tell(Text::new("{} {} paused", "{} 已暂停"), &|node| {
-        world.health(node) == Some(Health::Paused)
     });
     told
 }

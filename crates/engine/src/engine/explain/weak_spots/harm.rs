@@ -1,0 +1,75 @@
+//! Judges a run with a fault by what it adds to its baseline.
+
+use serde::{Deserialize, Serialize};
+
+use super::{Baseline, SpotFault};
+use crate::engine::{News, Timeline};
+use crate::kernel::Span;
+use crate::ledger::Law;
+use crate::protocols::wallet;
+
+/// A run is played for at most so many steps after its last fault has ended.
+pub const MOST_PLAYED: usize = 2_000;
+/// Other latencies alone make a run up to this much later, and a tenth of its length.
+const JITTER: Span = Span::ms(100);
+
+/// The effect of a fault, the mildest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SpotOutcome {
+    NoHarm,
+    Late,
+    /// The run has found no end, or has reached a line that is not simulated.
+    NotJudged,
+    /// Somebody waits for ever, or has given up.
+    Stuck,
+    /// Money is harmed, or another law is broken.
+    Harm,
+}
+
+impl SpotOutcome {
+    pub fn hurts(self) -> bool {
+        self >= SpotOutcome::Stuck
+    }
+}
+
+impl Baseline {
+    /// Judges a run at its end. Also returns the most serious law that it breaks and the baseline keeps.
+    pub fn judge(&self, fault: SpotFault, struck: &Timeline) -> (SpotOutcome, Option<Law>) {
+        let known = self.run.broken();
+        let broken = struck.broken().into_iter().map(|(law, _)| law);
+        let added = broken.filter(|law| known.iter().all(|(other, _)| other != law));
+        let law = added.min_by_key(|law| law.costs_only_time());
+        let outcome = match law {
+            _ if is_beyond_the_model(struck) => return (SpotOutcome::NotJudged, None),
+            Some(law) if law.costs_only_time() => SpotOutcome::Stuck,
+            Some(_) => SpotOutcome::Harm,
+            None if !struck.is_quiet() => SpotOutcome::NotJudged,
+            None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,
+            None if fault != SpotFault::SecondRequest && self.lateness(struck).is_some() => {
+                SpotOutcome::Late
+            }
+            None => SpotOutcome::NoHarm,
+        };
+        (outcome, law)
+    }
+
+    /// Measures how much later a run has its last booking or answer, if that is more than chance.
+    pub fn lateness(&self, struck: &Timeline) -> Option<Span> {
+        let [usual, own] = [&self.run, struck].map(|run| {
+            let last = run.index().news().iter().rfind(|(_, news)| *news >= News::Money);
+            run.index().time(last.map_or(0, |(step, _)| *step as usize))
+        });
+        Some(own.minus(usual)).filter(|later| *later > JITTER + Span::us(usual.as_us() / 10))
+    }
+}
+
+/// Tells whether a run that is played out has broken a law, or has left a customer waiting for ever.
+pub(super) fn is_harmed(run: &Timeline) -> bool {
+    !run.broken().is_empty() || run.is_stuck()
+}
+
+fn is_beyond_the_model(run: &Timeline) -> bool {
+    run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some()
+        || wallet::refusal(run.world().world()).is_some()
+}

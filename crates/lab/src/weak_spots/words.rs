@@ -1,0 +1,415 @@
+//! A map of weak spots in words.
+
+use super::{Exposure, SpotMap, SpotMark, SpotWindow};
+use crate::catalog::Setup;
+use crate::engine::Timeline;
+use crate::engine::weak_spots::{
+    Baseline, MOST_MAPPED, MOST_PLAYED, Reduction, Spot, SpotFault, SpotOutcome, SpotPlan,
+    SpotTarget,
+};
+use crate::kernel::{Action, NodeId, Span};
+use crate::ledger::Law;
+use crate::words::explore::with_commas;
+use crate::words::narrate::{self, span};
+use crate::words::text::{fill, labelled};
+use crate::words::{Lang, Text, say};
+
+pub const TITLE: Text = Text::new("Weak spots", "薄弱点");
+pub const QUESTION: Text = Text::new("Where would {} hurt?", "{}发生在哪里会出事？");
+pub const FIXES: Text = Text::new("Does a fix close it?", "修复能关上这个窗口吗？");
+pub const NO_PROOF: Text = Text::new("That is no proof:", "这不是证明：");
+const NOTHING_TO_TRY: Text = Text::new("nothing to try", "无处可试");
+
+pub const LEGEND: [(SpotOutcome, Text); 5] = [
+    (SpotOutcome::Harm, Text::new("money harmed or law broken", "资损或违反不变量")),
+    (SpotOutcome::Stuck, Text::new("stuck", "卡住")),
+    (SpotOutcome::Late, Text::new("only late", "只是变慢")),
+    (SpotOutcome::NoHarm, Text::new("no harm seen", "未见损害")),
+    (SpotOutcome::NotJudged, Text::new("not judged", "未判定")),
+];
+
+/// Names a fault's kind: `a pause`.
+pub fn kind(fault: SpotFault) -> Text {
+    match fault {
+        SpotFault::Pause(_) => Text::new("a pause", "暂停"),
+        SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new("a crash", "崩溃"),
+        SpotFault::LostMessage => Text::new("a lost message", "消息丢失"),
+        SpotFault::SlowWire(_) => Text::new("a slow wire", "链路变慢"),
+        SpotFault::SecondRequest => Text::new("a second request", "第二个请求"),
+    }
+}
+
+/// Names a fault's length: `of 40 s`. `None` if its kind has none.
+pub fn length(lang: Lang, fault: SpotFault) -> Option<String> {
+    let text = match fault {
+        SpotFault::CrashForGood => return Some(say(lang, "for good", "不再重启", &[])),
+        SpotFault::Crash(_) => Text::new("with a restart after {}", "{}后重启"),
+        _ => Text::new("of {}", "{}"),
+    };
+    Some(fill(text.say(lang), &[span(lang, fault.length()?)]))
+}
+
+/// Asks a map's question: `Where would a pause of 40 s hurt?`
+pub fn question(lang: Lang, fault: SpotFault) -> String {
+    let kind = kind(fault).say(lang);
+    let named = length(lang, fault)
+        .map_or(kind.into(), |length| say(lang, "{} {}", "{}（{}）", &[kind, &length]));
+    fill(QUESTION.say(lang), &[named])
+}
+
+/// Says what is done at a spot: `Pause worker-a`.
+pub(super) fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -> String {
+    let (run, names) = (&baseline.run, baseline.run.world().names());
+    let node = &names[usize::from(spot.node)];
+    match (fault, spot.target) {
+        (_, SpotTarget::Message(number)) => {
+            let line = run.index().messages()[number as usize];
+            let sent = || {
+                Some(narrate::phrase(
+                    lang,
+                    &run.record(spot.after)?.sent.get(usize::from(line.nth_send?))?.short,
+                ))
+            };
+            let text = match fault {
+                SpotFault::LostMessage => {
+                    Text::new("Lose “{}” from {} to {}", "丢弃 {1} 发往 {2} 的“{0}”")
+                }
+                _ => Text::new("Slow {1} → {2}, from “{0}” on", "从“{}”起，让 {} → {} 变慢"),
+            };
+            fill(
+                text.say(lang),
+                &[
+                    &sent().unwrap_or_else(|| say(lang, "copy", "副本", &[])),
+                    node,
+                    &names[line.to.index()],
+                ],
+            )
+        }
+        (_, SpotTarget::Sending(sends)) => {
+            narrate::crash_within(lang, run, spot.after + 1, sends).unwrap_or_default()
+        }
+        (SpotFault::Pause(_), _) => say(lang, "Pause {}", "让 {} 暂停", &[node]),
+        _ if let Some(Action::Command(nth)) = baseline.action(fault, spot) => say(
+            lang,
+            "Request “{}”",
+            "请求“{}”",
+            &[&narrate::phrase(lang, &run.world().command_label(nth))],
+        ),
+        _ => say(lang, "Crash {}", "让 {} 崩溃", &[node]),
+    }
+}
+
+/// Says how a run ends, and names its harm if it has any.
+pub(super) fn ending(
+    lang: Lang,
+    baseline: &Baseline,
+    struck: &Timeline,
+    (outcome, law): (SpotOutcome, Option<Law>),
+) -> (String, String) {
+    let (news, _) = narrate::news_of_run(lang, struck, law);
+    let breach = law.map(|law| struck.as_it_stands(law).breach.say(lang).to_owned());
+    let harm = match outcome {
+        SpotOutcome::Stuck => {
+            narrate::blockers(lang, struck.world()).into_iter().next().unwrap_or_else(|| {
+                match struck.has_unanswered_customer() {
+                    true => say(lang, "the customer gets no answer", "用户得不到答复", &[]),
+                    false => breach
+                        .unwrap_or_else(|| say(lang, "work is left undone", "还有事没做完", &[])),
+                }
+            })
+        }
+        _ => breach.unwrap_or_default(),
+    };
+    let ending = match outcome {
+        SpotOutcome::NoHarm => say(lang, "no harm seen. {}", "未见损害。{}", &[&news]),
+        SpotOutcome::Late => {
+            let late = span(lang, baseline.lateness(struck).unwrap_or_default());
+            say(lang, "only {} late. {}", "只是晚了 {}。{}", &[&late, &news])
+        }
+        SpotOutcome::NotJudged if struck.is_quiet() => say(
+            lang,
+            "not judged, as it reaches code that is not simulated",
+            "未判定，因为执行到了未模拟的代码",
+            &[],
+        ),
+        SpotOutcome::NotJudged => say(
+            lang,
+            "not judged, as it still runs after {} steps",
+            "未判定，因为 {} 步之后仍未结束",
+            &[&with_commas(struck.len() as u64)],
+        ),
+        SpotOutcome::Stuck => say(lang, "stuck, and {}", "卡住，{}", &[&harm]),
+        SpotOutcome::Harm => news,
+    };
+    (ending, harm)
+}
+
+/// Tells a mark: `Pause worker-a after step 5: Order 42 charged twice.`
+pub fn mark(lang: Lang, mark: &SpotMark) -> String {
+    window(lang, &SpotWindow(vec![mark]))
+}
+
+/// Tells a window: `Pause worker-a after steps 4 to 6: Order 42 charged twice.`
+pub fn window(lang: Lang, window: &SpotWindow) -> String {
+    let (mark, [first, last]) = (
+        window.likeliest(),
+        [window.first(), window.last()].map(|mark| mark.spot.after.to_string()),
+    );
+    let text = match mark.spot.target {
+        SpotTarget::Lane if first == last => {
+            Text::new("{0} after step {2}: {1}.", "第 {2} 步之后{0}：{1}。")
+        }
+        SpotTarget::Lane => {
+            Text::new("{0} after steps {2} to {3}: {1}.", "第 {2} 到 {3} 步之后{0}：{1}。")
+        }
+        _ => Text::new("{}: {}.", "{}：{}。"),
+    };
+    fill(text.say(lang), &[&mark.fault, &mark.ending, &first, &last])
+}
+
+/// Says the width of a window, to two or three digits.
+pub fn width(lang: Lang, width: Span) -> String {
+    match width.as_ms() {
+        _ if width.is_zero() => say(lang, "an instant", "一瞬间", &[]),
+        ms @ 1_000..100_000 => say(
+            lang,
+            "{}.{} s",
+            "{}.{} 秒",
+            &[&((ms + 50) / 1_000).to_string(), &((ms + 50) / 100 % 10).to_string()],
+        ),
+        ms @ 10.. => span(lang, Span::ms(ms)),
+        _ => span(lang, width),
+    }
+}
+
+/// Says the width of a window of the run itself. One that is open at the map's last step has no known end.
+pub fn width_in(lang: Lang, plan: &SpotPlan, window: &SpotWindow) -> String {
+    match window.last().spot.after == *plan.steps.end() {
+        true => say(lang, "from here on", "从此以后", &[]),
+        false => width(lang, window.width()),
+    }
+}
+
+/// Says what the map of the run itself has found.
+pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
+    let Some(row) = map.rows.first().filter(|row| row.is_done()) else {
+        return say(lang, "Trying each step…", "正在逐步尝试……", &[]);
+    };
+    let [runs, open] = [
+        row.planned,
+        row.marks.iter().filter(|mark| mark.outcome == SpotOutcome::NotJudged).count(),
+    ];
+    match map.worst_window(plan) {
+        Some(worst) => window(lang, &worst),
+        None if runs == 0 => say(
+            lang,
+            "This run has no place for that fault.",
+            "这次运行里没有可以放这种故障的位置。",
+            &[],
+        ),
+        None if open > 0 => say(
+            lang,
+            "No harm found, but {} of {} runs were not judged.",
+            "未发现损害，但 {1} 次运行中有 {0} 次未能判定。",
+            &[&open.to_string(), &runs.to_string()],
+        ),
+        None if plan.is_cured && map.exposure(plan, 1).is_some_and(|bare| bare.worst.hurts()) => {
+            let cure = narrate::list(
+                lang,
+                &differences(lang, plan.baseline.run.setup(), &plan.fixes[0].setup),
+            );
+            say(
+                lang,
+                "No harm found in {} runs, thanks to “{}”.",
+                "{} 次运行中未发现损害，靠的是“{}”。",
+                &[&runs.to_string(), &cure],
+            )
+        }
+        None => {
+            say(lang, "No harm found in {} runs.", "{} 次运行中未发现损害。", &[&runs.to_string()])
+        }
+    }
+}
+
+/// Says how the mapped run differs from a plain one, and from the one that was asked about.
+pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
+    let (baseline, mut told) = (&plan.baseline, Vec::new());
+    told.extend(
+        match baseline.lacks {
+            Reduction::Nothing if baseline.has_faults() => Some(Text::new(
+                "The run’s own faults do no harm, so this is for one more.",
+                "这次运行已有的故障没有造成损害，所以这里试的是再加一个。",
+            )),
+            Reduction::Nothing => None,
+            Reduction::Faults => Some(Text::new(
+                "The run is harmed already, so this is without its faults.",
+                "这次运行已经出事，所以这里去掉了它的故障。",
+            )),
+            Reduction::LaterRequests => {
+                Some(Text::new("This is the first request alone.", "这里只有第一个请求。"))
+            }
+        }
+        .map(|text| text.say(lang).to_owned()),
+    );
+    if baseline.is_harmed() {
+        told.push(say(
+            lang,
+            "It goes wrong without any fault; only further harm is marked.",
+            "它没有故障也会出事，这里只标出新增的损害。",
+            &[],
+        ));
+    }
+    if !plan.is_whole() {
+        let steps = [*plan.steps.start(), *plan.steps.end(), baseline.run.len()]
+            .map(|step| step.to_string());
+        told.push(fill(
+            Text::new("Steps {} to {} of {}.", "第 {} 到 {} 步，共 {} 步。").say(lang),
+            &steps,
+        ));
+    }
+    told.join(Text::new(" ", "").say(lang))
+}
+
+/// Says what was tried.
+pub fn method(lang: Lang, fault: SpotFault) -> String {
+    let tried = match fault {
+        SpotFault::Pause(_) => {
+            Text::new("One pause of a server after each step", "每一步之后让一台服务器暂停")
+        }
+        SpotFault::Crash(_) | SpotFault::CrashForGood => Text::new(
+            "One crash of a server after each step and between its sends",
+            "每一步之后、两次发送之间让一台服务器崩溃",
+        ),
+        SpotFault::LostMessage => Text::new("Each message lost once", "每条消息各丢一次"),
+        SpotFault::SlowWire(_) => {
+            Text::new("One slow wire from each message on", "从每条消息起让它的链路变慢")
+        }
+        SpotFault::SecondRequest => {
+            Text::new("One more request after each step", "每一步之后再发一个请求")
+        }
+    };
+    say(
+        lang,
+        "{}, then up to {} steps.",
+        "{}，之后最多再运行 {} 步。",
+        &[tried.say(lang), &with_commas(MOST_PLAYED as u64)],
+    )
+}
+
+/// Names the machines on which the fixes are compared.
+pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
+    let (run, machines) = (&plan.baseline.run, plan.baseline.run.world().machines());
+    let (victim, names) = (NodeId(map.victim?), run.world().names());
+    let is_one = |node: &NodeId| {
+        *node == victim
+            || machines[node.index()] == machines[victim.index()] && run.index().takes_part(*node)
+    };
+    let names: Vec<_> = run
+        .world()
+        .world()
+        .node_ids()
+        .filter(is_one)
+        .map(|node| names[node.index()].clone())
+        .collect();
+    let text = match plan.fault {
+        SpotFault::SecondRequest => Text::new("The same request", "同样的请求"),
+        fault if fault.hits_messages() => Text::new("The messages of {}", "{} 收发的消息"),
+        _ => Text::new("The same fault on {}", "同样的故障发生在 {}"),
+    };
+    Some(fill(text.say(lang), &[narrate::list(lang, &names)]))
+}
+
+/// Names a protocol with the settings that are not its defaults.
+pub fn subject(lang: Lang, setup: &Setup) -> String {
+    let title = narrate::protocol_title(lang, setup.entry.arena, setup.entry.id).to_owned();
+    [vec![title], differences(lang, setup, &Setup::of(setup.entry))].concat().join(" · ")
+}
+
+fn differences(lang: Lang, setup: &Setup, other: &Setup) -> Vec<String> {
+    if !std::ptr::eq(setup.entry, other.entry) {
+        return vec![narrate::protocol_title(lang, setup.entry.arena, setup.entry.id).into()];
+    }
+    let changed = setup
+        .settings
+        .iter()
+        .filter(|setting| other.settings.get(setting.name) != Some(setting.value));
+    changed.map(|setting| narrate::setting(lang, &setting)).collect()
+}
+
+/// Names one of a plan's fixes, and adds a remark, which may be empty.
+pub fn fix(lang: Lang, plan: &SpotPlan, nth: usize) -> (String, String) {
+    let (fix, own) = (&plan.fixes[nth], plan.baseline.run.setup());
+    let from_own = differences(lang, &fix.setup, own);
+    if plan.is_cured && nth == 0 {
+        return (say(lang, "Without its fix", "去掉现有的修复", &[]), from_own.join(" · "));
+    }
+    let from_bare = plan
+        .is_cured
+        .then(|| differences(lang, &fix.setup, &plan.fixes[0].setup))
+        .filter(|changes| changes.len() <= from_own.len());
+    let instead = from_bare.is_some().then_some(Text::new("instead", "取代现有修复"));
+    let title = if fix.title.is_empty() {
+        from_bare.unwrap_or(from_own).join(" · ")
+    } else {
+        fix.title.say(lang).into()
+    };
+    (title, fix.caveat.or(instead).map_or("", |remark| remark.say(lang)).into())
+}
+
+/// Says what is left of the window under one of a plan's fixes, and its worst outcome. `None` until that is known.
+pub fn verdict(
+    lang: Lang,
+    plan: &SpotPlan,
+    map: &SpotMap,
+    nth: usize,
+) -> Option<(String, SpotOutcome)> {
+    let row = map.rows.get(nth + 1).filter(|row| row.is_done())?;
+    if row.is_harmed_anyway {
+        return Some((
+            say(lang, "harmed even without this fault", "不加这个故障也会出事", &[]),
+            SpotOutcome::Harm,
+        ));
+    }
+    let Some(own) = map.exposure(plan, nth + 1) else {
+        return Some((NOTHING_TO_TRY.say(lang).into(), SpotOutcome::NotJudged));
+    };
+    let size = |exposure: Exposure| {
+        if plan.fault.hits_messages() { exposure.marks as u64 } else { exposure.width.as_us() }
+    };
+    let amount = match own.marks {
+        _ if !plan.fault.hits_messages() => width(lang, own.width),
+        1 => say(lang, "1 message", "1 条消息", &[]),
+        count => say(lang, "{} messages", "{} 条消息", &[&count.to_string()]),
+    };
+    let unfixed = usize::from(plan.is_cured);
+    let before = map
+        .exposure(plan, unfixed)
+        .filter(|before| unfixed <= nth && before.worst == own.worst)
+        .map(size);
+    let had_no_window = unfixed <= nth
+        && map.exposure(plan, unfixed).is_some_and(|before| before.worst <= SpotOutcome::Late);
+    let text = match (own.worst, before) {
+        (SpotOutcome::NotJudged, _) => {
+            say(lang, "{} runs not judged", "{} 次运行未判定", &[&own.marks.to_string()])
+        }
+        (SpotOutcome::NoHarm | SpotOutcome::Late, _) if row.is_cut_short => {
+            say(lang, "none found in {} steps", "前 {} 步内未发现", &[&MOST_MAPPED.to_string()])
+        }
+        (SpotOutcome::NoHarm | SpotOutcome::Late, _) if had_no_window => {
+            say(lang, "none found, with or without it", "有没有它都未发现", &[])
+        }
+        (SpotOutcome::NoHarm | SpotOutcome::Late, _) => say(lang, "none found", "未发现", &[]),
+        (_, Some(before)) if 5 * size(own) < 4 * before => {
+            say(lang, "{}: smaller, but open", "{}：变小了，但还在", &[&amount])
+        }
+        (_, Some(before)) if 4 * size(own) > 5 * before => {
+            say(lang, "{}: even more", "{}：反而更大", &[&amount])
+        }
+        (_, Some(_)) => say(lang, "still {}", "仍有 {}", &[&amount]),
+        (SpotOutcome::Stuck, None) => labelled(lang, &amount, LEGEND[1].1.say(lang)),
+        (SpotOutcome::Harm, None) => {
+            labelled(lang, &amount, &row.marks.iter().find(|mark| mark.outcome == own.worst)?.harm)
+        }
+    };
+    Some((text, own.worst))
+}

@@ -1,0 +1,141 @@
+//! A protocol's classic failure, and the fixes that people try against it. Weak spots opens on them.
+
+use std::fmt;
+
+use super::Entry;
+use super::card::Machine;
+use super::playground::Playground;
+use crate::kernel::Span;
+use crate::text::Text;
+
+/// A fault that can be tried at every step of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SpotFault {
+    Pause(Span),
+    /// A crash with a restart after this time.
+    Crash(Span),
+    CrashForGood,
+    LostMessage,
+    /// A wire that adds this time to each message, for this long.
+    SlowWire(Span),
+    SecondRequest,
+}
+
+impl SpotFault {
+    /// The length of a fault unless a protocol has another. It outlasts the usual lease.
+    pub const USUAL_LENGTH: Span = Span::s(40);
+
+    /// Lists one of each kind.
+    pub fn all(length: Span) -> [SpotFault; 6] {
+        use SpotFault::*;
+        [Pause(length), Crash(length), CrashForGood, LostMessage, SlowWire(length), SecondRequest]
+    }
+
+    pub fn length(self) -> Option<Span> {
+        match self {
+            Self::Pause(length) | Self::Crash(length) | Self::SlowWire(length) => Some(length),
+            Self::CrashForGood | Self::LostMessage | Self::SecondRequest => None,
+        }
+    }
+
+    /// Returns the name of its kind. Both crashes have the same.
+    pub fn kind(self) -> &'static str {
+        match self {
+            Self::Pause(_) => "pause",
+            Self::Crash(_) | Self::CrashForGood => "crash",
+            Self::LostMessage => "lost-message",
+            Self::SlowWire(_) => "slow-wire",
+            Self::SecondRequest => "second-request",
+        }
+    }
+
+    /// Tells whether it is tried on each message, and not after each step.
+    pub fn hits_messages(self) -> bool {
+        matches!(self, Self::LostMessage | Self::SlowWire(_))
+    }
+
+    /// Reads `pause-40s`, also with spaces, capitals, or a script's word for the kind. Without a length, it has the `usual` one.
+    pub fn parse(text: &str, usual: Span) -> Option<SpotFault> {
+        let mut text = text.to_ascii_lowercase();
+        text.retain(|sign| !" -_=:+".contains(sign));
+        let (kind, length) =
+            text.split_at(text.find(|sign: char| sign.is_ascii_digit()).unwrap_or(text.len()));
+        let lasts = if length.is_empty() { usual } else { length.parse().ok()? };
+        match (kind, length) {
+            ("pause", _) => Some(Self::Pause(lasts)),
+            ("crash", _) => Some(Self::Crash(lasts)),
+            ("slowwire" | "slow", _) if !lasts.is_zero() => Some(Self::SlowWire(lasts)),
+            ("crashforgood", "") => Some(Self::CrashForGood),
+            ("lostmessage" | "drop", "") => Some(Self::LostMessage),
+            ("secondrequest", "") => Some(Self::SecondRequest),
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for SpotFault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.kind())?;
+        match self.length() {
+            Some(length) => write!(f, "-{length}"),
+            None if *self == Self::CrashForGood => f.write_str("-for-good"),
+            None => Ok(()),
+        }
+    }
+}
+
+/// A fault on a role that some protocols are known for, and what is done about it.
+pub struct Weakness {
+    pub protocols: &'static [&'static str],
+    pub fault: SpotFault,
+    pub role: Machine,
+    pub remedies: &'static [Remedy],
+}
+
+impl Weakness {
+    /// Lists those of a protocol, its classic failure first.
+    pub fn of(entry: &'static Entry) -> impl Iterator<Item = &'static Weakness> {
+        let all =
+            Playground::of(entry.arena).into_iter().flat_map(|playground| playground.weaknesses);
+        all.filter(|weakness| weakness.protocols.contains(&entry.id))
+    }
+}
+
+pub(super) const fn weakness(
+    protocols: &'static [&'static str],
+    (fault, role): (SpotFault, Machine),
+    remedies: &'static [Remedy],
+) -> Weakness {
+    Weakness { protocols, fault, role, remedies }
+}
+
+/// A change from one value of a setting to another, or from one protocol to another. It need not work.
+#[derive(Clone, Copy)]
+pub struct Remedy {
+    /// `None` for the protocol.
+    pub setting: Option<&'static str>,
+    pub without: &'static str,
+    pub with: &'static str,
+    /// A better name than that of the value.
+    pub title: Option<Text>,
+    /// A weakness that it brings, and that one fault does not show.
+    pub caveat: Option<Text>,
+}
+
+impl Remedy {
+    pub const fn set(setting: &'static str, without: &'static str, with: &'static str) -> Remedy {
+        Remedy { setting: Some(setting), ..Remedy::run(without, with) }
+    }
+
+    pub(super) const fn run(without: &'static str, with: &'static str) -> Remedy {
+        Remedy { setting: None, without, with, title: None, caveat: None }
+    }
+
+    pub(super) const fn called(self, en: &'static str, zh: &'static str) -> Remedy {
+        Remedy { title: Some(Text::new(en, zh)), ..self }
+    }
+
+    pub(super) const fn but(self, en: &'static str, zh: &'static str) -> Remedy {
+        Remedy { caveat: Some(Text::new(en, zh)), ..self }
+    }
+}

@@ -1,0 +1,255 @@
+//! Paints a map's marks: on the lanes and arrows of its run, and on one line for each fix.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::engine::weak_spots::{Spot, SpotFault, SpotOutcome, SpotPlan, SpotTarget};
+use crate::kernel::NodeId;
+use crate::lab::weak_spots::{SpotMap, SpotMark, SpotWindow, words};
+use crate::page::diagram::shapes::{curve, path, plate, px, rectangle, way};
+use crate::page::diagram::under_and_over;
+use crate::scene::labels::{Face, Label, Rect, width};
+use crate::scene::{Focus, Scene, Sight, Viewport, Zoom};
+use crate::sorted;
+use crate::words::text::labelled;
+use crate::words::{Lang, Text};
+
+const BETWEEN_SENDS: Text = Text::new("just before a send", "即将发送时");
+
+/// The least width of a window that hurts, and of the room in which it can be pressed.
+const LEAST_WIDTH: f64 = 7.0;
+const LEAST_TARGET: f64 = 24.0;
+/// The width of the mark after a run's last step.
+const TAIL: f64 = 28.0;
+/// The distance between the marks of one step's sends.
+const PIN: f64 = 13.0;
+pub(super) const LINE_HEIGHT: f64 = 26.0;
+pub(super) const SWATCH: f64 = 26.0;
+
+/// Lays out the steps of a map, with nothing on the lanes but the run's own faults.
+pub(super) fn scene(plan: &SpotPlan, viewport: Viewport) -> Rc<Scene> {
+    let (run, (first, last)) = (&plan.baseline.run, plan.steps.clone().into_inner());
+    let told = run.len().min(last + 1);
+    let scene = Scene::in_sight(
+        run,
+        &Sight {
+            focus: Focus { part: None, named: (first..=told).collect() },
+            zoom: if first > 1 { Zoom::Steps(first as f64, told as f64) } else { Zoom::Whole },
+            is_bare: true,
+            lanes: plan.baseline.lanes(plan.fault),
+            ..Sight::up_to(told, viewport)
+        },
+    );
+    Rc::new(scene)
+}
+
+fn look(outcome: SpotOutcome) -> &'static str {
+    match outcome {
+        SpotOutcome::NoHarm => "spot-no-harm",
+        SpotOutcome::Late => "spot-late",
+        SpotOutcome::NotJudged => "spot-not-judged",
+        SpotOutcome::Stuck => "spot-stuck",
+        SpotOutcome::Harm => "spot-harm",
+    }
+}
+
+/// Paints a line. Each outcome has its own thickness and pattern.
+fn stroke(outcome: SpotOutcome, d: &str) -> Html {
+    let pattern = (outcome > SpotOutcome::Late).then(|| path("spot-pattern", d.into()));
+    html! { <g class={look(outcome)}>{ path("spot-ground", d.into()) }{ pattern }</g> }
+}
+
+pub(super) fn swatch(outcome: SpotOutcome) -> Html {
+    html! { <g class="spot-small">{ stroke(outcome, &way((0.0, 8.0), (SWATCH, 8.0))) }</g> }
+}
+
+/// Draws the mark of a crash within a step.
+fn pin(outcome: SpotOutcome, (x, y): (f64, f64)) -> Html {
+    html! { <g class="spot-thin">{ rectangle("spot-pin", &Rect::around((x, y), 10.0, 11.0), 1.5) }{ stroke(outcome, &way((x - 4.5, y), (x + 4.5, y))) }</g> }
+}
+
+/// Lists the signs of a map, each with its meaning.
+pub(super) fn legend(fault: SpotFault) -> impl Iterator<Item = (Html, Text)> {
+    let within = matches!(fault, SpotFault::Crash(_) | SpotFault::CrashForGood)
+        .then(|| (pin(SpotOutcome::NoHarm, (SWATCH - 7.0, 8.0)), BETWEEN_SENDS));
+    words::LEGEND.into_iter().map(|(outcome, meaning)| (swatch(outcome), meaning)).chain(within)
+}
+
+/// Widens a stretch around its middle.
+fn at_least(least: f64, (from, to): (f64, f64)) -> (f64, f64) {
+    let more = (least - (to - from)).max(0.0) / 2.0;
+    (from - more, to + more)
+}
+
+/// Lists a row's windows so that the worst lie on top.
+fn layers(map: &SpotMap, row: usize) -> Vec<SpotWindow<'_>> {
+    let mut windows = map.rows.get(row).map(|row| row.windows()).unwrap_or_default();
+    sorted::sort_by_key(&mut windows, |window| {
+        (window.first().outcome, window.first().spot.target != SpotTarget::Lane)
+    });
+    windows
+}
+
+/// Writes the attribute by which a press finds a mark.
+fn code(map: &SpotMap, row: usize, mark: &SpotMark) -> String {
+    format!(
+        "{row}-{}",
+        map.rows[row].marks.iter().position(|known| known.spot == mark.spot).unwrap_or(0)
+    )
+}
+
+/// Finds the row and the mark of an event, and its element.
+pub(super) fn mark_of<'m>(
+    map: &'m SpotMap,
+    event: &Event,
+) -> Option<(usize, &'m SpotMark, web_sys::Element)> {
+    let element = event.target_dyn_into::<web_sys::Element>()?.closest("[data-spot]").ok()??;
+    let code = element.get_attribute("data-spot")?;
+    let (row, nth) = code.split_once('-')?;
+    let row: usize = row.parse().ok()?;
+    Some((row, map.rows.get(row)?.marks.get(nth.parse::<usize>().ok()?)?, element))
+}
+
+/// Draws the run with its marks.
+pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
+    let painter = LanePainter { scene, plan, map, lang };
+    let marks = layers(map, 0).into_iter().map(|window| {
+        let (outcome, drawn) = (window.first().outcome, painter.window(&window));
+        html! {
+            <g key={code(map, 0, window.first())}>
+                <g class="spot" data-spot={code(map, 0, window.likeliest())} role="button" tabindex="0" aria-label={words::window(lang, &window)}>{ drawn }</g>
+                <g class={classes!("spot-backdrop", "spot-label", look(outcome))}>{ plate("spot-text", &painter.label(&window)) }</g>
+            </g>
+        }
+    });
+    let marks = html! { <g class={classes!((scene.frame.lane < 44.0).then_some("spot-small"))}>{ marks.collect::<Html>() }</g> };
+    let [lines, texts] = under_and_over(scene, lang)
+        .map(|layer| html! { <g class="spot-backdrop" aria-hidden="true">{ layer }</g> });
+    Html::from_iter(if plan.fault.hits_messages() {
+        [marks, lines, texts]
+    } else {
+        [lines, marks, texts]
+    })
+}
+
+struct LanePainter<'a> {
+    scene: &'a Scene,
+    plan: &'a SpotPlan,
+    map: &'a SpotMap,
+    lang: Lang,
+}
+
+impl LanePainter<'_> {
+    fn x(&self, step: usize) -> f64 {
+        let last = self.scene.position;
+        self.scene.x(step.min(last)) + if step > last { TAIL } else { 0.0 }
+    }
+
+    fn window(&self, window: &SpotWindow) -> Html {
+        let (Spot { after, node, target }, outcome) = (window.first().spot, window.first().outcome);
+        let y = self.scene.frame.line(NodeId(node));
+        match target {
+            SpotTarget::Lane => self.stretch(window, y),
+            SpotTarget::Sending(sends) => {
+                let nth = sends - self.plan.baseline.run.crash_points(after + 1).start;
+                let (step, top) = (self.x(after + 1), y - (self.scene.frame.lane / 2.0).min(22.0));
+                let x = step + PIN * f64::from(nth);
+                html! {
+                    <g>
+                        { path("spot-stem", way((step, y), (x, top))) }
+                        { pin(outcome, (x, top)) }
+                        { rectangle("spot-hit", &Rect::around((x, top), PIN, 20.0), 3.0) }
+                    </g>
+                }
+            }
+            SpotTarget::Message(number) => {
+                let (scene, line) =
+                    (self.scene, self.plan.baseline.run.index().messages()[number as usize]);
+                let arrows = scene.arrows.iter().map(|arrow| (arrow.number, &arrow.route));
+                let mut routes =
+                    arrows.chain(scene.flights.iter().map(|flight| (flight.number, &flight.route)));
+                let end = (
+                    self.x(line.ended.map_or(usize::MAX, |(step, _)| step as usize)) - scene.shift,
+                    scene.frame.line(line.to),
+                );
+                let drawn =
+                    routes.find(|(drawn, _)| *drawn == number).map(|(_, route)| curve(route));
+                let d = drawn.unwrap_or_else(|| way((self.x(after) - scene.shift, y), end));
+                html! { <g class="spot-thin spot-wire" transform={format!("translate({})", px(scene.shift))}>{ stroke(outcome, &d) }{ path("spot-reach", d) }</g> }
+            }
+        }
+    }
+
+    /// Writes the width of a window that hurts on it, and its harm if there is room.
+    fn label(&self, window: &SpotWindow) -> Option<Label> {
+        let first = Some(window.first())
+            .filter(|mark| mark.outcome.hurts() && mark.spot.target == SpotTarget::Lane)?;
+        let (from, to) = (self.x(first.spot.after), self.x(window.last().spot.after + 1));
+        let lasts = words::width_in(self.lang, self.plan, window);
+        let mut texts = [labelled(self.lang, &lasts, &first.harm), lasts].into_iter();
+        let text = texts.find(|text| width(text, Face::Strong) + 14.0 < to - from)?;
+        let x = from.midpoint(to) - width(&text, Face::Strong) / 2.0 - 2.0;
+        Some(Label::at(text, Face::Strong, x, self.scene.frame.line(NodeId(first.spot.node))))
+    }
+
+    fn stretch(&self, window: &SpotWindow, y: f64) -> Html {
+        let (first, hurts) = (window.first(), window.first().outcome.hurts());
+        let ends = (self.x(first.spot.after), self.x(window.last().spot.after + 1));
+        let (from, to) = if hurts { at_least(LEAST_WIDTH, (ends.0, ends.1 - 1.0)) } else { ends };
+        let h = self.scene.frame.lane.min(36.0);
+        let room = |class, (x, end): (f64, f64)| {
+            rectangle(class, &Rect { x, y: y - h / 2.0, w: end - x, h }, 3.0)
+        };
+        let hits = window.0.iter().map(|mark| {
+            html! { <g data-spot={code(self.map, 0, mark)}>{ room("spot-hit", (self.x(mark.spot.after), self.x(mark.spot.after + 1))) }</g> }
+        });
+        html! {
+            <>
+                { stroke(first.outcome, &way((from, y), (to, y))) }
+                if hurts { { room("diagram-hit", at_least(LEAST_TARGET, ends)) } }
+                { for hits }
+            </>
+        }
+    }
+}
+
+/// Draws the marks of a fix on one line. All fixes share a scale of time, which ends soon after their last window.
+pub(super) fn fix_line(map: &SpotMap, nth: usize, length: f64) -> Html {
+    let all = || map.rows.iter().skip(1).flat_map(|row| &row.marks);
+    let start = all().map(|mark| mark.time.0).min().unwrap_or(0);
+    let last = |hurts: bool| {
+        all().filter(|mark| !hurts || mark.outcome.hurts()).map(|mark| mark.time.1 - start).max()
+    };
+    let whole = last(false)
+        .into_iter()
+        .chain(last(true).map(|end| 2 * end + 10_000))
+        .min()
+        .unwrap_or(0)
+        .max(1);
+    let x = |time: u64| {
+        LEAST_WIDTH + (length - 2.0 * LEAST_WIDTH) * ((time - start) as f64 / whole as f64).min(1.0)
+    };
+    let y = LINE_HEIGHT / 2.0;
+    let marks = layers(map, nth + 1).into_iter().map(|window| {
+        let (outcome, ends) = (window.first().outcome, (x(window.first().time.0), x(window.last().time.1)));
+        let ((from, to), (x, end)) = (at_least(LEAST_WIDTH, ends), at_least(LEAST_TARGET, ends));
+        html! {
+            <g data-spot={(outcome > SpotOutcome::Late).then(|| code(map, nth + 1, window.likeliest()))}>
+                { stroke(outcome, &way((from, y), (to, y))) }
+                if outcome > SpotOutcome::Late { { rectangle("spot-hit", &Rect { x, y: 1.0, w: end - x, h: LINE_HEIGHT - 2.0 }, 3.0) } }
+            </g>
+        }
+    });
+    html! { <g class="spot-small">{ path("diagram-lane", way((0.0, y), (length, y))) }{ for marks }</g> }
+}
+
+/// Returns the class of a text that tells an outcome.
+pub(super) fn tone(outcome: SpotOutcome) -> &'static str {
+    match outcome {
+        SpotOutcome::Harm => "diagram-wrong",
+        SpotOutcome::Stuck => "diagram-fault",
+        SpotOutcome::NotJudged => "of-0",
+        SpotOutcome::Late | SpotOutcome::NoHarm => "of-2",
+    }
+}

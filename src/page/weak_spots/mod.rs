@@ -1,0 +1,251 @@
+//! Weak spots: a map of where one more fault would hurt the shown run. It takes the player's place.
+//!
+//! The page plans the map and the worker paints it. Nothing of it is stored: its address asks for it again.
+
+mod drawing;
+pub(super) mod poster;
+#[cfg(test)]
+mod tests;
+pub(super) mod view;
+
+use std::rc::Rc;
+
+use super::notice::Notice;
+use super::playground::acts::seek_result;
+use super::route::{Route, WEAK_SPOTS};
+use super::run::Run;
+use super::saved::SavedTimeline;
+use super::state::{Act, PlayAct, State};
+use crate::engine::script::FixableScript;
+use crate::engine::weak_spots::{Reduction, Spot, SpotFault, SpotPlan};
+use crate::engine::{interference, replay};
+use crate::kernel::Action;
+use crate::lab::weak_spots::{SpotMap, SpotsAsk, SpotsReport};
+use crate::words::Lang;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum SpotsMessage {
+    Open,
+    Close,
+    Try(SpotFault),
+    /// Map the steps around this one.
+    Around(usize),
+    /// Watch the run of a mark in a row: 0 for the run itself, then the fixes.
+    Watch(usize, Spot),
+    /// Go to the setup of a fix.
+    Fix(usize),
+}
+
+#[derive(Clone, Default, PartialEq)]
+pub(crate) struct WeakSpots {
+    pub(super) shown: Option<ShownMap>,
+    /// The last message to the worker, and its number.
+    pub(super) request: Option<Rc<str>>,
+    number: u32,
+    /// The entry of Undo that a press on a map has left, and that map's fault and middle step.
+    way_back: Option<(Rc<SavedTimeline>, SpotFault, usize)>,
+}
+
+#[derive(Clone)]
+pub(crate) struct ShownMap {
+    /// The run as it was when the map was planned.
+    run: Run,
+    lang: Lang,
+    plan: Rc<SpotPlan>,
+    map: Rc<SpotMap>,
+}
+
+impl PartialEq for ShownMap {
+    fn eq(&self, other: &ShownMap) -> bool {
+        Rc::ptr_eq(&self.map, &other.map)
+    }
+}
+
+impl ShownMap {
+    fn middle(&self) -> usize {
+        self.plan.steps.start().midpoint(*self.plan.steps.end())
+    }
+
+    /// Writes what follows a run's link to open this map: `/weak-spots/FAULT/STEP/LESSON`.
+    fn link_tail(&self) -> String {
+        let lesson =
+            self.run.guide.lesson().map(|lesson| format!("/{}", lesson.id)).unwrap_or_default();
+        format!("/{WEAK_SPOTS}/{}/{}{lesson}", self.plan.fault, self.middle())
+    }
+}
+
+impl State {
+    pub(super) fn in_weak_spots(&mut self, message: SpotsMessage) {
+        match (message, self.weak_spots.shown.clone()) {
+            (SpotsMessage::Open, _) if !self.screen.is_home => {
+                self.open_weak_spots(self.map_behind_undo().map(|(fault, _)| fault), None)
+            }
+            (SpotsMessage::Close, _) => self.close_weak_spots(),
+            (SpotsMessage::Try(fault), Some(shown)) => {
+                self.open_weak_spots(Some(fault), Some(shown.middle()))
+            }
+            (SpotsMessage::Around(step), Some(shown)) => {
+                self.open_weak_spots(Some(shown.plan.fault), Some(step))
+            }
+            (SpotsMessage::Watch(row, spot), Some(shown)) => self.watch_spot(&shown, row, spot),
+            (SpotsMessage::Fix(nth), Some(shown)) => self.go_to_fix(&shown, nth),
+            _ => {}
+        }
+    }
+
+    /// Maps the shown run, around its playhead unless a step is given. A lesson's run first becomes free play.
+    fn open_weak_spots(&mut self, fault: Option<SpotFault>, around: Option<usize>) {
+        if !self.is_free() {
+            self.play(PlayAct::BeginAgain);
+        }
+        self.make_way();
+        self.stop_playing();
+        (self.selected, self.comparison) = (None, None);
+        let (run, lang) = (self.run().clone(), self.lang);
+        let script = run.script();
+        let lesson = run.guide.lesson().or(script.as_deref()).map_or("", |lesson| &lesson.source);
+        let mut plan = SpotPlan::of(&run.look(), fault, FixableScript::parse(lesson).ok().as_ref());
+        if let Some(step) = around {
+            plan.steps = plan.baseline.steps_around(step);
+        }
+        let spots = &mut self.weak_spots;
+        spots.number += 1;
+        spots.request =
+            Some(SpotsAsk::map(spots.number, lang, (&run.look(), lesson), &plan).into());
+        spots.shown = Some(ShownMap { run, lang, plan: Rc::new(plan), map: Rc::default() });
+    }
+
+    /// Opens the map that an address or a link's tail names. Back, from a mark's run, is Undo.
+    pub(super) fn follow_to_weak_spots(&mut self, tail: &str) {
+        let mut names = tail.split('/').filter(|name| !name.is_empty());
+        let fault = names.next().and_then(|fault| SpotFault::parse(fault, SpotFault::USUAL_LENGTH));
+        if self.map_behind_undo().is_some_and(|(left, _)| Some(left) == fault) {
+            return self.play(PlayAct::Undo);
+        }
+        let around = names.next().and_then(|step| step.parse().ok());
+        if let Some(lesson) = names.next() {
+            self.runs[self.at].guide.lesson = Some(lesson.into());
+        }
+        self.open_weak_spots(fault, around);
+    }
+
+    pub(super) fn close_weak_spots(&mut self) {
+        if self.weak_spots.shown.take().is_some_and(|shown| !shown.map.is_done) {
+            self.weak_spots.request = Some(SpotsAsk::nothing().into());
+        }
+    }
+
+    /// Closes a map whose run has changed or gone, and asks for it again in another language.
+    pub(super) fn renew_weak_spots(&mut self) {
+        let Some(shown) = &self.weak_spots.shown else { return };
+        if shown.run != *self.run()
+            || self.screen.is_home
+            || self.lab.is_open()
+            || self.comparison.is_some()
+        {
+            return self.close_weak_spots();
+        }
+        self.playing = false;
+        if shown.lang != self.lang {
+            self.repaint_weak_spots();
+        }
+    }
+
+    pub(super) fn repaint_weak_spots(&mut self) {
+        if let Some(shown) = &self.weak_spots.shown {
+            self.open_weak_spots(Some(shown.plan.fault), Some(shown.middle()));
+        }
+    }
+
+    pub(super) fn hear_weak_spots(&mut self, report: SpotsReport) {
+        match (&mut self.weak_spots.shown, report.news) {
+            _ if report.number != self.weak_spots.number => {}
+            (Some(shown), Some(news)) => Rc::make_mut(&mut shown.map).extend(news),
+            (shown @ Some(_), None) => (*shown, self.notice) = (None, Some(Notice::NoLab)),
+            (None, _) => {}
+        }
+    }
+
+    pub(super) fn weak_spots_route(&self) -> Option<Route> {
+        let shown = self.weak_spots.shown.as_ref().filter(|_| !self.screen.is_home)?;
+        Some(Route::WeakSpots(
+            self.screen.place,
+            shown.run.look().setup().entry,
+            shown.plan.fault.to_string(),
+        ))
+    }
+
+    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure. Returns whether it did.
+    pub(super) fn click_weak_spots(&mut self, onward: bool) -> bool {
+        let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else {
+            let is_at_edge =
+                if onward { self.has_ended() } else { self.run().look().position() == 0 };
+            let returns = self.map_behind_undo().is_some() && is_at_edge;
+            if returns {
+                self.perform(Act::Play(PlayAct::Undo));
+            }
+            return returns;
+        };
+        match map.worst_window(&plan) {
+            _ if !onward => self.close_weak_spots(),
+            Some(worst) => self.in_weak_spots(SpotsMessage::Watch(0, worst.likeliest().spot)),
+            None if plan.is_cured && map.is_done => self.in_weak_spots(SpotsMessage::Fix(0)),
+            None => {}
+        }
+        true
+    }
+
+    fn watch_spot(&mut self, shown: &ShownMap, row: usize, spot: Spot) {
+        let SpotPlan { baseline, fault, fixes, .. } = &*shown.plan;
+        let struck = match row.checked_sub(1) {
+            Some(nth) => fixes
+                .get(nth)
+                .and_then(|fix| baseline.under(fix.setup.clone()).struck(fix.fault, spot)),
+            None => baseline.struck(*fault, spot),
+        };
+        let Some(mut struck) = struck else { return };
+        if self.still {
+            seek_result(&mut struck)
+        } else {
+            struck.seek(spot.after + 1)
+        }
+        self.close_weak_spots();
+        self.revise((struck, Vec::new()));
+        self.runs[self.at].guide.task = None;
+        self.weak_spots.way_back =
+            self.run().earlier.last().map(|entry| (Rc::clone(entry), *fault, shown.middle()));
+        (self.fit, self.to_beat, self.playback.is_paused, self.playback.streams) =
+            (true, false, false, false);
+        self.playing = !self.still;
+    }
+
+    fn go_to_fix(&mut self, shown: &ShownMap, nth: usize) {
+        let Some(fix) = shown.plan.fixes.get(nth) else { return };
+        let old = shown.run.look();
+        if fix.setup != *old.setup() {
+            let mut list = interference::list(&old, old.len());
+            if shown.plan.baseline.lacks != Reduction::Nothing {
+                list.retain(|made| matches!(made.action(), Some(Action::Command(_))));
+            }
+            let revised = replay::revised(&old, &list, fix.setup.clone());
+            drop(old);
+            self.revise(revised);
+        }
+        self.open_weak_spots(Some(fix.fault), Some(shown.middle()));
+    }
+
+    /// Returns the fault and the middle step of the map to which Undo would lead.
+    pub(super) fn map_behind_undo(&self) -> Option<(SpotFault, usize)> {
+        let (entry, fault, middle) = self.weak_spots.way_back.as_ref()?;
+        Rc::ptr_eq(entry, self.run().earlier.last()?).then_some((*fault, *middle))
+    }
+
+    /// Takes back the last change, and shows the map on which it was made.
+    pub(super) fn undo(&mut self) {
+        let (map, Some(run)) = (self.map_behind_undo(), self.run().undone()) else { return };
+        self.put(run);
+        if let Some((fault, middle)) = map {
+            self.open_weak_spots(Some(fault), Some(middle));
+        }
+    }
+}

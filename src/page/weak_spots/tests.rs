@@ -1,0 +1,230 @@
+use faultline_tiers::{by_tier, sweep};
+use proptest::prelude::*;
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg32;
+
+use super::*;
+use crate::catalog::{self, ARENAS, Setup};
+use crate::engine::link::End;
+use crate::engine::weak_spots::{MOST_MAPPED, SpotOutcome};
+use crate::engine::{Script, Timeline};
+use crate::kernel::Span;
+use crate::lab::Runner;
+use crate::lab::weak_spots::words;
+use crate::page::message::Message;
+use crate::page::state::{LabAct, OpenRun};
+use crate::page::{playground, scripts};
+use crate::protocols::playground::Playground;
+use crate::protocols::weakness::Weakness;
+
+/// The page and its worker.
+struct Visitor(State);
+
+impl Visitor {
+    fn at(address: &str) -> Visitor {
+        let mut visitor = Visitor(State::new(Lang::En, true));
+        visitor.act(Act::Follow(address.into()));
+        visitor
+    }
+
+    fn with_script(script: &str) -> Visitor {
+        let mut visitor = Visitor::at("playground");
+        visitor.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
+        visitor.press(SpotsMessage::Open);
+        visitor
+    }
+
+    fn send(&mut self, message: Message) {
+        let asked = self.0.weak_spots.number;
+        self.0.update(message);
+        if self.0.weak_spots.number == asked {
+            return;
+        }
+        let (mut worker, now) = (Runner::default(), std::cell::Cell::new(0.0));
+        assert_eq!(worker.ask(self.0.weak_spots.request.as_ref().unwrap()), None);
+        while let Some(report) = worker.work(|| now.replace(now.get() + 10.0)) {
+            self.0.act(Act::Lab(LabAct::Answered(report)));
+        }
+    }
+
+    fn act(&mut self, act: Act) {
+        self.send(Message::Act(act));
+    }
+
+    fn press(&mut self, message: SpotsMessage) {
+        self.send(Message::WeakSpots(message));
+    }
+
+    fn shown(&self) -> ShownMap {
+        self.0.weak_spots.shown.clone().expect("a map")
+    }
+
+    fn finding(&self) -> String {
+        words::finding(self.0.lang, &self.shown().plan, &self.shown().map)
+    }
+
+    /// Plays the shown run from its script, as somebody would who got it in a link.
+    fn ending(&self) -> Timeline {
+        let mut run = Script::parse(&scripts::whole(&self.0.run().look())).unwrap().play().timeline;
+        run.play_out();
+        run
+    }
+}
+
+const WINDOW: &str = "Pause worker-a after steps 4 to 6: Order 42 charged twice.";
+const NEXT: Act = Act::Clicker { onward: true };
+
+#[test]
+fn a_clicker_finds_the_window_and_falls_into_it_and_undo_returns() {
+    let mut visitor = Visitor::at("playground/lock/redis/weak-spots");
+    assert_eq!(visitor.finding(), "No harm found in 36 runs, thanks to “Fencing tokens: on”.");
+    visitor.act(NEXT);
+    assert_eq!(visitor.finding(), WINDOW);
+    for back in [Act::Play(PlayAct::Undo), Act::Follow(visitor.0.route().to_string())] {
+        visitor.act(NEXT);
+        assert_eq!(visitor.0.run().look().world().books().payments[0].times(), 2);
+        visitor.act(back);
+        assert_eq!(
+            (&*visitor.finding(), visitor.shown().plan.baseline.lacks),
+            (WINDOW, Reduction::Nothing)
+        );
+    }
+    visitor.act(Act::NextLang);
+    assert!(visitor.finding().contains("让 worker-a 暂停"));
+}
+
+#[test]
+fn harmless_faults_stay_in_every_run_and_in_the_link() {
+    let mut visitor = Visitor::with_script(
+        "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 7 steps\npause bank 1s",
+    );
+    let shown = visitor.shown();
+    assert!(words::premise(Lang::En, &shown.plan).contains("one more"));
+    let run = visitor.0.run().look().clone();
+    let link =
+        scripts::link(&scripts::text(&run), None, &End::of(&run)).unwrap() + &shown.link_tail();
+    assert_eq!(Visitor::at(&link).shown().map, shown.map);
+    visitor.act(NEXT);
+    let script = scripts::whole(&visitor.ending());
+    assert!(script.contains("pause worker-a 40s") && script.contains("pause bank 1s"), "{script}");
+}
+
+#[test]
+fn a_lesson_brings_its_fixes() {
+    let mut visitor = Visitor::at("learn/the-lock-that-expired/advice");
+    visitor.press(SpotsMessage::Open);
+    assert_eq!(words::fix(Lang::En, &visitor.shown().plan, 1).0, "Make the lease longer");
+    visitor.press(SpotsMessage::Fix(0));
+    assert_eq!(visitor.finding(), WINDOW);
+}
+
+#[test]
+fn only_harm_that_the_fault_adds_is_marked() {
+    let visitor = Visitor::with_script("run lock/none\nset ask-again 1s\nat 0s submit order 42");
+    let shown = visitor.shown();
+    assert!(words::premise(Lang::En, &shown.plan).contains("without any fault"));
+    assert!(
+        shown.map.rows[0]
+            .marks
+            .iter()
+            .all(|mark| mark.law.as_deref() != Some("an_order_is_charged_once"))
+    );
+}
+
+#[test]
+fn a_long_run_is_mapped_around_its_playhead() {
+    let mut run = Script::parse("run agree/raft\nat 0s submit deposit 1\nplay 300 steps")
+        .unwrap()
+        .play()
+        .timeline;
+    run.seek(150);
+    let steps = SpotPlan::of(&run, None, None).steps;
+    assert!(steps.contains(&125) && steps.contains(&175) && steps.count() == MOST_MAPPED);
+}
+
+#[test]
+fn every_protocol_has_a_classic_fault_whose_remedies_exist() {
+    for entry in catalog::all() {
+        let machines = Setup::of(entry).open().machines();
+        assert!(Weakness::of(entry).next().is_some(), "{}", entry.id);
+        assert!(
+            Weakness::of(entry).all(|weakness| machines.contains(&weakness.role)),
+            "{}",
+            entry.id
+        );
+    }
+    for arena in ARENAS {
+        for weakness in Playground::of(arena).unwrap().weaknesses {
+            let mut setup = Setup::of(catalog::find(arena.id, weakness.protocols[0]).unwrap());
+            for (name, value) in weakness.remedies.iter().flat_map(|remedy| {
+                [remedy.without, remedy.with].map(|value| (remedy.setting, value))
+            }) {
+                match name {
+                    Some(name) => setup.settings.set(name, value).expect(name),
+                    None => assert!(catalog::find(arena.id, value).is_some(), "{value}"),
+                }
+            }
+        }
+    }
+}
+
+/// 280 marks in the thorough tier: of each protocol, two on its classic map and two on another.
+#[test]
+fn an_opened_run_has_the_outcome_that_was_painted() {
+    let (mut rng, mut seen) = (Pcg32::seed_from_u64(1), Vec::new());
+    for entry in sweep(catalog::all()).take(by_tier(2, usize::MAX)) {
+        let mut visitor = Visitor::at(&format!("playground/{}/weak-spots", playground::id(entry)));
+        for round in 0..4 {
+            if round == 2 {
+                visitor.press(SpotsMessage::Try(
+                    visitor.shown().plan.faults()[rng.random_range(0..5)],
+                ));
+            }
+            let ShownMap { map, plan, .. } = visitor.shown();
+            let mut marks: Vec<_> = map
+                .rows
+                .iter()
+                .enumerate()
+                .flat_map(|(nth, row)| row.marks.iter().map(move |mark| (nth, mark)))
+                .collect();
+            // Most marks are harmless, so the outcome is drawn first.
+            let worst = marks.iter().map(|(_, mark)| mark.outcome).max();
+            marks.retain(|(_, mark)| round % 2 == 0 || Some(mark.outcome) == worst);
+            let (row, mark) = marks[rng.random_range(0..marks.len())];
+            let mut watcher = Visitor(visitor.0.clone());
+            watcher.press(SpotsMessage::Watch(row, mark.spot));
+            let run = watcher.ending();
+            let broken: Vec<_> = run.broken().into_iter().map(|(law, _)| law).collect();
+            let is_as_painted = match mark.outcome {
+                SpotOutcome::Harm => broken
+                    .iter()
+                    .any(|law| Some(law.name) == mark.law.as_deref() && !law.costs_only_time()),
+                SpotOutcome::Stuck => {
+                    broken.iter().all(|law| law.costs_only_time())
+                        && (run.is_unsettled() || !broken.is_empty())
+                }
+                SpotOutcome::NotJudged => {
+                    !watcher.0.run().look().branch().world(usize::MAX).world().is_quiet()
+                }
+                SpotOutcome::Late | SpotOutcome::NoHarm => {
+                    broken.is_empty() && run.is_quiet() && !run.is_unsettled()
+                }
+            };
+            assert!(is_as_painted, "{} under {}: {mark:?} broke {broken:?}", entry.id, plan.fault);
+            seen.push(mark.outcome);
+        }
+    }
+    assert!(seen.len() >= by_tier(8, 200) && seen.contains(&SpotOutcome::Harm));
+}
+
+proptest! {
+    #[test]
+    fn a_fault_is_read_as_it_is_written_and_no_text_panics(us in 1..7_200_000_000u64, text in "(pause|crash|slow)?\\PC{0,12}") {
+        for fault in SpotFault::all(Span::us(us)) {
+            let typed = fault.to_string().replace('-', " ").to_uppercase();
+            prop_assert_eq!(SpotFault::parse(&typed, Span::ZERO), Some(fault));
+        }
+        let read = SpotFault::parse(&text, Span::s(1));
+        prop_assert_eq!(read.and_then(|fault| SpotFault::parse(&fault.to_string(), Span::ZERO)), read);
+    }
+}

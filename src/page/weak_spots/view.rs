@@ -1,0 +1,324 @@
+//! The screen of Weak spots, the buttons that lead to it, and its Share dialog.
+
+use std::rc::Rc;
+
+use web_sys::{Element, HtmlSelectElement};
+use yew::prelude::*;
+
+use super::drawing::{self, LINE_HEIGHT, SWATCH};
+use super::poster::poster;
+use super::{ShownMap, SpotsMessage};
+use crate::engine::weak_spots::{MOST_MAPPED, SpotFault, SpotOutcome, SpotPlan};
+use crate::kernel::Span;
+use crate::lab::Command;
+use crate::lab::weak_spots::words;
+use crate::page::diagram::shapes::px;
+use crate::page::diagram::use_size;
+use crate::page::menu::lengths::Timers;
+use crate::page::message::Message;
+use crate::page::playground::view::faults::UNDO;
+use crate::page::run::Run;
+use crate::page::state::{Act, DisplayMode, PlayAct};
+use crate::page::teach::view::class::links_are_local;
+use crate::page::view::context::{use_lang, use_send};
+use crate::page::view::export::{Export, Format, use_exports};
+use crate::page::view::laws::ask;
+use crate::page::view::share::{Copied, LOCAL, Link, qr, use_link};
+use crate::scene::Viewport;
+use crate::sorted;
+use crate::words::stage::HOW_LONG;
+use crate::words::text::labelled;
+use crate::words::{Lang, Text, Ui};
+
+const BACK: Text = Text::new("Back to the run", "回到运行");
+const WATCH: Text = Text::new("Press to watch it", "点击观看");
+const PRESS: Text = Text::new("Press any mark to watch its run.", "点击任意标记，观看那次运行。");
+const SEARCH: Text = Text::new("search all runs", "搜索所有运行");
+const PAGES: [Text; 2] =
+    [Text::new("Earlier steps", "更早的步骤"), Text::new("Later steps", "更晚的步骤")];
+const LINK: Text = Text::new("Link to this map", "这张图的链接");
+const PICTURES: [(Format, Text); 2] = [
+    (Format::Png, Text::new("Map as PNG", "导出为 PNG")),
+    (Format::Svg, Text::new("Map as SVG", "导出为 SVG")),
+];
+/// A step has at least so many pixels. A narrow window scrolls.
+const LEAST_STEP: usize = 12;
+/// The room that a scene keeps above and below for key moments and times, which a map lacks.
+const CROPPED: f64 = 20.0;
+
+fn sends(send: &Callback<Message>, message: SpotsMessage) -> Callback<MouseEvent> {
+    send.reform(move |_| Message::WeakSpots(message))
+}
+
+fn swatch(sign: Html) -> Html {
+    html! { <svg class="spots-swatch" viewBox={format!("0 0 {} 16", px(SWATCH))} aria-hidden="true">{ sign }</svg> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ToWeakSpotsProps {
+    /// Whether the run is that of a mark.
+    pub(crate) has_undo: bool,
+}
+
+#[component]
+pub(crate) fn ToWeakSpots(&ToWeakSpotsProps { has_undo }: &ToWeakSpotsProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    html! {
+        <div class="to-weak-spots">
+            if has_undo {
+                <button type="button" name="undo" onclick={send.reform(|_| Message::Act(Act::Play(PlayAct::Undo)))}>{ UNDO.say(lang) }</button>
+            }
+            <button type="button" name="weak-spots" onclick={sends(&send, SpotsMessage::Open)}>{ swatch(drawing::swatch(SpotOutcome::Harm)) }{ words::TITLE.say(lang) }</button>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct MapProps {
+    pub(crate) shown: ShownMap,
+    #[prop_or_default]
+    pub(crate) guise: DisplayMode,
+}
+
+#[component]
+pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
+    let (send, ShownMap { plan, map, lang, .. }) = (use_send(), shown);
+    let (lang, subject) = (*lang, words::subject(*lang, plan.baseline.run.setup()));
+    let worst = map.worst_window(plan).map(|window| drawing::tone(window.first().outcome));
+    let pages = [
+        (*plan.steps.start() > 1).then(|| shown.middle().saturating_sub(MOST_MAPPED)),
+        (*plan.steps.end() < plan.baseline.run.len()).then(|| shown.middle() + MOST_MAPPED),
+    ];
+    let pages = pages.into_iter().zip(PAGES).filter_map(|(step, text)| {
+        Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button></> })
+    });
+    html! {
+        <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_done).to_string()}>
+            <div class="spots-head">
+                <button type="button" class="quiet" name="to-run" title={BACK.say(lang)} aria-label={labelled(lang, BACK.say(lang), &subject)}
+                    onclick={sends(&send, SpotsMessage::Close)}>{ subject.clone() }</button>
+                <FaultChoice shown={shown.clone()} />
+            </div>
+            <ul class="spots-legend">
+                for (sign, name) in drawing::legend(plan.fault) { <li>{ swatch(sign) }{ name.say(lang) }</li> }
+            </ul>
+            <Marks shown={shown.clone()}>
+                <MapLanes shown={shown.clone()} />
+                <p class="spots-finding">
+                    <b class={worst} role="status">{ words::finding(lang, plan, map) }</b>{ " " }
+                    <small>{ words::premise(lang, plan) }{ for pages }{ " " }{ PRESS.say(lang) }</small>
+                </p>
+                <div class="spots-below">
+                    if !plan.fixes.is_empty() { <FixRows shown={shown.clone()} /> }
+                    <p class="spots-method">
+                        { words::method(lang, plan.fault) }{ " " }{ words::NO_PROOF.say(lang) }{ " " }
+                        <button type="button" class="link" onclick={send.reform(|_| Message::Act(ask(Command::BreakAny)))}>{ SEARCH.say(lang) }</button>
+                    </p>
+                </div>
+            </Marks>
+        </main>
+    }
+}
+
+/// The question, with a button for each kind of fault and the lengths of the chosen one.
+#[component]
+fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -> Html {
+    let (send, lang, chosen) = (use_send(), *lang, plan.fault);
+    let variants = use_memo((plan.baseline.run.setup().clone(), chosen), |_| variants(plan));
+    let (before, after) = words::QUESTION.say(lang).split_once("{}").unwrap_or_default();
+    let onchange = send.reform(move |event: Event| {
+        let fault = SpotFault::parse(
+            &event.target_unchecked_into::<HtmlSelectElement>().value(),
+            SpotFault::USUAL_LENGTH,
+        );
+        Message::WeakSpots(SpotsMessage::Try(fault.unwrap_or(chosen)))
+    });
+    let kind = |fault: SpotFault| {
+        let is_chosen = fault.kind() == chosen.kind();
+        html! {
+            <span>
+                <button type="button" name={fault.kind()} aria-pressed={is_chosen.to_string()} data-next={is_chosen.then_some("")}
+                    onclick={sends(&send, SpotsMessage::Try(if is_chosen { chosen } else { fault }))}>{ words::kind(fault).say(lang) }</button>
+                if is_chosen && variants.len() > 1 {
+                    <select aria-label={HOW_LONG.say(lang)} onchange={&onchange}>
+                        for &variant in variants.iter() {
+                            <option key={format!("{variant}{}", variant == chosen)} value={variant.to_string()} selected={variant == chosen}>{ words::length(lang, variant) }</option>
+                        }
+                    </select>
+                }
+            </span>
+        }
+    };
+    html! { <div class="spots-question" role="group" aria-label={words::question(lang, chosen)}>{ before }{ for plan.kinds().into_iter().map(kind) }{ after }</div> }
+}
+
+/// Lists the plan's kind of fault with each length that the menu of faults has.
+fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
+    let run = &plan.baseline.run;
+    let mut lengths: Vec<Span> =
+        Timers::of(run, &run.world().world().node_ids().collect::<Vec<_>>()).lengths();
+    lengths.extend(plan.faults().into_iter().filter_map(SpotFault::length));
+    let mut all: Vec<_> = lengths
+        .into_iter()
+        .flat_map(SpotFault::all)
+        .filter(|fault| fault.kind() == plan.fault.kind())
+        .collect();
+    all.retain(|fault| *fault != SpotFault::SlowWire(Span::ZERO));
+    sorted::sort_by_key(&mut all, |fault| fault.length().unwrap_or(Span::LONGEST));
+    all.dedup();
+    all
+}
+
+#[derive(Properties, PartialEq)]
+struct MarksProps {
+    shown: ShownMap,
+    children: Html,
+}
+
+/// Listens to the marks among its children: pointing tells one, and pressing plays it.
+#[component]
+fn Marks(MarksProps { shown, children }: &MarksProps) -> Html {
+    let (send, lang) = (use_send(), shown.lang);
+    let pointed = use_state_eq(|| None);
+    let point = {
+        let (map, plan, pointed) =
+            (Rc::clone(&shown.map), Rc::as_ptr(&shown.plan), pointed.setter());
+        Callback::from(move |event: Event| {
+            pointed
+                .set(drawing::mark_of(&map, &event).map(|(_, mark, element)| {
+                    (plan, tip(lang, words::mark(lang, mark), &element))
+                }));
+        })
+    };
+    let map = Rc::clone(&shown.map);
+    let press = Callback::from(move |event: Event| {
+        if let Some((row, mark, _)) = drawing::mark_of(&map, &event) {
+            event.prevent_default();
+            send.emit(Message::WeakSpots(SpotsMessage::Watch(row, mark.spot)));
+        }
+    });
+    let onkeydown = press.filter_reform(|event: KeyboardEvent| {
+        matches!(&*event.key(), "Enter" | " ").then(|| event.into())
+    });
+    let onpointerover = point.filter_reform(|event: PointerEvent| {
+        (event.pointer_type() != "touch").then(|| event.into())
+    });
+    html! {
+        <div class="spots-marks" onclick={press.reform(MouseEvent::into)} onkeydown={move |event| _ = onkeydown.emit(event)}
+            onpointerover={move |event| _ = onpointerover.emit(event)} onfocusin={point.reform(FocusEvent::into)}
+            onpointerleave={point.reform(PointerEvent::into)}>
+            { children.clone() }
+            { (*pointed).clone().filter(|(plan, _)| *plan == Rc::as_ptr(&shown.plan)).map(|(_, tip)| tip) }
+        </div>
+    }
+}
+
+fn tip(lang: Lang, sentence: String, mark: &Element) -> Html {
+    let place = mark.get_bounding_client_rect();
+    html! { <Tip at={(place.x() + place.width() / 2.0, place.y())}><b>{ sentence }</b>{ WATCH.say(lang) }</Tip> }
+}
+
+#[derive(Properties, PartialEq)]
+struct TipProps {
+    at: (f64, f64),
+    children: Html,
+}
+
+#[component]
+fn Tip(TipProps { at, children }: &TipProps) -> Html {
+    let place = use_node_ref();
+    // The page's policy forbids the attribute `style`.
+    use_effect_with((*at, place.clone()), |((x, y), place)| {
+        if let Some(tip) = place.cast::<web_sys::HtmlElement>() {
+            tip.style().set_css_text(&format!("--x:{}px;top:{}px", px(*x), px(*y)));
+        }
+    });
+    html! { <p class="spots-tip" ref={place} aria-hidden="true">{ children.clone() }</p> }
+}
+
+#[component]
+fn MapLanes(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) -> Html {
+    let room = use_node_ref();
+    let (width, height) = use_size(&room, (0, 0));
+    let index = plan.baseline.run.index();
+    let lanes =
+        plan.baseline.run.world().world().node_ids().filter(|node| index.takes_part(*node)).count();
+    let least = (LEAST_STEP * plan.steps.clone().count() + 100) as f64;
+    let (viewport, factor) =
+        Viewport::enlarged((least.max(width.into()), height.max(150).into()), *lang);
+    let viewport = Viewport { height: viewport.height + 2.0 * CROPPED, ..viewport };
+    // The memo keeps the plan, so that no other gets its address.
+    let laid = use_memo((Rc::as_ptr(plan), viewport), |_| {
+        ((width > 0).then(|| drawing::scene(plan, viewport)), Rc::clone(plan))
+    });
+    html! {
+        <div class={classes!("spots-lanes", (lanes > 5).then_some("many"))} ref={room}>
+            if let Some(scene) = &laid.0 {
+                <svg class="diagram-drawing" width={px(scene.frame.width * factor)} height={px((scene.frame.height - 2.0 * CROPPED) * factor)}
+                    viewBox={format!("0 {} {} {}", px(CROPPED), px(scene.frame.width), px(scene.frame.height - 2.0 * CROPPED))} role="group"
+                    aria-label={Ui::of(*lang).diagram}>{ drawing::lanes(scene, plan, map, *lang) }</svg>
+            }
+        </div>
+    }
+}
+
+#[component]
+fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) -> Html {
+    let (send, lang, room) = (use_send(), *lang, use_node_ref());
+    let (width, height) = use_size(&room, (0, 0));
+    let length = f64::from(width) * LINE_HEIGHT / f64::from(height.max(1));
+    let row = |nth: usize| {
+        let ((title, remark), verdict) =
+            (words::fix(lang, plan, nth), words::verdict(lang, plan, map, nth));
+        let (known, send) = (Rc::clone(map), send.clone());
+        let onclick = move |event: MouseEvent| {
+            if drawing::mark_of(&known, &event).is_none() {
+                send.emit(Message::WeakSpots(SpotsMessage::Fix(nth)));
+            }
+        };
+        html! {
+            <button type="button" class="spots-fix" {onclick}>
+                <span>{ title }{ " " }if !remark.is_empty() { <small>{ remark }</small> }{ " " }</span>
+                <span class="spots-line" ref={if nth == 0 { room.clone() } else { NodeRef::default() }}>
+                    <svg viewBox={format!("0 0 {} {}", px(length), px(LINE_HEIGHT))} aria-hidden="true">{ drawing::fix_line(map, nth, length) }</svg>
+                </span>
+                if let Some((text, outcome)) = verdict { <b class={drawing::tone(outcome)}>{ text }</b> }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <h2>{ words::FIXES.say(lang) }{ " " }<small>{ words::victims(lang, plan, map) }</small></h2>
+            { for (0..plan.fixes.len()).map(row) }
+        </>
+    }
+}
+
+#[component]
+pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
+    let (lang, ui) = (shown.lang, Ui::of(shown.lang));
+    // A link ends at the playhead, and faults may lie beyond it.
+    let whole = use_memo(shown.run.clone(), |run| {
+        let mut whole = Run::new(run.look().clone());
+        whole.change(|run| run.seek(run.len()));
+        whole.origin.clone_from(&run.origin);
+        whole
+    });
+    let made = use_link(&whole);
+    let link = if let Link::Made(link) = &made {
+        format!("{link}{}", shown.link_tail())
+    } else {
+        String::new()
+    };
+    let picture =
+        |format| Export::Picture(format, "weak-spots", poster(&shown.plan, &shown.map, lang));
+    let exports = use_exports(lang, &PICTURES, &picture);
+    html! {
+        <div class="share">
+            if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
+            <Copied id="share-link" title={LINK.say(lang)} button={ui.copy} text={link.clone()} />
+            if made == Link::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, &link) } }
+            if shown.map.is_done { { exports } }
+        </div>
+    }
+}

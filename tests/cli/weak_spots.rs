@@ -1,0 +1,168 @@
+//! `faultline weak-spots`, and the windows that it must find.
+
+use serde_json::Value;
+
+use crate::common::command::{json, run, run_with_input, stderr, stdout};
+
+fn arguments(line: &str) -> Vec<&str> {
+    ["weak-spots"].into_iter().chain(line.split(' ')).collect()
+}
+
+fn map(line: &str) -> Value {
+    json(&run(&arguments(&format!("{line} --json"))))["maps"][0].take()
+}
+
+/// Lists the windows that hurt a node: `harm after 4 to 6 of 12`.
+fn windows(line: &str, node: &str) -> Vec<String> {
+    let map = map(line);
+    let hurting = map["windows"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|window| window["node"] == node && !window["script"].is_null());
+    let told = hurting.map(|window| {
+        let (outcome, after) = (window["outcome"].as_str().unwrap(), &window["after"]);
+        match (window["sending"].as_u64(), window["to"].as_str()) {
+            (Some(sends), _) => format!("{outcome} after {}, sending {sends}", after[0]),
+            (_, Some(to)) => format!("{outcome} after {}, to {to}", after[0]),
+            _ => format!("{outcome} after {} to {} of {}", after[0], after[1], map["steps"]),
+        }
+    });
+    told.collect()
+}
+
+fn fixes(line: &str) -> Vec<String> {
+    let told = |fix: &Value| {
+        ["title", "remark", "verdict"].map(|field| fix[field].as_str().unwrap()).join("|")
+    };
+    map(line)["fixes"].as_array().unwrap().iter().map(told).collect()
+}
+
+const UNFENCED: &str = "lock/redis --set fencing=off";
+
+#[test]
+fn a_pause_between_the_question_and_the_charge_charges_twice() {
+    let with = |setting: &str| {
+        windows(&format!("{UNFENCED} --set {setting} --fault pause-40s"), "worker-a")
+    };
+    assert_eq!(with("watchdog=off"), ["harm after 4 to 6 of 12"]);
+    assert_eq!(with("watchdog=on"), ["harm after 4 to 6 of 12"]);
+    assert_eq!(with("recheck=on"), ["harm after 7 to 8 of 14"]);
+    assert!(with("fencing=on").is_empty() && with("key=per-order").is_empty());
+}
+
+#[test]
+fn renewing_leaves_the_window_checking_shrinks_it_and_fencing_closes_it() {
+    assert_eq!(
+        fixes(&format!("{UNFENCED} --fault pause")),
+        [
+            "Renew the lease||still 2.0 s",
+            "Check the lock again first||1.8 ms: smaller, but open",
+            "Fencing tokens||none found",
+            "One key per order||none found"
+        ]
+    );
+    assert_eq!(
+        fixes("lock/redis --fault pause")[0],
+        "Without its fix|Fencing tokens: off|2.0 s: order charged twice"
+    );
+}
+
+#[test]
+fn a_slow_wire_hurts_only_from_the_charge_on() {
+    assert_eq!(
+        windows(&format!("{UNFENCED} --fault slow-wire"), "worker-a"),
+        ["harm after 7, to bank"]
+    );
+}
+
+#[test]
+fn a_crash_between_setnx_and_expire_leaves_the_lock_for_ever() {
+    let line = format!("{UNFENCED} --set acquire=setnx-then-expire --fault crash-for-good");
+    assert_eq!(windows(&line, "worker-a"), ["stuck after 2 to 3 of 14"]);
+    assert!(
+        stdout(&run(&arguments(&line))).contains("stuck, and the lock still belongs to worker-a")
+    );
+}
+
+#[test]
+fn a_restart_with_a_new_key_charges_the_card_again() {
+    assert_eq!(
+        windows("commit/card --set key=per-attempt --fault crash-40s", "transfers"),
+        ["harm after 2 to 4 of 9"]
+    );
+}
+
+#[test]
+fn a_dead_coordinator_blocks_until_one_commit_has_left() {
+    assert_eq!(
+        windows("commit/two-phase", "transfers"),
+        [
+            "stuck after 1 to 1 of 11",
+            "stuck after 1, sending 1",
+            "stuck after 2 to 5 of 11",
+            "stuck after 5, sending 0",
+            "stuck after 5, sending 1"
+        ]
+    );
+    assert!(windows("commit/three-phase", "transfers").is_empty());
+    assert_eq!(
+        fixes("commit/two-phase"),
+        [
+            "Three-phase commit (3PC)|but a partition splits it|none found",
+            "Paxos Commit||none found"
+        ]
+    );
+}
+
+#[test]
+fn a_wallet_that_needs_no_fault_opens_on_the_second_request() {
+    let map = map("wallet/check-then-debit");
+    assert_eq!([&map["fault"], &map["without"]], ["second-request", "later_requests"]);
+    assert_eq!(windows("wallet/check-then-debit", "app-b"), ["harm after 1 to 9 of 13"]);
+    let played =
+        run_with_input(&["run", "-"], map["windows"][0]["script"].as_str().unwrap().as_bytes());
+    assert_eq!(played.status.code(), Some(1));
+}
+
+#[test]
+fn a_lesson_is_mapped_without_its_faults_and_with_its_fixes() {
+    assert_eq!(map("in-doubt-for-ever")["without"], "faults");
+    assert_eq!(fixes("in-doubt-for-ever")[1], "Restart the coordinator automatically||none found");
+}
+
+#[test]
+fn a_phone_stops_ordering_whenever_the_second_click_comes() {
+    assert!(windows("checkout/webhooks --fault second-request", "phone").is_empty());
+}
+
+#[test]
+fn a_crash_for_good_counts_only_when_it_is_asked_for() {
+    for (line, code) in [
+        ("commit/two-phase", 0),
+        ("commit/two-phase --fault crash-for-good", 1),
+        ("commit/debit-credit", 1),
+        ("commit/two-phase --fault earthquake", 2),
+        ("lock/scheduled --fault second-request", 3),
+    ] {
+        assert_eq!(run(&arguments(line)).status.code(), Some(code), "{line}");
+    }
+    assert!(
+        stderr(&run(&arguments("lock/none --fault pause-soon"))).contains("pause-40s, crash-40s")
+    );
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_run_without_an_end_is_not_judged() {
+    let output = run(&arguments("agree/zab --set synchronise=off --fault lost-message"));
+    assert_eq!(output.status.code(), Some(3));
+    assert!(stdout(&output).contains("not judged, as it still runs"));
+}
+
+#[test]
+fn the_picture_has_the_window_and_the_fixes_in_plain_colours() {
+    let svg = stdout(&run(&arguments(&format!("{UNFENCED} --fault pause --svg"))));
+    assert!(svg.contains("2.0 s: order charged twice") && svg.contains("smaller, but open"));
+    assert!(svg.contains("stroke=\"#c43e0c\"") && !svg.contains("var("));
+}

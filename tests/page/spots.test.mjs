@@ -1,0 +1,76 @@
+// Weak spots: the map that the worker paints, its fixes, its link and its picture.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { assertAccessible, expect, start } from "./harness.mjs";
+import { headlineIs } from "./visitor.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.stop());
+
+const WINDOW = "Pause worker-a after steps 4 to 6: Order 42 charged twice.";
+
+const button = (page, name) => page.getByRole("button", { name }).first();
+const open = (path, options) => site.open({ first: true, reducedMotion: "reduce", path, ...options });
+
+for (const [device, size] of [
+  ["laptop", { width: 1366, height: 650 }],
+  ["phone", { width: 390, height: 664, touch: true }],
+]) {
+  test(`journey: on a ${device}, six presses see the lock's window, fall into it, and close it`, async () => {
+    const { page, close } = await open("#playground", size);
+    await page.locator("a[href='#playground/lock/redis']").first().click();
+    await button(page, "Weak spots").click();
+    await page.getByText("Without its fix").click();
+    await button(page, WINDOW).click();
+    await headlineIs(page, "Order 42 charged twice");
+    await page.locator("[name=undo]").click();
+    await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", "none found", "none found"]);
+    await assertAccessible(page);
+    await button(page, /^Fencing tokens/).click();
+    await expect(page.locator(".spots-finding b")).toHaveText("No harm found in 36 runs, thanks to “Fencing tokens: on”.");
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await close();
+  });
+}
+
+test("a crash after the decision is on disk blocks the banks until the restart", async () => {
+  const { page, close } = await open("#playground/commit/two-phase/weak-spots", { theme: "dark" });
+  const mark = button(page, "Crash transfers after writing, before sending");
+  await mark.focus();
+  await expect(page.locator(".spots-tip")).toContainText("bank-north and bank-south are in doubt");
+  await assertAccessible(page);
+  await page.keyboard.press("Enter");
+  await button(page, "Restart transfers").click();
+  await page.keyboard.press("End");
+  await expect(page.locator(".headline")).toContainText("done");
+  await close();
+});
+
+test("a map comes back after Back and a reload, in its link, and as a picture", async () => {
+  const { page, close } = await open("#playground/lock/redis/weak-spots");
+  await page.getByText("Without its fix").click();
+  await page.getByRole("combobox").selectOption("pause-15s");
+  await expect(page.locator(".spots-finding b")).toHaveText("No harm found in 36 runs.");
+  await page.getByRole("combobox").selectOption("pause-40s");
+  await button(page, WINDOW).click();
+  await page.goBack();
+  await page.reload();
+  await expect(button(page, WINDOW)).toBeVisible();
+  await button(page, "Share").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Map as SVG").click()]);
+  assert.match(readFileSync(await download.path(), "utf8"), /smaller, but open/);
+  const other = await open(`?present${new URL(await page.locator("#share-link").inputValue()).hash}`);
+  await expect(other.page.locator(".present .spots-finding b")).toHaveText(WINDOW);
+  await other.close();
+  await close();
+});
+
+for (const [protocol, harm] of [["lock/python", "charged twice"], ["wallet/sql", "overdrawn"]]) {
+  test(`the address of ${protocol}'s map waits for its language`, async () => {
+    const { page, close } = await open(`#playground/${protocol}/weak-spots`);
+    await expect(page.locator(".spots-finding b")).toContainText(harm);
+    await close();
+  });
+}
