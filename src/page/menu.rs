@@ -153,23 +153,10 @@ impl FaultMenu<'_> {
         Some(self.choice(Icon::CLOCK, gesture::of_clock(action), "", &[action]))
     }
 
-    /// Lists the rarer faults of a node: a crash between two sends, its timers and clock, and single links.
+    /// Lists the rarer faults of a node: its timers and clock, and single links.
     pub(super) fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
         let (run, said) = (self.run.look(), diagram(self.lang));
         let mut choices = self.for_timers(node, None);
-        let mut ahead = run.clone();
-        let mut steps = (0..FORESEEN)
-            .map_while(|_| ahead.step().ok().and_then(|()| ahead.record(ahead.position())));
-        let sends = steps.any(|record| record.node == Some(node) && !record.sent.is_empty());
-        let named = if sends { self.within_step(&ahead, ahead.position()) } else { Vec::new() };
-        let crash = Action::CrashSending { node, sends: 1 };
-        match run.world().world().may(&crash) {
-            Ok(()) if named.is_empty() => {
-                choices.push(MenuChoice::new(Icon::POWER, said.crash_sending, &[crash]))
-            }
-            Ok(()) => choices = named.into_iter().chain(choices).collect(),
-            Err(_) => {}
-        }
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
             let text = fill(said.jump_by, &[format!("{sign}{}", duration(JUMP))]);
             choices.push(MenuChoice::new(Icon::CLOCK, text, &[Action::Jump(node, jump)]));
@@ -202,6 +189,26 @@ impl FaultMenu<'_> {
             ))
         };
         run.crash_points(step).filter_map(choice).collect()
+    }
+
+    /// Offers the crashes within the next step in which a node sends, or else one after its next message.
+    pub(super) fn within_next_step(&self, node: NodeId) -> Vec<MenuChoice> {
+        let mut ahead = self.run.look().clone();
+        if ahead.world().health(node) != Some(Health::Up) {
+            return Vec::new();
+        }
+        let mut steps = (0..FORESEEN)
+            .map_while(|_| ahead.step().ok().and_then(|()| ahead.record(ahead.position())));
+        let sends = steps.any(|record| record.node == Some(node) && !record.sent.is_empty());
+        let named = if sends { self.within_step(&ahead, ahead.position()) } else { Vec::new() };
+        if !named.is_empty() {
+            return named;
+        }
+        vec![MenuChoice::new(
+            Icon::POWER,
+            diagram(self.lang).crash_sending,
+            &[Action::CrashSending { node, sends: 1 }],
+        )]
     }
 
     /// Offers to restart the nodes that are down, once the run is stuck without them.

@@ -65,10 +65,6 @@ fn causes(session: &mut Session, law: &str) -> Vec<Item> {
     causes.clone()
 }
 
-fn rows(session: &Session, heading: &str) -> Vec<String> {
-    listed(session, heading).iter().map(|row| format!("{}: {}", row.at, row.text)).collect()
-}
-
 /// Returns the first list below a heading.
 fn listed(session: &Session, heading: &str) -> Vec<Item> {
     let blocks = session.sheet().blocks.iter();

@@ -11,7 +11,7 @@ use crate::common::command::{json, run, run_with_input};
 const BY_NAME: [&str; 6] = ["settings", "set", "numbers", "trials", "argument", "result"];
 
 /// Runs that together fill every field.
-const RUNS: [(&[&str], &str); 19] = [
+const RUNS: [(&[&str], &str); 20] = [
     (&["list"], ""),
     (&["code", "what-redis-forgot"], ""),
     (&["run", "the-lock-that-expired"], ""),

@@ -163,6 +163,6 @@ fn a_run_without_an_end_is_not_judged() {
 #[test]
 fn the_picture_has_the_window_and_the_fixes_in_plain_colours() {
     let svg = stdout(&run(&arguments(&format!("{UNFENCED} --fault pause --svg"))));
-    assert!(svg.contains("2.0 s: order charged twice") && svg.contains("smaller, but open"));
+    assert!(svg.contains("window of 2.0 s") && svg.contains("smaller, but open"));
     assert!(svg.contains("stroke=\"#c43e0c\"") && !svg.contains("var("));
 }

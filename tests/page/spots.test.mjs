@@ -23,7 +23,7 @@ for (const [device, size] of [
     await page.locator("a[href='#playground/lock/redis']").first().click();
     await button(page, "Weak spots").click();
     await page.getByText("Without its fix").click();
-    await button(page, WINDOW).click();
+    await button(page, WINDOW)[size.touch ? "tap" : "click"]();
     await headlineIs(page, "Order 42 charged twice");
     await page.locator("[name=undo]").click();
     await expect(page.locator(".spots-fix b")).toHaveText(["still 2.0 s", "1.8 ms: smaller, but open", "none found", "none found"]);
@@ -67,7 +67,7 @@ test("a map comes back after Back and a reload, in its link, and as a picture", 
   await close();
 });
 
-for (const [protocol, harm] of [["lock/python", "charged twice"], ["wallet/sql", "overdrawn"]]) {
+for (const [protocol, harm] of [["lock/python", "charged twice"], ["wallet/sql", "overdraft"]]) {
   test(`the address of ${protocol}'s map waits for its language`, async () => {
     const { page, close } = await open(`#playground/${protocol}/weak-spots`);
     await expect(page.locator(".spots-finding b")).toContainText(harm);

@@ -107,11 +107,21 @@ impl Offer {
 
     fn of_node(menu: &FaultMenu<'_>, node: NodeId, length: Span) -> Option<Offer> {
         let run = menu.run.look();
+        // Whoever sees what a step has sent may want it not to have left.
+        let has_acted = run.index().node(run.position()) == Some(node)
+            && run.world().health(node) == Some(Health::Up);
+        let within = if has_acted { menu.within_step(&run, run.position()) } else { Vec::new() };
+        let ahead = if within.is_empty() { menu.within_next_step(node) } else { Vec::new() };
+        let mut more = at_step(run.position().saturating_sub(1), within);
+        more.extend(at_step(
+            run.position(),
+            ahead.into_iter().chain(menu.more_for_node(node)).collect(),
+        ));
         Some(Offer {
             title: run.world().names().get(node.index())?.clone(),
             changed: (1..=run.position()).rfind(|step| run.index().node(*step) == Some(node)),
             usual: at_step(run.position(), menu.for_node(node, length)),
-            more: at_step(run.position(), menu.more_for_node(node)),
+            more,
             remarks: Vec::new(),
             has_length: run.world().health(node) == Some(Health::Up),
         })

@@ -12,9 +12,11 @@ use crate::page::diagram::under_and_over;
 use crate::scene::labels::{Face, Label, Rect, width};
 use crate::scene::{Focus, Scene, Sight, Viewport, Zoom};
 use crate::sorted;
-use crate::words::text::labelled;
+use crate::words::text::{fill, labelled};
 use crate::words::{Lang, Text};
 
+const WINDOW: Text = Text::new("window of {}", "窗口 {}");
+const STEP: Text = Text::new("step", "步骤");
 const BETWEEN_SENDS: Text = Text::new("just before a send", "即将发送时");
 
 /// The least width of a window that hurts, and of the room in which it can be pressed.
@@ -114,7 +116,7 @@ pub(super) fn mark_of<'m>(
 /// Draws the run with its marks.
 pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     let painter = LanePainter { scene, plan, map, lang };
-    let marks = layers(map, 0).into_iter().map(|window| {
+    let mark = |window: SpotWindow| {
         let (outcome, drawn) = (window.first().outcome, painter.window(&window));
         html! {
             <g key={code(map, 0, window.first())}>
@@ -122,14 +124,19 @@ pub(super) fn lanes(scene: &Rc<Scene>, plan: &SpotPlan, map: &SpotMap, lang: Lan
                 <g class={classes!("spot-backdrop", "spot-label", look(outcome))}>{ plate("spot-text", &painter.label(&window)) }</g>
             </g>
         }
+    };
+    let (pins, marks): (Vec<_>, Vec<_>) = layers(map, 0)
+        .into_iter()
+        .partition(|window| matches!(window.first().spot.target, SpotTarget::Sending(_)));
+    let [pins, marks] = [pins, marks].map(|windows| {
+        html! { <g class={classes!((scene.frame.lane < 44.0).then_some("spot-small"))}>{ windows.into_iter().map(mark).collect::<Html>() }</g> }
     });
-    let marks = html! { <g class={classes!((scene.frame.lane < 44.0).then_some("spot-small"))}>{ marks.collect::<Html>() }</g> };
     let [lines, texts] = under_and_over(scene, lang)
         .map(|layer| html! { <g class="spot-backdrop" aria-hidden="true">{ layer }</g> });
     Html::from_iter(if plan.fault.hits_messages() {
-        [marks, lines, texts]
+        [marks, lines, texts, pins, painter.ruler()]
     } else {
-        [lines, marks, texts]
+        [lines, marks, texts, pins, painter.ruler()]
     })
 }
 
@@ -144,6 +151,17 @@ impl LanePainter<'_> {
     fn x(&self, step: usize) -> f64 {
         let last = self.scene.position;
         self.scene.x(step.min(last)) + if step > last { TAIL } else { 0.0 }
+    }
+
+    /// Numbers the steps that have room.
+    fn ruler(&self) -> Html {
+        let (frame, mut free) = (&self.scene.frame, 0.0);
+        let numbers = self.plan.steps.clone().filter_map(|step| {
+            let x = Some(self.x(step)).filter(|x| *x >= free)?;
+            free = x + width(&step.to_string(), Face::Sans) + 10.0;
+            Some(html! { <text class="diagram-time" x={px(x)} y={px(frame.axis + 4.0)} text-anchor="middle">{ step }</text> })
+        });
+        html! { <g class="spot-backdrop" aria-hidden="true"><text class="diagram-time" x={px(frame.indent())} y={px(frame.axis + 4.0)}>{ STEP.say(self.lang) }</text>{ for numbers }</g> }
     }
 
     fn window(&self, window: &SpotWindow) -> Html {
@@ -187,7 +205,12 @@ impl LanePainter<'_> {
             .filter(|mark| mark.outcome.hurts() && mark.spot.target == SpotTarget::Lane)?;
         let (from, to) = (self.x(first.spot.after), self.x(window.last().spot.after + 1));
         let lasts = words::width_in(self.lang, self.plan, window);
-        let mut texts = [labelled(self.lang, &lasts, &first.harm), lasts].into_iter();
+        let named = if window.last().spot.after < *self.plan.steps.end() {
+            fill(WINDOW.say(self.lang), &[&lasts])
+        } else {
+            lasts.clone()
+        };
+        let mut texts = [labelled(self.lang, &named, &first.harm), named, lasts].into_iter();
         let text = texts.find(|text| width(text, Face::Strong) + 14.0 < to - from)?;
         let x = from.midpoint(to) - width(&text, Face::Strong) / 2.0 - 2.0;
         Some(Label::at(text, Face::Strong, x, self.scene.frame.line(NodeId(first.spot.node))))

@@ -15,7 +15,7 @@ use super::playground::acts::seek_result;
 use super::route::{Route, WEAK_SPOTS};
 use super::run::Run;
 use super::saved::SavedTimeline;
-use super::state::{Act, PlayAct, State};
+use super::state::{PlayAct, State};
 use crate::engine::script::FixableScript;
 use crate::engine::weak_spots::{Reduction, Spot, SpotFault, SpotPlan};
 use crate::engine::{interference, replay};
@@ -175,16 +175,22 @@ impl State {
         ))
     }
 
-    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure. Returns whether it did.
+    /// Lets a clicker walk a map: into its worst window, or else to the run without the cure. In a mark's run it goes
+    /// by key moments, and then back. Returns whether it took the press.
     pub(super) fn click_weak_spots(&mut self, onward: bool) -> bool {
         let Some(ShownMap { plan, map, .. }) = self.weak_spots.shown.clone() else {
-            let is_at_edge =
-                if onward { self.has_ended() } else { self.run().look().position() == 0 };
-            let returns = self.map_behind_undo().is_some() && is_at_edge;
-            if returns {
-                self.perform(Act::Play(PlayAct::Undo));
+            if self.map_behind_undo().is_none() {
+                return false;
             }
-            return returns;
+            let here = self.run().look().position();
+            if onward && !self.run().look().broken().is_empty()
+                || here == if onward { self.run().look().len() } else { 0 }
+            {
+                self.undo();
+            } else {
+                self.go_to_key_moment(onward);
+            }
+            return true;
         };
         match map.worst_window(&plan) {
             _ if !onward => self.close_weak_spots(),

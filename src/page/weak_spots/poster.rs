@@ -45,7 +45,7 @@ pub(crate) fn poster(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     }
     rows.add(16.0, Html::default());
     let scene = drawing::scene(plan, Viewport { width: WIDTH, height: 0.0, lang, fit: true });
-    rows.add(scene.frame.axis, drawing::lanes(&scene, plan, map, lang));
+    rows.add(scene.frame.height, drawing::lanes(&scene, plan, map, lang));
     rows.add(20.0, text("spot-strong", (MARGIN, 12.0), &words::finding(lang, plan, map)));
     rows.add(20.0, text("diagram-time", (MARGIN, 12.0), &words::premise(lang, plan)));
     if let Some(victims) = words::victims(lang, plan, map).filter(|_| !plan.fixes.is_empty()) {

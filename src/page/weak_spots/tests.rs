@@ -12,7 +12,7 @@ use crate::kernel::Span;
 use crate::lab::Runner;
 use crate::lab::weak_spots::words;
 use crate::page::message::Message;
-use crate::page::state::{LabAct, OpenRun};
+use crate::page::state::{Act, LabAct, OpenRun};
 use crate::page::{playground, scripts};
 use crate::protocols::playground::Playground;
 use crate::protocols::weakness::Weakness;
@@ -80,7 +80,7 @@ fn a_clicker_finds_the_window_and_falls_into_it_and_undo_returns() {
     assert_eq!(visitor.finding(), "No harm found in 36 runs, thanks to “Fencing tokens: on”.");
     visitor.act(NEXT);
     assert_eq!(visitor.finding(), WINDOW);
-    for back in [Act::Play(PlayAct::Undo), Act::Follow(visitor.0.route().to_string())] {
+    for back in [NEXT, Act::Play(PlayAct::Undo), Act::Follow(visitor.0.route().to_string())] {
         visitor.act(NEXT);
         assert_eq!(visitor.0.run().look().world().books().payments[0].times(), 2);
         visitor.act(back);
@@ -133,10 +133,12 @@ fn only_harm_that_the_fault_adds_is_marked() {
 
 #[test]
 fn a_long_run_is_mapped_around_its_playhead() {
-    let mut run = Script::parse("run agree/raft\nat 0s submit deposit 1\nplay 300 steps")
-        .unwrap()
-        .play()
-        .timeline;
+    let mut run = Script::parse(
+        "run agree/raft\nat 0s submit deposit 1\nat 5s submit deposit 2\nplay 300 steps",
+    )
+    .unwrap()
+    .play()
+    .timeline;
     run.seek(150);
     let steps = SpotPlan::of(&run, None, None).steps;
     assert!(steps.contains(&125) && steps.contains(&175) && steps.count() == MOST_MAPPED);

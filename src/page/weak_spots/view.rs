@@ -43,8 +43,8 @@ const PICTURES: [(Format, Text); 2] = [
 ];
 /// A step has at least so many pixels. A narrow window scrolls.
 const LEAST_STEP: usize = 12;
-/// The room that a scene keeps above and below for key moments and times, which a map lacks.
-const CROPPED: f64 = 20.0;
+/// The room for key moments that a map does not need at its top, and all that it does not need.
+const CROPPED: (f64, f64) = (22.0, 36.0);
 
 fn sends(send: &Callback<Message>, message: SpotsMessage) -> Callback<MouseEvent> {
     send.reform(move |_| Message::WeakSpots(message))
@@ -90,7 +90,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
         (*plan.steps.end() < plan.baseline.run.len()).then(|| shown.middle() + MOST_MAPPED),
     ];
     let pages = pages.into_iter().zip(PAGES).filter_map(|(step, text)| {
-        Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button></> })
+        Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button>{ " ·" }</> })
     });
     html! {
         <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_done).to_string()}>
@@ -208,7 +208,8 @@ fn Marks(MarksProps { shown, children }: &MarksProps) -> Html {
             onpointerover={move |event| _ = onpointerover.emit(event)} onfocusin={point.reform(FocusEvent::into)}
             onpointerleave={point.reform(PointerEvent::into)}>
             { children.clone() }
-            { (*pointed).clone().filter(|(plan, _)| *plan == Rc::as_ptr(&shown.plan)).map(|(_, tip)| tip) }
+            // Always a node: Yew would else build the marks anew, between a press and its click.
+            { (*pointed).clone().filter(|(plan, _)| *plan == Rc::as_ptr(&shown.plan)).map(|(_, tip)| tip).unwrap_or_default() }
         </div>
     }
 }
@@ -246,7 +247,7 @@ fn MapLanes(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps)
     let least = (LEAST_STEP * plan.steps.clone().count() + 100) as f64;
     let (viewport, factor) =
         Viewport::enlarged((least.max(width.into()), height.max(150).into()), *lang);
-    let viewport = Viewport { height: viewport.height + 2.0 * CROPPED, ..viewport };
+    let viewport = Viewport { height: viewport.height + CROPPED.1, ..viewport };
     // The memo keeps the plan, so that no other gets its address.
     let laid = use_memo((Rc::as_ptr(plan), viewport), |_| {
         ((width > 0).then(|| drawing::scene(plan, viewport)), Rc::clone(plan))
@@ -254,8 +255,8 @@ fn MapLanes(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps)
     html! {
         <div class={classes!("spots-lanes", (lanes > 5).then_some("many"))} ref={room}>
             if let Some(scene) = &laid.0 {
-                <svg class="diagram-drawing" width={px(scene.frame.width * factor)} height={px((scene.frame.height - 2.0 * CROPPED) * factor)}
-                    viewBox={format!("0 {} {} {}", px(CROPPED), px(scene.frame.width), px(scene.frame.height - 2.0 * CROPPED))} role="group"
+                <svg class="diagram-drawing" width={px(scene.frame.width * factor)} height={px((scene.frame.height - CROPPED.1) * factor)}
+                    viewBox={format!("0 {} {} {}", px(CROPPED.0), px(scene.frame.width), px(scene.frame.height - CROPPED.1))} role="group"
                     aria-label={Ui::of(*lang).diagram}>{ drawing::lanes(scene, plan, map, *lang) }</svg>
             }
         </div>

@@ -162,9 +162,13 @@ pub fn window(lang: Lang, window: &SpotWindow) -> String {
         SpotTarget::Lane => {
             Text::new("{0} after steps {2} to {3}: {1}.", "第 {2} 到 {3} 步之后{0}：{1}。")
         }
-        _ => Text::new("{}: {}.", "{}：{}。"),
+        SpotTarget::Sending(_) => Text::new("{0}, in step {4}: {1}.", "第 {4} 步中{0}：{1}。"),
+        SpotTarget::Message(_) => Text::new("{}: {}.", "{}：{}。"),
     };
-    fill(text.say(lang), &[&mark.fault, &mark.ending, &first, &last])
+    fill(
+        text.say(lang),
+        &[&mark.fault, &mark.ending, &first, &last, &(mark.spot.after + 1).to_string()],
+    )
 }
 
 /// Says the width of a window, to two or three digits.
@@ -200,6 +204,20 @@ pub fn finding(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> String {
         row.marks.iter().filter(|mark| mark.outcome == SpotOutcome::NotJudged).count(),
     ];
     match map.worst_window(plan) {
+        Some(worst)
+            if plan.role.is_some()
+                && plan.fault != SpotFault::SecondRequest
+                && map
+                    .exposure(plan, 0)
+                    .is_some_and(|victim| victim.worst <= SpotOutcome::Late) =>
+        {
+            say(
+                lang,
+                "No harm found at {}. {}",
+                "在 {} 上未发现损害。{}",
+                &[&victim_names(lang, plan, map).unwrap_or_default(), &window(lang, &worst)],
+            )
+        }
         Some(worst) => window(lang, &worst),
         None if runs == 0 => say(
             lang,
@@ -242,7 +260,7 @@ pub fn premise(lang: Lang, plan: &SpotPlan) -> String {
             )),
             Reduction::Nothing => None,
             Reduction::Faults => Some(Text::new(
-                "The run is harmed already, so this is without its faults.",
+                "Your run’s own faults did harm, so they are left out here.",
                 "这次运行已经出事，所以这里去掉了它的故障。",
             )),
             Reduction::LaterRequests => {
@@ -297,7 +315,7 @@ pub fn method(lang: Lang, fault: SpotFault) -> String {
 }
 
 /// Names the machines on which the fixes are compared.
-pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
+fn victim_names(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let (run, machines) = (&plan.baseline.run, plan.baseline.run.world().machines());
     let (victim, names) = (NodeId(map.victim?), run.world().names());
     let is_one = |node: &NodeId| {
@@ -311,12 +329,17 @@ pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
         .filter(is_one)
         .map(|node| names[node.index()].clone())
         .collect();
+    Some(narrate::list(lang, &names))
+}
+
+/// Says what the fixes are put to.
+pub fn victims(lang: Lang, plan: &SpotPlan, map: &SpotMap) -> Option<String> {
     let text = match plan.fault {
         SpotFault::SecondRequest => Text::new("The same request", "同样的请求"),
         fault if fault.hits_messages() => Text::new("The messages of {}", "{} 收发的消息"),
         _ => Text::new("The same fault on {}", "同样的故障发生在 {}"),
     };
-    Some(fill(text.say(lang), &[narrate::list(lang, &names)]))
+    Some(fill(text.say(lang), &[victim_names(lang, plan, map)?]))
 }
 
 /// Names a protocol with the settings that are not its defaults.

@@ -1,7 +1,7 @@
 //! The classic failures of replicated ledgers, and their fixes.
 
 use crate::kernel::Span;
-use crate::protocols::card::Machine::{Replica, Shop};
+use crate::protocols::card::Machine::{Database, Replica, Shop};
 use crate::protocols::weakness::SpotFault::{
     Crash, CrashForGood, LostMessage, Pause, SecondRequest,
 };
@@ -58,7 +58,7 @@ pub(super) const WEAKNESSES: &[Weakness] = &[
     ),
     weakness(
         &["write-ahead-log"],
-        (Crash(Span::s(1)), Replica),
+        (Crash(Span::s(1)), Database),
         &[Remedy::set("pages", "cached", "forced")],
     ),
 ];

@@ -97,7 +97,13 @@ impl Baseline {
     /// Plays the same requests and faults under another setup, where they may do harm.
     #[must_use]
     pub fn under(&self, setup: Setup) -> Baseline {
-        let run = played(&self.run, &interference::list(&self.run, self.run.len()), setup);
+        let mut run = played(&self.run, &interference::list(&self.run, self.run.len()), setup);
+        // A cluster may have been watched for longer than it takes to be quiet.
+        while self.run.len() > MOST_MAPPED
+            && run.now() < self.run.now()
+            && run.len() < 2 * self.run.len()
+            && run.step().is_ok()
+        {}
         let numbers = Renumbering::between(self.run.world(), run.world());
         let second_request =
             self.second_request.as_ref().and_then(|request| numbers.instruction(request));

@@ -71,12 +71,14 @@ impl SpotPlan {
             is_cured.then(|| SpotFix { setup: bare, fault, title: Said::default(), caveat: None }),
         );
         fixes.truncate(MOST_FIXES);
+        // Only heartbeats follow it.
+        let last_news = baseline.run.index().news().last().map_or(0, |(step, _)| *step as usize);
         let of_its_kind = known.iter().filter(|(known, _)| known.kind() == fault.kind());
         SpotPlan {
             role: of_its_kind
                 .min_by_key(|(known, _)| distance(*known, fault))
                 .map(|(_, role)| *role),
-            steps: baseline.steps_around(baseline.step_at(run.now())),
+            steps: baseline.steps_around(baseline.step_at(run.now()).min(last_news)),
             baseline,
             fault,
             is_cured,
