@@ -52,6 +52,8 @@ pub(crate) struct Leg {
 /// A slower flow, while somebody chooses a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hold {
+    /// The mouse is about to catch an envelope.
+    Near,
     Slow,
     /// An envelope would arrive meanwhile.
     Stop,

@@ -64,12 +64,15 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         touch.forget_unless_at(props.run.look().position(), props.is_playing);
     }
     let send = use_send();
-    use_effect_with((touch.hold().filter(|_| props.is_playing), send.clone()), |(hold, send)| {
-        let held = hold.map(|_| send.clone());
-        held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
-        move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
-    });
     let frame = motion.borrow_mut().frame(props.held_at, redraw);
+    use_effect_with(
+        (touch.hold(&frame).filter(|_| props.is_playing), send.clone()),
+        |(hold, send)| {
+            let held = hold.map(|_| send.clone());
+            held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
+            move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
+        },
+    );
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
     let next =
@@ -82,7 +85,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         || numbers.any(|number| touch.pulled(number).is_some());
     let hints =
         !*is_known.borrow() && !frame.is_moving && matches!(next, None | Some(Target::Message(_)));
-    let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame)).flatten();
+    let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame, next)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
     let quiet = quiet::machines(&props.run, survey, moment);
     let cards = cards.map(|mut card| {
@@ -90,6 +93,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             card.class += " s-idle";
         }
         let target = Target::Node(card.node);
+        if touch.open.get() == Some(target) {
+            card.class += " s-chosen";
+        }
         let layers = card.layers.into_iter().map(|(class, shapes)| layer(class, shapes));
         target.button(card.class, card.spoken, layers.collect(), next == Some(target))
     });
@@ -125,16 +131,19 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 viewBox={format!("0 0 {} {}", tenths(layout.size.0), tenths(layout.size.1))}
                 role="group" aria-label={words::TITLE.say(props.lang)} tabindex="-1"
                 onpointerdown={on(Touch::press)} onpointermove={on(Touch::drag)}
-                onpointerup={on(Touch::release)} onpointercancel={on(Touch::cancel)}
+                onpointerup={on(Touch::release)} onpointercancel={on(Touch::cancel)} onpointerleave={on(Touch::leave)}
                 onclick={move |event: MouseEvent| clicked.click(&event)}
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 if let Some(grid) = frame.picture.grid.clone() { <Grid {grid} /> }
+                { layer("s-inert", [frame.picture.majorities.outlines.clone(), layout.chain(&survey.cast)].concat()) }
                 <g>{ for wires }</g>
+                <g class="s-inert">{ for frame.envelopes.iter().filter_map(thread) }</g>
                 { layer("s-inert", scissors) }
                 <g class="s-inert">{ shapes(&moment.past.shapes(layout)) }</g>
                 <g class="s-inert" aria-hidden="true">{ hint }</g>
                 <g>{ for walls }</g>
                 <g>{ for cards }</g>
+                { layer("s-inert s-majority", frame.picture.majorities.labels.clone()) }
                 <g>{ for envelopes }</g>
                 <g class="s-inert">{ shapes(&deadlock(props.lang, layout, moment)) }</g>
                 <g>{ for turns }</g>
@@ -207,6 +216,14 @@ struct LinkProps {
 fn Link(LinkProps { nth, wire, class, label, tips, is_next }: &LinkProps) -> Html {
     let lines = html! { <><path class="s-wire" d={wire.path()} /><path class="s-along" d={wire.path()} />{ shapes(tips) }</> };
     Target::Wire(*nth).button(class.clone(), label.clone(), lines, *is_next)
+}
+
+/// Ties an envelope that rests beside its wire to its place on it.
+fn thread(Moving { envelope, at: (x, y), .. }: &Moving) -> Option<Html> {
+    let (dx, dy) = Some(envelope.aside).filter(|aside| *aside != (0.0, 0.0))?;
+    Some(
+        html! { <line class={classes!("s-thread", envelope.colour)} x1={tenths(x - dx)} y1={tenths(y - dy)} x2={tenths(*x)} y2={tenths(*y)} /> },
+    )
 }
 
 fn envelope(moving: &Moving, touch: &Touch, motion: &Motion, next: Option<Target>) -> Html {

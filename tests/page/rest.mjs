@@ -18,7 +18,7 @@ function isAtRest(awaited) {
   if (!document.getElementById("page") && document.readyState !== "loading") return true; // a page without the program
   const busy = document.documentElement?.dataset.busy?.split(" ") ?? [];
   if (!document.querySelector("#page:not(.skeleton)")) busy.push("starting");
-  if ([...document.querySelectorAll("link[rel=stylesheet]")].some((link) => !link.sheet)) busy.push("loading");
+  if ([...document.querySelectorAll("link[rel=stylesheet]")].some((link) => !link.sheet) || document.fonts.status === "loading") busy.push("loading");
   return !busy.some((activity) => awaited.includes(activity));
 }
 

@@ -69,6 +69,15 @@ for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
     await close();
   });
 
+  test(`an envelope that is dropped on its receiver is delivered, by ${by}`, async () => {
+    const { page, close } = await open(how);
+    const { stroke } = await hand(page, how.touch);
+    const [from, to] = [await middle(onStage(page, /to bank-south: PREPARE/)), await middle(onStage(page, /^bank-south/))];
+    await stroke(from, [to.x - from.x, to.y - from.y]);
+    await onStage(page, /^Envelope from bank-south to transfers: YES/).waitFor();
+    await close();
+  });
+
   test(`an envelope is pulled along its wire and off it, and a stroke cuts, by ${by}`, async () => {
     const { page, close } = await open(how);
     const { stroke } = await hand(page, how.touch);
@@ -140,5 +149,18 @@ test("a touch on an envelope stops time until its fault is chosen", async () => 
   await stepIs(page, 3);
   await page.clock.runFor(1500);
   await placeBeyond(page, 3);
+  await close();
+});
+
+test("a phone has the protocol’s name, Undo, the stage and the suggestion in sight", async () => {
+  const { page, close } = await site.open({ ...PHONE, height: 664, path: "#playground/commit/two-phase", first: true, reducedMotion: "reduce" });
+  const wanted = [page.getByRole("link", { name: /Two-phase commit/ }), page.getByRole("button", { name: "Undo" }), page.locator(".stage-drawing"), page.locator("section.tries .line")];
+  for (const part of wanted) await expect(part).toBeInViewport({ ratio: 0.99 });
+  await close();
+});
+
+test("the page loads its own font", async () => {
+  const { page, close } = await site.open({ first: true });
+  await expect.poll(() => page.evaluate(() => [...document.fonts].map((font) => `${font.family} ${font.status}`))).toEqual(["Inter loaded"]);
   await close();
 });

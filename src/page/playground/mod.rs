@@ -4,6 +4,7 @@ pub(crate) mod acts;
 pub(crate) mod choice;
 pub(crate) mod cluster;
 mod requests;
+mod stories;
 mod tasks;
 #[cfg(test)]
 mod tests;
@@ -17,6 +18,7 @@ use crate::engine::{Instruction, News, Rule, Timeline, Trigger, Until};
 use crate::kernel::{Action, Span};
 use crate::lessons::{self, Closing, Lesson};
 use crate::protocols::playground::Playground;
+use crate::protocols::settings::Value;
 pub(crate) use requests::{Button, Press};
 pub(crate) use tasks::{Attack, Task, tasks};
 
@@ -70,17 +72,31 @@ fn playground(entry: &Entry) -> Option<&'static Playground> {
 
 /// Opens a protocol at its beginning.
 pub(crate) fn opening(entry: &'static Entry) -> Timeline {
-    under_way(defaults(entry), Vec::new())
+    match stories::opening(entry) {
+        Some(story) => under_way(story.setup, story.rules),
+        None => under_way(Setup::of(entry), Vec::new()),
+    }
 }
 
-/// Returns the settings that a protocol's descriptor has for the Playground.
+/// Returns the setup of a protocol's story.
 fn defaults(entry: &'static Entry) -> Setup {
-    let mut setup = Setup::of(entry);
-    for (name, value) in entry.descriptor().opens_with {
-        // The descriptors' test checks that it has them.
-        let _ = setup.settings.set(name, value);
+    stories::opening(entry).map_or_else(|| Setup::of(entry), |story| story.setup)
+}
+
+/// Takes back the numbers that only a protocol's story needs, such as an empty account.
+pub(crate) fn without_story(setup: &Setup) -> Setup {
+    let (told, mut plain) = (defaults(setup.entry).settings, setup.clone());
+    for usual in Setup::of(setup.entry)
+        .settings
+        .iter()
+        .filter(|usual| !matches!(usual.value, Value::Choice(_)))
+    {
+        if setup.settings.get(usual.name) == told.get(usual.name) {
+            // It is the default.
+            let _ = plain.settings.set(usual.name, &usual.value.to_string());
+        }
     }
-    setup
+    plain
 }
 
 /// Opens the setup of a run with the requests of its rules, and without its faults.

@@ -1,16 +1,15 @@
-//! The tasks of free play: a lesson's closing challenge or its faults, a delay that does damage, and the arena's things to try.
+//! The tasks of free play: a lesson's closing challenge or its faults, the protocol's own failures, and the arena's things to try.
 //!
 //! A task from a script begins as that script without its faults. The script's rules say when the learner can make each
 //! fault by hand.
 
-use super::{Guide, tries};
+use super::{Guide, stories, tries};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::ledger::Law;
 use crate::lessons::Closing;
 use crate::protocols::playground::{Deed, Try};
-use crate::words::Text;
 use crate::words::text::Said;
 
 /// The most things to try, and the most tasks after a lesson.
@@ -23,7 +22,8 @@ pub(crate) enum Task {
     Closing(Said, Law, Attack),
     /// The faults of the lesson that free play was opened from.
     Lesson(Attack),
-    Delay(Text, Attack),
+    /// A suggestion of the protocol's story, with its id.
+    Story(&'static str, Said, Attack),
     Try(&'static Try),
 }
 
@@ -46,18 +46,24 @@ pub(crate) fn tasks(run: &Timeline, guide: &Guide) -> Vec<Task> {
         return vec![Task::Closing(text, law, Attack::of(&solution, &flipped))];
     }
     let taught = guide.lesson().map(|lesson| Attack::of(&lesson.script, &flipped));
-    let delay = playground.delay.and_then(|(text, script)| {
-        let attack = Attack::of(&Script::parse(script).ok()?, &flipped);
+    let entry = guide.lesson().map_or(run.setup().entry, |lesson| lesson.script.setup.entry);
+    // A story would replace somebody's own program.
+    let told = stories::suggestions(entry)
+        .zip(["classic", "delay"])
+        .filter(|_| run.setup().settings.program().is_none());
+    let own = told.filter_map(|(script, id)| {
+        let attack = Attack::of(&script, &flipped);
         let is_taught = taught.as_ref().is_some_and(|taught| taught.is_like(&attack));
-        (!is_taught).then_some(Task::Delay(text, attack))
+        (!is_taught).then_some(Task::Story(id, script.task.text.first()?.clone(), attack))
     });
+    let own: Vec<_> = own.collect();
     let deed = taught.as_ref().and_then(Attack::deed);
     let opening = super::begun_again(run);
     let tries = playground.tries.iter().filter(|other| Some(other.deed) != deed).map(Task::Try);
     let tries = tries.filter(|task| task.moment(&opening).is_some()).take(OFFERED);
     match taught.map(Task::Lesson) {
-        Some(taught) => [taught].into_iter().chain(delay).chain(tries).take(OFFERED).collect(),
-        None => tries.chain(delay).collect(),
+        Some(taught) => [taught].into_iter().chain(own).chain(tries).take(OFFERED).collect(),
+        None => own.into_iter().chain(tries).collect(),
     }
 }
 
@@ -67,14 +73,14 @@ impl Task {
         match self {
             Task::Closing(..) => "closing",
             Task::Lesson(_) => "lesson",
-            Task::Delay(..) => "delay",
+            Task::Story(id, ..) => id,
             Task::Try(to_try) => to_try.text.en,
         }
     }
 
     pub(crate) fn attack(&self) -> Option<&Attack> {
         match self {
-            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Story(.., attack) => {
                 Some(attack)
             }
             Task::Try(_) => None,
@@ -98,7 +104,7 @@ impl Task {
     pub(crate) fn is_done(&self, run: &Timeline) -> bool {
         match self {
             Task::Closing(..) if self.is_won(run) => true,
-            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Story(.., attack) => {
                 attack.fits(run) && attack.left(run).is_empty()
             }
             Task::Try(to_try) => tries::is_done(run, to_try),
@@ -108,7 +114,7 @@ impl Task {
     /// Returns the fault to make at the run's current step, if this is its moment. A request has its own button.
     pub(crate) fn fault(&self, run: &Timeline) -> Option<Interference> {
         match self {
-            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Delay(_, attack) => {
+            Task::Closing(.., attack) | Task::Lesson(attack) | Task::Story(.., attack) => {
                 let is_next = |fault: &Interference| attack.fits(run) && is_due(run, fault);
                 let mut fault = attack.left(run).into_iter().find(is_next)?;
                 // By hand it begins with a step, a little early. It must end when the script's does.
@@ -171,7 +177,7 @@ impl Attack {
 
     fn is_like(&self, other: &Attack) -> bool {
         let first = |attack: &Attack| attack.faults.first().map(|fault| fault.instructions.clone());
-        self.opening.setup() == other.opening.setup() && first(self) == first(other)
+        first(self) == first(other)
     }
 
     /// Returns the kind of its fault, if it has only one.

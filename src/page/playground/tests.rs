@@ -98,7 +98,7 @@ impl Page {
     /// The Redis lock, with its holder paused for 40 s.
     fn paused() -> Page {
         let mut page = Page::of("lock/redis");
-        page.play(PlayAct::Approach(0));
+        page.play(PlayAct::Approach(2));
         page.give(Action::Pause(page.node("worker-a")), Some(Span::s(40)));
         page.0.act(Act::ToEnd);
         page
@@ -123,11 +123,38 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
 }
 
 #[test]
+fn every_suggestion_does_what_it_promises_in_both_languages() {
+    let mut count = 0;
+    for entry in catalog::all() {
+        for (nth, script) in stories::suggestions(entry).enumerate() {
+            let mut page = Page::of(&id(entry));
+            page.do_task(nth);
+            let mut run = page.run().clone();
+            while !script.unmet(&run).is_empty() {
+                assert!(
+                    run.step().is_ok() && run.len() < 1_000,
+                    "{}: {:?}",
+                    entry.id,
+                    script.unmet(&run)
+                );
+            }
+            assert!(
+                !script.expectations.is_empty() && !script.task.text[0].translated.is_empty(),
+                "{}",
+                entry.id
+            );
+            count += usize::from(nth == 0);
+        }
+    }
+    assert_eq!(count, catalog::all().count());
+}
+
+#[test]
 fn each_thing_to_try_ticks_itself_off() {
     for entry in sweep(catalog::all()) {
         for (nth, task) in tasks(&opening(entry), &Guide::default()).iter().enumerate() {
             let mut page = Page::of(&id(entry));
-            assert!(!task.is_done(&page.run()));
+            assert!(task.attack().is_some() || !task.is_done(&page.run()));
             page.do_task(nth);
         }
     }
@@ -208,7 +235,6 @@ fn a_lost_message_stays_the_same_one_when_an_earlier_fault_goes() {
 #[test]
 fn one_balance_is_spent_twice() {
     let mut page = Page::of("cache/cached-decision");
-    page.press("Pay 80.00");
     page.0.act(Act::ToEnd);
     assert_eq!(page.risk(), "decide-on cache");
     assert!(page.run().index().broken_at(Law::NO_ACCOUNT_IS_OVERDRAWN).is_some());

@@ -48,15 +48,23 @@ pub(super) fn your_turn(run: &Run, layout: &Layout, picture: &Picture) -> Option
     }
 }
 
-/// Writes "tap or drag" beside the first envelope under way where it covers nothing.
-pub(super) fn at_an_envelope(lang: Lang, layout: &Layout, frame: &Frame) -> Option<Html> {
+/// Writes "tap or drag" beside the envelope that is `asked` for, or else the first under way, where it covers nothing.
+pub(super) fn at_an_envelope(
+    lang: Lang,
+    layout: &Layout,
+    frame: &Frame,
+    asked: Option<Target>,
+) -> Option<Html> {
     let text = TAP_OR_DRAG.say(lang);
     let w = width(text, Face::Sans);
-    let areas = frame.envelopes.iter().map(|moving| moving.envelope.area(moving.at, lang));
+    let areas = frame.envelopes.iter().map(|moving| moving.envelope.area(moving.at));
     let taken: Vec<_> = frame.picture.moment.covered(layout).into_iter().chain(areas).collect();
-    let under_way = frame.envelopes.iter().filter(|moving| moving.envelope.is_under_way());
+    let under_way = frame.envelopes.iter().filter(|moving| {
+        moving.envelope.is_under_way()
+            && asked.is_none_or(|asked| asked == Target::Message(moving.envelope.number))
+    });
     let mut rooms = under_way.flat_map(|moving| {
-        let (area, (x, y)) = (moving.envelope.area(moving.at, lang), moving.at);
+        let (area, (x, y)) = (moving.envelope.area(moving.at), moving.at);
         let aside = (area.w + w) / 2.0 + 2.0;
         [(x, area.y + area.h + 9.0), (x, area.y - 9.0), (x + aside, y), (x - aside, y)]
             .map(|centre| Rect::around(centre, w, 13.0))

@@ -22,10 +22,13 @@ use crate::page::state::Act;
 use crate::protocols::simulation::Health;
 use crate::scene::digits::tenths;
 use crate::stage::{Envelope, Icon, Point, around};
+use crate::words::diagram::diagram;
 use crate::words::{Text, narrate, stage as words};
 
 /// An envelope that is pulled so far from its wire is lost.
 const OFF_THE_WIRE: f64 = 40.0;
+/// An envelope reaches its receiver as a square of this size.
+const DOOR: f64 = 12.0;
 
 const DEPOSIT: Text = Text::new("Deposit here", "向它存款");
 
@@ -61,7 +64,22 @@ fn takes_deposit(motion: &Motion, run: &Timeline, node: NodeId) -> bool {
 pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> MenuChoice {
     let [delay, lose, _] = faults(motion).for_message(envelope.at, a_while(motion));
     let wire = motion.layout.wire(envelope.at.from, envelope.at.to);
-    if wire.is_some_and(|it| it.distance(to) < OFF_THE_WIRE) { delay } else { lose }
+    let is_at_door = motion
+        .layout
+        .place(envelope.at.to)
+        .is_some_and(|receiver| receiver.card.overlaps(&around(to, DOOR, DOOR)));
+    if is_at_door {
+        let deliver = MenuChoice::new(
+            Icon::RESUME,
+            diagram(motion.survey.lang).deliver_now,
+            &[Action::Deliver(envelope.at)],
+        );
+        return match for_move(motion, Target::Message(envelope.number)) {
+            Some(asked) => MenuChoice { act: asked.act, ..deliver },
+            None => deliver,
+        };
+    }
+    if wire.is_some_and(|wire| wire.distance(to) < OFF_THE_WIRE) { delay } else { lose }
 }
 
 /// Draws the menu that is open, if its target is still there.
@@ -143,7 +161,8 @@ pub(super) fn menu(
         });
         html! { <button type="button" class="request" {onclick}>{ DEPOSIT.say(survey.lang) }</button> }
     });
-    let is_above = area.y > layout.size.1 - area.y - area.h;
+    // Above a card, it would stand right below the name of another.
+    let is_above = area.y > layout.size.1 - area.y - area.h && !matches!(target, Target::Node(_));
     let at = (
         (area.x + area.w / 2.0) / layout.size.0,
         (area.y + if is_above { 0.0 } else { area.h }) / layout.size.1,
@@ -161,12 +180,20 @@ pub(super) fn menu(
     })
 }
 
-/// Moves a menu up or down by as much as the window would cut off.
+/// Moves a menu up or down by as much as the window would cut off, or as it would cover of the bar.
 fn keep_in_window(menu: &HtmlElement) {
     let shift = |pixels| drop(menu.style().set_property("margin-top", &(tenths(pixels) + "px")));
     shift(0.0);
     let (place, window) = (menu.get_bounding_client_rect(), gloo::utils::document_element());
-    shift((f64::from(window.client_height()) - place.bottom()).min(0.0) - place.top().min(0.0));
+    let screen = menu
+        .closest(".screen")
+        .ok()
+        .flatten()
+        .map_or(0.0, |screen| screen.get_bounding_client_rect().top().max(0.0));
+    shift(
+        (f64::from(window.client_height()) - place.bottom()).min(0.0)
+            + (screen - place.top()).max(0.0),
+    );
 }
 
 #[derive(Properties, PartialEq)]

@@ -11,7 +11,9 @@ use crate::catalog::Setup;
 use crate::kernel::Span;
 use crate::page::flow::{Leg, NOTICED};
 use crate::page::run::Run;
-use crate::stage::{Cast, Envelope, GridDrawing, Layout, Moment, Point, Post, StageNeeds, Wall};
+use crate::stage::{
+    Cast, Envelope, GridDrawing, Layout, MajorityDrawing, Moment, Point, Post, StageNeeds, Wall,
+};
 
 /// The shares of a move at which its first beat ends, and its second. Then the eye has a moment to read.
 const TURN: f64 = 0.5;
@@ -25,6 +27,7 @@ pub(super) struct Picture {
     pub(super) walls: Vec<Wall>,
     pub(super) moment: Moment,
     pub(super) envelopes: Vec<Envelope>,
+    pub(super) majorities: MajorityDrawing,
     pub(super) grid: Option<Rc<GridDrawing>>,
 }
 
@@ -81,6 +84,7 @@ impl Picture {
             grid: GridDrawing::of(survey, layout, &moment).map(Rc::new),
             envelopes: Envelope::placed(layout, &moment),
             walls: moment.walls(layout),
+            majorities: moment.majorities(layout),
             moment,
         })
     }
@@ -210,6 +214,12 @@ impl Motion {
             let is_dot = self.glides && envelope.is_routine && !self.layout.ring.is_empty();
             let mut envelope = envelope.clone();
             envelope.remaining = envelope.remaining.minus(passed);
+            // It leaves its wire as it comes to rest.
+            let is_flying = self.glides && envelope.post == Post::Travelling;
+            let rests =
+                if is_flying { 0.0 } else { (1.0 - 4.0 * (share - envelope.share).abs()).max(0.0) };
+            envelope.aside = (envelope.aside.0 * rests, envelope.aside.1 * rests);
+            let at = (at.0 + envelope.aside.0, at.1 + envelope.aside.1);
             Some(Moving { envelope, at, size: if is_dot { 1.0 } else { size }, is_dot })
         };
         let frame = Frame {

@@ -7,7 +7,11 @@ use crate::words::Lang;
 /// Surveys a run, with room for a lesson's other runs.
 pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     let now = run.look();
-    let mut survey = StageNeeds::of(&now, lang);
+    let mut survey = if run.lecture().is_some() {
+        StageNeeds::of(&now, lang)
+    } else {
+        StageNeeds::with_sql(&now, lang)
+    };
     if let Some(lecture) = run.lecture() {
         for other in lecture.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
             if other.world().names() == survey.names {

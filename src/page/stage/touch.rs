@@ -1,7 +1,7 @@
 //! Mouse, finger and keyboard on the stage. A touch holds time up, so nobody has to hit a moving envelope twice.
 //!
-//! A tap opens a menu. An envelope that is pulled along its wire is delayed, and off it lost. A stroke cuts the wires that
-//! it crosses, or puts a wall between the machines on its two sides.
+//! A tap opens a menu. An envelope that is pulled along its wire is delayed, onto its receiver delivered, and elsewhere lost.
+//! A stroke cuts the wires that it crosses, or puts a wall between the machines on its two sides.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::menu;
-use super::motion::Motion;
+use super::motion::{Frame, Motion};
 use crate::engine::partition::Partition;
 use crate::kernel::{NodeId, Span};
 use crate::page::flow::Hold;
@@ -20,6 +20,8 @@ use crate::stage::Point;
 
 /// A pointer that moves less has tapped.
 const SLACK: f64 = 12.0;
+/// An envelope slows down within this distance of the mouse.
+const NEAR: f64 = 56.0;
 /// A longer stroke between machines of a kind is a wall, whatever wires it misses.
 const WALL: f64 = 110.0;
 
@@ -91,6 +93,8 @@ pub(super) struct Touch {
     press: Cell<Option<Press>>,
     /// The last press, for the click that follows it.
     released: Cell<Option<Press>>,
+    /// The place to which a mouse has been moved.
+    mouse: Cell<Option<Point>>,
     /// The step at which time was stopped.
     step: Cell<usize>,
     motion: Rc<RefCell<Motion>>,
@@ -104,8 +108,8 @@ impl Touch {
         act: Callback<Act>,
         redraw: UseForceUpdateHandle,
     ) -> Touch {
-        let (drawing, open, length, press, released, step) = Default::default();
-        Touch { drawing, open, length, press, released, step, motion, act, redraw }
+        let (drawing, open, length, press, released, mouse, step) = Default::default();
+        Touch { drawing, open, length, press, released, mouse, step, motion, act, redraw }
     }
 
     /// Closes the menu when the run has gone on. Only one that plays slowly goes on behind it.
@@ -115,13 +119,27 @@ impl Touch {
         }
     }
 
-    /// Tells how time is held up by the menu that is open, or by the gesture that is being made.
-    pub(super) fn hold(&self) -> Option<Hold> {
+    /// Tells how time is held up: by the menu that is open, the gesture that is being made, or a mouse near an envelope.
+    pub(super) fn hold(&self, frame: &Frame) -> Option<Hold> {
         let touched = self.press.get().filter(|press| press.target.is_some() || press.to.is_some());
-        match self.open.get().map(Some).or(touched.map(|press| press.target))? {
-            Some(Target::Message(_)) => Some(Hold::Stop),
-            _ => Some(Hold::Slow),
+        match self.open.get().map(Some).or(touched.map(|press| press.target)) {
+            Some(Some(Target::Message(_))) => Some(Hold::Stop),
+            Some(_) => Some(Hold::Slow),
+            None => {
+                let (x, y) = self.mouse.get()?;
+                let mut quick = frame
+                    .envelopes
+                    .iter()
+                    .filter(|moving| !moving.is_dot && moving.envelope.is_quick());
+                quick
+                    .any(|moving| (moving.at.0 - x).hypot(moving.at.1 - y) < NEAR)
+                    .then_some(Hold::Near)
+            }
         }
+    }
+
+    pub(super) fn leave(&self, _: &PointerEvent) {
+        self.mouse.set(None);
     }
 
     /// Returns where an envelope is pulled to.
@@ -174,6 +192,7 @@ impl Touch {
     }
 
     pub(super) fn drag(&self, event: &PointerEvent) {
+        self.mouse.set((event.pointer_type() != "touch").then(|| self.point(event)));
         let Some(press) = self.press.get().filter(|_| event.buttons() != 0) else { return };
         let to = self.point(event);
         if press.to.is_some() || (to.0 - press.from.0).hypot(to.1 - press.from.1) > SLACK {
@@ -262,6 +281,7 @@ impl Touch {
 
     /// Closes the menu, and does what was chosen. After a key, the focus goes back to the machine or the wire.
     pub(super) fn close(&self, act: Option<Act>, by_key: bool) {
+        self.mouse.set(None);
         let Some(target) = self.open.take() else { return };
         let drawing = self.drawing.cast::<Element>();
         let returns = by_key && (act.is_none() || !matches!(target, Target::Message(_)));

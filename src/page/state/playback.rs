@@ -21,6 +21,8 @@ const BUSY_FLIGHT_MS: f64 = 280.0;
 const SEEN_REPEATS: usize = 24;
 /// The speed of time while a fault's menu is open.
 const SLOWED: f64 = 0.05;
+/// The speed of free play while the mouse is near an envelope.
+const NEARING: f64 = 0.2;
 /// A cluster plays so many steps: hours at the usual speed. A reload has to take them all again.
 const MOST_LIVE_STEPS: usize = 50_000;
 
@@ -81,7 +83,8 @@ impl State {
             _ if !self.playing || self.playback.is_hidden => 0.0,
             Some(Hold::Stop) => 0.0,
             Some(Hold::Slow) => SLOWED,
-            None => self.speed.factor(),
+            Some(Hold::Near) if self.is_free() => NEARING,
+            Some(Hold::Near) | None => self.speed.factor(),
         };
         if let Some((leg, _)) = &mut self.playback.leg {
             leg.set_tempo(tempo, self.playback.now_ms);
@@ -168,7 +171,7 @@ impl State {
     /// Slows free play down, or lets it go on. Anything else is paused: a touch takes over.
     pub(in crate::page) fn hold(&mut self, hold: Option<Hold>) {
         self.playback.hold = hold;
-        self.playing &= hold.is_none() || self.is_free();
+        self.playing &= matches!(hold, None | Some(Hold::Near)) || self.is_free();
     }
 
     /// Moves within the run and stops playing.

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::context::Link;
 use crate::lessons::chapters::{self, Position};
 use crate::page::place::Place;
+use crate::page::playground;
 use crate::page::route::Route;
 use crate::page::rush::view::BACK;
 use crate::page::state::State;
@@ -48,7 +49,9 @@ pub(crate) fn crumb(state: &State) -> Html {
         Place::Teach => Text::new("Back to Teach", "回到教学"),
     };
     let is_free = place == Place::Playground && state.is_free();
-    let rush = is_free.then(|| state.rush_of(state.run().look().setup())).flatten();
+    let rush = is_free
+        .then(|| state.rush_of(&playground::without_story(state.run().look().setup())))
+        .flatten();
     html! {
         <p class="crumb">
             <Link to={Route::Home(place)}>{ home.say(lang) }</Link>

@@ -29,16 +29,18 @@ use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
 use crate::page::place::Place;
 use crate::page::playground::view::cluster::ClusterBar;
-use crate::page::playground::view::story::free_play;
+use crate::page::playground::view::story::{free_play, run_head};
 use crate::page::state::{Act, DisplayMode, State, Tab};
 use crate::page::teach::view::agenda::opening;
 use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::{slide, text_slide};
-use crate::page::weak_spots::view::ToWeakSpots;
 use crate::protocols::program::Language;
 use crate::scene::Frame;
 use crate::words::Ui;
+
+/// So many machines need the timeline's room.
+const CROWD: usize = 7;
 
 #[derive(Properties)]
 pub(super) struct PlayerProps {
@@ -111,7 +113,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         Code::Excerpt(text) => html! { <CodePanel run={run.clone()} excerpt={text.clone()} /> },
         Code::Whole => html! { <CodePanel run={run.clone()} {causes} /> },
     };
-    let has_weak_spots = state.map_behind_undo().is_some()
+    let has_head = state.map_behind_undo().is_some()
         || state.is_free()
             && state.screen.place == Place::Playground
             && state.guise != DisplayMode::Embedded
@@ -138,7 +140,9 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.is_at_prologue().then_some("prologue"),
         (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
+        has_head.then_some("free"),
         is_cluster.then_some("cluster"),
+        (run.look().world().machines().len() >= CROWD).then_some("crowded"),
     );
     html! {
         <main {class} onmouseover={point_out} onmouseout={point_out}>
@@ -164,7 +168,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { lanes_place(state, &act, &place, size) }
                 </section>
                 { dock(state, &act) }
-                if has_weak_spots { <ToWeakSpots has_undo={state.map_behind_undo().is_some()} /> }
+                if has_head { { run_head(state, &act) } }
                 { board(&facts) }
                 if !state.hides_tools() { <Tools open={state.tabs.clone()} /> }
             </div>

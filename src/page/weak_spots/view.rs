@@ -1,4 +1,4 @@
-//! The screen of Weak spots, the buttons that lead to it, and its Share dialog.
+//! The screen of Weak spots, the button that leads to it, and its Share dialog.
 
 use std::rc::Rc;
 
@@ -16,9 +16,8 @@ use crate::page::diagram::shapes::px;
 use crate::page::diagram::use_size;
 use crate::page::menu::lengths::Timers;
 use crate::page::message::Message;
-use crate::page::playground::view::faults::UNDO;
 use crate::page::run::Run;
-use crate::page::state::{Act, DisplayMode, PlayAct};
+use crate::page::state::DisplayMode;
 use crate::page::teach::view::class::links_are_local;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::export::{Export, Format, use_exports};
@@ -54,22 +53,13 @@ fn swatch(sign: Html) -> Html {
     html! { <svg class="spots-swatch" viewBox={format!("0 0 {} 16", px(SWATCH))} aria-hidden="true">{ sign }</svg> }
 }
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct ToWeakSpotsProps {
-    /// Whether the run is that of a mark.
-    pub(crate) has_undo: bool,
-}
-
 #[component]
-pub(crate) fn ToWeakSpots(&ToWeakSpotsProps { has_undo }: &ToWeakSpotsProps) -> Html {
+pub(crate) fn ToWeakSpots() -> Html {
     let (lang, send) = (use_lang(), use_send());
     html! {
-        <div class="to-weak-spots">
-            if has_undo {
-                <button type="button" name="undo" onclick={send.reform(|_| Message::Act(Act::Play(PlayAct::Undo)))}>{ UNDO.say(lang) }</button>
-            }
-            <button type="button" name="weak-spots" onclick={sends(&send, SpotsMessage::Open)}>{ swatch(drawing::swatch(SpotOutcome::Harm)) }{ words::TITLE.say(lang) }</button>
-        </div>
+        <button type="button" name="weak-spots" onclick={sends(&send, SpotsMessage::Open)}>
+            { swatch(drawing::swatch(SpotOutcome::Harm)) }{ words::TITLE.say(lang) }
+        </button>
     }
 }
 

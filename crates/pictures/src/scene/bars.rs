@@ -147,6 +147,7 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
     }
 }
 
+const WRITTEN_BY: Text = Text::new("written by {}", "由 {} 写入");
 const LEADER: Text = Text::new("leader", "领导者");
 /// The height of a follower's bar, which has only its leader's colour.
 const FOLLOWER: f64 = 3.0;
@@ -201,10 +202,14 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: Says) -> Vec<String> {
     let says = match (says, dialect.unguarded) {
         (Says::Believes, Some(order)) => Says::WorksOn(order),
         (Says::BelievesBut(But::Also(other)), Some(order)) => Says::BothWorkOn(order, other),
+        (Says::BelievesBut(_), Some(order)) => Says::WorksOn(order),
         _ => says,
     };
     match says {
-        Says::OnRecord => vec![fill(words.on_record, &[name(holder)]), name(holder).to_owned()],
+        Says::OnRecord => {
+            let record = dialect.unguarded.map_or(words.on_record, |_| WRITTEN_BY.say(words.lang));
+            vec![fill(record, &[name(holder)]), name(holder).to_owned()]
+        }
         Says::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
         Says::BelievesBut(but) => {
             let full = match but {

@@ -1,5 +1,5 @@
 //! What nodes have booked: a charge, a transfer, a deposit in the log. Between two changes, a lane has one cell for each
-//! payment; the last one takes the rest of the room.
+//! payment; the last one takes the rest of the room. A backlog is one cell with a count.
 
 use super::Plan;
 use super::bars::{Bar, BarKind};
@@ -51,6 +51,12 @@ fn cells(
     if is_covered || !plan.frame.has_postings() {
         return Vec::new();
     }
+    if postings.len() > 1 && postings.iter().all(|posting| posting.times == 0) {
+        let count = postings.len().to_string();
+        let texts = vec![fill(SEVERAL_PENDING.say(plan.words.lang), &[count])];
+        let first = cell(plan, lane, *since, &postings[0], (x, end - x));
+        return vec![Bar { name: texts[0].clone(), texts, ..first }];
+    }
     // The latest ones matter most.
     let narrow = |posting: &Posting| width(&short(posting), Face::Sans) + 14.0;
     let mut room = end - x;
@@ -77,6 +83,7 @@ fn short(posting: &Posting) -> String {
 
 const COMMITTED: Text = Text::new("{}: committed", "{}：已提交");
 const COMMITTED_AGAIN: Text = Text::new("{}: committed {} times", "{}：提交 {} 次");
+const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔待定");
 const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时待定");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍待定");
 

@@ -1,9 +1,9 @@
 //! The content of a card: the protocol's items, and what follows from holding all cards and claims against each other.
 
-use super::Icon;
+use super::{Icon, StageNeeds};
 use crate::kernel::NodeId;
 use crate::ledger::{Cents, PaymentId};
-use crate::protocols::card::{Card, Item, LockState};
+use crate::protocols::card::{Card, Item, LockRecord, LockState};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::{But, Content, Says};
 use crate::words::Text;
@@ -17,6 +17,8 @@ pub(super) enum Piece {
     Item(Item),
     /// An amount or a lock that the run is about.
     Large(Item),
+    /// A lock, as the thing that it is.
+    Record(Item, LockRecord),
     /// An item on disk that a crash could lose.
     Unsynced(Item),
     Belief {
@@ -86,7 +88,7 @@ pub(super) fn memory(
     readings: Vec<Piece>,
     claims: &[Content],
     Locking { waits, holders }: &Locking,
-    names: &[String],
+    StageNeeds { names, shows_sql, .. }: &StageNeeds,
 ) -> Vec<Piece> {
     let wait = waits.iter().filter(|it| it.waiter == node).find_map(|wait| {
         Some(Piece::Belief {
@@ -100,9 +102,10 @@ pub(super) fn memory(
         .iter()
         .filter(|(of, ..)| *of == node && !card.shows_claims)
         .filter_map(|it| claimed(it, names));
-    // A wait takes the place of the statement that waits.
-    let (mut pieces, is_waiting) = (readings, wait.is_some());
-    let items = card.memory.iter().filter(|item| !(is_waiting && matches!(item, Item::Code(_))));
+    // A wait takes the place of the statement that waits, or of the values that it has yet to read.
+    let hides_code = wait.is_some() && !(*shows_sql && readings.is_empty());
+    let mut pieces = readings;
+    let items = card.memory.iter().filter(|item| !(hides_code && matches!(item, Item::Code(_))));
     pieces.extend(wait.map_or_else(|| own.collect(), |wait| vec![wait]));
     pieces.dedup();
     pieces.extend(items.map(|item| sized(card, item)));
@@ -116,13 +119,18 @@ pub(super) fn memory(
 /// Lists the items on a node's disk. `durable` is its card without unsynced writes, if there are any.
 pub(super) fn disk(card: &Card, durable: Option<&Card>) -> Vec<Piece> {
     let piece = |item: &Item| match durable {
-        Some(durable) if !durable.disk.contains(item) => Piece::Unsynced(item.clone()),
+        Some(durable) if !durable.disk.contains(item) && card.lock_record.is_none() => {
+            Piece::Unsynced(item.clone())
+        }
         _ => sized(card, item),
     };
     limited(card.disk.iter().map(piece).collect())
 }
 
 fn sized(card: &Card, item: &Item) -> Piece {
+    if let (Item::Lock(_), Some(record)) = (item, &card.lock_record) {
+        return Piece::Record(item.clone(), record.clone());
+    }
     let is_large = item.label().is_some_and(|label| card.large.contains(label));
     if is_large { Piece::Large(item.clone()) } else { Piece::Item(item.clone()) }
 }

@@ -97,8 +97,11 @@ impl Row {
     }
 }
 
-/// Returns the least size of a cast's grid and the largest: nothing if it has no logs.
+/// Returns the least size of a cast's grid and the largest: nothing if its logs tell nothing.
 pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
+    if cast.needs.iter().all(|need| !need.has_entries) {
+        return Default::default();
+    }
     let rows = cast.ring().iter().filter(|node| cast.needs[node.index()].cells > 0).count() as f64;
     let beside = if rows > 0.0 { 2.0 * PADDING + INITIALS + fact_width(cast) } else { 0.0 };
     let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), HEAD + PADDING + rows * row);

@@ -27,6 +27,11 @@ impl Icon {
     pub const COPY: Icon = Icon("M9 9h11v11H9zM5 15V5h10");
     pub const TICK: Icon = Icon("M5 13l5 5l9-11");
     pub(crate) const WARNING: Icon = Icon("M12 4l10 16H2zM12 10v4M12 17v.1");
+    pub(super) const PERSON: Icon = Icon("M8 7a4 4 0 1 0 8 0a4 4 0 1 0-8 0M4 21c0-10 16-10 16 0z");
+    pub(super) const FILE: Icon = Icon("M5 2h9l5 5v15H5zM14 2v5h5M8 12h8M8 16h8");
+    pub(super) const ZNODE: Icon =
+        Icon("M3 3h8v5H3zM7 8v9h5M12 17a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0");
+    pub(super) const KEY: Icon = Icon("M3 16a5 5 0 1 0 10 0a5 5 0 1 0-10 0M12 12l9-9M17 7l3 3");
     pub const DOTS: Icon = Icon("M6 12h.1M12 12h.1M18 12h.1");
 
     #[deny(clippy::wildcard_enum_match_arm, reason = "a new machine needs its icon")]

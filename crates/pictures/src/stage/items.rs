@@ -89,8 +89,11 @@ impl<'a> Column<'a> {
 
     fn piece(&mut self, piece: &Piece) -> f64 {
         match piece {
-            Piece::Item(item) => self.item(item, false),
             Piece::Large(item) => self.item(item, true),
+            Piece::Record(item @ Item::Lock(lock), record) => {
+                self.judged(item, &|column| column.lock_record(lock, record))
+            }
+            Piece::Item(item) | Piece::Record(item, _) => self.item(item, false),
             Piece::Unsynced(item) => {
                 let h = self.item(item, false);
                 self.pen.colour = FAULT;
@@ -119,7 +122,12 @@ impl<'a> Column<'a> {
     }
 
     fn item(&mut self, item: &Item, is_large: bool) -> f64 {
-        let (first, h) = (self.pen.shapes.len(), self.plain_item(item, is_large && self.w > 130.0));
+        self.judged(item, &|column| column.plain_item(item, is_large && column.w > 130.0))
+    }
+
+    /// Draws an item, in red if it breaks a law.
+    fn judged(&mut self, item: &Item, draw: &dyn Fn(&mut Self) -> f64) -> f64 {
+        let (first, h) = (self.pen.shapes.len(), draw(self));
         if self.guilty.iter().any(|subject| subject.is_item(item)) {
             self.pen.redden(first);
             self.pen.colour = WRONG;
@@ -155,6 +163,10 @@ impl<'a> Column<'a> {
             // A moment has turned it into a fact; the survey measures it like this.
             Item::Count(label, _) => self.pair("s-ink", (0.0, 0.0), &self.said(label), "000"),
             Item::Space => LINE,
+            Item::Plan(steps) => self.plan(steps),
+            Item::Page(page) => self.page(page),
+            Item::Crowd(label, count) => self.crowd(label, *count),
+            Item::Ring(ring) => self.hash_ring(ring),
             _ => 0.0,
         }
     }

@@ -22,6 +22,8 @@ const MOST_ZOOM: f64 = 2.6;
 pub(super) const AMPLE_ZOOM: f64 = 1.6;
 /// In a narrower row, texts would shrink by more than the zoom gains.
 const NARROWEST_ROW: f64 = 390.0;
+/// Wires to a broader row run flat, and need more room.
+const BROAD_ROW: f64 = 640.0;
 /// The height of a card's head.
 const HEAD: f64 = 42.0;
 /// Cards change their shapes only if that reads better by this factor.
@@ -73,6 +75,8 @@ struct Tier {
     /// The least room between its cards, and after the tier for wires among them.
     between: f64,
     bow: f64,
+    /// The most wires of one of its cards.
+    fan: usize,
 }
 
 impl Place {
@@ -169,13 +173,19 @@ impl Tier {
     fn of(cast: &Cast, nodes: &[NodeId], width: usize, is_flat: bool, in_rows: bool) -> Tier {
         let cards = nodes.iter().map(|it| Place::sized(cast, nodes, *it, width, is_flat)).collect();
         let (between, bow) = match cast.longest_wire(nodes) {
+            Some(1) if in_rows && width >= MEDIUM => (Wire::SHORTEST, 0.0),
+            Some(apart) if in_rows && width >= MEDIUM => {
+                (Wire::SHORTEST, Wire::bow(apart, true) * 0.75)
+            }
             Some(apart) if in_rows => (7.0, Wire::bow(apart, true) * 0.75),
             None if in_rows => (7.0, 0.0),
             Some(1) => (48.0, 0.0),
             Some(apart) => (18.0, Wire::bow(apart, false) * 0.75 + 20.0),
             None => (18.0, 0.0),
         };
-        Tier { cards, between, bow }
+        let fans =
+            nodes.iter().map(|node| cast.nodes().filter(|other| cast.talks(*node, *other)).count());
+        Tier { cards, between, bow, fan: fans.max().unwrap_or(0) }
     }
 }
 
@@ -248,14 +258,16 @@ impl Arrangement {
         tier.cards.iter().map(|it| self.extent(it).1 + between).sum::<f64>() - between
     }
 
-    /// Returns the least room after a tier: enough for an envelope.
+    /// Returns the least room after a tier: enough for an envelope, and more for a broadcast.
     fn gap(&self, nth: usize) -> f64 {
+        let fanned = 14.0 * (self.tiers[nth].fan.clamp(4, 7) - 4) as f64;
         let wires = if nth + 1 == self.tiers.len() {
             0.0
         } else if self.in_rows {
-            38.0
+            let is_broad = self.tiers.iter().any(|tier| self.breadth(tier, 0.0) > BROAD_ROW);
+            fanned + if is_broad { 58.0 } else { 38.0 }
         } else {
-            124.0
+            124.0 + fanned
         };
         (self.tiers[nth].bow + wires / 3.0).max(wires)
     }

@@ -3,10 +3,11 @@
 use super::Icon;
 use super::items::{Column, GAP, LINE};
 use super::pen::{Point, bold, countdown, plain};
-use crate::protocols::card::LockState;
+use crate::protocols::card::{LockRecord, LockState, RecordKind};
 use crate::protocols::wording::Phrase;
 use crate::scene::GREY;
-use crate::words::stage as words;
+use crate::scene::labels::Rect;
+use crate::words::{Text, stage as words};
 
 impl Column<'_> {
     /// Draws a lock, and returns its height.
@@ -54,6 +55,76 @@ impl Column<'_> {
             self.pen.text("s-own", bold(14.0), (x, y + 17.0 * f64::from(nth)), room, &waits);
         }
         30.0 + 17.0 * lock.waiting.len().max(1) as f64
+    }
+
+    /// Draws a lock as a file, a znode or a key with its owner, tied to the time after which it ends.
+    pub(super) fn lock_record(&mut self, lock: &LockState, record: &LockRecord) -> f64 {
+        let (icon, absent, ends) = match record.kind {
+            RecordKind::File => (
+                Icon::FILE,
+                Text::new("no lock file", "没有锁文件"),
+                Text::new("stale in", "距失效"),
+            ),
+            RecordKind::Znode => {
+                (Icon::ZNODE, Text::new("no znode", "没有 znode"), Text::new("session", "会话"))
+            }
+            RecordKind::Key => {
+                (Icon::KEY, Text::new("no key", "没有键"), Text::new("lease", "租约"))
+            }
+        };
+        let (survey, area, top) = (self.survey, self.area(40.0), self.y);
+        let indent = if self.w > 130.0 { 34.0 } else { 3.0 };
+        let (x, room) = (self.x + indent, self.w - indent - 3.0);
+        self.pen.colour = lock.holder.map_or(GREY, |holder| survey.colour(holder));
+        self.pen.rect(lock.holder.map_or("s-vacant", |_| "s-tinted"), area, 6.0);
+        if self.w > 130.0 {
+            self.pen.icon("s-own", icon, (self.x + 17.0, top + 20.0), 25.0);
+        }
+        let Some(holder) = lock.holder else {
+            self.pen.text("s-quiet", plain(14.0), (x, top + 20.0), room, absent.say(survey.lang));
+            return area.h;
+        };
+        let owner = record
+            .detail
+            .as_ref()
+            .map(|detail| format!("{} · {}", survey.name(holder), self.said(detail)));
+        let owner = owner.filter(|text| bold(14.0).fits(text, room));
+        let name = if plain(13.0).fits(&record.name, room) {
+            &record.name
+        } else {
+            record.name.trim_end_matches('/').rsplit('/').next().unwrap_or_default()
+        };
+        self.pen.text("s-ink", plain(13.0), (x, top + 11.0), room, name);
+        self.pen.text(
+            "s-own",
+            bold(14.0),
+            (x, top + 28.0),
+            room,
+            owner.as_deref().unwrap_or(survey.name(holder)),
+        );
+        self.y += area.h + 5.0;
+        let below = match (lock.left, &lock.note) {
+            (Some(left), _) => {
+                let (left, middle) = (left.minus(self.passed), (indent / 2.0).max(9.0));
+                self.pen.rect(
+                    "s-own",
+                    Rect { x: self.x + middle - 1.0, y: self.y - 5.0, w: 2.0, h: 7.0 },
+                    0.0,
+                );
+                self.pen.ring(
+                    "s-lease",
+                    (self.x + middle, self.y + LINE / 2.0),
+                    7.5,
+                    left,
+                    survey.scales[self.node.index()].longest_lease,
+                );
+                self.pair("s-own", (indent.max(21.0), 0.0), ends.say(survey.lang), &countdown(left))
+            }
+            (None, Some(note)) => self.centred("s-own", plain(13.5), 0.0, &self.said(note)),
+            (None, None) => 0.0,
+        };
+        self.y = top;
+        area.h + 5.0 + below
     }
 
     fn named_lock(&mut self, lock: &LockState, name: &str, holder: &str) -> f64 {

@@ -2,7 +2,7 @@
 //!
 //! An envelope rests where its state puts it, not the clock: a millisecond and a minute would not fit on one wire.
 
-use super::pen::{FAULT, Font, Pen, Shape, around, bold, countdown, plain};
+use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain, shared};
 use super::{Icon, Layout, Moment, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::{Fate, InFlight, Span};
@@ -15,6 +15,7 @@ use crate::words::text::fill;
 use crate::words::{Lang, stage as words};
 
 const HEIGHT: f64 = 25.0;
+const SMALL: f64 = 19.0;
 /// The height of the remark below an envelope.
 const REMARK: f64 = 14.0;
 /// The font and the height of the tag with an envelope's value.
@@ -58,8 +59,10 @@ pub struct Envelope {
     pub remaining: Span,
     /// Whether it has its sender's colour. An answer has its receiver's, as an outline.
     is_solid: bool,
-    /// Whether there is no room for its text.
-    is_bare: bool,
+    /// Whether there is room only for its name, in smaller letters.
+    is_small: bool,
+    /// The way from its place on the wire to where it rests, if there is no room on the wire.
+    pub aside: Point,
     /// Whether a viewer has seen its like before, as with a heartbeat.
     pub is_routine: bool,
 }
@@ -85,7 +88,8 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
             count: 1,
             remaining,
             is_solid,
-            is_bare: false,
+            is_small: false,
+            aside: (0.0, 0.0),
             is_routine: sent.is_some_and(|line| run.index().repeats(line.sent as usize) > 0),
         }
     };
@@ -121,16 +125,36 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     all
 }
 
+/// Lists the ways from a wire to places beside it, the nearest first.
+fn asides() -> impl Iterator<Item = Point> {
+    let ways = [
+        (0.0, -1.0),
+        (0.0, 1.0),
+        (-1.0, 0.0),
+        (1.0, 0.0),
+        (-0.7, -0.7),
+        (0.7, -0.7),
+        (-0.7, 0.7),
+        (0.7, 0.7),
+    ];
+    (1..=24).flat_map(move |nth| {
+        ways.map(|(x, y)| (x * 9.0 * f64::from(nth), y * 9.0 * f64::from(nth)))
+    })
+}
+
 impl Envelope {
-    /// Slides each envelope of a moment along its wire to a free place. Without one it loses its text, or joins a stack.
+    /// Slides each envelope of a moment along its wire to a free place. Without one it gets smaller, joins a stack, or rests
+    /// beside its wire.
     pub fn placed(layout: &Layout, moment: &Moment) -> Vec<Envelope> {
-        let (placed, is_tidy) = Envelope::slide(layout, moment, false);
-        if is_tidy { placed } else { Envelope::slide(layout, moment, true).0 }
+        let placed = Envelope::slide(layout, moment, false);
+        if placed.iter().all(|envelope| envelope.aside == (0.0, 0.0)) {
+            placed
+        } else {
+            Envelope::slide(layout, moment, true)
+        }
     }
 
-    /// Places the envelopes, and tells whether each has found room.
-    fn slide(layout: &Layout, moment: &Moment, all_bare: bool) -> (Vec<Envelope>, bool) {
-        let mut is_tidy = true;
+    fn slide(layout: &Layout, moment: &Moment, all_small: bool) -> Vec<Envelope> {
         let mut taken = moment.covered(layout);
         let (walls, cuts) = (moment.walls(layout), moment.lone_cuts());
         for wire in &layout.wires {
@@ -161,76 +185,95 @@ impl Envelope {
                 Post::Unread | Post::Lost(_) => (0.94, 0.05..0.95),
                 Post::Read => (0.94, 0.55..0.95),
             };
-            let area = |share, is_bare| {
-                // A value's tag may reach over the edges of cards.
-                let w = (envelope.width(is_bare) + 4.0).max(envelope.tag().0 - 16.0);
-                let body = around(wire.at(from, share), w, HEIGHT + 3.0);
-                let below = envelope.tag().1 + if envelope.is_slow() { REMARK } else { 0.0 };
-                Rect { h: body.h + below, ..body }
+            let shares = (0..32).flat_map(|nth| [-0.03, 0.03].map(|by| wish + by * f64::from(nth)));
+            let shares = shares.filter(|share| range.contains(share));
+            let (window, rooms) = (
+                Rect { x: 0.0, y: 0.0, w: layout.size.0, h: layout.size.1 },
+                [false, true].map(|is_small| envelope.room(is_small)),
+            );
+            let area = |(share, aside, is_small): (f64, Point, bool)| {
+                let ((x, y), room) = (wire.at(from, share), rooms[usize::from(is_small)]);
+                Rect { x: room.x + x + aside.0, y: room.y + y + aside.1, ..room }
             };
-            let free = |is_bare: bool| {
-                let shares =
-                    (0..32).flat_map(|nth| [-0.03, 0.03].map(|by| wish + by * f64::from(nth)));
-                let is_free = |it: Rect| {
-                    it.x >= 0.0
-                        && it.x + it.w <= layout.size.0
-                        && !taken.iter().any(|other| other.overlaps(&it))
-                };
-                shares
-                    .filter(|it| range.contains(it))
-                    .find(|it| is_free(area(*it, is_bare)))
-                    .map(|it| (it, is_bare))
+            let is_free = |place: &(f64, Point, bool)| {
+                let area = area(*place);
+                shared(&area, &window) > area.w * area.h - 1.0
+                    && !taken.iter().any(|other| other.overlaps(&area))
             };
+            let on_wire =
+                |is_small| shares.clone().map(|share| (share, (0.0, 0.0), is_small)).find(is_free);
             let stack = placed
                 .last_mut()
-                .filter(|it| (it.at.from, it.at.to) == (from, to) && envelope.is_under_way());
-            let (share, is_bare) = match (free(all_bare || envelope.post == Post::Blocked), stack) {
-                (Some(found), _) => found,
-                (None, _) if envelope.post == Post::Read => continue,
-                (None, Some(stack)) => {
-                    stack.count += envelope.count;
-                    continue;
-                }
-                (None, None) => free(true).unwrap_or_else(|| {
-                    is_tidy = false;
-                    (wish.min(0.6), true)
-                }),
-            };
-            taken.push(area(share, is_bare));
-            placed.push(Envelope { share, is_bare, ..envelope.clone() });
+                .filter(|last| (last.at.from, last.at.to) == (from, to) && envelope.is_under_way());
+            let place @ (share, aside, is_small) =
+                match (on_wire(all_small).or_else(|| on_wire(true)), stack) {
+                    (Some(found), _) => found,
+                    (None, _) if envelope.post == Post::Read => continue,
+                    (None, Some(stack)) => {
+                        stack.count += envelope.count;
+                        continue;
+                    }
+                    (None, None) => {
+                        let mut beside = asides().flat_map(|aside| {
+                            shares.clone().step_by(5).map(move |share| (share, aside, true))
+                        });
+                        beside.find(is_free).unwrap_or((wish.min(0.6), (0.0, 0.0), true))
+                    }
+                };
+            taken.push(area(place));
+            placed.push(Envelope { share, aside, is_small, ..envelope.clone() });
         }
-        (placed, is_tidy)
+        placed
+    }
+
+    /// Measures the room that it needs around the origin, with its value and its remark.
+    fn room(&self, is_small: bool) -> Rect {
+        let remark =
+            self.remark(Lang::En).map_or((0.0, 0.0), |remark| (plain(11.5).width(&remark), REMARK));
+        let (w, h) = self.size(is_small);
+        // A value's tag may reach over the edges of cards.
+        let body = around((0.0, 0.0), (w + 2.0).max(self.tag().0 - 8.0).max(remark.0), h + 2.0);
+        Rect { h: body.h + self.tag().1 + remark.1, ..body }
     }
 
     pub fn is_under_way(&self) -> bool {
         !matches!(self.post, Post::Read | Post::Lost(_))
     }
 
+    pub fn is_quick(&self) -> bool {
+        self.post == Post::Travelling && !self.is_slow()
+    }
+
     fn is_slow(&self) -> bool {
         self.post == Post::Travelling && self.remaining >= SLOW
     }
 
-    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value. A bare envelope keeps its value.
+    /// Splits a label such as `Accept 2b · deposit 1` into a name and a value.
     fn parts(&self) -> (&str, &str) {
         self.short.split_once(" · ").unwrap_or((&self.short, ""))
     }
 
     /// Measures the tag below the envelope, which shows its value.
-    fn tag(&self) -> super::Point {
+    fn tag(&self) -> Point {
         match self.parts().1 {
             "" => (0.0, 0.0),
             value => (VALUE.width(value) + 8.0, TAG),
         }
     }
 
-    fn width(&self, is_bare: bool) -> f64 {
-        if is_bare { HEIGHT } else { bold(14.0).width(self.parts().0).min(84.0) + 32.0 }
+    fn size(&self, is_small: bool) -> Point {
+        let name = self.parts().0;
+        if is_small {
+            (VALUE.width(name).min(76.0) + 8.0, SMALL)
+        } else {
+            (bold(14.0).width(name).min(84.0) + 32.0, HEIGHT)
+        }
     }
 
-    /// Measures the envelope at a point, with its remark.
-    pub fn area(&self, at: super::Point, lang: Lang) -> Rect {
-        let h = HEIGHT + self.tag().1 + self.remark(lang).map_or(0.0, |_| REMARK);
-        Rect { h, ..around(at, self.width(self.is_bare), HEIGHT) }
+    /// Measures the envelope, with its remark, when it is drawn around a point.
+    pub fn area(&self, (x, y): Point) -> Rect {
+        let room = self.room(self.is_small);
+        Rect { x: room.x + x, y: room.y + y, ..room }
     }
 
     /// Says why the envelope has not arrived.
@@ -264,22 +307,27 @@ impl Envelope {
             _ if self.is_solid => ("s-own", "s-on", Icon::MAIL),
             _ => ("s-outlined", "s-own", Icon::MAIL),
         };
-        let (w, (name, value), tag) = (self.width(self.is_bare), self.parts(), self.tag());
-        pen.rect("s-reach", around((0.0, 0.0), w + 10.0, HEIGHT + 14.0), 10.0);
-        pen.rect(ground, around((0.0, 0.0), w, HEIGHT), 7.0);
-        pen.icon(ink, icon, ((HEIGHT - w) / 2.0, 0.0), 15.0);
-        if !self.is_bare {
-            let font = if self.post == Post::Read { plain(14.0) } else { bold(14.0) };
+        let ((w, h), (name, value), tag) = (self.size(self.is_small), self.parts(), self.tag());
+        pen.rect("s-reach", around((0.0, 0.0), w + 10.0, h + 14.0), 10.0);
+        pen.rect(ground, around((0.0, 0.0), w, h), 7.0);
+        let font = Font {
+            is_bold: self.post != Post::Read,
+            ..if self.is_small { VALUE } else { bold(14.0) }
+        };
+        if self.is_small {
+            pen.text(ink, font.centred(), (0.0, 0.0), w - 5.0, name);
+        } else {
+            pen.icon(ink, icon, ((HEIGHT - w) / 2.0, 0.0), 15.0);
             pen.text(ink, font.centred(), (9.0, 0.0), w - 29.0, name);
         }
         if !value.is_empty() {
-            let centre = (0.0, (HEIGHT + tag.1) / 2.0);
+            let centre = (0.0, (h + tag.1) / 2.0);
             pen.rect("s-outlined", around(centre, tag.0, tag.1), 5.0);
             pen.text("s-own", VALUE.centred(), centre, tag.0, value);
         }
         if self.count > 1 {
             // The text is only that of the first message.
-            let (corner, count) = ((w / 2.0, -HEIGHT / 2.0), format!("+{}", self.count - 1));
+            let (corner, count) = ((w / 2.0, -h / 2.0), format!("+{}", self.count - 1));
             pen.rect("s-outlined", around(corner, bold(11.0).width(&count) + 9.0, 16.0), 8.0);
             pen.text("s-own", bold(11.0).centred(), corner, f64::MAX, &count);
         }
@@ -287,7 +335,7 @@ impl Envelope {
         pen.text(
             "s-own s-halo",
             plain(12.5).centred(),
-            (0.0, 20.0 + tag.1),
+            (0.0, h / 2.0 + 7.5 + tag.1),
             f64::MAX,
             remark.unwrap_or_default(),
         );

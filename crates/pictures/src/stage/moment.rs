@@ -3,6 +3,7 @@
 use super::content::{self, Locking, Piece, Wait};
 use super::grid::Row;
 use super::mail::{self, Envelope};
+use super::majority::{Majority, MajorityDrawing};
 use super::needs::{StageNeeds, cards, claims};
 use super::past::Past;
 use super::pen::{DANGER, WRONG};
@@ -29,6 +30,7 @@ pub struct Moment {
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
     marks: Vec<Mark>,
+    majorities: Vec<Majority>,
     pub past: Past,
 }
 
@@ -80,15 +82,29 @@ impl Moment {
         if self.marks.is_empty() { DANGER } else { WRONG }
     }
 
-    /// Lists the areas of the cards, with their labels, and with tags that are the only sign of a fault.
+    pub fn majorities(&self, layout: &Layout) -> MajorityDrawing {
+        MajorityDrawing::of(&self.majorities, layout, &self.card_areas(layout))
+    }
+
+    /// Lists the areas that nothing else may cover.
     pub fn covered(&self, layout: &Layout) -> Vec<Rect> {
+        [self.card_areas(layout), self.majorities(layout).areas].concat()
+    }
+
+    /// Lists the areas of the cards, with their labels and tags.
+    fn card_areas(&self, layout: &Layout) -> Vec<Rect> {
         let mut areas = Vec::new();
         for place in &layout.places {
             let label = self.marks(place.node).next().map_or(0.0, |_| damage::OVERHANG);
             areas.push(Rect { h: place.card.h + label, ..place.card });
             let NodeState { clock, health, .. } = self.nodes[place.node.index()];
-            if clock.set_ms != 0 || !self.past.tags(place.node, health).is_empty() {
-                areas.push(Rect { y: place.head.y - 14.0, h: 14.0, ..place.head });
+            let has_tally = place.is_round && !self.nodes[place.node.index()].memory.is_empty();
+            if has_tally
+                || health != Health::Up && !place.is_round
+                || clock.set_ms != 0
+                || !self.past.tags(place.node, health).is_empty()
+            {
+                areas.push(Rect { y: place.head.y - 16.0, h: 16.0, ..place.head });
             }
         }
         areas.extend(layout.grid);
@@ -115,6 +131,7 @@ impl Moment {
         let (world, step) = (run.world(), run.position());
         let (cards, claims) = (cards(world), claims(run.index(), step));
         let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
+        let majorities = Majority::all(run, &cards, survey);
         let state = |(node, mut card): (NodeId, Card)| {
             count(run, node, &mut card);
             let health = world.health(node).unwrap_or(Health::Down);
@@ -126,7 +143,7 @@ impl Moment {
                 Health::Down => lost(run, node, since.saturating_sub(1), survey),
                 _ => {
                     let readings = survey.readings(run, step, node, &card);
-                    content::memory(node, &card, readings, &claims, &locking, &survey.names)
+                    content::memory(node, &card, readings, &claims, &locking, survey)
                 }
             };
             let mut disk = content::disk(&card, world.durable_card(node).as_ref());
@@ -168,6 +185,7 @@ impl Moment {
             actor: run.index().node(step),
             waits: locking.waits,
             mail,
+            majorities,
             marks: damage::marks(run),
             past: Past::of(run, &survey.cast.machines),
         }
@@ -188,9 +206,13 @@ fn count(run: &Timeline, node: NodeId, card: &mut Card) {
 /// Lists what a node had in memory at the last step before its crash.
 fn lost(run: &Timeline, node: NodeId, step: usize, survey: &mut StageNeeds) -> Vec<Piece> {
     let mut card = Card { vacant: None, ..run.branch().world(step).card(node).unwrap_or_default() };
+    // The step in which it crashed has counted further.
+    if run.record(step + 1).is_some_and(|record| record.crashed_mid_step().is_some()) {
+        card.memory.retain(|item| !matches!(item, Item::Tally(_)));
+    }
     count(run, node, &mut card);
     let (readings, claims) = (survey.readings(run, step, node, &card), claims(run.index(), step));
-    content::memory(node, &card, readings, &claims, &Locking::default(), &survey.names)
+    content::memory(node, &card, readings, &claims, &Locking::default(), survey)
 }
 
 fn clocks(run: &Timeline, nodes: usize) -> Vec<Clock> {

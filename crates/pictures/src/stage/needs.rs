@@ -9,11 +9,13 @@ use super::grid::Row;
 use super::items::Column;
 use super::log::MOST_CELLS;
 use super::pen::Pen;
+use super::subjects::SHARDS;
 use crate::engine::{By, Index, Timeline, Until};
 use crate::kernel::{Action, NodeId, Span};
 use crate::ledger::Cents;
 use crate::listings::Tracker;
 use crate::protocols::card::{Card, Item, Machine};
+use crate::protocols::descriptor::Formation;
 use crate::protocols::simulation::{Health, Simulation};
 use crate::protocols::wording::Phrase;
 use crate::scene::claims::{Content, contents, is_served};
@@ -28,16 +30,21 @@ const MOST_STEPS: usize = 400;
 /// Steps of the run without faults, which shows what the cards are for.
 const USUAL_STEPS: u32 = 80;
 
+/// A statement of more characters gets a wide card.
+const LONG_SQL: usize = 60;
+
 /// The room for a card.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Need {
     /// The heights of memory and disk at each of the [`WIDTHS`].
     pub(super) heights: [[f64; 2]; WIDTHS.len()],
-    /// The length of its log, or of one that is as wide as its tables.
+    /// The length of its log, or of one that is as wide as its tables or statements.
     pub(super) cells: usize,
     pub(super) takes_part: bool,
     /// Whether the grid shows a fact beside its log.
     pub(super) has_fact: bool,
+    /// Whether its log has more than the first entries of a few leaders.
+    pub(super) has_entries: bool,
     /// Whether its card shows anything but a tally.
     has_more: bool,
 }
@@ -53,6 +60,7 @@ impl Need {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cast {
     pub machines: Vec<Machine>,
+    pub(super) formation: Formation,
     pub(super) names: Vec<String>,
     pub(super) needs: Vec<Need>,
     /// Pairs of nodes, the lower one first.
@@ -76,6 +84,7 @@ impl Cast {
             need.cells = need.cells.max(theirs.cells);
             need.takes_part |= theirs.takes_part;
             need.has_fact |= theirs.has_fact;
+            need.has_entries |= theirs.has_entries;
             need.has_more |= theirs.has_more;
         }
         for (one, another) in &other.pairs {
@@ -117,6 +126,8 @@ pub struct StageNeeds {
     timers: Vec<(NodeId, String, Span)>,
     /// Whether replicas have their logs in a grid, and not on their cards.
     pub(super) has_grid: bool,
+    /// Whether servers show their statements. A lesson has its code for that.
+    pub(super) shows_sql: bool,
     /// The worth of a coin.
     pub(super) coin: Cents,
     /// The memory and disk of each node that were measured last.
@@ -131,16 +142,27 @@ impl StageNeeds {
     pub(super) fn blank(run: &Timeline, lang: Lang) -> StageNeeds {
         let (world, names) = (run.world(), run.world().names());
         let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
+        let (formation, mut colours) = (run.setup().entry.descriptor().formation, palette(world));
+        if formation == Formation::Shards {
+            let caches = colours
+                .iter_mut()
+                .zip(world.machines())
+                .filter(|(_, kind)| *kind == Machine::Cache);
+            caches.zip(SHARDS).for_each(|((colour, _), shard)| *colour = shard);
+        }
         StageNeeds {
             lang,
+            shows_sql: false,
             cast: Cast {
                 machines: world.machines(),
+                formation,
                 names: names.clone(),
                 needs: vec![Need::default(); names.len()],
                 pairs: Vec::new(),
             },
-            colours: palette(world),
-            has_grid: world.machines().iter().filter(|kind| **kind == Machine::Replica).count() > 1,
+            colours,
+            has_grid: formation != Formation::Chain
+                && world.machines().iter().filter(|kind| **kind == Machine::Replica).count() > 1,
             scales: names.iter().map(|_| Scales::default()).collect(),
             timers: Vec::new(),
             coin: amounts.fold(Cents::whole(100), common_divisor),
@@ -152,7 +174,14 @@ impl StageNeeds {
     }
 
     pub fn of(run: &Timeline, lang: Lang) -> StageNeeds {
-        let mut survey = StageNeeds::blank(run, lang);
+        StageNeeds::filled(StageNeeds::blank(run, lang), run)
+    }
+
+    pub fn with_sql(run: &Timeline, lang: Lang) -> StageNeeds {
+        StageNeeds::filled(StageNeeds { shows_sql: true, ..StageNeeds::blank(run, lang) }, run)
+    }
+
+    fn filled(mut survey: StageNeeds, run: &Timeline) -> StageNeeds {
         let mut usual = run.undisturbed(0, run.setup().seed);
         // It may end sooner.
         let _ = usual.play(Until::Steps(USUAL_STEPS));
@@ -212,7 +241,7 @@ impl StageNeeds {
                     }
                 }
                 let readings = self.readings(run, step, node, card);
-                let memory = content::memory(node, card, readings, &claims, &locking, &self.names);
+                let memory = content::memory(node, card, readings, &claims, &locking, self);
                 let mut disk = content::disk(card, None);
                 self.take_row(node, &mut disk);
                 self.measure(node, world.health(node), [&memory, &disk]);
@@ -241,6 +270,7 @@ impl StageNeeds {
             .then(|| Row::take(disk))??;
         let need = &mut self.cast.needs[node.index()];
         need.cells = need.cells.max((row.last() as usize).clamp(1, MOST_CELLS));
+        need.has_entries |= row.last() > 2 || row.cells.iter().any(|cell| cell.is_payment);
         need.has_fact |= row.fact.is_some();
         Some(row)
     }
@@ -263,7 +293,11 @@ impl StageNeeds {
             for piece in pieces {
                 let is_tally = matches!(piece, Piece::Item(Item::Tally(_)));
                 self.cast.needs[node.index()].has_more |= !is_tally;
-                if let Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item) = piece {
+                if let Piece::Item(item)
+                | Piece::Large(item)
+                | Piece::Unsynced(item)
+                | Piece::Record(item, _) = piece
+                {
                     self.note(node, item);
                 }
             }
@@ -287,6 +321,9 @@ impl StageNeeds {
                 scales.opening.push((label.clone(), *amount));
             }
             Item::Table(_) => self.cast.needs[node.index()].cells = 1,
+            Item::Code(code) if self.shows_sql && code.sql.len() > LONG_SQL => {
+                self.cast.needs[node.index()].cells = 1
+            }
             Item::Log(cells) => {
                 let need = &mut self.cast.needs[node.index()];
                 need.cells = need.cells.max(cells.len().min(MOST_CELLS));

@@ -108,6 +108,12 @@ pub fn around((x, y): Point, w: f64, h: f64) -> Rect {
     Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
 }
 
+/// Measures the area that two rectangles share.
+pub(super) fn shared(one: &Rect, other: &Rect) -> f64 {
+    let w = (one.x + one.w).min(other.x + other.w) - one.x.max(other.x);
+    w.max(0.0) * ((one.y + one.h).min(other.y + other.h) - one.y.max(other.y)).max(0.0)
+}
+
 /// Prints a time that is running out, with no more digits than one can follow.
 pub(super) fn countdown(span: Span) -> String {
     match span.as_ms() {

@@ -10,6 +10,7 @@ use super::pen::Point;
 use super::wire::Wire;
 use crate::kernel::NodeId;
 use crate::protocols::card::Machine;
+use crate::protocols::descriptor::Formation;
 use crate::scene::labels::Rect;
 use crate::sorted;
 
@@ -41,6 +42,7 @@ impl Cast {
         let (replicas, workers) = (all(Machine::Replica), all(Machine::Worker));
         let are_peers = workers.len() > 2 && self.longest_wire(&workers).is_some();
         match replicas.len() {
+            _ if self.formation == Formation::Chain => Vec::new(),
             2.. => replicas,
             _ if are_peers => workers,
             _ => Vec::new(),
@@ -227,7 +229,9 @@ impl Layout {
         for (nth, one) in layout.places.iter().enumerate() {
             for other in layout.places[..nth].iter().filter(|it| cast.is_wired(it.node, one.node)) {
                 let is_spoke = cast.is_customer(one.node) != cast.is_customer(other.node);
-                layout.wires.push(Wire::straight(other, one, is_spoke));
+                layout
+                    .wires
+                    .push(Wire::straight(other, one, is_spoke).avoiding(&layout.places, size));
             }
         }
         layout

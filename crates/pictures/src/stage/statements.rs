@@ -3,7 +3,7 @@
 use super::content::Piece;
 use super::items::{Column, GAP};
 use super::layout::{Layout, Place};
-use super::pen::{Pen, Shape, bold, plain};
+use super::pen::{Font, Pen, Shape, bold, plain};
 use super::{Icon, Moment, StageNeeds};
 use crate::engine::Timeline;
 use crate::kernel::NodeId;
@@ -12,12 +12,17 @@ use crate::protocols::card::{Card, Code, Item, Progress};
 use crate::protocols::simulation::Health;
 use crate::scene::labels::Rect;
 use crate::words::narrate::phrase;
-use crate::words::stage as words;
+use crate::words::{Text, stage as words};
 
 /// The height of a statement, and of its button.
 const HEIGHT: f64 = 32.0;
 /// The most values that each get a bubble. Among more, only the untrue ones do.
 const MOST_BUBBLES: usize = 2;
+const MOST_SQL_LINES: usize = 4;
+/// The beginnings of the clauses that keep a statement safe.
+const GUARDS: [&str; 4] = [" AND ", " FOR UPDATE", " ON CONFLICT", " HAVING "];
+/// The variable that a listing has for the rows that the last statement changed.
+const ROW_COUNT: &str = "ROW_COUNT()";
 
 impl StageNeeds {
     /// Lists the values that a server has after a step, as its listing judges them. Other machines have none.
@@ -28,16 +33,20 @@ impl StageNeeds {
         node: NodeId,
         card: &Card,
     ) -> Vec<Piece> {
-        if !matches!(card.memory[..], [.., Item::Code(_)]) {
+        if card.code().is_none() {
             return Vec::new();
         }
         self.tracker.take_if(|tracker| tracker.setup() != run.setup());
         let tracker = self.tracker.get_or_insert_with(|| Tracker::new(run));
         tracker.follow(run, step, usize::MAX);
         let position = tracker.position(node, step);
+        let values = position.readings.iter().filter(|reading| reading.name != ROW_COUNT).count();
         let piece = |reading: &Reading| {
             let Reading { name, value, is_stale, .. } = reading;
-            if !is_stale && position.readings.len() > MOST_BUBBLES {
+            if name == ROW_COUNT {
+                return Piece::Item(Item::fact(Text::new("rows changed", "改动的行数"), value));
+            }
+            if !is_stale && values > MOST_BUBBLES {
                 return Piece::Item(Item::fact(name, value));
             }
             let Some(truth) = &reading.truth else {
@@ -56,7 +65,7 @@ impl StageNeeds {
             }
         };
         let mut pieces: Vec<Piece> = position.readings.iter().map(piece).collect();
-        if pieces.is_empty() && !position.has_ended {
+        if pieces.is_empty() && !position.has_ended && !self.shows_sql {
             pieces.extend(card.vacant.map(Piece::Vacant));
         }
         pieces
@@ -70,7 +79,8 @@ impl Column<'_> {
     }
 
     /// Draws how far a call has come. While the server can go on, its button covers this.
-    pub(super) fn statement(&mut self, Code { progress }: &Code) -> f64 {
+    pub(super) fn statement(&mut self, Code { progress, sql }: &Code) -> f64 {
+        let above = if self.survey.shows_sql && sql.contains(' ') { self.sql(sql) } else { 0.0 };
         let (area, quiet) = (self.foot(), ("s-quiet", plain(14.0)));
         let (icon, text, (paint, font)) = match progress {
             Progress::Before(next) => (Icon::RESUME, words::NEXT.with([next.into()]), quiet),
@@ -85,7 +95,35 @@ impl Column<'_> {
         } else {
             self.centred(paint, plain(13.5), area.y - self.y + 2.0, &text);
         }
-        HEIGHT
+        HEIGHT + above
+    }
+
+    /// Writes a statement above its button, with its guard in bold. Returns its height.
+    fn sql(&mut self, sql: &str) -> f64 {
+        const ROW: f64 = 14.5;
+        let sql = sql.split_whitespace().collect::<Vec<_>>().join(" ");
+        let guard = GUARDS.iter().filter_map(|guard| sql.rfind(guard)).min().unwrap_or(sql.len());
+        let mut lines: Vec<(&str, Font, String)> = Vec::new();
+        for (paint, font, part) in
+            [("s-ink", plain(12.5), &sql[..guard]), ("s-own", bold(12.5), &sql[guard..])]
+        {
+            for word in part.split_whitespace() {
+                let is_full = lines.len() >= MOST_SQL_LINES;
+                match lines.last_mut().filter(|(known, ..)| *known == paint) {
+                    Some((.., line))
+                        if is_full || 0.9 * font.width(&format!("{line} {word}")) <= self.w =>
+                    {
+                        *line += &format!(" {word}")
+                    }
+                    _ => lines.push((paint, font, word.into())),
+                }
+            }
+        }
+        let top = self.foot().y - GAP - ROW * lines.len() as f64;
+        for (nth, (paint, font, line)) in lines.iter().enumerate() {
+            self.pen.text(paint, *font, (self.x, top + ROW * (nth as f64 + 0.5)), self.w, line);
+        }
+        ROW * lines.len() as f64 + GAP
     }
 }
 
@@ -93,7 +131,7 @@ impl Column<'_> {
 pub fn turns(survey: &StageNeeds, layout: &Layout, moment: &Moment) -> Vec<(NodeId, Vec<Shape>)> {
     let button = |&Place { node, memory, .. }: &Place| {
         let state = &moment.nodes[node.index()];
-        let (Health::Up, Piece::Item(Item::Code(Code { progress: Progress::Before(next) }))) =
+        let (Health::Up, Piece::Item(Item::Code(Code { progress: Progress::Before(next), .. }))) =
             (state.health, state.memory.last()?)
         else {
             return None;

@@ -4,6 +4,7 @@ mod damage;
 mod lock_cards;
 mod logs;
 mod queue_cards;
+mod subjects;
 mod wallet_cards;
 
 use faultline_tiers::sweep;

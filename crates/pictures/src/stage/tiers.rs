@@ -3,6 +3,7 @@
 use super::needs::Cast;
 use crate::kernel::NodeId;
 use crate::protocols::card::Machine;
+use crate::protocols::descriptor::Formation;
 
 pub(super) type Tiers = Vec<Vec<NodeId>>;
 
@@ -16,6 +17,9 @@ impl Cast {
     pub(super) fn is_wired(&self, one: NodeId, other: NodeId) -> bool {
         let is_idle = |node: NodeId| !self.needs[node.index()].takes_part;
         let would_talk = |one: NodeId, other: NodeId| match (self.kind(one), self.kind(other)) {
+            (Machine::Replica, Machine::Replica) if self.formation == Formation::Chain => {
+                one.0 + 1 == other.0
+            }
             (Machine::Worker, Machine::Bank) if is_idle(other) => true,
             (Machine::Worker, Machine::Shop | Machine::Worker) if !is_idle(one) => false,
             (kind @ (Machine::Worker | Machine::Replica), _) => {
@@ -55,8 +59,8 @@ impl Cast {
         all
     }
 
-    /// Sorts the machines as their namesakes stood before. If others take part, or a wire would skip a tier, it
-    /// returns the tiering in which the fewest change their tier.
+    /// Sorts the machines as their namesakes stood before. If others take part, or a wire would skip a tier or
+    /// loop needlessly, it returns the tiering in which the fewest change their tier.
     pub(super) fn tiers_like(&self, before: &[Vec<String>]) -> Tiers {
         let known =
             |names: &Vec<String>| names.iter().filter_map(|name| self.named(name)).collect();
@@ -65,8 +69,15 @@ impl Cast {
         let fits = |node| {
             let own = tier_of(&kept, node);
             let beyond = kept.iter().skip(own.map_or(kept.len(), |own| own + 2));
+            let strangers = self.nodes().filter(|other| {
+                tier_of(&kept, *other) == own && tier_of(&all[0], *other) != tier_of(&all[0], node)
+            });
             own.is_some() == tier_of(&all[0], node).is_some()
-                && beyond.flatten().all(|other| !self.is_wired(node, *other))
+                && beyond
+                    .flatten()
+                    .copied()
+                    .chain(strangers)
+                    .all(|other| !self.is_wired(node, other))
         };
         if self.nodes().all(fits) && kept.iter().all(|tier| !tier.is_empty()) {
             return kept;
@@ -117,7 +128,7 @@ impl Cast {
             let (mut tier, others): (Vec<_>, _) =
                 rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
             // One who talks to both others stands between them.
-            if let [a, b, c] = tier[..]
+            if let [a, b, c, ..] = tier[..]
                 && self.is_wired(a, c)
                 && !self.is_wired(b, c)
             {

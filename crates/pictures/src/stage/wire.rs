@@ -3,8 +3,11 @@
 use super::Icon;
 use super::layout::{Layout, Place, turned};
 use super::needs::Cast;
-use super::pen::{FAULT, Pen, Point, Shape, coordinates};
+use super::pen::{FAULT, Figure, Pen, Point, Shape, around, coordinates};
 use crate::kernel::NodeId;
+use crate::protocols::card::Machine;
+use crate::protocols::descriptor::Formation;
+use crate::scene::GREY;
 
 /// The straight pieces that stand in for a curve where it is hit.
 const PIECES: u8 = 32;
@@ -14,7 +17,7 @@ pub struct Wire {
     pub ends: [NodeId; 2],
     /// A cubic Bézier curve.
     curve: [Point; 4],
-    /// Whether it leads from a customer to a cluster. There are many, so each is drawn only while it matters.
+    /// Whether it is drawn only while it matters: one of the many from a customer to a cluster, or one behind a card.
     pub is_spoke: bool,
 }
 
@@ -33,6 +36,9 @@ impl Place {
 }
 
 impl Wire {
+    /// The least room for a straight wire between neighbours in a row.
+    pub(super) const SHORTEST: f64 = 56.0;
+
     /// Returns how far a wire swings out between cards of one tier that are so many places apart.
     pub(super) fn bow(apart: usize, in_rows: bool) -> f64 {
         (apart as f64).sqrt() * if in_rows { 60.0 } else { 170.0 }
@@ -48,6 +54,27 @@ impl Wire {
             (from.0 + way.0 * share, from.1 + way.1 * share)
         });
         Wire { ends: [one.node, other.node], curve, is_spoke }
+    }
+
+    /// Bows a straight wire as little as takes it past the cards between its ends, within a window.
+    pub(super) fn avoiding(self, places: &[Place], size: Point) -> Wire {
+        let [from, .., to] = self.curve;
+        let bowed = |by: f64| {
+            let mut wire = self.clone();
+            for (x, y) in &mut wire.curve[1..3] {
+                (*x, *y) = (*x + (to.1 - from.1) * by, *y - (to.0 - from.0) * by);
+            }
+            wire
+        };
+        let is_clear = |(x, y): Point| {
+            let mut others =
+                places.iter().filter(|place| !place.is_round && !self.ends.contains(&place.node));
+            (0.0..size.0).contains(&x)
+                && (0.0..size.1).contains(&y)
+                && others.all(|place| !place.card.overlaps(&around((x, y), 10.0, 10.0)))
+        };
+        let mut bows = (0..12).flat_map(|nth| [0.06, -0.06].map(|by| bowed(by * f64::from(nth))));
+        bows.find(|wire| wire.points().all(is_clear)).unwrap_or(Wire { is_spoke: true, ..self })
     }
 
     pub fn path(&self) -> String {
@@ -145,6 +172,21 @@ impl Layout {
         self.wires.iter().find(|it| it.directions().contains(&(one, other)))
     }
 
+    /// Draws the links of a chain, from its head to its tail.
+    pub fn chain(&self, cast: &Cast) -> Vec<Shape> {
+        let mut pen = Pen { colour: GREY, ..Pen::default() };
+        let is_link = |wire: &&Wire| {
+            cast.formation == Formation::Chain
+                && wire.ends[0].0 + 1 == wire.ends[1].0
+                && wire.ends.iter().all(|end| cast.kind(*end) == Machine::Replica)
+        };
+        for wire in self.wires.iter().filter(is_link) {
+            pen.draw("s-chain", Figure::Path(wire.path()));
+            pen.arrowhead(wire.at(wire.ends[0], 0.9), wire.at(wire.ends[0], 1.0));
+        }
+        pen.shapes
+    }
+
     /// Returns a card's near and far corner, as `(along, across)`.
     fn corners(&self, Place { card, .. }: &Place) -> [Point; 2] {
         [(card.x, card.y), (card.x + card.w, card.y + card.h)].map(|it| turned(self.in_rows, it))
@@ -185,9 +227,13 @@ impl Layout {
             let ends = [one.node, other.node];
             let (from, port) =
                 ((far.0, self.port(cast, first, second)), self.port(cast, second, first));
+            let is_straight = match self.in_rows {
+                true => first + 1 == second && other_near.1 - far.1 >= Wire::SHORTEST - 1.0,
+                false => cast.longest_wire(&tier) == Some(1),
+            };
             if one.tier != other.tier {
                 self.curve(ends, from, (far.0 + other_near.0) / 2.0, (other_near.0, port))
-            } else if !self.in_rows && cast.longest_wire(&tier) == Some(1) {
+            } else if is_straight {
                 let middle = (near.0.max(other_near.0) + far.0.min(other_far.0)) / 2.0;
                 self.curve(ends, (middle, far.1), middle, (middle, other_near.1))
             } else {
@@ -201,8 +247,12 @@ impl Layout {
             .collect()
     }
 
-    /// Makes a curve between two cards of a tier: forwards on its far side, back on its near side. So a cycle is a loop.
+    /// Makes a curve between two cards of a tier: forwards on its far side, back on its near side. So a cycle is a loop,
+    /// as it is by itself in a ring.
     pub(super) fn detour(&self, from: NodeId, to: NodeId) -> Option<Wire> {
+        if !self.ring.is_empty() {
+            return Some(Wire::straight(self.place(from)?, self.place(to)?, false));
+        }
         let (side, sign) = if from < to { (1, 1.0) } else { (0, -1.0) };
         let end = |node, towards: f64| {
             let corners = self.corners(self.place(node)?);

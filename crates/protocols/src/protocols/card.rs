@@ -6,7 +6,7 @@
 
 use super::event::Verb;
 use super::wording::Phrase;
-use super::{Glance, Role, Row};
+use super::{Glance, HashRing, Role, Row};
 use crate::kernel::{NodeId, Span};
 use crate::ledger::{Cents, PaymentId};
 use crate::text::Text;
@@ -66,6 +66,12 @@ pub struct Card {
     /// The labels of the amounts and locks that the run is about, which are drawn large.
     #[doc(hidden)]
     pub large: Vec<Phrase>,
+    /// The thing that its lock is, if it is to be drawn as that and not as a padlock.
+    #[doc(hidden)]
+    pub lock_record: Option<LockRecord>,
+    /// For a voter, what it backs: at most one for each of two phases, in their order. The stage outlines majorities.
+    #[doc(hidden)]
+    pub backs: Option<Vec<Backing>>,
     #[doc(hidden)]
     pub memory: Vec<Item>,
     #[doc(hidden)]
@@ -98,6 +104,12 @@ impl Card {
     #[must_use]
     pub fn showing_claims(self) -> Card {
         Card { shows_claims: true, ..self }
+    }
+
+    /// Finds how far the node is in its SQL.
+    #[doc(hidden)]
+    pub fn code(&self) -> Option<&Code> {
+        if let Some(Item::Code(code)) = self.memory.last() { Some(code) } else { None }
     }
 
     /// Sets what stands in an empty memory: `no lock`, `no task`.
@@ -144,6 +156,16 @@ pub enum Item {
     Fact(Phrase, Phrase),
     /// Room for a slip that may come, so that the card's size does not tell whether it will.
     Space,
+    #[doc(hidden)]
+    Plan(Vec<PlanStep>),
+    /// A page in a browser. The slip's label is its title, and its value its button.
+    #[doc(hidden)]
+    Page(Slip),
+    /// So many people, with what they do.
+    #[doc(hidden)]
+    Crowd(Phrase, usize),
+    #[doc(hidden)]
+    Ring(HashRing),
 }
 
 impl Item {
@@ -182,6 +204,44 @@ pub struct LockState {
     pub note: Option<Phrase>,
     /// The nodes that are blocked until they get it, the next one first.
     pub waiting: Vec<NodeId>,
+}
+
+/// The file, znode or key that a lock consists of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct LockRecord {
+    pub kind: RecordKind,
+    pub name: String,
+    /// A detail beside its owner: `rev 2`.
+    pub detail: Option<Phrase>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum RecordKind {
+    /// It gets stale.
+    File,
+    /// It ends with a session.
+    Znode,
+    /// It ends with a lease.
+    Key,
+}
+
+/// A voter's support for another node's proposal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Backing {
+    /// `accepted 1a`
+    pub label: Phrase,
+    pub of: NodeId,
+}
+
+/// A step of a plan. Each part has its name, and a stamp once it has begun.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct PlanStep {
+    pub action: (Phrase, Option<Stamp>),
+    pub compensation: (Phrase, Option<Stamp>),
 }
 
 /// A row of a table, a booking, a record of a decision.
@@ -277,11 +337,25 @@ pub struct Tally {
     pub needed: usize,
 }
 
-/// A node's progress in a transaction. The stage adds the values that it has read; its listing has the SQL.
+/// A node's progress in a transaction. The stage adds the values that it has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
     #[doc(hidden)]
     pub progress: Progress,
+    /// The statement that is next or has no answer yet, with its values.
+    #[doc(hidden)]
+    pub sql: String,
+}
+
+impl Code {
+    #[doc(hidden)]
+    pub fn keyword(&self) -> Option<&'static str> {
+        if let Progress::Before(keyword) | Progress::Sent(keyword) = self.progress {
+            Some(keyword)
+        } else {
+            None
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -21,12 +21,23 @@ pub struct Descriptor {
     pub only_costly: &'static [&'static str],
     pub dialect: Option<&'static Dialect>,
     pub(super) assumptions: &'static [Assumption],
-    /// The names and values of the settings with which the Playground opens it. Scripts have the defaults.
-    pub opens_with: &'static [(&'static str, &'static str)],
+    pub formation: Formation,
     /// Whether its workers agree on the lock among themselves.
     pub is_peer_lock: bool,
     /// Whether it gets nowhere without a majority of its replicas.
     pub needs_majority: bool,
+}
+
+/// The way in which a protocol's servers belong together, where their kind does not tell.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Formation {
+    Plain,
+    /// Each replica passes its entries to the next.
+    Chain,
+    /// The lock belongs to whoever has it on a majority of the servers.
+    Masters,
+    /// Each cache has a share of the keys.
+    Shards,
 }
 
 impl Descriptor {
@@ -38,7 +49,7 @@ impl Descriptor {
             only_costly: &[],
             dialect: None,
             assumptions: &[],
-            opens_with: &[],
+            formation: Formation::Plain,
             is_peer_lock: false,
             needs_majority: false,
         }
@@ -64,16 +75,12 @@ impl Descriptor {
         Descriptor { only_costly, ..self }
     }
 
-    pub(super) const fn opening_with(
-        self,
-        opens_with: &'static [(&'static str, &'static str)],
-    ) -> Descriptor {
-        Descriptor { opens_with, ..self }
+    pub(super) const fn standing(self, formation: Formation) -> Descriptor {
+        Descriptor { formation, ..self }
     }
 
-    /// Makes it a peer lock. It opens with three workers, since two make no ring.
     pub(super) const fn among_peers(self) -> Descriptor {
-        Descriptor { is_peer_lock: true, ..self.opening_with(&[("workers", "3")]) }
+        Descriptor { is_peer_lock: true, ..self }
     }
 
     pub(super) const fn by_majority(self) -> Descriptor {
@@ -174,9 +181,6 @@ mod tests {
                 settings.set(switch, value).expect(setting);
                 matches!(settings.get(switch), Some(Value::Choice(choice)) if choice.is_mistake)
             };
-            for (name, value) in descriptor.opens_with {
-                Settings::defaults(entry.knobs).set(name, value).expect(name);
-            }
             let shown = descriptor.workloads.iter().map(|workload| workload.mistake);
             let named = shown.chain(descriptor.only_costly.iter().copied());
             others.extend(named.filter(|setting| !setting.is_empty() && !is_mistake(setting)));

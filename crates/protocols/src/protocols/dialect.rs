@@ -16,6 +16,8 @@ pub struct Dialect {
     pub term: Text,
     /// The order that workers just work on, where they have no lock to believe in.
     pub unguarded: Option<PaymentId>,
+    /// The event that a headline counts, and its words.
+    pub cost: Option<(&'static Verb, Text)>,
     /// Words a law for the way in which a world breaks it.
     pub(crate) as_broken: fn(Law, &World) -> Law,
 }
@@ -26,6 +28,7 @@ impl Dialect {
         request: None,
         term: Text::new("term", "任期"),
         unguarded: None,
+        cost: None,
         as_broken: |law, _| law,
     };
 

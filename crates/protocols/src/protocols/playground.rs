@@ -24,8 +24,6 @@ pub struct Playground {
     pub has_rush_hour: bool,
     /// A protocol offers the first three that are possible in its run.
     pub tries: &'static [Try],
-    /// A task in which a delay alone does damage, and its script.
-    pub delay: Option<(Text, &'static str)>,
     pub weaknesses: &'static [Weakness],
 }
 

@@ -9,6 +9,8 @@ use crate::ledger::Law;
 use crate::page::code::own;
 use crate::page::learn::view::lesson::task;
 use crate::page::listing::CodePanel;
+use crate::page::playground::view::faults::faults;
+use crate::page::playground::view::tasks::Tasks;
 use crate::page::state::{Act, Dialog, State};
 use crate::page::view::context::Shell;
 use crate::page::view::crumb::crumb;
@@ -56,7 +58,11 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
             if let Some(versions) = recorded {
                 <p class="gloss">{ fill(RECORDED.say(lang), &[versions]) }</p>
             }
-            if state.is_free() { { crate::page::playground::view::faults::faults(state, act) } }
+            if state.is_free() && setup.settings.program().is_none() && state.run().script().is_none() {
+                <Tasks run={state.run().clone()} is_playing={state.playing}>{ faults(state, act) }</Tasks>
+            } else if state.is_free() {
+                { faults(state, act) }
+            }
         </div>
     }
 }

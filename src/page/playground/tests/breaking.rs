@@ -53,9 +53,8 @@ fn the_first_task_after_any_cover_does_the_damage_of_its_lesson() {
 fn damage_comes_after_about_15_seconds_of_playing() {
     for (lesson, task, fault, law) in [
         ("the-lock-that-expired", 0, "pause worker-a", "an_order_is_charged_once"),
-        ("the-lock-that-expired", 1, "slow worker-a → bank", "an_order_is_charged_once"),
+        ("the-lock-that-expired", 1, "delay “charge” worker-a → bank", "an_order_is_charged_once"),
         ("in-doubt-for-ever", 0, "crash transfers", "every_transfer_is_settled"),
-        ("in-doubt-for-ever", 1, "delay", "every_transfer_is_settled"),
         ("shipped-twice", 1, "delay", "an_order_is_shipped_once"),
         ("double-spend", 0, "", "no_wallet_is_overdrawn"),
     ] {
@@ -69,7 +68,7 @@ fn damage_comes_after_about_15_seconds_of_playing() {
 }
 
 #[test]
-fn a_flipped_switch_plays_the_same_slow_wire_again() {
+fn a_flipped_switch_plays_the_same_delay_again() {
     let mut page = Page::from_cover("the-lock-that-expired");
     page.do_task(1);
     let switches = page.run().setup().entry.knobs.switches;
@@ -96,15 +95,15 @@ fn a_flip_shows_the_cure_at_work_and_no_task_sets_it_back() {
 }
 
 #[test]
-fn a_flip_outlasts_a_task_with_another_protocol() {
+fn a_flip_outlasts_other_tasks_which_stay_with_the_protocol() {
     let mut page = Page::from_cover("in-doubt-for-ever");
     let flip = crate::engine::cures::avoided_mistakes(page.run().setup()).remove(0);
     page.play(PlayAct::Risk(flip));
     let flipped = page.run().setup().clone();
-    page.play(PlayAct::Approach(1));
-    assert_eq!(page.run().setup().entry.id, "tcc");
-    page.play(PlayAct::Approach(0));
-    assert_eq!(*page.run().setup(), flipped);
+    for task in [1, 0] {
+        page.play(PlayAct::Approach(task));
+        assert_eq!(*page.run().setup(), flipped);
+    }
 }
 
 #[test]

@@ -21,7 +21,7 @@ use crate::words::{Lang, Text, Ui, narrate};
 
 const TITLE: Text = Text::new("My faults", "我制造的故障");
 const MOVES: Text = Text::new("My moves", "我的操作");
-pub(crate) const UNDO: Text = Text::new("Undo", "撤销");
+pub(super) const UNDO: Text = Text::new("Undo", "撤销");
 const REMOVE: Text = Text::new("Remove", "删除");
 const LEFT_BEHIND: Text = Text::new(
     "You went back, so this is a new branch. It lacks what came later: {}.",
@@ -61,7 +61,7 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
         <section class="faults" aria-labelledby="faults-title">
             <div class="panel-head">
                 <h3 id="faults-title">{ if run.world().interleaves() || has_requests { MOVES } else { TITLE }.say(lang) }</h3>
-                <button type="button" class="quiet small" disabled={!state.run().can_undo()}
+                <button type="button" class="quiet small undo" disabled={!state.run().can_undo()}
                     onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(lang) }</button>
                 <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
             </div>

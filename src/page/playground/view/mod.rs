@@ -6,6 +6,6 @@ pub(crate) mod faults;
 pub(crate) mod saviour;
 pub(crate) mod story;
 mod switches;
-mod tasks;
+pub(crate) mod tasks;
 
 pub(crate) use choice::home;

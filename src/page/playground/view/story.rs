@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::cluster::ClusterButtons;
-use super::faults::faults;
+use super::faults::{UNDO, faults};
 use super::saviour::Saviour;
 use super::switches::switches;
 use super::tasks::Tasks;
@@ -16,12 +16,14 @@ use crate::page::learn::view::lesson::task;
 use crate::page::place::Place;
 use crate::page::playground;
 use crate::page::playground::{Button, cluster};
+use crate::page::route::Route;
 use crate::page::run::Run;
 use crate::page::state::{Act, PlayAct, State};
-use crate::page::view::context::{use_act, use_lang};
+use crate::page::view::context::{Link, use_act, use_lang};
 use crate::page::view::crumb::crumb;
 use crate::page::view::laws::ask;
 use crate::page::view::on_click;
+use crate::page::weak_spots::view::ToWeakSpots;
 use crate::words::narrate::phrase;
 use crate::words::{Text, Ui};
 
@@ -72,6 +74,17 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                 <Customers run={run.clone()} streams={state.playback.streams} />
             }
         </>
+    }
+}
+
+/// Draws the buttons above the picture. A phone, whose story is below, also has the protocol's name and Undo there.
+pub(crate) fn run_head(state: &State, act: &Callback<Act>) -> Html {
+    html! {
+        <div class={classes!("run-head", state.map_behind_undo().map(|_| "from-map"))}>
+            <Link to={Route::Home(state.screen.place)}>{ state.title_of_run() }</Link>
+            <button type="button" name="undo" disabled={!state.run().can_undo()} onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(state.lang) }</button>
+            <ToWeakSpots />
+        </div>
     }
 }
 

@@ -97,7 +97,8 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     }
 }
 
-/// Picks the switches that the lesson cures or gets wrong. Without any, the one whose cure hides others, or the first.
+/// Picks the switches that the lesson cures or gets wrong. Without any, that of the protocol's classic failure, else the one
+/// whose cure hides others, or the first.
 fn that_matter(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
     let all = setup.entry.knobs.switches;
     let named = |name: &str| all.iter().find(|switch| switch.name == name);
@@ -107,8 +108,13 @@ fn that_matter(setup: &Setup, lesson: Option<&Lesson>) -> Vec<&'static Switch> {
     });
     let changed = lesson.into_iter().flat_map(|lesson| lesson.script.setup.settings.changed());
     let wrong = changed.filter_map(|set| named(set.name)).filter(|switch| has_mistake(switch));
+    let classic =
+        if lesson.is_none() { playground::stories::mistakes(setup.entry) } else { Vec::new() };
     let mut shown = Vec::new();
-    for switch in cured.chain(wrong) {
+    for switch in cured
+        .chain(wrong)
+        .chain(classic.into_iter().filter_map(named).filter(|switch| has_mistake(switch)).take(1))
+    {
         if shown.len() < MOST_SHOWN && !shown.contains(&switch) {
             shown.push(switch);
         }

@@ -35,15 +35,15 @@ const SOLVED: Text = Text::new("Challenge solved.", "挑战成功。");
 const SKIP: Text = Text::new("Skip to the result", "直接看结果");
 
 #[derive(Properties, PartialEq)]
-pub(super) struct TasksProps {
-    pub(super) run: Run,
-    pub(super) is_playing: bool,
+pub(crate) struct TasksProps {
+    pub(crate) run: Run,
+    pub(crate) is_playing: bool,
     /// The faults that were made. They stand right below the chosen task.
-    pub(super) children: Html,
+    pub(crate) children: Html,
 }
 
 #[component]
-pub(super) fn Tasks(props: &TasksProps) -> Html {
+pub(crate) fn Tasks(props: &TasksProps) -> Html {
     let (run, lang, act) = (&props.run, use_lang(), &use_act());
     let (now, guide) = (run.look(), (run.guide.lesson.clone(), run.guide.flipped.clone()));
     let system = (guide.clone(), now.setup().clone(), now.rules().to_vec());
@@ -56,9 +56,7 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
     let chosen = tasks.iter().position(|task| run.guide.follows(task));
     let next = chosen.and_then(|nth| next(props, lang, act, nth, &tasks[nth], done[nth]));
     let is_damaged = now.first_damage(now.position()).is_some();
-    // SQL by itself is for scheduling first.
-    let is_guided = run.guide.lesson.is_some() || !now.world().interleaves();
-    let is_fresh = is_guided && chosen.is_none() && !is_touched && !is_damaged;
+    let is_fresh = chosen.is_none() && !is_touched && !is_damaged;
     let in_sight = use_in_sight(Some((chosen, next.is_some(), now.setup().entry.id)));
     let line = |nth: usize| {
         let (task, is_chosen, is_first) = (&tasks[nth], chosen == Some(nth), is_fresh && nth == 0);
@@ -66,6 +64,7 @@ pub(super) fn Tasks(props: &TasksProps) -> Html {
         // The same fault at another moment may do nothing, so only its damage ticks an attack off.
         let is_ticked = match task {
             Task::Closing(..) => task.is_won(&now),
+            Task::Story(..) => done[nth] && is_chosen && shows_result(&now),
             _ => done[nth] && (task.attack().is_none() || is_chosen && !now.broken().is_empty()),
         };
         let begins = !is_chosen && (is_damaged || is_touched && task.attack().is_some());
@@ -114,7 +113,7 @@ fn text(lang: Lang, task: &Task) -> String {
     let Attack { opening, faults } = match task {
         Task::Closing(text, ..) => return text.say(lang).into(),
         Task::Lesson(attack) => attack,
-        Task::Delay(text, _) => return text.say(lang).into(),
+        Task::Story(_, text, _) => return text.say(lang).into(),
         Task::Try(to_try) => return to_try.text.say(lang).into(),
     };
     let what = match &faults[..] {
@@ -127,14 +126,16 @@ fn text(lang: Lang, task: &Task) -> String {
 
 /// Says how a task's setup differs from the run's. Once the run has it, from the one that free play began with.
 fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
-    // A challenge says that itself.
-    if let Task::Closing(..) = task {
+    // A challenge says that itself, and so does a story, but for the details.
+    if matches!(task, Task::Closing(..))
+        || matches!(task, Task::Story(..)) && !run.guide.follows(task)
+    {
         return None;
     }
     let (own, mut other) = (task.attack()?.opening.setup(), run.look().setup().clone());
     if *own == other {
         let taught = run.guide.lesson().map(|lesson| lesson.script.setup.clone());
-        other = taught.unwrap_or_else(|| Setup::of(own.entry));
+        other = taught.unwrap_or_else(|| playground::defaults(own.entry));
     }
     let mut changes = Vec::new();
     if own.entry.id != other.entry.id {

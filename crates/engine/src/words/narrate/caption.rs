@@ -106,7 +106,11 @@ impl Step<'_> {
         }
         let mut news = changes::counts(self);
         news.extend(changes::commit(self));
-        news.extend(event_clauses(self.lang, self.names, self.record, ""));
+        news.extend(
+            event_clauses(self.lang, self.names, self.record, "")
+                .into_iter()
+                .map(|clause| changes::with_statement(self, clause)),
+        );
         if news.is_empty() {
             news.extend(changes::appended(self));
         }

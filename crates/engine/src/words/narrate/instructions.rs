@@ -85,6 +85,12 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
             (Instruction::Fire { node, timer }, _) if asks_again(timer) => {
                 (Text::new("{} asks again", "{} 重试"), vec![name(&names, *node)])
             }
+            (Instruction::Fire { node, timer }, _)
+                if *timer == next_statement().name
+                    && let Some(keyword) = statement(run, it, *node) =>
+            {
+                (Text::new("{} runs {}", "{} 执行 {}"), vec![name(&names, *node), keyword.into()])
+            }
             (Instruction::Do(Action::Command(nth)), _) => (
                 Text::new("request: {}", "请求：{}"),
                 vec![phrase(lang, &run.world().command_label(*nth))],
@@ -106,6 +112,12 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
             _ => return instruction_phrase(lang, &names, first, None),
         };
     fill(text.say(lang), &values)
+}
+
+/// Finds the keyword of the statement that somebody has let a node run.
+fn statement(run: &Timeline, turn: &Interference, node: NodeId) -> Option<&'static str> {
+    let Source::Hand(steps, _) = &turn.source else { return None };
+    run.branch().world(steps.start - 1).card(node)?.code()?.keyword()
 }
 
 fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {

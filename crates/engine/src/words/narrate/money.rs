@@ -82,6 +82,21 @@ pub fn news_of_run(
     let told = without_requests(lang, run, run.position(), &books).unwrap_or_else(|| {
         headline_with(lang, arena, world.calls(), &books, &|payment| run.blocked_for(payment))
     });
+    let told = match world.dialect().cost {
+        Some((verb, words)) => {
+            let events = run.index().events_between(1, run.position()).iter();
+            let cost = fill(
+                words.say(lang),
+                &[events.filter(|(_, event)| event.verb == verb).count().to_string()],
+            );
+            if books.payments.iter().any(is_begun) {
+                say(lang, "{}; {}", "{}；{}", &[&told, &cost])
+            } else {
+                cost
+            }
+        }
+        None => told,
+    };
     with_breach(lang, arena, told, &books, &mut broken.into_iter().map(|law| run.as_it_stands(law)))
 }
 

@@ -18,8 +18,12 @@ fn an_entry_has_the_colour_of_its_term_and_is_filled_once_it_is_committed() {
 
 #[test]
 fn a_candidate_votes_for_itself_and_counts_out_of_all_replicas() {
-    Show::of("run agree/raft\nset replicas 5\nseed least\nplay 1s", Lang::En, PHONE)
-        .plays(&[&["replica-a, candidate, term 1, votes 1/5", "replica-a, voted for, replica-a"]]);
+    Show::of(
+        "run agree/raft\nset replicas 5\nseed least\nat 500ms submit deposit 1\nplay 1s",
+        Lang::En,
+        PHONE,
+    )
+    .plays(&[&["replica-a, candidate, term 1, votes 1/5", "replica-a, voted for, replica-a"]]);
 }
 
 /// Lists the left edges of a grid's cells, by the heights of their rows.

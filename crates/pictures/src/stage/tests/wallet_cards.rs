@@ -30,7 +30,7 @@ fn a_server_spends_a_balance_that_is_gone() {
 #[test]
 fn a_guarded_update_believes_no_balance_and_goes_by_its_row_count() {
     race("guarded-update", Lang::En, DESKTOP)
-        .plays(&[&["memory, ROW_COUNT() = 1, committed", "memory, ROW_COUNT() = 0, declined"]]);
+        .plays(&[&["memory, rows changed, 1, committed", "memory, rows changed, 0, declined"]]);
 }
 
 #[test]

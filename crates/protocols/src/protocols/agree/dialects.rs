@@ -1,14 +1,14 @@
 //! The other protocols' names for Raft's term: view, ballot and epoch.
 
 use crate::ledger::Law;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::descriptor::{Descriptor, Formation};
 use crate::protocols::dialect::Dialect;
 use crate::protocols::event::{Verb, verbs};
 use crate::text::Text;
 
 pub(super) const DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("primary-backup").speaking(&VIEWS),
-    Descriptor::of("chain-replication").speaking(&CHAIN),
+    Descriptor::of("primary-backup").speaking(&VIEWS).standing(Formation::Chain),
+    Descriptor::of("chain-replication").speaking(&CHAIN).standing(Formation::Chain),
     Descriptor::of("multi-paxos").by_majority().speaking(&BALLOTS),
     Descriptor::of("zab").by_majority().speaking(&EPOCHS),
 ];

@@ -55,7 +55,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: replicas,
         },
     ],
-    delay: None,
 };
 
 /// Removes the gateways whose deposits are not kept, so that further deposits go on with the next number.

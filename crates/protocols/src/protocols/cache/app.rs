@@ -197,10 +197,10 @@ impl Actor for App {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let (mut memory, mut readers) = (Vec::new(), Vec::new());
+        let (mut memory, mut readers) = (Vec::new(), 0);
         for (job, stage) in node.memory.into_iter().flatten() {
             match job {
-                Job::Show(reader) => readers.push((reader.into(), None)),
+                Job::Show(_) => readers += 1,
                 Job::Pay(payment) => {
                     let doing = match stage {
                         Stage::Paying if self.habits.decides_on_cache => {
@@ -220,9 +220,14 @@ impl Actor for App {
                 memory.push(Item::token(phrase!("my lease", "我的租约"), lease));
             }
         }
-        if !readers.is_empty() {
-            memory.insert(0, Item::Queue(phrase!("readers", "读请求"), readers));
+        if readers > 0 {
+            memory.insert(0, Item::Crowd(phrase!("readers", "读请求"), readers));
         }
+        let rings = self
+            .caching
+            .iter()
+            .flat_map(|caching| caching.rings(self.workload.owners(), *node.disk));
+        memory.splice(..0, rings.take(1).map(Item::Ring));
         let status = (self.workload.caches > 1)
             .then(|| phrase!("knows {} nodes", "已知 {} 个节点", node.disk));
         Card { status, ..Card::of(memory, []) }

@@ -43,7 +43,7 @@ pub trait Caching: fmt::Debug + Send + Sync {
         Vec::new()
     }
 
-    /// The same as pictures, one for each way to place keys.
+    /// The same as pictures, one for each way to place keys, the one in use first.
     fn rings(&self, _owners: &[&str], _known: u8) -> Vec<HashRing> {
         Vec::new()
     }

@@ -53,7 +53,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: |world| world.nodes_as(Role::Server),
         },
     ],
-    delay: None,
 };
 
 const GUARANTEES: &[Guarantee] = &[

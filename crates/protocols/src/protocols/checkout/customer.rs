@@ -9,9 +9,9 @@ use super::{ORDER, PRICE, PROVIDER, SHOPS, event};
 use crate::kernel::{NodeId, Rare, Rule, Span};
 use crate::ledger::{Score, Settlement};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::card::{Card, Item, Machine, Slip, Stamp};
 use crate::protocols::gateway::Submit;
-use crate::protocols::wording::{Timed, TimerWords, ask_again};
+use crate::protocols::wording::{Timed, TimerWords, ask_again, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
 use crate::text::Text;
@@ -118,7 +118,29 @@ impl Actor for Customer {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        Card::of([], slip(node).map(Into::into))
+        let page = |no: TradeNo, stamp| {
+            let title = if no == TradeNo::First {
+                ORDER_42
+            } else {
+                Text::new("order 42-2", "订单 42-2")
+            };
+            let button = if stamp == Stamp::Done {
+                phrase!("paid", "已支付")
+            } else {
+                phrase!("Pay {}", "支付 {}", PRICE)
+            };
+            Item::Page(Slip::new(title, button, stamp))
+        };
+        let Some(Browser { has_link: true, pages: Rare(pages), .. }) = node.memory else {
+            return Card::of([], slip(node).map(Into::into));
+        };
+        let paid = (pages.has_paid && pages.shown == TradeNo::Second)
+            .then(|| page(TradeNo::First, Stamp::Done));
+        let open = [
+            Some(page(pages.shown, Stamp::Open)),
+            pages.behind.map(|no| page(no, Stamp::Tentative)),
+        ];
+        Card::of([], paid.into_iter().chain(open.into_iter().flatten()))
     }
 
     fn machine(&self) -> Option<Machine> {

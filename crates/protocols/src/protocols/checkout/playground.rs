@@ -56,17 +56,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             },
         },
     ],
-    delay: Some((
-        Text::new(
-            "Ship twice by a delay alone: hold up the shop’s 200.",
-            "只靠延迟造成重复发货：拖住商户的 200 应答。",
-        ),
-        "run checkout/webhooks
-         set duplicates unchecked
-         set payment at-once
-         at 0s submit order 42
-         when shop-b answers delay shop-b -> provider 40s",
-    )),
 };
 
 /// Lists the nodes whose message of this kind is under way.

@@ -169,7 +169,8 @@ impl Actor for Provider {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        Card::of([], node.disk.slips().map(Item::Slip))
+        let left = Item::amount("alice", Cents(FUNDS.0 - PRICE.0 * node.disk.times_paid() as i64));
+        Card::of([], [left].into_iter().chain(node.disk.slips().map(Item::Slip)))
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -222,7 +223,7 @@ impl Records {
         let notification = |(of, delivery): &(Notification, Delivery)| {
             let (value, stamp) = match delivery {
                 Delivery::Attempts(made) => (phrase!("attempt {}", "第 {} 次", made), Stamp::Open),
-                Delivery::Taken => (200.into(), Stamp::Done),
+                Delivery::Taken => (phrase!("answered", "已应答"), Stamp::Done),
                 Delivery::GivenUp => (phrase!("given up", "已放弃"), Stamp::Wrong),
             };
             Slip::new(of.label(), value, stamp)

@@ -86,9 +86,9 @@ fn title(task: Task) -> Text {
 
 fn handling(of: Notification) -> Text {
     match of.trade {
-        Trade::Paid => Text::new("notification “paid”", "“已支付”回调"),
-        Trade::Expired => Text::new("notification “expired”", "“已过期”回调"),
-        _ => Text::new("notification “processing”", "“支付中”回调"),
+        Trade::Paid => Text::new("on “paid”", "“已支付”回调"),
+        Trade::Expired => Text::new("on “expired”", "“已过期”回调"),
+        _ => Text::new("on “processing”", "“支付中”回调"),
     }
 }
 

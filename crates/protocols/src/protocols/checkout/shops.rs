@@ -66,17 +66,14 @@ pub(super) static ENTRIES: &[Entry] = &[
 ];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
-    Descriptor::of("webhooks")
-        .opening_with(&[("paid-order", "left-alone")])
-        .assuming(&[ONE_EVENT_A_PAYMENT])
-        .workloads(&[
-            shows("cancel shop-only", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
-                .with(&["pays-after 30m"]),
-            shows("attempts new-payment", Law::A_PURCHASE_IS_PAID_ONCE).after(TWO_CLICKS),
-            shows("expired cancels", Law::A_STATUS_NEVER_GOES_BACK)
-                .with(&["attempts new-payment", "two-pages pays-the-later"])
-                .after(TWO_CLICKS),
-        ]),
+    Descriptor::of("webhooks").assuming(&[ONE_EVENT_A_PAYMENT]).workloads(&[
+        shows("cancel shop-only", Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED)
+            .with(&["pays-after 30m"]),
+        shows("attempts new-payment", Law::A_PURCHASE_IS_PAID_ONCE).after(TWO_CLICKS),
+        shows("expired cancels", Law::A_STATUS_NEVER_GOES_BACK)
+            .with(&["attempts new-payment", "two-pages pays-the-later"])
+            .after(TWO_CLICKS),
+    ]),
     // Its cures cover for each other, so a mistake shows only once the others are off.
     Descriptor::of("ask-and-reconcile").workloads(&[
         shows("duplicates unchecked", Law::AN_ORDER_IS_SHIPPED_ONCE)

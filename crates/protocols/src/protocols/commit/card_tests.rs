@@ -85,6 +85,7 @@ fn read(item: &Item) -> Option<String> {
             let doubt = if it.is_committed { "" } else { "?" };
             format!("{all} [{}/{term} {}{doubt}]", it.index, english(&it.text))
         }),
+        Item::Crowd(label, count) => format!("{} {count}", english(label)),
         other => format!("{other:?}"),
     })
 }

@@ -61,16 +61,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: waiting_customers,
         },
     ],
-    delay: Some((
-        Text::new(
-            "Freeze money by a delay alone: a request arrives after its cancellation.",
-            "只靠延迟冻结资金：让撤销比请求先到。",
-        ),
-        "run commit/tcc
-         set empty-rollback ignored
-         at 0s submit transfer 7
-         at 6ms delay transfers -> bank-north 5s",
-    )),
 };
 
 const GUARANTEES: &[Guarantee] = &[

@@ -4,7 +4,7 @@ use super::ORDER;
 use super::ledger::{Charge, Ledger};
 use crate::kernel::{NodeId, Span};
 use crate::ledger::Cents;
-use crate::protocols::card::{Card, Item, LockState, Slip, Stamp};
+use crate::protocols::card::{Card, Item, LockRecord, LockState, RecordKind, Slip, Stamp};
 use crate::protocols::wording::{Phrase, phrase};
 use crate::text::Text;
 
@@ -16,6 +16,16 @@ pub(super) const WATCHES: Text = Text::new("watches", "监听");
 
 pub(super) fn lock(holder: Option<NodeId>, left: Option<Span>, note: Option<Phrase>) -> Item {
     Item::Lock(LockState { holder, left, note, ..LockState::default() })
+}
+
+/// Has the stage draw a card's lock as the thing that it is.
+pub(super) fn recorded(
+    card: Card,
+    kind: RecordKind,
+    name: impl ToString,
+    detail: Option<Phrase>,
+) -> Card {
+    Card { lock_record: Some(LockRecord { kind, name: name.to_string(), detail }), ..card }
 }
 
 pub(super) fn named_lock(name: Phrase, holder: Option<NodeId>, waiting: Vec<NodeId>) -> Item {

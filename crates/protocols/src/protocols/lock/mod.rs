@@ -93,6 +93,7 @@ pub(super) static DESCRIPTORS: &[&[Descriptor]] = &[
     python::DESCRIPTORS,
     redisson::DESCRIPTORS,
     redis_failover::DESCRIPTORS,
+    redlock::DESCRIPTORS,
     file::DESCRIPTORS,
     sql::DESCRIPTORS,
     peers::DESCRIPTORS,

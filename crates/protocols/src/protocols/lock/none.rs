@@ -29,7 +29,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
 pub const NOTES: Notes = Notes::NONE;
 
 /// The arena, in words that speak of no lock.
-static ARENA: Arena = Arena {
+pub(super) static ARENA: Arena = Arena {
     laws: &LAWS,
     bars: Text::new("Bars show who works on the order.", "横条表示谁正在处理订单。"),
     ..super::ARENA
@@ -51,7 +51,8 @@ pub(super) const LAWS: [Law; 6] = {
 
 pub(super) const DESCRIPTORS: &[Descriptor] = &[Descriptor::of("none").speaking(&DIALECT)];
 
-static DIALECT: Dialect = Dialect { verbs: &VERBS, unguarded: Some(ORDER), ..Dialect::PLAIN };
+pub(super) static DIALECT: Dialect =
+    Dialect { verbs: &VERBS, unguarded: Some(ORDER), ..Dialect::PLAIN };
 
 verbs! {
     ACQUIRES "acquires" "begins" "开始处理" ["order"]

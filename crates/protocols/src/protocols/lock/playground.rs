@@ -50,18 +50,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: busy_workers,
         },
     ],
-    delay: Some((
-        Text::new(
-            "Charge twice by a delay alone: slow the wire to the bank.",
-            "只靠延迟造成重复扣款：让通往银行的链路变慢。",
-        ),
-        "run lock/redis
-         set fencing off
-         set ask-again 25s
-         set bank-timeout 60s
-         at 0s submit order 42
-         at 1s slow worker-a -> bank 40s",
-    )),
 };
 
 const GUARANTEES: &[Guarantee] = &[

@@ -43,7 +43,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: |_| vec![QUEUE],
         },
     ],
-    delay: None,
 };
 
 fn working(world: &Simulation) -> Vec<NodeId> {

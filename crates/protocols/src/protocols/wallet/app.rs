@@ -172,8 +172,14 @@ impl Actor for App {
             (None, Settlement::Declined) => Progress::RolledBack(standing(node.disk)),
             (None, _) => Progress::Idle(standing(node.disk)),
         };
+        let sql = match running.map(|running| running.call.next(&self.recipe)) {
+            Some(Next::Send(statements)) => {
+                statements.last().map(Sql::to_string).unwrap_or_default()
+            }
+            _ => String::new(),
+        };
         let memory =
-            self.mutex(node.id, running).into_iter().chain([Item::Code(Code { progress })]);
+            self.mutex(node.id, running).into_iter().chain([Item::Code(Code { progress, sql })]);
         let keeps_values = self.recipe.keeps_values(node.id.index());
         Card {
             status: (running.is_some() && node.disk.attempt > 1).then(|| standing(node.disk)),

@@ -7,6 +7,7 @@ use crate::ledger::{Account, Cents, Claim, Claimed, Score};
 use crate::protocols::card::{Item, Slip, Stamp};
 use crate::protocols::wording::phrase;
 use crate::sql::{Datum, RowView, Server, TableView};
+use crate::text::Text;
 
 /// Where a recipe keeps its money. Of somebody's own SQL that is not known.
 #[derive(Clone, Copy, Debug, Default)]
@@ -16,6 +17,8 @@ pub(super) struct Books {
     pub(super) total: Option<Cents>,
     /// The table whose rows stand for wallets. The card shows their locks even while they are free.
     pub(super) wallets: &'static str,
+    /// The constraint or the row that the recipe is about, as a label and a value.
+    pub(super) premise: Option<(Text, &'static str)>,
 }
 
 /// An account, as the sum of a column.
@@ -52,7 +55,7 @@ impl Books {
 
     /// Lists each account's committed balance with its slips. `start` is the server before any payment.
     pub(super) fn items(self, tables: &[TableView], views: &[View], start: &Server) -> Vec<Item> {
-        let mut items = Vec::new();
+        let mut items = Vec::from_iter(self.premise.map(|(label, value)| Item::fact(label, value)));
         for sum in self.accounts {
             items.push(Item::amount(sum.owner, sum.committed(tables)));
             items.extend(sum.version(tables));

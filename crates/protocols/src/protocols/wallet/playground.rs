@@ -31,7 +31,6 @@ pub(crate) static PLAYGROUND: Playground = Playground {
             targets: busy_workers,
         },
     ],
-    delay: None,
 };
 
 const GUARANTEES: &[Guarantee] = &[

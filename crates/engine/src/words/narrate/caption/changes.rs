@@ -135,3 +135,20 @@ pub(super) fn money(step: &Step<'_>) -> Option<String> {
     let values = [moved.owner, &moved.balance.to_string()];
     Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))
 }
+
+/// Names a statement by its keyword where a clause has its line, since the code may not be in sight.
+pub(super) fn with_statement(step: &Step<'_>, clause: String) -> String {
+    let named = || {
+        let line = step.record.events.iter().find_map(|event| event.number("line"))?.to_string();
+        let keyword = step.before.card(step.record.node?)?.code()?.keyword()?;
+        Some(
+            clause
+                .replace(
+                    &step.say("line {}", "第 {} 行", &[&line]),
+                    &step.say("its {}", " {} ", &[keyword]),
+                )
+                .replace(" 的语句", " "),
+        )
+    };
+    named().unwrap_or(clause)
+}

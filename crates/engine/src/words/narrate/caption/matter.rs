@@ -78,6 +78,7 @@ pub fn blockers(lang: Lang, world: &Simulation) -> Vec<String> {
             );
         }
     }
+    told.dedup();
     let is_queued = !told.is_empty();
     let mut tell = |words: Text, is_one: &dyn Fn(NodeId) -> bool| {
         told.extend(said_of(lang, world, words, is_one))

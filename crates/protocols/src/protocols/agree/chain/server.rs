@@ -206,11 +206,7 @@ impl Actor for Server {
         let cells = (1..).zip(history).map(|(place, it)| {
             items::cell(place, Some(Request::Deposit(it.deposit)), place <= *credited)
         });
-        Card::of(lease, [Item::Log(cells.collect())]).role(role).status(phrase!(
-            "view {}",
-            "视图 {}",
-            view.number
-        ))
+        Card::of(lease, [Item::Log(cells.collect())]).role(role)
     }
 }
 

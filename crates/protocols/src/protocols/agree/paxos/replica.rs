@@ -9,7 +9,7 @@ use crate::protocols::actor::{Actor, Cx, Message, Seen};
 use crate::protocols::agree::one_entry::Ledger;
 use crate::protocols::agree::wire::Request;
 use crate::protocols::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
-use crate::protocols::card::{Card, Item, Slip, Stamp};
+use crate::protocols::card::{Backing, Card, Item, Slip, Stamp};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
 use crate::rule;
@@ -157,11 +157,23 @@ impl Actor for Replica {
                 slip(label, value, Stamp::Tentative).by(number.proposer)
             }),
         };
+        let backs = [
+            promised.map(|number| Backing {
+                label: phrase!("promised {}", "已承诺 {}", number),
+                of: number.proposer,
+            }),
+            accepted.map(|Proposal { number, .. }| Backing {
+                label: phrase!("accepted {}", "已接受 {}", number),
+                of: number.proposer,
+            }),
+        ];
+        let backs = Some(backs.into_iter().flatten().collect());
         let promised = promised.map(|number| Item::token(phrase!("promised", "已承诺"), number));
         let disk = promised.into_iter().chain(value.map(Item::Slip));
         let Some(Attempt { number, phase }) = node.memory.and_then(|me| me.attempt.as_ref()) else {
             let status = node.remaining(&TryAgain).map(|_| phrase!("backs off", "退避中"));
-            return Card { status, ..Card::of([], disk) }.role(phrase!("acceptor", "接受者"));
+            return Card { status, backs, ..Card::of([], disk) }
+                .role(phrase!("acceptor", "接受者"));
         };
         let all = self.workload.replicas();
         let tally = match phase {
@@ -172,7 +184,7 @@ impl Actor for Replica {
                 items::majority(Text::new("accepts", "接受票"), all, &|it| heard.contains(it))
             }
         };
-        Card::of([tally], disk).role(phrase!("proposer", "提议者")).status(number)
+        Card { backs, ..Card::of([tally], disk) }.role(phrase!("proposer", "提议者")).status(number)
     }
 }
 

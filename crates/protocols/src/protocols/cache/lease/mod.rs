@@ -59,6 +59,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .with(&["payments 1"])
     .under(&[Fault::Pause])]),
     Descriptor::of("stampede")
+        .speaking(&super::COUNTING_READS)
         .assuming(&[PAYMENT_IS_RETRIED])
         .only_costly(&["on-expiry everybody-reads"]),
 ];

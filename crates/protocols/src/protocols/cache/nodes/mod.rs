@@ -28,7 +28,7 @@ use super::words::{PLACE, THIRD_NODE};
 use super::{ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open};
 use crate::ledger::Cents;
 use crate::protocols::cache::words::CACHED;
-use crate::protocols::descriptor::Descriptor;
+use crate::protocols::descriptor::{Descriptor, Formation};
 use crate::protocols::settings::{Choice, Knobs, Settings};
 use crate::protocols::{Entry, HashRing, HashedKey, Row};
 use crate::services::memcached::{Key, Reply, Request};
@@ -46,6 +46,8 @@ pub static ENTRIES: &[Entry] = &[Entry {
 }];
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of("several-nodes")
+    .standing(Formation::Shards)
+    .speaking(&super::COUNTING_READS)
     .assuming(&[PAYMENT_IS_RETRIED])
     .only_costly(&["place modulo"])];
 
@@ -114,7 +116,9 @@ impl Caching for Nodes {
                 keys: owners.iter().map(key).collect(),
             }
         };
-        [true, false].into_iter().zip(PLACE.values).map(ring).collect()
+        let mut rings: Vec<_> = [true, false].into_iter().zip(PLACE.values).map(ring).collect();
+        rings.rotate_left((!self.uses_ring).into());
+        rings
     }
 
     fn look_up(&self, key: Key) -> Request {

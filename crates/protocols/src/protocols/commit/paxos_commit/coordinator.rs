@@ -8,7 +8,7 @@ use super::wire::{About, Packet};
 use crate::kernel::{NodeId, Rule};
 use crate::ledger::PaymentId;
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Item, Machine, Tally};
+use crate::protocols::card::{Backing, Card, Item, Machine, Tally};
 use crate::protocols::commit::database::Decision;
 use crate::protocols::commit::wire::Request;
 use crate::protocols::commit::words::{COLLECTS_VOTES, TAKES_OVER};
@@ -127,8 +127,14 @@ impl Actor for Coordinator {
             if !accepted.values.is_empty() {
                 let vote =
                     |bank| (bank, accepted.values.get(&bank).map(|it| *it == Value::Prepared));
-                let (label, needed) =
-                    (phrase!("votes on {}", "投票（{}）", transfer), workload.banks.into());
+                let (label, needed) = (
+                    if workload.transfers > 1 {
+                        phrase!("#{} votes", "#{} 投票", transfer)
+                    } else {
+                        items::VOTES.into()
+                    },
+                    workload.banks.into(),
+                );
                 disk.push(Item::Tally(Tally {
                     label,
                     votes: workload.banks().map(vote).collect(),
@@ -139,7 +145,19 @@ impl Actor for Coordinator {
         let ballot = node.disk.values().map(|it| it.promised).max().filter(|it| *it > 0);
         let status = ballot.map(|ballot| phrase!("ballot {}", "提案编号 {}", ballot));
         let memory = node.memory.into_iter().flatten().filter_map(leads);
-        Card { status, ..Card::of(memory, disk) }.role(items::COORDINATOR)
+        let complete = node
+            .disk
+            .iter()
+            .filter(|(_, acceptor)| acceptor.accepted.values.len() == usize::from(workload.banks));
+        let backs = complete.filter_map(|(transfer, Acceptor { accepted, .. })| {
+            let label = match accepted.ballot {
+                0 => phrase!("transfer {}", "转账 #{}", transfer),
+                ballot => phrase!("#{}, ballot {}", "#{}，提案编号 {}", transfer, ballot),
+            };
+            Some(Backing { label, of: self.cast.coordinators().next()? })
+        });
+        Card { status, backs: Some(backs.collect()), ..Card::of(memory, disk) }
+            .role(items::COORDINATOR)
     }
 
     fn machine(&self) -> Option<Machine> {

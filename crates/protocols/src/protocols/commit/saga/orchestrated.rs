@@ -6,7 +6,8 @@ use super::words::{COMPENSATION, DEADLINE, SAGA, SAGA_LOG};
 use crate::kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span};
 use crate::ledger::{Booked, Booking, PaymentId, Score};
 use crate::protocols::actor::{Actor, Cx, Message, Seen};
-use crate::protocols::card::{Card, Machine, Slip, Stamp};
+use crate::protocols::card::{Card, Item, Machine, PlanStep, Stamp};
+use crate::protocols::commit::items;
 use crate::protocols::commit::local::{Key, Request};
 use crate::protocols::commit::wire::Request as Customer;
 use crate::protocols::commit::{AMOUNT, Workload, back_off, event};
@@ -44,6 +45,25 @@ struct Progress {
     outcome: Option<bool>,
     /// After the deadline, a bit for each step whose compensation is not confirmed.
     owed: Rare<u8>,
+    furthest: FurthestStep,
+}
+
+/// The last step that was begun. Only the card reads it, so it tells no states apart.
+#[derive(Clone, Copy, Debug, Default, Eq)]
+struct FurthestStep {
+    step: u8,
+    /// Whether the saga gave up on it. Then it is compensated too.
+    is_late: bool,
+}
+
+impl PartialEq for FurthestStep {
+    fn eq(&self, _: &FurthestStep) -> bool {
+        true
+    }
+}
+
+impl Hash for FurthestStep {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -173,17 +193,11 @@ impl Actor for Saga {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let slip = |saga: Progress| {
-            let stamp = match saga.outcome {
-                None => Stamp::Open,
-                Some(true) => Stamp::Done,
-                Some(false) => Stamp::Refused,
-            };
-            Slip::new(phrase!("saga", "Saga"), saga.what(), stamp).into()
+        let card = match self.has_log {
+            true => Card::of([], [self.plan(node.disk.saga)]),
+            false => Card::of(node.memory.map(|service| self.plan(service.saga)), []),
         };
-        let unlogged = node.memory.and_then(|service| service.saga).filter(|_| !self.has_log);
-        Card::of(unlogged.map(slip), node.disk.saga.map(slip))
-            .role(phrase!("orchestrator", "编排者"))
+        card.role(phrase!("orchestrator", "编排者"))
     }
 
     fn machine(&self) -> Option<Machine> {
@@ -209,8 +223,14 @@ impl Saga {
             Some(saga) => self.answer(saga, cx),
             None => {
                 let attempt = cx.disk().starts;
-                let first =
-                    Progress { attempt, step: 0, undoes: false, outcome: None, owed: Rare(0) };
+                let first = Progress {
+                    attempt,
+                    step: 0,
+                    undoes: false,
+                    outcome: None,
+                    owed: Rare(0),
+                    furthest: FurthestStep::default(),
+                };
                 if !self.deadline.is_zero() {
                     cx.set_timer(Timer::Deadline, self.deadline);
                 }
@@ -239,7 +259,10 @@ impl Saga {
             (false, true) if usize::from(saga.step) + 1 == self.steps.len() => {
                 Progress { outcome: Some(true), ..saga }
             }
-            (false, true) => Progress { step: saga.step + 1, ..saga },
+            (false, true) => {
+                let step = saga.step + 1;
+                Progress { step, furthest: FurthestStep { step, is_late: false }, ..saga }
+            }
             _ if saga.step == 0 => Progress { outcome: Some(false), ..saga },
             _ => Progress { step: saga.step - 1, undoes: true, ..saga },
         };
@@ -248,9 +271,42 @@ impl Saga {
 
     /// The deadline has come: compensates every step that has begun, also the one that has not answered.
     fn give_up(&self, service: &mut Service, cx: &mut Context) {
-        let Some(saga) = service.saga else { return };
+        let Some(mut saga) = service.saga else { return };
+        saga.furthest.is_late = true;
         cx.happens(event::ABORTS.of([self.transfer.into()]));
         self.go_on(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
+    }
+
+    /// Shows how far each step and its compensation have come.
+    fn plan(&self, saga: Option<Progress>) -> Item {
+        let is_debit = |bank: &NodeId| self.workload.part(self.transfer, *bank).0 < 0;
+        let stamps = |step: u8, saga: Progress| {
+            let FurthestStep { step: furthest, is_late } = saga.furthest;
+            let action = match saga.outcome {
+                _ if step > furthest => return (None, None),
+                _ if step < furthest => Stamp::Done,
+                Some(true) => Stamp::Done,
+                None if !saga.undoes => Stamp::Open,
+                _ => Stamp::Refused,
+            };
+            let is_undone = if is_late {
+                saga.owed.0 & (1 << step) == 0
+            } else {
+                step < furthest && (step > saga.step || saga.outcome.is_some())
+            };
+            let running = self.awaited(saga).any(|awaited| awaited == step).then_some(Stamp::Open);
+            (Some(action), running.or(is_undone.then_some(Stamp::Done)).filter(|_| saga.undoes))
+        };
+        let step = |(step, bank): (u8, &NodeId)| {
+            let (owner, (done, undone)) =
+                (items::customer(*bank), saga.map(|saga| stamps(step, saga)).unwrap_or_default());
+            let (action, compensation) = match is_debit(bank) {
+                true => (phrase!("debit {}", "{} 扣款", owner), phrase!("refund", "退回")),
+                false => (phrase!("credit {}", "{} 入账", owner), phrase!("reclaim", "收回")),
+            };
+            PlanStep { action: (action, done), compensation: (compensation, undone) }
+        };
+        Item::Plan((0..).zip(&self.steps).map(step).collect())
     }
 
     /// Lists the steps whose answers the saga waits for.

@@ -145,7 +145,7 @@ impl Actor for Branch {
             Row::nth(Text::new("undo log of {}", "{} 的 undo log"), xid, images)
         }));
         let badge = if node.memory.is_some_and(|connection| connection.open.is_some()) {
-            Some(Text::new("waits for the global lock", "等待全局锁"))
+            Some(Text::new("wants global lock", "等待全局锁"))
         } else {
             (!undo_log.is_empty()).then(|| Text::new("can still undo", "仍可回滚"))
         };

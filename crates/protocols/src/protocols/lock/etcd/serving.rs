@@ -4,7 +4,7 @@ use super::{LEASE, Message, prefix};
 use crate::kernel::{Dated, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::Card;
+use crate::protocols::card::{Card, RecordKind};
 use crate::protocols::lock::{ORDER, cards, record, worker_of};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
@@ -129,7 +129,14 @@ impl Actor for Etcd {
         let mut items = vec![cards::lock(holder(state), left, None)];
         items.extend(cards::queue(cards::QUEUE, queue.collect()));
         items.extend(cards::queue(cards::WATCHES, watches.collect()));
-        cards::server(node.memory.is_some(), items)
+        let revision =
+            keys.first().map(|first| phrase!("rev {}", "修订号 {}", first.create_revision));
+        cards::recorded(
+            cards::server(node.memory.is_some(), items),
+            RecordKind::Key,
+            format!("lock/order-{ORDER}/"),
+            revision,
+        )
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

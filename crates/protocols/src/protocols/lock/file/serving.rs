@@ -4,7 +4,7 @@ use super::{Handle, Message};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Item};
+use crate::protocols::card::{Card, Item, RecordKind};
 use crate::protocols::lock::{ORDER, cards, record, worker_of};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
 use crate::protocols::{Glance, Row};
@@ -108,7 +108,12 @@ impl Actor for Files {
         let mut disk = vec![cards::lock(holder, left, note)];
         let counter = node.disk.iter().find(|(name, ..)| name.ends_with(".fence"));
         disk.extend(counter.map(|(.., bytes)| Item::token(cards::LAST_GIVEN, bytes.len())));
-        Card::of([], disk)
+        let name = node
+            .disk
+            .iter()
+            .find(|(_, inode, ..)| Some(*inode) == file)
+            .map(|(name, ..)| name.to_string());
+        cards::recorded(Card::of([], disk), RecordKind::File, name.unwrap_or_default(), None)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

@@ -36,6 +36,7 @@ use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
 use crate::kernel::{Clock, NodeId, Rule, Span};
 use crate::protocols::actor::{self, Member};
 use crate::protocols::card::Item;
+use crate::protocols::descriptor::{Descriptor, Formation};
 use crate::protocols::quorum::Count;
 use crate::protocols::settings::Knobs;
 use crate::protocols::{Entry, Role, Row};
@@ -70,6 +71,9 @@ pub static ENTRIES: &[Entry] = &[Entry {
         open(settings, lock, masters)
     },
 }];
+
+pub(super) static DESCRIPTORS: &[Descriptor] =
+    &[Descriptor::of("redlock").standing(Formation::Masters)];
 
 pub use words::NOTES;
 

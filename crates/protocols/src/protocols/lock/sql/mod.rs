@@ -58,7 +58,7 @@ pub static ENTRIES: &[Entry] = &[
         open: |settings| open(settings, DatabaseLock::Pessimistic(PessimisticLock::of(settings))),
     },
     Entry {
-        arena: &ARENA,
+        arena: &super::none::ARENA,
         id: "optimistic",
         gloss: words::OPTIMISTIC,
         knobs: Knobs { switches: &optimistic::SWITCHES, quantities: &optimistic::QUANTITIES },
@@ -71,6 +71,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     Descriptor::of("row").workloads(&[shows("release-by timestamp", Law::EVERY_ORDER_IS_SETTLED)
         .with(&["take-over off"])
         .after(LOST_REQUEST)]),
+    Descriptor::of("optimistic").speaking(&super::none::DIALECT),
     Descriptor::of("pessimistic").workloads(&[
         shows("lock-order opposite", Law::EVERY_ORDER_IS_SETTLED)
             .with(&["detection off", "lock-timeout 600s", "ask-again 1s"])
@@ -225,6 +226,8 @@ fn short_request(ask: Ask, statement: &Statement) -> Phrase {
             Text::new("lock order?", "锁订单行")
         }
         (_, Statement::Select(.., Locking::ForUpdate)) => Text::new("lock alice?", "锁 alice 行"),
+        (Ask::Take, Statement::Update("orders", ..)) => Text::new("version + 1", "版本加一"),
+        (Ask::Release, Statement::Update("orders", ..)) => Text::new("finished", "处理完毕"),
         (Ask::Begin, _) => Text::new("BEGIN", "BEGIN"),
         (Ask::Lock, _) => short::LOCK,
         (Ask::Look, _) => Text::new("version?", "查询版本"),
@@ -242,7 +245,7 @@ fn short_reply(ask: Ask, reply: &Reply) -> Phrase {
         Reply::Error(SqlError::LockTimeout) => Text::new("timed out", "等锁超时"),
         Reply::Error(_) => short::NO,
         Reply::Done(_, Some(0)) => Text::new("no match", "没有匹配"),
-        Reply::Done(..) if ask == Ask::Release => short::UNLOCKED,
+        Reply::Done(verb, _) if ask == Ask::Release && *verb != "UPDATE" => short::UNLOCKED,
         Reply::Done(..) => short::OK,
         Reply::Rows(rows) => match (ask, rows.first().map(Vec::as_slice)) {
             (_, None) => Text::new("no row", "没有这一行"),
@@ -279,6 +282,10 @@ impl Lock for DatabaseLock {
             DatabaseLock::Pessimistic(lock) => ran!(lock.begin(client, job, cx)),
             DatabaseLock::Optimistic(lock) => ran!(lock.read(client, job, cx)),
         }
+    }
+
+    fn is_absent(&self) -> bool {
+        matches!(self, DatabaseLock::Optimistic(_))
     }
 
     fn release(&self, client: &mut Client, job: Job, cx: &mut Cx) {

@@ -6,7 +6,7 @@ use super::{Ask, Connection, Message, PessimisticLock, marked};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::{Card, Item, LockState, Machine};
+use crate::protocols::card::{Card, Item, LockState, Machine, Slip, Stamp};
 use crate::protocols::lock::{JobId, ORDER, cards, record};
 use crate::protocols::wording::{Timed, TimerWords, idle_in_transaction, phrase};
 use crate::protocols::{Glance, Role, Row};
@@ -148,8 +148,15 @@ impl Actor for Server {
             return Card::of(rows.filter_map(|row| row_lock(recipe, row.first()?, node)), []);
         }
         let mut disk = Vec::new();
+        let has_locks = node.disk.tables().iter().any(|table| table.name == "locks");
         for row in rows {
-            if let [_, owner, version, ..] = row {
+            if let ([_, owner, version], false) = (row, has_locks) {
+                disk.push(Item::token(phrase!("order’s version", "订单的版本"), version));
+                let written = |worker| {
+                    Slip::new(phrase!("wrote it", "写入者"), "", Stamp::Open).by(worker).into()
+                };
+                disk.push(marked(owner).map_or(Item::Space, written));
+            } else if let [_, owner, version, ..] = row {
                 let version = phrase!("version {}", "版本 {}", version);
                 disk.push(cards::lock(marked(owner), None, Some(version)));
             }

@@ -14,7 +14,12 @@ impl<L: Lock> Worker<L> {
         if let Some(Task { phase: Phase::Holding { hold, .. }, .. }) = memory.task
             && let Some(fence) = hold.fence
         {
-            items.insert(0, Item::token(Text::new("my token", "我的令牌"), fence.0));
+            let label = if self.lock.is_absent() {
+                Text::new("my version", "我的版本")
+            } else {
+                Text::new("my token", "我的令牌")
+            };
+            items.insert(0, Item::token(label, fence.0));
         }
         items
     }
@@ -26,6 +31,10 @@ impl<L: Lock> Worker<L> {
             return Glance { badge, memory, ..Glance::default() };
         };
         let badge = match task.phase {
+            Phase::Acquiring { .. } if self.lock.is_absent() => {
+                Text::new("raises the version", "更新版本")
+            }
+            Phase::Waiting { .. } if self.lock.is_absent() => Text::new("backs off", "退避中"),
             Phase::Acquiring { .. } => Text::new("asks for the lock", "申请锁"),
             Phase::Waiting { .. } => Text::new("waits for the lock", "等待锁"),
             Phase::Holding { doing, .. } => match doing {

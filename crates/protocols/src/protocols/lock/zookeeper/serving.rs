@@ -6,7 +6,7 @@ use super::{Message, lock_path};
 use crate::kernel::{NodeId, Rule, Span};
 use crate::ledger::Score;
 use crate::protocols::actor::{self, Actor, Seen};
-use crate::protocols::card::Card;
+use crate::protocols::card::{Card, RecordKind};
 use crate::protocols::connection::{self, Ticket};
 use crate::protocols::lock::{ORDER, cards, record, worker_of};
 use crate::protocols::wording::{Phrase, Timed, TimerWords, phrase};
@@ -137,7 +137,11 @@ impl Actor for ZooKeeper {
         let mut items = vec![cards::lock(holder(state), left, None)];
         items.extend(cards::queue(cards::QUEUE, queue.collect()));
         items.extend(cards::queue(cards::WATCHES, watches.collect()));
-        cards::server(node.memory.is_some(), items)
+        let name = match nodes.first() {
+            Some((Some(number), ..)) => format!("order-{ORDER}/lock-{number}"),
+            _ => format!("/locks/order-{ORDER}"),
+        };
+        cards::recorded(cards::server(node.memory.is_some(), items), RecordKind::Znode, name, None)
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {

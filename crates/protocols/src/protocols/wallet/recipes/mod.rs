@@ -33,7 +33,8 @@ const SHOPS: Sum = Sum { owner: "shops", table: "payouts", column: "amount", of:
 const ENTRIES_OF_ALICE: Sum =
     Sum { table: "ledger", column: "amount", of: Some(("account", 1)), is_itemised: true, ..ALICE };
 
-const BALANCE: Books = Books { accounts: &[ALICE], total: None, wallets: "accounts" };
+const BALANCE: Books =
+    Books { accounts: &[ALICE], total: None, wallets: "accounts", premise: None };
 const PAYOUTS: Books =
     Books { accounts: &[ALICE, SHOPS], total: Some(Cents::whole(100)), ..BALANCE };
 const TRANSFERS: Books = Books {
@@ -41,9 +42,21 @@ const TRANSFERS: Books = Books {
     total: Some(Cents::whole(200)),
     ..BALANCE
 };
-const LEDGER: Books = Books { accounts: &[ENTRIES_OF_ALICE], total: None, wallets: "wallets" };
-const REFUNDS: Books =
-    Books { accounts: &[Sum { table: "refunds", of: None, ..ENTRIES_OF_ALICE }], ..LEDGER };
+const LEDGER: Books = Books { accounts: &[ENTRIES_OF_ALICE], wallets: "wallets", ..BALANCE };
+const REFUNDS: Books = Books {
+    accounts: &[Sum { table: "refunds", of: None, ..ENTRIES_OF_ALICE }],
+    premise: Some((Text::new("she had paid", "原付款"), "100.00")),
+    ..LEDGER
+};
+const CHECKED: Books =
+    Books { premise: Some((Text::new("CHECK", "CHECK"), "balance >= 0")), ..PAYOUTS };
+const KEYED: Books = Books {
+    accounts: &[ALICE, Sum { is_itemised: true, ..SHOPS }],
+    premise: Some((Text::new("unique key", "唯一键"), "payouts.id")),
+    ..PAYOUTS
+};
+const UNKEYED: Books =
+    Books { premise: Some((Text::new("plain index", "普通索引"), "request")), ..KEYED };
 
 /// The name of the protocol that runs somebody's own SQL.
 pub const OWN: &str = "sql";
@@ -93,7 +106,7 @@ pub(super) static ENTRIES: &[Entry] = entries! {
     "version-column": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
         "Optimistic locking: the UPDATE names the version that was read. If another payment came first, it changes no row.",
         "乐观锁：UPDATE 带上读到的版本号。如果另一笔付款抢先了，就一行也更新不到。";
-    "check-constraint": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
+    "check-constraint": KNOBS, OVERDRAFT_OR_LOSS, CHECKED,
         "The table has CHECK (balance >= 0). An UPDATE that would overdraw the wallet fails with an error.",
         "表上有 CHECK (balance >= 0)。会造成透支的 UPDATE 直接报错。";
     "process-mutex": KNOBS, OVERDRAFT_OR_LOSS, PAYOUTS,
@@ -108,10 +121,10 @@ pub(super) static ENTRIES: &[Entry] = entries! {
     "one-statement": KNOBS, OVERDRAFT, LEDGER,
         "A single INSERT … SELECT checks the sum and adds the row. One statement is not the same as one at a time.",
         "一条 INSERT … SELECT 同时完成求和检查和插入。但一条语句并不等于串行执行。";
-    "check-then-insert": KNOBS, TWICE, PAYOUTS,
+    "check-then-insert": KNOBS, TWICE, UNKEYED,
         "The same request comes twice. Each server looks for it with FOR UPDATE, and finds no row to lock.",
         "同一个请求来了两次。两台服务器都用 FOR UPDATE 查它，却没有行可锁。";
-    "unique-request": KNOBS, TWICE_OR_LOSS, PAYOUTS,
+    "unique-request": KNOBS, TWICE_OR_LOSS, KEYED,
         "The same request comes twice. Its number is a unique key, so only one INSERT succeeds.",
         "同一个请求来了两次。请求号是唯一键，所以只有一次 INSERT 能成功。";
     "two-refunds" in refunds::ARENA: KNOBS, TWICE, REFUNDS,

@@ -14,7 +14,7 @@ pub(super) fn items(client: &Client, workers: u8) -> Vec<Item> {
         request.and_then(|own| tally(&quorum(own.node, workers), &client.awaited, &client.refused));
     let waiting = client.waiting.iter().map(|it| it.node).collect();
     let vote =
-        cards::named_lock(phrase!("my vote", "我的票"), client.locked.map(|it| it.node), waiting);
+        cards::named_lock(phrase!("the vote", "选票"), client.locked.map(|it| it.node), waiting);
     [Some(vote), votes, own_request(request)].into_iter().flatten().collect()
 }
 

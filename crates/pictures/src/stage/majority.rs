@@ -1,0 +1,149 @@
+//! Majorities: an outline around the voters that back the same thing, once they are more than half.
+
+use super::content;
+use super::pen::{Pen, Shape, around, bold};
+use super::{Layout, StageNeeds};
+use crate::engine::Timeline;
+use crate::kernel::NodeId;
+use crate::ledger::Claimed;
+use crate::protocols::card::{Backing, Card, Machine};
+use crate::protocols::descriptor::Formation;
+use crate::protocols::quorum::Count;
+use crate::protocols::wording::Phrase;
+use crate::scene::labels::Rect;
+use crate::words::Text;
+use crate::words::narrate::phrase;
+
+const LABEL: Text = Text::new("majority {}/{}: {}", "多数派 {}/{}：{}");
+const ELECTED: Text = Text::new("majority {}/{}", "多数派 {}/{}");
+
+pub(super) struct Majority {
+    members: Vec<NodeId>,
+    pub(super) label: String,
+    colour: &'static str,
+}
+
+impl Majority {
+    /// Finds those of the run's current step. Of one round, only the furthest counts.
+    pub(super) fn all(run: &Timeline, cards: &[Card], survey: &StageNeeds) -> Vec<Majority> {
+        let backs = |(node, card): (NodeId, &Card)| match survey.cast.formation {
+            Formation::Masters if survey.cast.kind(node) == Machine::Server => {
+                let holders = content::locks(card).filter_map(|lock| lock.holder);
+                Some((
+                    node,
+                    holders
+                        .map(|holder| Backing { label: survey.name(holder).into(), of: holder })
+                        .collect(),
+                ))
+            }
+            _ => Some((node, card.backs.clone()?)),
+        };
+        let voters: Vec<(NodeId, Vec<Backing>)> =
+            survey.cast.nodes().zip(cards).filter_map(backs).collect();
+        let (mut all, mut winners) = (Vec::new(), Vec::new());
+        for backing in (0..2)
+            .rev()
+            .flat_map(|phase| voters.iter().filter_map(move |(_, backs)| backs.get(phase)))
+        {
+            let members: Vec<_> = voters
+                .iter()
+                .filter(|(_, backs)| backs.contains(backing))
+                .map(|(node, _)| *node)
+                .collect();
+            if 2 * members.len() > voters.len() && !winners.contains(&backing.of) {
+                let label =
+                    LABEL.with([members.len().into(), voters.len().into(), backing.label.clone()]);
+                all.push(Majority::of(members, &label, backing.of, survey));
+                winners.push(backing.of);
+            }
+        }
+        all.into_iter().chain(Majority::electing(run, survey)).collect()
+    }
+
+    /// Finds the votes that have made a leader in this very step.
+    fn electing(run: &Timeline, survey: &StageNeeds) -> Option<Majority> {
+        let (step, index) = (run.position(), run.index());
+        let vote = index.arrival(step)?;
+        let leads = |step| {
+            index.claims(step).iter().any(|claim| {
+                claim.lane == vote.to
+                    && claim.whose == vote.to
+                    && matches!(claim.kind, Claimed::Leads(_))
+            })
+        };
+        if !leads(step) || leads(step - 1) {
+            return None;
+        }
+        let Count { mut voters, of, needed, .. } =
+            Count::all_on(&run.branch().world(step - 1).card(vote.to)?).pop()?;
+        voters.push(vote.from);
+        (voters.len() == needed).then(|| {
+            Majority::of(voters, &ELECTED.with([needed.into(), of.into()]), vote.to, survey)
+        })
+    }
+
+    fn of(members: Vec<NodeId>, label: &Phrase, winner: NodeId, survey: &StageNeeds) -> Majority {
+        Majority { members, label: phrase(survey.lang, label), colour: survey.colour(winner) }
+    }
+}
+
+/// The outlines, which lie below the cards, and their labels with the room that they take.
+#[derive(Default)]
+pub struct MajorityDrawing {
+    pub outlines: Vec<Shape>,
+    pub labels: Vec<Shape>,
+    pub(super) areas: Vec<Rect>,
+}
+
+impl MajorityDrawing {
+    pub(super) fn of(all: &[Majority], layout: &Layout, covered: &[Rect]) -> MajorityDrawing {
+        let (mut outlines, mut labels, mut areas) = (Pen::default(), Pen::default(), Vec::new());
+        for (nth, Majority { members, label, colour }) in all.iter().enumerate().rev() {
+            let places: Vec<_> = members.iter().filter_map(|node| layout.place(*node)).collect();
+            let by = 5.0 + 5.0 * nth as f64;
+            let grown =
+                |card: Rect, by: f64| around(card.centre(), card.w + 2.0 * by, card.h + 2.0 * by);
+            (outlines.colour, labels.colour) = (colour, colour);
+            // The second pass covers the edges between neighbours.
+            for (paint, by) in [("s-own", by + 1.5), ("s-soft", by)] {
+                places.iter().for_each(|place| {
+                    outlines.rect(
+                        paint,
+                        grown(place.card, by),
+                        if place.is_round { 36.0 } else { 13.0 + by },
+                    )
+                });
+            }
+            let (w, h) = (bold(12.5).width(label).min(layout.size.0 - 10.0) + 8.0, 18.0);
+            let sides = [(0.0, 1.0), (0.0, -1.0), (1.0, 0.0), (-1.0, 0.0)]
+                .into_iter()
+                .flat_map(|side| places.iter().rev().map(move |place| (place.card, side)));
+            let rooms = sides.map(|(card, (right, down)): (Rect, (f64, f64))| {
+                let (x, y) = (
+                    card.centre().0 + right * ((card.w + w) / 2.0 + 1.0),
+                    card.centre().1 + down * ((card.h + h) / 2.0 + 1.0),
+                );
+                around(
+                    (
+                        x.min(layout.size.0 - w / 2.0).max(w / 2.0),
+                        y.min(layout.size.1 - h / 2.0).max(h / 2.0),
+                    ),
+                    w,
+                    h,
+                )
+            });
+            let hidden = |room: &Rect| {
+                covered
+                    .iter()
+                    .chain(&areas)
+                    .map(|other| super::pen::shared(room, other))
+                    .sum::<f64>() as u32
+            };
+            let Some(room) = rooms.min_by_key(hidden) else { continue };
+            labels.rect("s-tinted", room, 9.0);
+            labels.text("s-own", bold(12.5).centred(), room.centre(), w - 8.0, label);
+            areas.push(room);
+        }
+        MajorityDrawing { outlines: outlines.shapes, labels: labels.shapes, areas }
+    }
+}
