@@ -156,6 +156,9 @@ test("a phone has the protocol’s name, Undo, the stage and the suggestion in s
   const { page, close } = await site.open({ ...PHONE, height: 664, path: "#playground/commit/two-phase", first: true, reducedMotion: "reduce" });
   const wanted = [page.getByRole("link", { name: /Two-phase commit/ }), page.getByRole("button", { name: "Undo" }), page.locator(".stage-drawing"), page.locator("section.tries .line")];
   for (const part of wanted) await expect(part).toBeInViewport({ ratio: 0.99 });
+  await wanted[3].tap();
+  await page.getByRole("button", { name: /^Now: / }).tap();
+  await expect(wanted[2]).toBeInViewport({ ratio: 0.99 });
   await close();
 });
 

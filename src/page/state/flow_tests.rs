@@ -193,6 +193,8 @@ fn a_menu_slows_free_play_and_an_envelopes_menu_or_a_hidden_tab_stops_it() {
     let usual = left(&page).unwrap();
     page.update(Message::Hold(Some(Hold::Slow)));
     assert_eq!(left(&page).unwrap() / usual, 20);
+    page.update(Message::Hold(Some(Hold::Near)));
+    assert_eq!(left(&page).unwrap() / usual, 5, "the mouse is near an envelope");
     for (stop, go_on) in [
         (Message::Hold(Some(Hold::Stop)), Message::Hold(None)),
         (Message::Hidden(true), Message::Hidden(false)),

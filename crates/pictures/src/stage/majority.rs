@@ -82,7 +82,14 @@ impl Majority {
         })
     }
 
-    fn of(members: Vec<NodeId>, label: &Phrase, winner: NodeId, survey: &StageNeeds) -> Majority {
+    fn of(
+        mut members: Vec<NodeId>,
+        label: &Phrase,
+        winner: NodeId,
+        survey: &StageNeeds,
+    ) -> Majority {
+        // The label stands at the last member that has room.
+        crate::sorted::sort_by_key(&mut members, |member| *member == winner);
         Majority { members, label: phrase(survey.lang, label), colour: survey.colour(winner) }
     }
 }
@@ -115,9 +122,9 @@ impl MajorityDrawing {
                 });
             }
             let (w, h) = (bold(12.5).width(label).min(layout.size.0 - 10.0) + 8.0, 18.0);
-            let sides = [(0.0, 1.0), (0.0, -1.0), (1.0, 0.0), (-1.0, 0.0)]
-                .into_iter()
-                .flat_map(|side| places.iter().rev().map(move |place| (place.card, side)));
+            let sides = places.iter().rev().flat_map(|place| {
+                [(0.0, 1.0), (0.0, -1.0), (1.0, 0.0), (-1.0, 0.0)].map(|side| (place.card, side))
+            });
             let rooms = sides.map(|(card, (right, down)): (Rect, (f64, f64))| {
                 let (x, y) = (
                     card.centre().0 + right * ((card.w + w) / 2.0 + 1.0),

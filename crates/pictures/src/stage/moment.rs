@@ -30,7 +30,7 @@ pub struct Moment {
     pub(super) waits: Vec<Wait>,
     pub(super) mail: Vec<Envelope>,
     marks: Vec<Mark>,
-    majorities: Vec<Majority>,
+    pub(super) majorities: Vec<Majority>,
     pub past: Past,
 }
 

@@ -236,9 +236,7 @@ impl Actor for Server {
             memory.push(Item::token(phrase!("lease given", "已发租约"), placeholder.cas));
         } else if let Some(left) = node.remaining(&Expires(key(ALICE))) {
             memory.push(
-                Slip::new(phrase!("expires in", "剩余有效期"), "", Stamp::Open)
-                    .lasting(left)
-                    .into(),
+                Slip::new(phrase!("lifetime", "有效期"), "", Stamp::Open).lasting(left).into(),
             );
         }
         Card::of(memory, []).vacant(Text::new("no copy", "无缓存"))
