@@ -3,7 +3,7 @@ import { hear, outcome } from "./drill.js";
 import { device, follow, lang, redraw, say } from "./room.js";
 
 const says = {
-  waits: say("Waiting for the trainer to begin.", "等待讲师开始。"),
+  waits: say("You are in. Waiting for the trainer.", "已加入课堂，请等待讲师。"),
   away: say("No connection to the trainer's computer. Trying again…", "与讲师的电脑失去连接，正在重试…"),
   none: say("There is no class here.", "这里没有正在进行的课堂。"),
   full: say("This class has no room for another phone. Please raise your hand instead.", "手机数量已达上限，请举手投票。"),
@@ -64,7 +64,7 @@ async function send() {
 /** Says what has become of this phone's vote. */
 function tell() {
   const voting = { open: isOwed() ? says.sending : hasChosen() ? says.voted : "", counted: isOwed() ? says.late : says.closed };
-  state.textContent = voting[seen.phase] ?? (seen.title[lang] ? "" : says.waits);
+  state.textContent = voting[seen.phase] ?? (seen.link || seen.question || seen.text[lang] ? "" : says.waits);
 }
 
 const element = (name, text, more = {}) => Object.assign(document.createElement(name), { textContent: text, ...more });

@@ -88,9 +88,6 @@ impl State {
         self.make_way();
         if self.run().lecture().is_some() {
             earlier.seek(earlier.len());
-            if !self.is_at_fix() {
-                self.update_learn(super::learn::LearnMessage::ShowBefore(false));
-            }
             self.come_back();
         } else {
             earlier.play_out();

@@ -49,13 +49,13 @@ fn a_question_stands_over_the_run_that_answers_it() {
         for (number, _) in parts.filter(|(_, part)| part.question.is_some()) {
             let mut session = at_part(lesson.id, number);
             let text = place(&session.page);
-            session.act(Act::Lesson { onward: true });
+            let passes_recap =
+                session.page.run().lecture().is_some_and(|lecture| lecture.is_before_recap());
             let passes_fix_it = lesson.source.contains("\ngoal ")
                 && text.1 == Side::Mistake
                 && lesson.script.task.parts[number].cured;
-            if passes_fix_it {
-                session.act(Act::Lesson { onward: true });
-            }
+            let presses = 1 + usize::from(passes_recap) + usize::from(passes_fix_it);
+            (0..presses).for_each(|_| session.act(Act::Lesson { onward: true }));
             let question @ (asked_at, side, step) = place(&session.page);
             let (_, answered_by, answered_at) = place(&at_part(lesson.id, number + 1).page);
             assert_eq!((asked_at, side), (number, answered_by), "{}", lesson.id);
@@ -65,10 +65,7 @@ fn a_question_stands_over_the_run_that_answers_it() {
             assert!(0 < step && step < answered_at && !session.is_red(), "{}", lesson.id);
             let reloaded = saved::restore(&saved::save(&session.page), State::new(Lang::En, true));
             assert_eq!(place(&reloaded.expect("a session")), question, "{}", lesson.id);
-            session.act(Act::Lesson { onward: false });
-            if passes_fix_it {
-                session.act(Act::Lesson { onward: false });
-            }
+            (0..presses).for_each(|_| session.act(Act::Lesson { onward: false }));
             assert_eq!(place(&session.page), text, "{}", lesson.id);
         }
     }

@@ -135,11 +135,13 @@ const standsStill = (page) =>
 
 const fixIt = (page) => page.locator(".fix-it");
 
-/** Leaves Fix it without a pick, if the lesson is there. */
-async function passFixIt(page, press) {
-  if (await fixIt(page).count()) await press();
-  await fixIt(page).waitFor({ state: "detached" });
+/** Leaves a screen between two parts, if the lesson is there. */
+async function pass(screen, press) {
+  if (await screen.count()) await press();
+  await screen.waitFor({ state: "detached" });
 }
+
+const recap = (page) => page.locator(".recap");
 
 /** On to the next beat, to the end of its way. */
 async function onward(page, hands, number) {
@@ -179,8 +181,8 @@ async function takeLesson(page, hands, story) {
     const choices = page.locator(".question .choices button");
     const further = choices.first().or(page.locator(`.lesson .dots[aria-label^="${number} of "]`));
     await hands.next();
-    await further.or(fixIt(page)).waitFor();
-    await passFixIt(page, hands.next);
+    await further.or(recap(page)).or(fixIt(page)).waitFor();
+    for (const screen of [recap, fixIt]) await pass(screen(page), hands.next);
     await further.waitFor();
     if ((await choices.count()) > 0) {
       await expect(page.locator(".revealed"), "a question has its own screen").toHaveCount(0);
@@ -216,7 +218,7 @@ async function takeItAgain(page, hands, headlines) {
   for (let number = count - 1; number >= 1; number--) {
     await hands.previous();
     await beatIs(page, number);
-    await passFixIt(page, hands.previous);
+    for (const screen of [fixIt, recap]) await pass(screen(page), hands.previous);
     await headlineIs(page, headlines[number - 1]);
   }
   await expect(page.getByRole("button", { name: "Previous", exact: true })).toBeDisabled();
@@ -305,8 +307,7 @@ test("a lease is dragged until Alice pays twice, and its slider stays under the 
 test("a lesson ends with before and after, and its challenge ticks itself off in the Playground", async () => {
   const { page, close } = await site.open({ path: "#learn/how-two-phase-commit-works/summary", first: true, reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name }).click();
-  await press("Before");
-  await page.locator(".board.bad").waitFor();
+  await expect(page.locator(".comparison .close-up")).toHaveCount(2);
   await assertAccessible(page, "a lesson’s end");
   await press(/^Challenge: Keep both accounts locked/);
   for (const name of ["Go to the moment for it", /^Now: /]) await press(name);

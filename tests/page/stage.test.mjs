@@ -167,3 +167,10 @@ test("the page loads its own font", async () => {
   await expect.poll(() => page.evaluate(() => [...document.fonts].map((font) => `${font.family} ${font.status}`))).toEqual(["Inter loaded"]);
   await close();
 });
+
+test("a menu opens on the fault that the lesson asks for", async () => {
+  const { page, close } = await site.open({ path: "#learn/did-the-charge-go-through/charge", first: true, reducedMotion: "reduce" });
+  await page.locator(".stage [data-next]").press("Enter");
+  await focusIs(inMenu(page, "Lose"));
+  await close();
+});

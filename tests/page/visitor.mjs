@@ -133,12 +133,13 @@ export async function openForm(page, name, other = "Other bounds") {
   await form.waitFor();
 }
 
-/** Goes on to a part of the lesson, also past Fix it and a question's own screen. `next` presses a key or a button. */
+/** Goes on to a part of the lesson, also past the recap, Fix it and a question's own screen. `next` presses a key or a button. */
 export async function turnTo(page, number, next = () => page.keyboard.press("n")) {
   const there = page.locator(`.lesson .dots i:nth-child(${number}).now`);
-  const [wasFixing, wasAsking] = await Promise.all([".fix-it", ".question"].map((screen) => page.locator(screen).isVisible()));
-  const between = page.locator(wasFixing ? ".question" : ".fix-it, .question");
+  const between = [".recap", ".fix-it", ".question"];
+  const shown = await Promise.all(between.map((screen) => page.locator(screen).isVisible()));
   await next();
-  await (wasAsking ? there : there.or(between).first()).waitFor({ state: "attached" });
+  const ahead = between.slice(shown.indexOf(true) + 1).reduce((any, screen) => any.or(page.locator(screen)), there);
+  await ahead.first().waitFor({ state: "attached" });
   if ((await there.count()) === 0) await turnTo(page, number, next);
 }

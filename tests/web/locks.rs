@@ -84,5 +84,13 @@ async fn two_payments_that_read_one_balance_spend_it_twice() {
 #[wasm_bindgen_test]
 async fn an_update_that_finds_no_row_is_not_said_to_write() {
     let page = Page::open("#learn/double-spend/advice").await;
+    page.press(button("Timeline")).await;
     page.says("changes no row");
+}
+
+#[wasm_bindgen_test]
+async fn the_lesson_rests_on_two_holders() {
+    let page = Page::open("#learn/the-lock-that-expired/first-charge").await;
+    page.has(on_stage("worker-a*I hold the lock*but worker-b has it*"));
+    page.has(on_stage("worker-b*I hold the lock*"));
 }

@@ -97,7 +97,7 @@ async fn a_lesson_hides_what_it_has_not_told_and_compares_at_its_end() {
     page.has(on_timeline("3 Expires*"));
     page.lacks(on_timeline("*charged twice*"));
     page.paste("#learn/the-lock-that-expired/advice").await;
-    page.press(button("Compare")).await;
+    page.press(button("Both timelines")).await;
     page.has(heading("Before*charged twice"));
     page.has(heading("Now*charged once"));
 }

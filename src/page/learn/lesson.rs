@@ -89,6 +89,23 @@ impl State {
         }
     }
 
+    /// Turns from the damage to its recap, or back. `false`: the press leads elsewhere.
+    pub(crate) fn turn_at_recap(&mut self, onward: bool) -> bool {
+        let passes = self.run().lecture().is_some_and(|lecture| {
+            if onward { lecture.is_before_recap() } else { lecture.is_at_recap() }
+        });
+        let turns = passes
+            && !self.is_under_way()
+            && self.dialog.is_none()
+            && self.slide_position == SlidePosition::Lesson;
+        if turns {
+            self.runs[self.at].teach(|lecture| lecture.show_recap(onward));
+            (self.playing, self.selected) = (false, None);
+            self.note_turn();
+        }
+        turns
+    }
+
     /// Goes to another screen of the same page.
     pub(crate) fn enter(&mut self, stage: Stage) {
         self.note_stage(stage);
@@ -122,7 +139,11 @@ impl State {
         let plays = self.runs[at].teach(|lecture| {
             let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
             let turned = lecture.turn_to(number);
-            let plays = turned && !still && number > 1 && lecture.position() < lecture.target();
+            let plays = turned
+                && !still
+                && number > 1
+                && !lecture.is_at_ending()
+                && lecture.position() < lecture.target();
             if !plays {
                 lecture.arrive();
             }

@@ -61,8 +61,6 @@ pub(crate) enum LearnMessage {
     OpenProgress(Option<Vec<u8>>),
     Grip(your_turn::Grip),
     DragLease(Span),
-    /// Show the first run on a lesson's last screen, or the last run again.
-    ShowBefore(bool),
     /// Open the lesson's closing challenge in the Playground.
     TakeClosing,
 }
@@ -82,10 +80,6 @@ impl State {
             LearnMessage::Grip(grip) => self.grip(grip),
             LearnMessage::DragLease(lease) => {
                 self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
-                (self.playing, self.selected, self.fit) = (false, None, true);
-            }
-            LearnMessage::ShowBefore(is_shown) => {
-                self.runs[self.at].teach(|lecture| lecture.show_before(is_shown));
                 (self.playing, self.selected, self.fit) = (false, None, true);
             }
             LearnMessage::TakeClosing => self.take_closing(),

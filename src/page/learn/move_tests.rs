@@ -2,7 +2,7 @@
 
 use faultline_tiers::sweep;
 
-use super::LearnMessage::{self, ShowBefore, TakeClosing};
+use super::LearnMessage::{self, TakeClosing};
 use super::your_turn::Grip;
 use crate::engine::Instruction;
 use crate::engine::turns::has_turn;
@@ -194,12 +194,29 @@ fn an_election_without_a_deposit_is_judged_by_who_leads() {
 }
 
 #[test]
-fn the_last_screen_shows_the_run_before_the_cure_and_the_one_after() {
-    let mut learner = Learner::at("the-lock-that-expired/advice", true);
-    for is_before in [true, false] {
-        learner.sends(ShowBefore(is_before));
-        assert!(learner.0.is_at_end());
-        assert_eq!(learner.0.run().look().broken().is_empty(), !is_before);
+fn the_last_screen_shows_the_same_two_machines_before_the_cure_and_after() {
+    let learner = Learner::at("the-lock-that-expired/advice", true);
+    let stills = learner.0.run().lecture().unwrap().ending_stills();
+    for (close_up, balance) in
+        crate::stage::CloseUp::before_and_after(&stills, Lang::En).iter().zip(["300.00", "400.00"])
+    {
+        let [worker, bank] = [0, 1].map(|nth| &close_up.cards[nth].spoken);
+        assert!(worker.starts_with("worker-a") && worker.contains("I hold the lock"), "{worker}");
+        assert!(bank.contains(&format!("alice, {balance}")), "{bank}");
+    }
+}
+
+#[test]
+fn the_damage_has_its_timeline_on_a_screen_before_the_fix_in_both_directions() {
+    let Learner(mut page) = Learner::at("the-lock-that-expired/damage", true);
+    for (onward, screen) in [
+        (true, (true, false)),
+        (true, (false, true)),
+        (false, (true, false)),
+        (false, (false, false)),
+    ] {
+        page.act(Act::Lesson { onward });
+        assert_eq!((page.run().lecture().unwrap().calls_timeline(), page.is_at_fix()), screen);
     }
 }
 

@@ -120,7 +120,8 @@ impl Timers {
         let (shorter, longer): (Vec<_>, Vec<_>) =
             self.0.iter().partition(|timer| timer.length < length);
         let shorter: Vec<_> = shorter.into_iter().take(2).map(named).collect();
-        let outlasts = (!shorter.is_empty()).then(|| (OUTLASTS, narrate::list(lang, &shorter)));
+        let outlasts = (!shorter.is_empty())
+            .then(|| (OUTLASTS, shorter.join(Text::new(" and ", "和").say(lang))));
         let next = longer.into_iter().min_by_key(|timer| timer.length);
         let sentences = outlasts.into_iter().chain(next.map(|timer| (SHORTER, named(timer))));
         let sentences = sentences.map(|(text, timers)| fill(text.say(lang), &[timers]));

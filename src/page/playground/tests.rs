@@ -236,7 +236,9 @@ fn a_lost_message_stays_the_same_one_when_an_earlier_fault_goes() {
 fn one_balance_is_spent_twice() {
     let mut page = Page::of("cache/cached-decision");
     page.0.act(Act::ToEnd);
-    assert_eq!(page.risk(), "decide-on cache");
+    assert!(page.run().broken().is_empty(), "the database decides");
+    page.do_task(0);
+    page.0.act(Act::ToEnd);
     assert!(page.run().index().broken_at(Law::NO_ACCOUNT_IS_OVERDRAWN).is_some());
 }
 

@@ -148,6 +148,10 @@ pub(super) fn menu(
     };
     let (chosen, timed) = (Rc::clone(touch), Rc::clone(touch));
     let choose = Callback::from(move |(act, by_key)| chosen.close(Some(act), by_key));
+    let button = |choice: MenuChoice| {
+        let is_asked = matches!((&choice.act, motion.run.lecture()), (Act::Give(gesture, lasts), Some(lecture)) if lecture.is_solved_by(gesture, *lasts));
+        choice.button(if is_asked { "asked" } else { "" }, &choose)
+    };
     let choose_length = Callback::from(move |length| timed.choose_length(Some(length)));
     let more = more.map(|it| MenuChoice {
         act: Act::Select(Some(it)),
@@ -172,7 +176,7 @@ pub(super) fn menu(
     Some(html! {
         <Popover title={title.clone()} {at} {is_above} {dismiss}>
             <code>{ title }</code>
-            <div>{ for for_move(motion, target).into_iter().chain(choices).map(|choice| choice.button("", &choose)) }{ deposit }</div>
+            <div>{ for for_move(motion, target).into_iter().chain(choices).map(button) }{ deposit }</div>
             if !waiting.is_empty() { { Timers::of(run, &waiting).choice(survey.lang, length, &choose_length) } }
             { more.map(|more| more.button("quiet", &choose)) }
             if let Some(remark) = remark { <small>{ remark }</small> }
@@ -218,10 +222,9 @@ fn Popover(props: &PopoverProps) -> Html {
                 let _ = menu.style().set_property(name, &(tenths(100.0 * share) + "%"));
             }
             keep_in_window(&menu);
-            let _ = menu
-                .query_selector("button")
-                .ok()
-                .flatten()
+            let _ = [".asked", "button"]
+                .into_iter()
+                .find_map(|selector| menu.query_selector(selector).ok()?)
                 .map(|it| it.unchecked_into::<HtmlElement>().focus());
         }
         let elsewhere = EventListener::new(&gloo::utils::document(), "pointerdown", move |event| {

@@ -32,10 +32,11 @@ impl State {
             return;
         }
         let presents = self.shows_slides();
-        if presents && self.return_to_slide(onward) {
+        if presents && self.return_to_slide(onward) || self.turn_at_recap(onward) {
             return;
         }
         let is_told = is_told || presents && !self.leads();
+        let was_at_damage = self.run().lecture().is_some_and(|lecture| lecture.is_before_recap());
         let clicks_on = onward && by == PressedBy::Clicker;
         if presents && !onward {
             self.previous_slide();
@@ -59,6 +60,10 @@ impl State {
             self.open_next();
         } else {
             self.go_on(onward);
+        }
+        // The way back to the damage leads through its recap.
+        if !onward && !was_at_damage {
+            self.turn_at_recap(true);
         }
     }
 

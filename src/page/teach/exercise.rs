@@ -21,7 +21,7 @@ use crate::words::text::fill;
 use crate::words::{Lang, Text};
 
 const COUNT: Text = Text::new("{} begun · {} solved", "{} 人已开始 · {} 人已完成");
-const SOLUTION: Text = Text::new("From the class: {}", "学员的解法：{}");
+const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}。{}");
 
 /// The server's count of the latest exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,7 +129,10 @@ impl State {
         let Standing { tally, runs, .. } = self.standing()?;
         let timeline = Script::parse(runs.get(group)?).ok()?.play().timeline;
         let name = tally.choices.get(group)?;
-        let story = Both::of(|lang| fill(SOLUTION.say(lang), &[name.say(lang).to_owned()]));
+        let exercise = self.exercise()?;
+        let story = Both::of(|lang| {
+            fill(SOLUTION.say(lang), &[name.say(lang), &exercise.reason(lang, &name.en, &timeline)])
+        });
         self.teach.exercises.named = self.exercise();
         self.play_solution(timeline, story, None);
         Some(())
@@ -216,6 +219,9 @@ impl State {
         if onward && let Some((run, [en, zh])) = self.unsolved_exercise().and_then(Exercise::answer)
         {
             self.play_solution(run, Both { en, zh }, None);
+            return true;
+        }
+        if onward && self.names_solutions() == Some(true) && self.watch_solution(0).is_some() {
             return true;
         }
         let is_variation = self.shows_variation();

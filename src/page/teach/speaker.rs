@@ -4,6 +4,7 @@ use crate::lessons::LessonState;
 use crate::lessons::plan::Slide;
 use crate::page::learn::fix::FixSlide;
 use crate::page::learn::fix::view::TITLE as FIX_IT;
+use crate::page::learn::view::words::RECAP;
 use crate::page::state::State;
 use crate::page::teach::class::Phase;
 use crate::words::text::{fill, labelled};
@@ -19,6 +20,7 @@ const SO_FAR: Text = Text::new("Votes so far", "当前票数");
 const NEXT: Text = Text::new("Next", "接下来");
 const VOTES: Text = Text::new("Voting closes, and the votes show.", "结束投票，显示票数。");
 const ALL_ANSWERS: Text = Text::new("All fixes with their answers.", "所有方案及其结论。");
+const COMMONEST: Text = Text::new("The commonest solution plays.", "播放最常见的解法。");
 const SOLUTIONS: Text = Text::new("The solutions show their names.", "揭晓各组解法。");
 const SAMPLE: Text = Text::new("A sample solution plays.", "播放参考解法。");
 const BEFORE: Text = Text::new("The slide before this exercise.", "回到练习之前的那一页。");
@@ -161,6 +163,9 @@ fn next(state: &State, lecture: &LessonState) -> String {
     let lang = state.lang;
     let text = match state.fix_slide(true) {
         _ if state.names_solutions() == Some(false) => SOLUTIONS.say(lang),
+        _ if state.names_solutions().is_some() && state.teach.exercises.watched.is_none() => {
+            COMMONEST.say(lang)
+        }
         _ if state.teach.exercises.unplanned.is_some() => BEFORE.say(lang),
         Some(FixSlide::List(Phase::Answered)) => ALL_ANSWERS.say(lang),
         Some(FixSlide::List(_)) => VOTES.say(lang),
@@ -170,6 +175,7 @@ fn next(state: &State, lecture: &LessonState) -> String {
                 .and_then(|fix_it| fix_it.fixes.iter().find(|fix| fix.name == name));
             fix.map_or("", |fix| fix.title.say(lang))
         }
+        None if lecture.is_before_recap() => RECAP.say(lang),
         None if lecture.is_before_fix() => FIX_IT.say(lang),
         None if state.phase() == Some(Phase::Open) => VOTES.say(lang),
         None if !state.shows_question() && lecture.question(lang).is_some()

@@ -38,6 +38,8 @@ pub(super) struct Panes {
     pub(super) view: Option<View>,
     /// Whether the lesson has put the timeline there.
     pub(super) is_called: bool,
+    /// Whether a lesson's before and after have the stage's place.
+    pub(super) is_ending: bool,
     pub(super) code: Code,
     /// Whether the story is a band below the picture, and not a column beside it.
     pub(super) has_band: bool,
@@ -79,9 +81,13 @@ pub(super) fn use_panes(state: &State) -> Panes {
         true => Some(View::Stage),
         false => chosen,
     };
+    let is_at_ending = is_told && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
+    let is_ending = is_at_ending && view == Some(View::Stage) && state.is_at_end();
     let code = match show {
         _ if state.shows_whole_code() => Code::Whole,
         _ if is_told && run.review_task() == Some(ReviewTask::Mark) => Code::Whole,
+        // Only the advice behind More speaks of the code.
+        _ if is_at_ending && !state.shows_more() => Code::Hidden,
         Show::Code(text) => Code::Excerpt(text),
         _ => Code::Hidden,
     };
@@ -96,7 +102,7 @@ pub(super) fn use_panes(state: &State) -> Panes {
     );
     let is_watched = state.teach.exercises.watched.is_some() && !state.lab.is_open();
     let has_band = (is_told || is_watched) && code != Code::Whole && !state.is_at_fix();
-    Panes { view, is_called, code, has_band, hide_timeline }
+    Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 
 impl State {

@@ -24,7 +24,7 @@ use crate::page::code::view::listing::program_story;
 use crate::page::diagram::use_size;
 use crate::page::learn::fix::view::run_label;
 use crate::page::learn::view::challenge::challenge;
-use crate::page::learn::view::ending::before_and_after;
+use crate::page::learn::view::ending::use_before_and_after;
 use crate::page::learn::view::lesson::lesson;
 use crate::page::listing::CodePanel;
 use crate::page::place::Place;
@@ -64,6 +64,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     let above = use_node_ref();
     let stage_size = use_size(&above, super::FIRST_STAGE.take());
     let panes = use_panes(state);
+    let ending = use_before_and_after(state, panes.is_ending);
     use_sight_of_lane(&place, size, state);
     use_opened(state.tabs.len());
     let list = use_steps(state);
@@ -140,6 +141,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         state.is_at_prologue().then_some("prologue"),
         (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
+        panes.is_ending.then_some("ending"),
         has_head.then_some("free"),
         is_cluster.then_some("cluster"),
         (run.look().world().machines().len() >= CROWD).then_some("crowded"),
@@ -160,7 +162,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <section class="stage" aria-label={Ui::of(lang).stage}>
                     { challenge(state, &act) }
                     { run_label(state) }
-                    { before_and_after(state) }
+                    { ending }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
                     { stage_place(state, &act, &above, if panes.view == Some(View::Timeline) { (0, 0) } else { stage_size }) }
                     { caption.clone() }

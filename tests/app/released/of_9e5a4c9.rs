@@ -72,7 +72,7 @@ fn a_lesson_still_waits_for_the_learners_move() {
 #[test]
 fn two_picked_fixes_keep_their_answers() {
     let page = judged(opened("fix-it-two-picks-zh"));
-    assert_shows(&page, &["延长租约", "注入故障后出错"]);
+    assert_shows(&page, &["延长租约", "搜索找到反例"]);
     assert_shows(&page, &["幂等键", "目标达成"]);
 }
 

@@ -176,7 +176,7 @@ pub fn headline(lang: Lang, ruling: &Ruling) -> String {
             Text::new("Fails: the same run never ends.", "同样的运行停不下来。")
         }
         Conclusion::PaysNobody => Text::new("Fails: nobody is paid.", "一笔付款都没有成功。"),
-        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "注入故障后出错：{}。"),
+        Conclusion::Broken(_) => Text::new("The search breaks it: {}.", "搜索找到反例：{}。"),
         Conclusion::Remains { .. } | Conclusion::Holds => Text::new("Goal met.", "目标达成。"),
         Conclusion::Undecided(_) => UNDECIDED,
     };

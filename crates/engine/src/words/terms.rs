@@ -134,6 +134,7 @@ mod tests {
                 "In terms of logic, replica-a is determined to release the lock.",
             ),
             ("commit/tcc", Lang::En, "Please confirm the statement and watch the log."),
+            ("commit/two-phase", Lang::Zh, "两家银行锁住账户。"),
             ("commit/two-phase", Lang::Zh, "worker-a 尚未决定是否对账户加锁。"),
         ] {
             assert_eq!(found(protocol, lang, text), [""; 0], "{text}");

@@ -83,7 +83,7 @@ pub fn remarks(lang: Lang, account: &Account) -> Vec<String> {
     let words = match spare.len() {
         1 => Text::new(
             "Step {} was not needed: without it the law breaks too.",
-            "第 {} 步并非必要：没有它们，不变量同样会被违反。",
+            "第 {} 步并非必要：没有它，不变量同样会被违反。",
         ),
         _ => Text::new(
             "If steps {} are all left out together, the law breaks too.",

@@ -44,6 +44,8 @@ impl Lesson {
         let mut seconds =
             fixes * pace.fix + fixes.min(1) * pace.vote + lines("\nvary") * pace.variation;
         seconds += usize::from(self.is_review()) * REVIEW;
+        // The recap.
+        seconds += usize::from(self.has_cover() && !self.is_own()) * pace.part;
         for part in &self.script.task.parts {
             // Further paragraphs are for those who want more.
             let first_paragraph = part.text.say(Lang::En).lines().next().unwrap_or_default();

@@ -59,26 +59,35 @@ impl LessonState {
         [0, self.rehearsals.len() - 1].map(|run| outcome(&self.rehearsals[run]))
     }
 
-    /// Lists, at the last part, how the mistake ends and then each cure. An introduction needs a first run that breaks.
+    /// Tells whether this is the last part, and has runs to compare. An introduction needs a first run that breaks.
     #[doc(hidden)]
-    pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
+    pub fn is_at_ending(&self) -> bool {
         let has_problem = self.lesson().is_introduction()
             && self.number() == self.count()
             && !self.rehearsals[0].timeline().broken().is_empty();
-        (has_problem || self.is_cured_at_end())
+        has_problem || self.is_cured_at_end()
+    }
+
+    /// Lists, at the ending, how the mistake ends and then each cure.
+    #[doc(hidden)]
+    pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
+        self.is_at_ending()
             .then(|| [self.first_and_last(lang).into(), self.other_outcomes(lang)].concat())
     }
 
+    /// Returns the first run at its damage, and the last where the story leaves it, if the books are final there.
     #[doc(hidden)]
-    pub fn shows_before(&self) -> bool {
-        self.shows_before
-    }
-
-    /// Shows the first run at the last part, or the last run again.
-    #[doc(hidden)]
-    pub fn show_before(&mut self, is_shown: bool) {
-        self.shows_before = is_shown && self.number() == self.count();
-        self.arrive();
+    pub fn ending_stills(&self) -> [Timeline; 2] {
+        let last = self.rehearsals.len() - 1;
+        let [mut before, mut after] = [0, last].map(|run| self.rehearsals[run].timeline().clone());
+        let is_final =
+            |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
+        let told =
+            self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
+        for (run, step) in [(&mut before, self.cover), (&mut after, told)] {
+            run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
+        }
+        [before, after]
     }
 
     /// Plays the lesson's other cures, and returns how they end.

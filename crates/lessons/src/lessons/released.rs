@@ -109,7 +109,7 @@ mod tests {
     /// Opens the first lesson after a change to its text. It has its two released computed questions back.
     fn edited(edit: impl Fn(&str) -> String) -> LessonState {
         let source = (find(LOCK).unwrap().source)
-            .replace("\nplay until gateway acknowledges\nsay[first-charge]", "ask[believers] believers\njudged when worker-b acquires\nplay until gateway acknowledges\nsay[first-charge]")
+            .replace("\nplay until bank charges\nsay[first-charge]", "ask[believers] believers\njudged when worker-b acquires\nplay until bank charges\nsay[first-charge]")
             .replace("\nplay until quiet\n\ngoal", "ask[cured-balance] balance alice\njudged when bank refuses\nplay until quiet\ngoal");
         LessonState::new(Arc::new(Lesson::new(LOCK, edit(&source)).unwrap())).unwrap()
     }

@@ -35,6 +35,7 @@ pub use fixing::FIX_IT;
 use fixing::Tryout;
 use own_try::OwnTry;
 pub use own_try::TryReport;
+pub(super) use own_try::difference;
 use pages::{Page, pages};
 pub(super) use texts::slide;
 
@@ -55,12 +56,12 @@ pub struct LessonState {
     /// Whether the damage is shown before anything is explained.
     pub(super) prologue: bool,
     /// The step at which the prologue rests, unless the texts end before it.
-    cover: Option<usize>,
+    pub(super) cover: Option<usize>,
     /// Whether the page has gone on to its question, and so past the fault of "Your turn", or on to the cured run.
     is_at_question: bool,
     is_holding: bool,
-    /// Whether the last screen looks back at the first run.
-    pub(super) shows_before: bool,
+    /// Whether the damage's page has gone on to its timeline.
+    is_at_recap: bool,
     /// By language, found when they are first drawn.
     first_uses: [OnceLock<FirstUses>; 2],
     fix_it: Option<FixIt>,
@@ -108,7 +109,7 @@ impl LessonState {
             prologue: false,
             is_at_question: false,
             is_holding: false,
-            shows_before: false,
+            is_at_recap: false,
             is_at_fix: false,
             tryout: None,
             review: None,
@@ -171,9 +172,6 @@ impl LessonState {
     /// Returns the number of the run that is shown, from 0.
     #[doc(hidden)]
     pub fn shown_run(&self) -> usize {
-        if self.shows_before {
-            return 0;
-        }
         self.told_run() + usize::from(self.is_at_question && self.asks_about_cure())
     }
 
@@ -258,8 +256,8 @@ impl LessonState {
         if let Some(tryout) = self.shown_tryout() {
             return tryout.end;
         }
-        if self.shows_before || self.is_holding {
-            return self.pages[if self.is_holding { self.at + 1 } else { self.climax() }].step;
+        if self.is_holding {
+            return self.pages[self.at + 1].step;
         }
         if self.shown_run() != self.told_run() {
             let answered = self.pages[self.at].judged.min(self.pages[self.at + 1].step);
@@ -316,7 +314,7 @@ impl LessonState {
         let there_is = number <= self.count();
         if there_is {
             self.put_try_away();
-            (self.is_holding, self.shows_before) = (false, false);
+            (self.is_holding, self.is_at_recap) = (false, false);
             (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }

@@ -1,6 +1,9 @@
 //! A still picture of a few machines of a run. It can be read at a size at which the whole stage cannot.
 
+use std::cmp::Reverse;
+
 use super::content::Piece;
+use super::damage::OVERHANG;
 use super::items::Column;
 use super::needs::WIDTHS;
 use super::pen::Pen;
@@ -8,7 +11,13 @@ use super::{CardDrawing, Figure, Icon, Layout, Moment, Point, Post, Shape, Stage
 use crate::engine::Timeline;
 use crate::kernel::{NodeId, Span};
 use crate::protocols::card::Item;
+use crate::protocols::simulation::Health;
+use crate::sorted;
 use crate::words::Lang;
+use crate::words::narrate::phrase;
+
+/// The letters in one line of a damage's label.
+const ONE_LINE: usize = 18;
 
 pub struct CloseUp {
     pub size: Point,
@@ -17,11 +26,23 @@ pub struct CloseUp {
 }
 
 impl CloseUp {
+    /// Draws the two machines that tell most of a run's damage, and their namesakes in the run with the cure.
+    pub fn before_and_after(runs: &[Timeline; 2], lang: Lang) -> [CloseUp; 2] {
+        let wanted: Vec<String> = runs.iter().flat_map(|run| most_telling(run, lang)).collect();
+        runs.each_ref().map(|run| {
+            let (names, kinds) = (run.world().names(), run.world().machines());
+            let mut nodes =
+                wanted.iter().filter_map(|name| names.iter().position(|own| own == name));
+            let first = nodes.next().unwrap_or(0);
+            let mut pair = [first, nodes.find(|node| *node != first).unwrap_or(first)];
+            sorted::sort_by_key(&mut pair, |node| (kinds[*node], *node));
+            CloseUp::of(run, [&[&names[pair[0]]], &[&names[pair[1]]]], lang)
+        })
+    }
+
     /// Draws the machines that are named in two columns, at the run's current step.
     pub fn of(run: &Timeline, columns: [&[&str]; 2], lang: Lang) -> CloseUp {
-        let mut survey = StageNeeds::blank(run, lang);
-        survey.has_grid = false;
-        survey.look_through(run);
+        let mut survey = without_grid(run, lang);
         let mut moment = Moment::of(run, &mut survey);
         let columns: [Vec<NodeId>; 2] =
             columns.map(|names| names.iter().filter_map(|name| survey.cast.named(name)).collect());
@@ -37,8 +58,39 @@ impl CloseUp {
     }
 }
 
+fn without_grid(run: &Timeline, lang: Lang) -> StageNeeds {
+    let mut survey = StageNeeds::blank(run, lang);
+    survey.has_grid = false;
+    survey.look_through(run);
+    survey
+}
+
+/// Names two machines: those with damage first, then those that believe something false or had a fault, then the fullest.
+fn most_telling(run: &Timeline, lang: Lang) -> Vec<String> {
+    let mut survey = without_grid(run, lang);
+    let (moment, mut nodes) = (Moment::of(run, &mut survey), survey.cast.on_stage());
+    let rank = |node: &NodeId| {
+        let state = &moment.nodes[node.index()];
+        let is_wrong = |piece: &Piece| matches!(piece, Piece::Belief { is_wrong: true, .. });
+        Reverse((
+            moment.marks(*node).next().is_some(),
+            !survey.cast.is_customer(*node),
+            state.memory.iter().any(is_wrong),
+            state.health != Health::Up || !moment.past.tags(*node, state.health).is_empty(),
+            state.memory.len() + state.disk.len(),
+        ))
+    };
+    sorted::sort_by_key(&mut nodes, rank);
+    nodes.iter().take(2).map(|node| survey.name(*node).to_owned()).collect()
+}
+
 /// Leaves out a card's statement, and the room that it keeps for other steps.
 fn shrink(node: NodeId, moment: &mut Moment, survey: &mut StageNeeds) {
+    // Only one line of a damage's label hangs below its card.
+    let is_long = moment
+        .marks(node)
+        .next()
+        .is_some_and(|mark| phrase(survey.lang, &mark.text).chars().count() > ONE_LINE);
     let state = &mut moment.nodes[node.index()];
     for pieces in [&mut state.memory, &mut state.disk] {
         pieces.retain(|piece| !matches!(piece, Piece::Item(Item::Code(_) | Item::Space)));
@@ -48,6 +100,9 @@ fn shrink(node: NodeId, moment: &mut Moment, survey: &mut StageNeeds) {
             Column::new(&mut Pen::default(), survey, node, (0.0, 0.0), width).pieces(pieces)
         })
     });
+    for [_, disk] in &mut survey.cast.needs[node.index()].heights {
+        *disk += if is_long && *disk > 0.0 { OVERHANG } else { 0.0 };
+    }
 }
 
 /// Draws a wire with its cut, or with a message that travels on it.

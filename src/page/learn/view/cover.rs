@@ -55,7 +55,7 @@ fn close_up(cover: &Cover, lang: Lang) -> Option<CloseUp> {
     Some(CloseUp::of(lecture.timeline_of(Side::Mistake), cover.machines, lang))
 }
 
-fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {
+pub(super) fn drawing(CloseUp { size, wires, cards }: &CloseUp) -> Html {
     html! {
         <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
             { shapes(wires) }

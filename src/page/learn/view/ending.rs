@@ -1,7 +1,8 @@
-//! A lesson's last screen: before and after above the picture, and below the rule what to do next.
+//! A lesson's last screen: before and after, and below the rule what to do next.
 
 use yew::prelude::*;
 
+use super::cover::drawing;
 use super::lesson::{BREAK_IT, challenge, is_last, on_press};
 use crate::lessons::{LessonState, Outcome};
 use crate::page::comparison::CompareWith;
@@ -13,49 +14,43 @@ use crate::page::view::board::told;
 use crate::page::view::context::{use_lang, use_send};
 use crate::page::view::icons::{Icon, icon};
 use crate::page::view::on_click;
-use crate::page::view::panes::CompareButton;
 use crate::protocols::Arena;
+use crate::stage::CloseUp;
 use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, rush};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
-const CUSTOMERS: Text = Text::new(": 1,000 customers", "：1,000 位用户");
+const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const MESSAGES: Text = Text::new("messages", "消息");
 
-/// Draws how the lesson's runs end. The first two are buttons that choose the run in the picture.
-pub(crate) fn before_and_after(state: &State) -> Option<Html> {
-    let (lang, lecture) = (state.lang, state.run().lecture().filter(|_| !state.lab.is_open())?);
-    let sides = lecture.before_and_after(lang)?;
-    let shows_before = lecture.shows_before();
-    let buttons = [true, false]
-        .map(|is_before| html! { <Side {is_before} is_shown={is_before == shows_before} /> });
-    let (arena, is_tested) =
-        (lecture.timeline().setup().entry.arena, state.run().untested(lang).is_empty());
-    Some(comparison(lang, arena, &sides, is_tested, &buttons))
+/// Draws how the lesson's runs end. `is_calm`: in the stage's place, with a close-up of the first two.
+#[hook]
+pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html> {
+    let lang = state.lang;
+    let lecture =
+        state.run().lecture().filter(|lecture| lecture.is_at_ending() && !state.lab.is_open());
+    let shown = lecture
+        .as_ref()
+        .map(|lecture| (lecture.lesson().source.clone(), state.run().untested(lang).is_empty()));
+    let drawn = use_memo((shown, lang, is_calm), |(shown, ..)| {
+        let (lecture, (_, is_tested)) = lecture.as_ref().zip(shown.as_ref())?;
+        let close_ups = is_calm.then(|| CloseUp::before_and_after(&lecture.ending_stills(), lang));
+        let heads = [0, 1].map(|nth| html! {
+            <><b>{ SIDES[nth].say(lang) }</b>{ close_ups.as_ref().map(|both| drawing(&both[nth])) }</>
+        });
+        let arena = lecture.timeline().setup().entry.arena;
+        Some(comparison(lang, arena, &lecture.before_and_after(lang)?, *is_tested, &heads))
+    });
+    (*drawn).clone()
 }
 
-#[derive(Properties, PartialEq)]
-struct SideProps {
-    is_before: bool,
-    is_shown: bool,
-}
-
-#[component]
-fn Side(&SideProps { is_before, is_shown }: &SideProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
-    let onclick = send.reform(move |_| Message::Learn(LearnMessage::ShowBefore(is_before)));
-    html! {
-        <button type="button" aria-pressed={is_shown.to_string()} {onclick}>{ SIDES[usize::from(!is_before)].say(lang) }</button>
-    }
-}
-
-/// Draws the results of a mistake and its cures, each after its button if it has one. If the books agree, the costs differ.
+/// Draws the results of a mistake and its cures, each after its head if it has one. If the books agree, the costs differ.
 pub(crate) fn comparison(
     lang: Lang,
     arena: &Arena,
     sides: &[Outcome],
     is_tested: bool,
-    buttons: &[Html],
+    heads: &[Html],
 ) -> Html {
     let unharmed = if is_tested { Icon::Good } else { Icon::Open };
     let cost = sides[0].books == sides[1].books;
@@ -63,12 +58,12 @@ pub(crate) fn comparison(
         let bad = side.is_bad;
         html! {
             <div class={classes!(bad.then_some("bad"))}>
-                { buttons.get(nth).cloned() }
+                { heads.get(nth).cloned() }
                 <small>{ &side.label }</small>
                 <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ told(lang, arena, &[], &side.books, &side.headline) }</p>
                 <dl>
                     for (name, balance) in &side.accounts { <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div> }
-                    if cost { <div><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
+                    if cost { <div class="cost"><dt>{ MESSAGES.say(lang) }</dt><dd>{ side.messages }</dd></div> }
                 </dl>
             </div>
         }
@@ -100,12 +95,10 @@ pub(super) fn ways_on(
                         { challenge(lang, lesson, act) }
                     }
                     if let Some(route) = Route::rush_after(lecture) {
-                        <button type="button" name="to-rush" onclick={on_click(act, Act::Follow(route.to_string()))}>
-                            <span>{ rush::TITLE.say(lang) }<small>{ CUSTOMERS.say(lang) }</small></span>
-                        </button>
+                        <button type="button" class="link" name="to-rush" onclick={on_click(act, Act::Follow(route.to_string()))}>{ rush::TITLE.say(lang) }</button>
                     }
                     if has_cure {
-                        <CompareButton with={CompareWith::JustLeft} />
+                        <BothTimelines />
                     }
                 </div>
             }
@@ -126,4 +119,10 @@ fn Challenge(ChallengeProps { text }: &ChallengeProps) -> Html {
     html! {
         <button type="button" class="closing" {onclick}>{ icon(Icon::Bolt) }<span>{ labelled(lang, Ui::of(lang).challenge, text) }</span></button>
     }
+}
+
+#[component]
+fn BothTimelines() -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    html! { <button type="button" class="link" onclick={send.reform(|_| Message::Compare(CompareWith::JustLeft))}>{ BOTH.say(lang) }</button> }
 }

@@ -122,7 +122,7 @@ pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>)
     let (next, closing) = (next_lesson(state, lecture), closing(state, lecture));
     let ends = is_last(state, lecture);
     let stops = [
-        !only_asks(state, lecture) && !lecture.is_at_fix(),
+        !only_asks(state, lecture) && !lecture.is_at_fix() && !lecture.is_at_recap(),
         ends && next.is_none() && closing.is_none(),
     ];
     let onward = match (next, closing) {

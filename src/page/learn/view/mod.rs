@@ -15,7 +15,7 @@ pub(super) mod question;
 mod table;
 mod term_card;
 pub(crate) mod terms;
-mod words;
+pub(crate) mod words;
 mod your_turn;
 
 use yew::prelude::*;

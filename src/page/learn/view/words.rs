@@ -30,6 +30,8 @@ const ABOUT_US: Text = Text::new(
     "Faultline 运行真实的锁、提交与共识协议。点机器即可注入故障。",
 );
 const RULE: Text = Text::new("Done. The rule to remember:", "本课完成。记住这一条：");
+pub(crate) const RECAP: Text =
+    Text::new("The whole run, from cause to damage.", "回看整次运行：从起因到后果。");
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");
 const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
@@ -55,7 +57,8 @@ fn tells_of_own_try(lecture: &LessonState) -> bool {
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
-        && !tells_of_own_try(lecture);
+        && !tells_of_own_try(lecture)
+        && !lecture.is_at_recap();
     lecture.your_turn(state.lang).filter(|_| waits)
 }
 
@@ -73,12 +76,16 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let verdict = verdict.filter(|_| is_answered && !only_asks && tells);
+    let verdict = verdict.filter(|_| is_answered && !only_asks && tells && !lecture.is_at_recap());
     let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
     let asked = lecture.question(lang).filter(|_| state.shows_question());
     // A sentence comes when its event happens. Until then the one before it stays.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
     let earlier = lecture.key_before(lang).filter(|_| is_coming);
+    // Homework leads past the part that introduces the system.
+    let is_homework =
+        state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
+    let premise = lecture.lesson().script.task.parts.first().filter(|_| is_homework);
     let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     html! {
         <div class={classes!("words", beat.map(|_| "filmed"), (has_left && state.playing || earlier.is_some()).then_some("outdated"))}>
@@ -87,6 +94,7 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 <p class="beat"><span key={beat}>{ coloured(lecture.timeline().world(), beat) }</span></p>
             }
             { review::steps(state, lecture) }
+            if let Some(system) = premise { <p class="gloss premise">{ prose(system.text.say(lang)) }</p> }
             if lecture.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             { step_told(&facts, is_stepping) }
             <div aria-live="polite">
@@ -94,6 +102,9 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
                     <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), earlier) }</p>
+                } else if tells && lecture.is_at_recap() {
+                    <p class="lesson-change recap">{ RECAP.say(lang) }</p>
+                    <p class="lesson-key">{ coloured(lecture.timeline().world(), lecture.lesson().teaser(lang)) }</p>
                 } else if tells {
                     if is_rule { <p class="lesson-change">{ RULE.say(lang) }</p> }
                     { sentence(state, lecture, asked.is_some()) }

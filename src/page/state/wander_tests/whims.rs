@@ -234,10 +234,10 @@ fn teach(rng: &mut Pcg32, page: &State) -> Option<TeachMessage> {
 }
 
 fn learn(rng: &mut Pcg32) -> Option<LearnMessage> {
-    use LearnMessage::{DragLease, Find, LeaveCourse, RestartCourse, ShowBefore, TakeClosing};
+    use LearnMessage::{DragLease, Find, LeaveCourse, RestartCourse, TakeClosing};
     let grip = LearnMessage::Grip(one(rng, &[Grip::Down, Grip::Up, Grip::Press])?);
     let (find, drag) = (Find("lease".into()), DragLease(Span::s(1)));
-    one(rng, &[grip, find, drag, LeaveCourse, RestartCourse, ShowBefore(true), TakeClosing])
+    one(rng, &[grip, find, drag, LeaveCourse, RestartCourse, TakeClosing])
 }
 
 fn homework(rng: &mut Pcg32, page: &State) -> Option<HomeworkMessage> {

@@ -106,6 +106,8 @@ fn an_unplanned_exercise_names_its_solutions_and_leads_back_to_its_lesson() {
         );
     }
     turn(&mut page, true);
+    assert!(page.teach.exercises.watched.is_some(), "the commonest solution plays");
+    turn(&mut page, true);
     assert_eq!(page.shown(), before);
 }
 
@@ -143,4 +145,19 @@ fn a_countdown_goes_on_through_a_reload_and_a_look_back_and_takes_a_minute_more(
     }
     page.update(Message::Teach(TeachMessage::ShiftCountdown(true)));
     assert_eq!(reloaded(&page).countdown().unwrap().ends_ms, 10 * 60_000);
+}
+
+#[test]
+fn the_clicker_names_the_solutions_and_then_plays_the_commonest_with_its_result() {
+    let mut page = at_the_end_of("the-lock-that-expired");
+    turn(&mut page, true);
+    hear_solutions(&mut page);
+    turn(&mut page, true);
+    assert_eq!(prompt(&page).last().unwrap(), "The commonest solution plays.");
+    turn(&mut page, true);
+    let story = &page.teach.exercises.watched.as_ref().unwrap().story.en;
+    assert!(
+        story.starts_with("From the class: pause worker-a.") && story.contains("Result:"),
+        "{story}"
+    );
 }

@@ -32,7 +32,7 @@ fn screen(page: &State) -> String {
         lecture.question(Lang::En).filter(|_| page.shows_question()).map(|_| lecture.votes());
     let fix = page.attempts().map(|attempts| (attempts.phase(), &attempts.chosen));
     let slide = (page.route(), page.slide_position, page.slide(), page.phase());
-    let run = (lecture.shown_run(), lecture.position());
+    let run = (lecture.shown_run(), lecture.position(), lecture.is_at_recap());
     format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lecture.answer(Lang::En))
 }
 

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use super::LessonState;
 use crate::engine::script::Show;
 use crate::lessons::ReviewTask;
+use crate::words::Lang;
 
 impl LessonState {
     /// Returns what the screen needs beside its sentence.
@@ -16,7 +17,7 @@ impl LessonState {
         let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
         let lines = Show::Code(String::new());
         match written {
-            _ if self.shows_before => lines,
+            _ if self.is_at_recap() => Show::Timeline,
             // A question and a task are about the stage.
             Some(Show::Timeline) if self.is_at_question => Show::Stage,
             Some(written) => written,
@@ -29,13 +30,34 @@ impl LessonState {
         }
     }
 
-    /// Tells whether the timeline takes the stage's place. It does so at the end, beside the code of the rule.
+    /// Tells whether the timeline takes the stage's place.
     #[doc(hidden)]
     pub fn calls_timeline(&self) -> bool {
-        let is_last = self.at > 0 && self.at + 1 == self.count() && !self.is_damage();
-        let wants_stage = self.shows.get(self.at) == Some(&Some(Show::Stage));
-        let is_busy = self.prologue || self.is_at_fix || self.own_try.is_some();
-        self.show() == Show::Timeline || is_last && !wants_stage && !is_busy
+        self.show() == Show::Timeline
+    }
+
+    /// Tells whether the screen is the recap: the damage's timeline, between the damage and its fix.
+    #[doc(hidden)]
+    pub fn is_at_recap(&self) -> bool {
+        self.is_at_recap && !self.is_at_question
+    }
+
+    /// Tells whether the next screen is the recap. A question that shares the damage's screen leaves no place for one.
+    #[doc(hidden)]
+    pub fn is_before_recap(&self) -> bool {
+        let is_on_stage =
+            !(self.prologue || self.is_at_recap || self.is_at_question || self.is_at_fix);
+        let goes_on = self.at + 1 < self.count() && self.review.is_none() && !self.lesson.is_own();
+        is_on_stage
+            && goes_on
+            && self.is_damage()
+            && (self.asks_apart() || self.question(Lang::En).is_none())
+    }
+
+    #[doc(hidden)]
+    pub fn show_recap(&mut self, is_shown: bool) {
+        self.is_at_recap = is_shown && self.is_before_recap();
+        self.arrive();
     }
 
     /// Tells whether this is the last part about the mistake, which names the line to blame.
@@ -51,7 +73,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn told_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
-        let is_whole = is_whole || self.is_holding;
+        let is_whole = is_whole || self.is_holding || self.is_at_recap();
         let is_told = self.shown_tryout().is_none() && self.review_task().is_none();
         let is_own_run = self.shown_run() == self.told_run() && self.is_on_its_way();
         (!is_whole && is_told && is_own_run)
@@ -83,7 +105,8 @@ mod tests {
             for number in 1..=lecture.count() {
                 let part = lecture_at(&mut lecture, number);
                 blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
-                has_timeline |= part.calls_timeline();
+                lecture.show_recap(true);
+                has_timeline |= lecture.calls_timeline() && lecture.shows_its_damage();
             }
             if !(has_culprit && blames && has_timeline) {
                 lacking.push((lesson.id, has_culprit, blames, has_timeline));

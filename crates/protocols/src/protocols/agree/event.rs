@@ -27,7 +27,7 @@ pub static VERBS: [&Verb; 19] = [
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
-    label: Text::new("submits", "提交"),
+    label: Text::new("submits", "发起"),
     numbers: &["deposit"],
     says: |_| {
         Text::new("{who} records deposit {deposit} as open", "{who}把存款 #{deposit} 记为“处理中”")

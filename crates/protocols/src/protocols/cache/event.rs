@@ -32,7 +32,7 @@ pub(super) fn balance(verb: &'static Verb, balance: Cents) -> Event {
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
-    label: Text::new("submits", "提交"),
+    label: Text::new("submits", "发起"),
     numbers: &["payment"],
     says: |_| {
         Text::new("{who} records payment {payment} as open", "{who}把付款 #{payment} 记为“处理中”")

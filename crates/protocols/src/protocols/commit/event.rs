@@ -61,7 +61,7 @@ pub(super) static BARS: Verb = Verb {
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
-    label: Text::new("submits", "提交"),
+    label: Text::new("submits", "发起"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(

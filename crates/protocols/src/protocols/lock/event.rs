@@ -39,7 +39,7 @@ pub(super) static ALL: [&Verb; 25] = {
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
-    label: Text::new("submits", "提交"),
+    label: Text::new("submits", "发起"),
     numbers: &["order"],
     says: |_| Text::new("{who} records order {order} as open", "{who}把订单 {order} 记为“待支付”"),
 };

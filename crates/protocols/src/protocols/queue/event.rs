@@ -8,7 +8,7 @@ pub static VERBS: [&Verb; 9] =
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
-    label: Text::new("submits", "提交"),
+    label: Text::new("submits", "发起"),
     numbers: &["count"],
     says: |_| {
         Text::new("{who} records {count} top-ups as open", "{who}记录了 {count} 笔待处理的充值")

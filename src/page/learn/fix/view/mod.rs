@@ -180,7 +180,7 @@ impl Screen<'_> {
             <li class={classes!("fix", is_chosen.then_some("chosen"))}>
                 <div class="fix-change">
                     <button type="button" aria-pressed={is_chosen.to_string()} aria-keyshortcuts={(nth + 1).to_string()}
-                        data-next={is_chosen.then_some("")} onclick={self.sends(FixMessage::Choose(nth))}>
+                        data-next={(is_chosen && !attempt.is_some_and(Attempt::works)).then_some("")} onclick={self.sends(FixMessage::Choose(nth))}>
                         { card.title }
                         if is(attempts.tried.first()) { <small>{ FIRST.say(self.lang) }</small> }
                         if attempt.is_none() && attempts.new.iter().any(|new| new == card.name) {
