@@ -117,7 +117,9 @@ impl Space<'_> {
         });
         // Between two lines, nobody could tell whose label it is.
         let mut aside = aside.filter(|room| {
-            self.is_free(room) && crossings(&Rect::around(room.centre(), w + 20.0, LINE)) == 0
+            self.is_free(room)
+                && route.touches(&room.grown(4.0))
+                && crossings(&Rect::around(room.centre(), w + 20.0, LINE)) == 0
         });
         let room = aside
             .next()

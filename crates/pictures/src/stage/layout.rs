@@ -173,8 +173,8 @@ impl Tier {
     fn of(cast: &Cast, nodes: &[NodeId], width: usize, is_flat: bool, in_rows: bool) -> Tier {
         let cards = nodes.iter().map(|it| Place::sized(cast, nodes, *it, width, is_flat)).collect();
         let (between, bow) = match cast.longest_wire(nodes) {
-            Some(1) if in_rows && width >= MEDIUM => (Wire::SHORTEST, 0.0),
-            Some(apart) if in_rows && width >= MEDIUM => {
+            Some(1) if in_rows && width >= WIDE => (Wire::SHORTEST, 0.0),
+            Some(apart) if in_rows && width >= WIDE => {
                 (Wire::SHORTEST, Wire::bow(apart, true) * 0.75)
             }
             Some(apart) if in_rows => (7.0, Wire::bow(apart, true) * 0.75),

@@ -125,21 +125,14 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds) -> Vec<Envelope> {
     all
 }
 
-/// Lists the ways from a wire to places beside it, the nearest first.
-fn asides() -> impl Iterator<Item = Point> {
-    let ways = [
-        (0.0, -1.0),
-        (0.0, 1.0),
-        (-1.0, 0.0),
-        (1.0, 0.0),
-        (-0.7, -0.7),
-        (0.7, -0.7),
-        (-0.7, 0.7),
-        (0.7, 0.7),
-    ];
-    (1..=24).flat_map(move |nth| {
-        ways.map(|(x, y)| (x * 9.0 * f64::from(nth), y * 9.0 * f64::from(nth)))
-    })
+/// Lists the ways that take an area to the edges of the taken ones. If any place is free, one of these is.
+fn asides(area: Rect, taken: &[Rect]) -> impl Iterator<Item = Point> {
+    let past = |(own, length): Point, (other, others): Point| {
+        [0.0, other - own - length - 0.5, other + others - own + 0.5]
+    };
+    let across = taken.iter().flat_map(move |other| past((area.x, area.w), (other.x, other.w)));
+    let down = taken.iter().flat_map(move |other| past((area.y, area.h), (other.y, other.h)));
+    across.flat_map(move |x| down.clone().map(move |y| (x, y)))
 }
 
 impl Envelope {
@@ -214,10 +207,12 @@ impl Envelope {
                         continue;
                     }
                     (None, None) => {
-                        let mut beside = asides().flat_map(|aside| {
-                            shares.clone().step_by(5).map(move |share| (share, aside, true))
-                        });
-                        beside.find(is_free).unwrap_or((wish.min(0.6), (0.0, 0.0), true))
+                        let home @ (share, ..) = (wish.min(0.8), (0.0, 0.0), true);
+                        let beside = asides(area(home), &taken).map(|aside| (share, aside, true));
+                        beside
+                            .filter(is_free)
+                            .min_by_key(|(_, (x, y), _)| x.hypot(*y) as u32)
+                            .unwrap_or(home)
                     }
                 };
             taken.push(area(place));

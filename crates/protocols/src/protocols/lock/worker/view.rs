@@ -55,10 +55,11 @@ impl<L: Lock> Worker<L> {
                 let label = Text::new("times it asked for the lock", "申请锁的次数");
                 rows.push(Row::new(label, tries));
             }
-            Phase::Holding { .. } if self.lock.is_absent() => {}
             Phase::Holding { hold, .. } => {
                 let believes = Text::new("believes it holds the lock", "自认为持有锁");
-                rows.push(Row::new(believes, Text::new("yes", "是")));
+                rows.extend(
+                    (!self.lock.is_absent()).then(|| Row::new(believes, Text::new("yes", "是"))),
+                );
                 let token = Text::new("fencing token", "栅栏令牌");
                 rows.extend(hold.fence.map(|fence| Row::new(token, fence.0)));
             }
