@@ -90,7 +90,7 @@ const views = {
   "the history of a run": asked(".laws .buttons-row button:nth-child(2)", (page) => page.locator(".lab-bars").first().waitFor()),
   "two runs compared": async (page) => {
     await page.evaluate(() => (location.hash = "learn/the-lock-that-expired/advice"));
-    await page.locator(".story-end .link").click();
+    await page.getByRole("button", { name: /Both timelines|对比时间线/ }).click();
     await page.locator(".diagram-earlier").waitFor();
   },
   "a challenge": async (page) => {

@@ -31,7 +31,7 @@ function isInSight(element) {
 const MORE = "More to try";
 const DAMAGE = [
   ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/, "Now: pause worker-a for 40 s"], /charged twice/],
-  ["a delay charges twice", "the-lock-that-expired", [MORE, /by a delay alone.*Bank time-out/, /^Now: delay every message/], /charged twice/],
+  ["a delay charges twice", "the-lock-that-expired", [MORE, /delay one charge/, /^Now: delay/], /charged twice/],
   ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/, "Now: crash transfers"], /blocked: banks in doubt/],
   ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/, "Watch what happens"], /wallet overdrawn/],
 ];
@@ -63,7 +63,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   const { page, close } = await site.open({ reducedMotion: "reduce", first: true });
   await button(page, "Break it yourself").click();
   await page.getByText(MORE).click();
-  await button(page, /by a delay alone/).click();
+  await button(page, /delay one charge/).click();
   await onStage(page, /worker-a and bank/).press("Enter");
   const menu = page.locator(".stage-menu");
   await menu.getByText(/^Outlasts the lease \(30 s\).*Does not outlast the .* timer \(bank time-out\)/).waitFor();
@@ -79,7 +79,7 @@ test("a wire is slowed on the stage, by a length that names what it outlasts", a
   await headlineIs(page, "Order 42 charged twice");
   await page.reload();
   await headlineIs(page, "Order 42 charged twice");
-  await page.locator(".tries .done").getByText("by a delay alone").waitFor();
+  await page.locator(".tries .done").getByText("delay one charge").waitFor();
   await page.locator(".tries summary").evaluate((summary) => (summary.parentElement.open = true));
   await button(page, /^As in the lesson.*This task changes settings \(Bank time-out: 10 s/).waitFor();
   await close();

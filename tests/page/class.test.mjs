@@ -184,7 +184,7 @@ test("a link to a part of a lesson opens it there, with its title and text", asy
   const { page, close } = await site.open({ ...still, path: `#${link.split("#")[1]}`, first: true });
   await beatIs(page, 3);
   await page.getByRole("heading", { name: "The lock that expired" }).waitFor();
-  await page.locator(".lesson-key").getByText(/^The lease runs out/).waitFor();
+  await page.locator(".lesson-key").getByText(/^A garbage collection outlasts the lease/).waitFor();
   assert.equal(new URL(page.url()).hash, "#learn/the-lock-that-expired/expiry");
   await close();
 });

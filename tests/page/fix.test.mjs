@@ -34,6 +34,8 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     const press = (target) => (screen.touch ? target.tap() : target.click());
     const back = button(page, "Back to the fixes");
     await press(button(page, "Next"));
+    await page.locator(".recap").waitFor();
+    await button(page, "Next").press("Enter");
     await comesIntoSight(page.locator("#fix-goal"));
     assert(page.url().endsWith(`${LESSON}/fix`));
     await expect(page.locator(".fix-answer")).toHaveCount(0);
@@ -64,6 +66,8 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
 test("keys pick, watch again and return, and the answer outlasts another place and language", async () => {
   const { page, close } = await open(`${LESSON}/damage`);
   await page.keyboard.press("n");
+  await page.locator(".recap").waitFor();
+  await page.keyboard.press("n");
   await focusIs(page.locator(".fix-it"));
   await page.keyboard.press(await title(page, LEASE).getAttribute("aria-keyshortcuts"));
   await answerIs(page, LEASE, "broken");
@@ -78,7 +82,7 @@ test("keys pick, watch again and return, and the answer outlasts another place a
   await page.goBack();
   await answerIs(page, LEASE, "broken");
   await page.keyboard.press("l");
-  await page.locator(".fix-verdict", { hasText: "注入故障后" }).waitFor();
+  await page.locator(".fix-verdict", { hasText: "搜索找到反例" }).waitFor();
   await close();
 });
 

@@ -284,7 +284,7 @@ test("a held button keeps the worker paused while its lease drains, and to let g
   await hold();
   await page.waitForURL(/expiry$/);
   await page.mouse.up();
-  await page.getByText("The lease runs out.").waitFor();
+  await page.getByText("A garbage collection outlasts the lease").waitFor();
   await close();
 });
 

@@ -173,6 +173,8 @@ test("when the cure begins, the text says at once what is different", async () =
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
   }
   await page.keyboard.press("n");
+  await page.locator(".recap").waitFor();
+  await page.keyboard.press("n");
   await page.locator(".fix-it").waitFor();
   await page.getByLabel("Speed").selectOption("0.5×");
   await next(page).click();

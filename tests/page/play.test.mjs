@@ -71,9 +71,8 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
 
   test(`journey: on ${device}, one balance is spent twice`, async () => {
     const { page, press, toEnd, close } = await visit(how, /^Deciding on a cached balance/);
-    await press(button(page, "Pay 80.00"));
+    await press(button(page, /^Let two payments trust/));
     await toEnd();
-    await press(button(page, /^Run it with/));
     await onStage(page, /^database.*alice, -60\.00/).waitFor();
     await expect(headline(page)).toHaveText(/account overdrawn/, { useInnerText: true });
     await close();

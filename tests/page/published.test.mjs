@@ -51,6 +51,7 @@ for (const [recipe, books, again, forth, back] of [
     await page.locator(".laws li.broken").first().waitFor();
     await assertAccessible(page, "the broken law of a recipe");
 
+    await page.keyboard.press(forth); // the recap
     await go(page, forth, 4);
     await page.getByText(new RegExp(`^${again}, now with the cure`)).waitFor();
     await go(page, forth, 5);

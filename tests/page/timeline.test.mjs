@@ -54,13 +54,13 @@ test("the wheel zooms at the pointer, and a drag pans without moving the playhea
   assertNear((await pause(page)).x, whole.x);
   await drag(page, [whole.x + 200, whole.y + 60], [-40, 0]);
   assertNear((await pause(page)).x, whole.x - 40);
-  await stepIs(page, 50);
+  await stepIs(page, 40);
   await close();
 });
 
 test("a phone gives it the screen, and two fingers zoom", async () => {
   const { page, context, close } = await expired("timeline", { width: 390, height: 664, touch: true });
-  assert((await page.locator(".diagram-place").boundingBox()).height > 520);
+  assert((await page.locator(".diagram-place").boundingBox()).height > 500);
   const [whole, fingers] = [await pause(page), await context.newCDPSession(page)];
   const touch = (type, apart) => fingers.send("Input.dispatchTouchEvent", { type, touchPoints: apart ? [-1, 1].map((side) => ({ x: 200 + side * apart, y: 300 })) : [] });
   await touch("touchStart", 40);
@@ -72,6 +72,7 @@ test("a phone gives it the screen, and two fingers zoom", async () => {
 
 test("a point of a lane takes the playhead there, and neither its menu nor a notice covers a picture", async () => {
   const { page, close } = await expired("both");
+  await page.keyboard.press("End"); // on from the damage
   const [pictures, block] = [await page.locator(".stage").boundingBox(), await pause(page)];
   await page.keyboard.press("ArrowRight");
   const notice = await page.locator(".toast").boundingBox();
@@ -98,7 +99,7 @@ test("a step restyles only a small part of the page", async () => {
   await page.keyboard.press("PageUp");
   await site.browser.startTracing(page, { categories: ["devtools.timeline"] });
   await page.keyboard.press("ArrowLeft");
-  await stepIs(page, 39);
+  await stepIs(page, 34);
   const restyled = JSON.parse(await site.browser.stopTracing()).traceEvents.map((event) => event.args?.elementCount ?? 0);
   const [most, all] = [Math.max(...restyled), await page.locator("main *").count()];
   assert(most > 0 && most < all / 3, `${most} of ${all}`);

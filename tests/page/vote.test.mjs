@@ -50,7 +50,7 @@ test("journey: the class votes, the votes stand there, the run answers", async (
     };
     await choose(phones[0], BEFORE);
     await choose(phones[0], AFTER); // the last one counts
-    await choose(phones[1], "紧接在检查之后的");
+    await choose(phones[1], "检查后暂停");
     await choose(phones[2], BEFORE);
     await trainer.getByText("Votes: 3. Phones: 3.").waitFor();
     await catchUp(phones[1], trainer);
@@ -85,7 +85,7 @@ test("journey: the class votes, the votes stand there, the run answers", async (
     await press("PageDown");
     await trainer.getByText("3 of 3 were right. The answer:").waitFor();
     await phones[0].getByText(`Right: ${AFTER}`).waitFor();
-    await phones[1].getByText("答对了：紧接在检查之后的").waitFor();
+    await phones[1].getByText("答对了：检查后暂停").waitFor();
     for (const page of [trainer, ...phones]) await assertAccessible(page, "the answer");
   } finally {
     await served.stop();
