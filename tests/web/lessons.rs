@@ -43,7 +43,7 @@ async fn a_lesson_waits_while_its_reader_goes_elsewhere() {
     page.lacks(part(".lesson-key"));
     page.press(button("*").inside(part(".lesson-aside"))).await;
     assert_eq!(page.step(), there);
-    page.says("The lease runs out");
+    page.says("A garbage collection outlasts the lease");
 }
 
 #[wasm_bindgen_test]
@@ -70,6 +70,8 @@ async fn how_tells_the_gesture_that_a_move_asks_for() {
 async fn the_question_about_the_cure_stands_over_the_cured_run_also_after_a_reload() {
     let page = Page::open("#learn/the-sleeping-client/damage").await;
     page.has(verdict("Order 42 charged twice"));
+    page.press(button("Next")).await;
+    page.says("The whole run, from cause to damage.");
     page.press(button("Next")).await;
     for _ in 0..2 {
         page.says("Again from 500.00, with the same pause.");

@@ -10,7 +10,7 @@ fn label(text: &str) -> Target {
 async fn charged_twice() -> Page {
     let page = Page::open("#playground/lock/redis").await;
     page.press(button("off").inside(group("Fencing tokens*"))).await;
-    page.press(button("Pause the worker*")).await;
+    page.press(button("Without fencing, pause*")).await;
     page.press(button("Now: *")).await;
     page.keys(&["End"]).await;
     page.press(button("Timeline")).await;

@@ -142,7 +142,7 @@ mod tests {
         let number = grown.lesson().released_part(4);
         assert_eq!((name.as_str(), grown.lesson().part_named(&name)), ("expiry", Some(number)));
         grown.turn_to(number);
-        assert!(grown.key(Lang::En, false).starts_with("The lease runs out."));
+        assert!(grown.key(Lang::En, false).starts_with("A garbage collection outlasts the lease"));
         #[allow(deprecated, reason = "it has to write the released number")]
         let link = grown.link();
         assert_eq!(link.unwrap(), "lesson-the-lock-that-expired-4");
