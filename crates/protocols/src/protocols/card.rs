@@ -219,11 +219,11 @@ pub struct LockRecord {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum RecordKind {
-    /// It gets stale.
+    /// A file, which gets stale.
     File,
-    /// It ends with a session.
+    /// A znode, which ends with its session.
     Znode,
-    /// It ends with a lease.
+    /// A key, which ends with its lease.
     Key,
 }
 

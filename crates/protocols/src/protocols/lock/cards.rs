@@ -18,7 +18,7 @@ pub(super) fn lock(holder: Option<NodeId>, left: Option<Span>, note: Option<Phra
     Item::Lock(LockState { holder, left, note, ..LockState::default() })
 }
 
-/// Has the stage draw a card's lock as the thing that it is.
+/// Marks a card's lock as a file, a znode or a key.
 pub(super) fn recorded(
     card: Card,
     kind: RecordKind,
