@@ -40,7 +40,7 @@ impl Rect {
     }
 
     /// Adds a margin on every side.
-    pub(super) fn grown(&self, by: f64) -> Rect {
+    pub(crate) fn grown(&self, by: f64) -> Rect {
         Rect::around(self.centre(), self.w + 2.0 * by, self.h + 2.0 * by)
     }
 

@@ -159,11 +159,9 @@ impl GridDrawing {
         let legend =
             if has_terms && !is_roomy(place(*indexes.start(), 0)) { TERMS } else { LEGEND };
         let corner = (right - 3.0, area.y + 14.0);
-        if last > 0 {
-            pen.text("s-quiet", plain(12.5).right(), corner, area.w - 80.0, legend.say(lang));
-        }
+        pen.text("s-quiet", plain(12.5).right(), corner, area.w - 80.0, legend.say(lang));
         let spoken = pen.spoken.len();
-        for index in indexes.clone().filter(|_| last > 0) {
+        for index in indexes.clone() {
             let above = (place(index, 0).centre().0, area.y + HEAD - 8.0);
             pen.text("s-quiet", plain(12.5).centred(), above, apart, &index.to_string());
         }

@@ -108,15 +108,13 @@ impl MajorityDrawing {
         for (nth, Majority { members, label, colour }) in all.iter().enumerate().rev() {
             let places: Vec<_> = members.iter().filter_map(|node| layout.place(*node)).collect();
             let by = 5.0 + 5.0 * nth as f64;
-            let grown =
-                |card: Rect, by: f64| around(card.centre(), card.w + 2.0 * by, card.h + 2.0 * by);
             (outlines.colour, labels.colour) = (colour, colour);
             // The second pass covers the edges between neighbours.
             for (paint, by) in [("s-own", by + 1.5), ("s-soft", by)] {
                 places.iter().for_each(|place| {
                     outlines.rect(
                         paint,
-                        grown(place.card, by),
+                        place.card.grown(by),
                         if place.is_round { 36.0 } else { 13.0 + by },
                     )
                 });

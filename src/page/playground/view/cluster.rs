@@ -17,7 +17,7 @@ use crate::words::text::fill;
 
 const SPLIT: Text = Text::new("Split", "制造分区");
 const HEAL: Text = Text::new("Heal", "恢复网络");
-const GESTURE: Text = Text::new("or draw the line", "或在机器之间划一道线");
+const GESTURE: Text = Text::new("or draw a line between machines", "或在机器之间划一道线");
 const REPLICAS: Text = Text::new("{} replicas", "{} 个副本");
 const WORKERS: Text = Text::new("{} workers", "{} 个 worker");
 const FEWER: Text = Text::new("Begin again with one fewer", "减少一个，重新开始");
