@@ -108,9 +108,10 @@ for (const { touch, reducedMotion, ...viewport } of visits) {
     const places = () =>
       page.locator(parts).evaluateAll((all) =>
         all
-          .map((it) => [it.textContent, it.getBoundingClientRect()])
+          .map((it) => [it.textContent, it.getBoundingClientRect(), it.matches(".headline")])
           .filter(([, { width }]) => width > 0)
-          .map(([text, { x, y }]) => [text, x, y]),
+          // The verdict is centred, and as wide as its font makes it.
+          .map(([text, { x, y, width }, isCentred]) => [text, isCentred ? x + width / 2 : x, y]),
       );
     const before = await places();
     release();

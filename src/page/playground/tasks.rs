@@ -7,7 +7,8 @@ use super::{Guide, stories, tries};
 use crate::engine::interference::{self, Interference, Source};
 use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
-use crate::ledger::Law;
+use crate::ledger::{Law, Verdict};
+use crate::engine::script::Expectation;
 use crate::lessons::Closing;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::text::Said;
@@ -32,6 +33,8 @@ pub(crate) struct Attack {
     /// The script's setup and requests, without its faults.
     pub(crate) opening: Timeline,
     pub(crate) faults: Vec<Interference>,
+    /// Whether the script breaks a law. Some only show a cost, or a protocol that holds.
+    pub(crate) does_damage: bool,
 }
 
 /// Lists the tasks for a run.
@@ -166,8 +169,9 @@ impl Attack {
             // The script's protocol may not have it.
             let _ = setup.settings.set(name, value);
         }
+        let does_damage = script.expectations.iter().any(|line| matches!(line.what, Expectation::Law(_, Verdict::Broken)));
         let own = Timeline::new(setup, script.rules.clone());
-        Attack { opening: super::begun_again(&own), faults }
+        Attack { opening: super::begun_again(&own), faults, does_damage }
     }
 
     /// Tells whether a run has the machines that the faults are meant for.
@@ -177,7 +181,7 @@ impl Attack {
 
     fn is_like(&self, other: &Attack) -> bool {
         let first = |attack: &Attack| attack.faults.first().map(|fault| fault.instructions.clone());
-        first(self) == first(other)
+        first(self) == first(other) && self.does_damage == other.does_damage
     }
 
     /// Returns the kind of its fault, if it has only one.

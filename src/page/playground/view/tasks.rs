@@ -64,7 +64,9 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
         // The same fault at another moment may do nothing, so only its damage ticks an attack off.
         let is_ticked = match task {
             Task::Closing(..) => task.is_won(&now),
-            Task::Story(..) => done[nth] && is_chosen && shows_result(&now),
+            Task::Story(.., attack) if !attack.does_damage => {
+                done[nth] && is_chosen && shows_result(&now)
+            }
             _ => done[nth] && (task.attack().is_none() || is_chosen && !now.broken().is_empty()),
         };
         let begins = !is_chosen && (is_damaged || is_touched && task.attack().is_some());
@@ -110,7 +112,7 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
 }
 
 fn text(lang: Lang, task: &Task) -> String {
-    let Attack { opening, faults } = match task {
+    let Attack { opening, faults, .. } = match task {
         Task::Closing(text, ..) => return text.say(lang).into(),
         Task::Lesson(attack) => attack,
         Task::Story(_, text, _) => return text.say(lang).into(),

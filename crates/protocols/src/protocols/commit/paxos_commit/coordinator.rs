@@ -149,12 +149,12 @@ impl Actor for Coordinator {
             .disk
             .iter()
             .filter(|(_, acceptor)| acceptor.accepted.values.len() == usize::from(workload.banks));
-        let backs = complete.filter_map(|(transfer, Acceptor { accepted, .. })| {
+        let backs = complete.map(|(transfer, Acceptor { accepted, .. })| {
             let label = match accepted.ballot {
                 0 => phrase!("transfer {}", "转账 #{}", transfer),
                 ballot => phrase!("#{}, ballot {}", "#{}，提案编号 {}", transfer, ballot),
             };
-            Some(Backing { label, of: self.cast.coordinators().next()? })
+            Backing { label, of: self.cast.leader_of(*transfer, accepted.ballot) }
         });
         Card { status, backs: Some(backs.collect()), ..Card::of(memory, disk) }
             .role(items::COORDINATOR)
