@@ -186,6 +186,8 @@ impl State {
             Route::Lesson { place, id, part } => match lessons::find(id) {
                 Some(lesson) => {
                     self.open_part(lesson.id, lesson.part_named(part).unwrap_or(0));
+                    self.runs[self.at].teach(|lecture| lecture.open_named_screen(part));
+                    self.fit |= self.calls_timeline();
                     if part == lessons::FIX_IT {
                         self.open_fix();
                     }

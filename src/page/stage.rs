@@ -10,6 +10,7 @@ pub(super) mod shapes;
 #[cfg(test)]
 mod tests;
 mod touch;
+mod veil;
 #[cfg(test)]
 mod your_turn_tests;
 
@@ -64,7 +65,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         touch.forget_unless_at(props.run.look().position(), props.is_playing);
     }
     let send = use_send();
-    let frame = motion.borrow_mut().frame(props.held_at, redraw);
+    let mut frame = motion.borrow_mut().frame(props.held_at, redraw);
+    let viewpoint = props.run.lecture().and_then(|lecture| lecture.viewpoint());
+    if let Some(own) = viewpoint {
+        frame.envelopes.retain(|moving| veil::is_known(&moving.envelope, own));
+    }
     use_effect_with(
         (touch.hold(&frame).filter(|_| props.is_playing), send.clone()),
         |(hold, send)| {
@@ -89,6 +94,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
     let quiet = quiet::machines(&props.run, survey, moment);
     let cards = cards.map(|mut card| {
+        if viewpoint.is_some_and(|own| own != card.node) {
+            return veil::card(survey, layout, card.node).unwrap_or_default();
+        }
         if quiet.contains(&card.node) {
             card.class += " s-idle";
         }
@@ -135,7 +143,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 onclick={move |event: MouseEvent| clicked.click(&event)}
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
                 if let Some(grid) = frame.picture.grid.clone() { <Grid {grid} /> }
-                { layer("s-inert", [frame.picture.majorities.outlines.clone(), layout.chain(&survey.cast)].concat()) }
+                { layer("s-inert s-overview", [frame.picture.majorities.outlines.clone(), layout.chain(&survey.cast)].concat()) }
                 <g>{ for wires }</g>
                 <g class="s-inert">{ for frame.envelopes.iter().filter_map(thread) }</g>
                 { layer("s-inert", scissors) }

@@ -49,8 +49,11 @@ fn a_question_stands_over_the_run_that_answers_it() {
         for (number, _) in parts.filter(|(_, part)| part.question.is_some()) {
             let mut session = at_part(lesson.id, number);
             let text = place(&session.page);
-            let passes_recap =
-                session.page.run().lecture().is_some_and(|lecture| lecture.is_before_recap());
+            let passes_recap = session
+                .page
+                .run()
+                .lecture()
+                .is_some_and(|lecture| lecture.screen_beside(true).is_some());
             let passes_fix_it = lesson.source.contains("\ngoal ")
                 && text.1 == Side::Mistake
                 && lesson.script.task.parts[number].cured;

@@ -207,7 +207,7 @@ fn put_names(saved: &mut Value) {
         "shipped-twice 4": { "part": "damage", "answers": [["3", "1"]] },
         "slow-is-not-dead 6": { "part": "advice", "answers": [] },
         "double-spend 3": { "part": "updates", "answers": [] },
-        "one-crash-blocks-everybody 6": { "part": "cure", "answers": [["when-charged", "after-lease"], ["2", "2"], ["4", "2"]] },
+        "one-crash-blocks-everybody 6": { "part": "cure", "answers": [["2", "2"], ["4", "2"], ["when-charged", "after-lease"]] },
         "own-fb5badf6797f 2": { "part": "2", "answers": [["1", "2"]] },
         "did-the-charge-go-through/1": "did-the-charge-go-through/what-is-known",
         "did-the-charge-go-through/2": "did-the-charge-go-through/why-twice",

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { headline, headlineIs, tabTo, turnTo } from "./visitor.mjs";
+import { headline, headlineIs, isAtInterlude, tabTo, turnTo } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -135,13 +135,10 @@ const standsStill = (page) =>
 
 const fixIt = (page) => page.locator(".fix-it");
 
-/** Leaves a screen between two parts, if the lesson is there. */
-async function pass(screen, press) {
-  if (await screen.count()) await press();
-  await screen.waitFor({ state: "detached" });
+/** Leaves Fix it and the interludes, if the lesson is there. */
+async function pass(page, press) {
+  while ((await fixIt(page).count()) || (await isAtInterlude(page))) await press();
 }
-
-const recap = (page) => page.locator(".recap");
 
 /** On to the next beat, to the end of its way. */
 async function onward(page, hands, number) {
@@ -172,6 +169,7 @@ async function open(page, hands, { title }) {
 
 async function takeLesson(page, hands, story) {
   await beatIs(page, 1);
+  await pass(page, hands.next);
   const count = Number((await beat(page)).split(" ").at(-1));
 
   // Forwards: every question is answered, and every answer is seen.
@@ -181,8 +179,7 @@ async function takeLesson(page, hands, story) {
     const choices = page.locator(".question .choices button");
     const further = choices.first().or(page.locator(`.lesson .dots[aria-label^="${number} of "]`));
     await hands.next();
-    await further.or(recap(page)).or(fixIt(page)).waitFor();
-    for (const screen of [recap, fixIt]) await pass(screen(page), hands.next);
+    await pass(page, hands.next);
     await further.waitFor();
     if ((await choices.count()) > 0) {
       await expect(page.locator(".revealed"), "a question has its own screen").toHaveCount(0);
@@ -195,9 +192,9 @@ async function takeLesson(page, hands, story) {
       const revealed = await page.locator(".revealed").innerText();
       assert.match(revealed, /^.+\s*(Right:|Not quite. The answer:) /, "the truth is told");
       if (revealed.includes("Not quite")) assert(revealed.includes(`You said: ${choice}.`), revealed);
-    } else {
-      await standsStill(page);
+      await pass(page, hands.next);
     }
+    await standsStill(page);
     headlines.push(await headline(page).innerText());
   }
   assert(asked >= 1, `${asked} questions`);
@@ -217,8 +214,8 @@ async function takeItAgain(page, hands, headlines) {
   const count = headlines.length;
   for (let number = count - 1; number >= 1; number--) {
     await hands.previous();
+    await pass(page, hands.previous);
     await beatIs(page, number);
-    for (const screen of [fixIt, recap]) await pass(screen(page), hands.previous);
     await headlineIs(page, headlines[number - 1]);
   }
   await expect(page.getByRole("button", { name: "Previous", exact: true })).toBeDisabled();

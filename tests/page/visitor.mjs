@@ -133,13 +133,14 @@ export async function openForm(page, name, other = "Other bounds") {
   await form.waitFor();
 }
 
-/** Goes on to a part of the lesson, also past the recap, Fix it and a question's own screen. `next` presses a key or a button. */
+/** Tells whether a lesson is at a screen between two parts, such as a goal or the recap. */
+export const isAtInterlude = (page) => page.evaluate(() => /^#\w+(\/[^/]+){3}$/.test(location.hash));
+
+/** Goes on to a part of the lesson, also past interludes, Fix it and a question's own screen. `next` presses a key or a button. */
 export async function turnTo(page, number, next = () => page.keyboard.press("n")) {
-  const there = page.locator(`.lesson .dots i:nth-child(${number}).now`);
-  const between = [".recap", ".fix-it", ".question"];
-  const shown = await Promise.all(between.map((screen) => page.locator(screen).isVisible()));
-  await next();
-  const ahead = between.slice(shown.indexOf(true) + 1).reduce((any, screen) => any.or(page.locator(screen)), there);
-  await ahead.first().waitFor({ state: "attached" });
-  if ((await there.count()) === 0) await turnTo(page, number, next);
+  for (let presses = 0; presses < 12; presses++) {
+    await next();
+    if ((await page.locator(`.lesson .dots i:nth-child(${number}).now`).count()) && !(await isAtInterlude(page))) return;
+  }
+  throw new Error(`Next does not lead to part ${number}`);
 }

@@ -25,7 +25,7 @@ async fn a_clicker_leads_to_a_question_whose_hands_are_counted_and_answered() {
     page.fill(field("Hands: One right before the check"), "10").await;
     page.keys(&["PageDown"; 2]).await;
     page.says("7 of 17 were right. The answer:");
-    page.has(verdict("Order 42 charged twice"));
+    page.says("Redis has confirmed the lease, and worker-a has paused.");
     page.keys(&["PageUp"]).await;
     page.has(part(".choices b").named("10*"));
 }

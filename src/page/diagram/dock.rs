@@ -9,6 +9,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::kernel::{Action, InFlight, NodeId, Span};
+use crate::page::menu::goal::GoalTarget;
 use crate::page::menu::lengths::Timers;
 use crate::page::menu::{FaultMenu, MenuChoice, flight_of};
 use crate::page::run::Run;
@@ -105,6 +106,37 @@ impl Offer {
         })
     }
 
+    /// Leaves only the fault of a lesson's goal. `None` where no goal is open.
+    fn for_goal(&self, menu: &FaultMenu<'_>, selected: &Selection) -> Option<Offer> {
+        let (run, hits_messages) =
+            (menu.run.look(), menu.run.lecture()?.goal()?.fault.hits_messages());
+        let (step, target) = match *selected {
+            Selection::Node(node) | Selection::Timer { node, .. } => {
+                (run.position(), GoalTarget::Node(node))
+            }
+            Selection::Message(number) => {
+                (run.position(), GoalTarget::Message(flight_of(&run, number)?.at))
+            }
+            Selection::Step(step) => match &run.record(step)?.arrived {
+                Some(arrived) => {
+                    (step - usize::from(hits_messages), GoalTarget::Message(arrived.at))
+                }
+                None => (step, GoalTarget::Node(run.index().node(step)?)),
+            },
+        };
+        let usual = at_step(step, menu.for_goal(step, target)?);
+        let remarks = Vec::from_iter(menu.goal_remark().filter(|_| usual.is_empty()));
+        // The dock covers the goal's words.
+        let remarks = [remarks, vec![menu.run.lecture()?.key(menu.lang, false).into()]].concat();
+        Some(Offer {
+            title: self.title.clone(),
+            changed: self.changed,
+            usual,
+            remarks,
+            ..Offer::default()
+        })
+    }
+
     fn of_node(menu: &FaultMenu<'_>, node: NodeId, length: Span) -> Option<Offer> {
         let run = menu.run.look();
         // Whoever sees what a step has sent may want it not to have left.
@@ -164,6 +196,7 @@ pub(crate) fn Dock(DockProps { run, lang, selected, act }: &DockProps) -> Html {
     let chosen = use_state(|| None);
     let length = chosen.unwrap_or_else(|| menu.a_while(timers.longest()));
     let Some(offer) = Offer::of(&menu, selected, length) else { return Html::default() };
+    let offer = offer.for_goal(&menu, selected).unwrap_or(offer);
     // A message is known by its place in a queue, which another may have after a click. So each drawing allows only one.
     let (is_spent, here) = (Rc::new(Cell::new(false)), run.look().position());
     let button = |(step, choice): (usize, MenuChoice)| {

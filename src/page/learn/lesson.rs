@@ -42,7 +42,7 @@ impl State {
             && !self.calls_timeline()
     }
 
-    fn calls_timeline(&self) -> bool {
+    pub(crate) fn calls_timeline(&self) -> bool {
         self.run().lecture().is_some_and(|lecture| lecture.calls_timeline())
     }
 
@@ -89,23 +89,6 @@ impl State {
         }
     }
 
-    /// Turns from the damage to its recap, or back. `false`: the press leads elsewhere.
-    pub(crate) fn turn_at_recap(&mut self, onward: bool) -> bool {
-        let passes = self.run().lecture().is_some_and(|lecture| {
-            if onward { lecture.is_before_recap() } else { lecture.is_at_recap() }
-        });
-        let turns = passes
-            && !self.is_under_way()
-            && self.dialog.is_none()
-            && self.slide_position == SlidePosition::Lesson;
-        if turns {
-            self.runs[self.at].teach(|lecture| lecture.show_recap(onward));
-            (self.playing, self.selected) = (false, None);
-            self.note_turn();
-        }
-        turns
-    }
-
     /// Goes to another screen of the same page.
     pub(crate) fn enter(&mut self, stage: Stage) {
         self.note_stage(stage);
@@ -135,15 +118,23 @@ impl State {
         }
         self.show_run(at);
         (self.stage, self.slide_position) = (Stage::Begun, SlidePosition::Lesson);
-        let still = self.still || !onward;
         let plays = self.runs[at].teach(|lecture| {
             let number = if onward { lecture.number() + 1 } else { lecture.number().max(2) - 1 };
-            let turned = lecture.turn_to(number);
-            let plays = turned
-                && !still
-                && number > 1
-                && !lecture.is_at_ending()
-                && lecture.position() < lecture.target();
+            let goes_on = lecture.turn_to(number) && onward;
+            if goes_on {
+                lecture.enter_page(true);
+            }
+            goes_on && number > 1
+        });
+        self.play_to_screen(plays == Some(true));
+    }
+
+    /// Brings the shown run to its screen's moment: step by step if it `may_play`, and if that can be seen.
+    pub(super) fn play_to_screen(&mut self, may_play: bool) {
+        let may_play = may_play && !self.still;
+        let plays = self.runs[self.at].teach(|lecture| {
+            let is_hidden = lecture.is_at_ending() || !lecture.maps().is_empty();
+            let plays = may_play && !is_hidden && lecture.position() < lecture.target();
             if !plays {
                 lecture.arrive();
             }

@@ -4,6 +4,7 @@ mod challenge;
 pub(crate) mod course;
 pub(crate) mod file;
 pub(crate) mod fix;
+mod interlude;
 #[cfg(test)]
 mod introduction_tests;
 pub(crate) mod lesson;
@@ -23,6 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use super::state::State;
 use super::teach::homework::Homework;
+use crate::engine::weak_spots::Spot;
 use crate::kernel::Span;
 use crate::lessons::Bookmark;
 
@@ -61,6 +63,10 @@ pub(crate) enum LearnMessage {
     OpenProgress(Option<Vec<u8>>),
     Grip(your_turn::Grip),
     DragLease(Span),
+    /// Show a goal's map, or put it away.
+    Hint(bool),
+    /// Play a mark of one of the screen's maps.
+    Mark(usize, Spot),
     /// Open the lesson's closing challenge in the Playground.
     TakeClosing,
 }
@@ -81,6 +87,14 @@ impl State {
             LearnMessage::DragLease(lease) => {
                 self.runs[self.at].teach(|lecture| lecture.drag_lease(lease));
                 (self.playing, self.selected, self.fit) = (false, None, true);
+            }
+            LearnMessage::Hint(is_shown) => {
+                self.runs[self.at].teach(|lecture| lecture.show_hint(is_shown));
+                self.play_to_screen(false);
+            }
+            LearnMessage::Mark(map, spot) => {
+                self.runs[self.at].teach(|lecture| lecture.try_mark(map, spot));
+                self.play_to_screen(true);
             }
             LearnMessage::TakeClosing => self.take_closing(),
         }

@@ -138,9 +138,9 @@ fn next_finishes_a_held_fault_and_a_step_takes_over_from_it() {
 
 #[test]
 fn each_press_sends_one_statement_so_both_orders_are_possible() {
-    let mut learner = Learner::at("double-spend/first-read", true);
+    let mut learner = Learner::at("double-spend/first-read/goal", true);
     assert!(learner.runs(&["app-a", "app-b"]) >= 4);
-    assert!(learner.report().unwrap().verdict.starts_with("That sequence is safe."));
+    assert!(learner.report().unwrap().verdict.starts_with("That order is safe."));
 
     learner.acts(Act::LessonHere);
     learner.acts(Act::Play(PlayAct::Turn(learner.node("app-b"))));
@@ -190,7 +190,7 @@ fn an_election_without_a_deposit_is_judged_by_who_leads() {
 
     let ending = Learner::at("how-raft-works/summary", true);
     let outcomes = ending.0.run().lecture().unwrap().before_and_after(Lang::En).unwrap();
-    assert_eq!(outcomes[1].headline, "2 of 3 replicas up, and replica-b leads");
+    assert_eq!(outcomes[1].headline, "Deposit 1 credited; Deposit 2 credited");
 }
 
 #[test]
@@ -207,16 +207,45 @@ fn the_last_screen_shows_the_same_two_machines_before_the_cure_and_after() {
 }
 
 #[test]
-fn the_damage_has_its_timeline_on_a_screen_before_the_fix_in_both_directions() {
-    let Learner(mut page) = Learner::at("the-lock-that-expired/damage", true);
-    for (onward, screen) in [
-        (true, (true, false)),
-        (true, (false, true)),
-        (false, (true, false)),
-        (false, (false, false)),
-    ] {
-        page.act(Act::Lesson { onward });
-        assert_eq!((page.run().lecture().unwrap().calls_timeline(), page.is_at_fix()), screen);
+fn next_and_previous_pass_the_same_interludes_and_a_reload_stays_at_each() {
+    let way = [
+        "damage/case-1",
+        "damage",
+        "damage/recap",
+        "damage/goal",
+        "damage/solution",
+        "fix",
+        "cure",
+        "fencing",
+        "advice/window",
+        "advice",
+    ];
+    let mut learner = Learner::at("the-lock-that-expired/damage/case-1", true);
+    let (forth, back) = (
+        way[1..].iter().map(|part| (true, part)),
+        way.iter().rev().skip(1).map(|part| (false, part)),
+    );
+    for (onward, part) in forth.chain(back) {
+        learner.acts(Act::Lesson { onward });
+        learner = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
+        assert_eq!((learner.part().as_str(), learner.0.is_short_of_its_beat()), (*part, false));
+    }
+}
+
+#[test]
+fn a_win_survives_a_reload_and_the_story_does_not_tell_it_again() {
+    let mut learner = Learner::at("setnx-then-the-lights-went-out/crash/goal", false);
+    learner.acts(Act::Seek(2));
+    learner.acts(Act::Give(
+        vec![Instruction::Do(Action::Crash { node: learner.node("worker-a"), keep: 0 })],
+        None,
+    ));
+    learner.watches(999);
+    let mut learner = Learner(restore(&save(&learner.0), State::new(Lang::En, true)).unwrap());
+    assert!(learner.report().unwrap().counts);
+    for part in ["damage", "fix"] {
+        learner.acts(Act::Lesson { onward: true });
+        assert_eq!(learner.part(), part);
     }
 }
 

@@ -36,7 +36,7 @@ fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
             recipe.id
         );
         page.act(NEXT);
-        assert!(page.run().lecture().unwrap().is_at_recap());
+        assert!(page.run().lecture().unwrap().calls_timeline());
         page.act(NEXT);
         let mut direct = fresh();
         direct.act(Act::Recipe(recipe.id, true));

@@ -73,7 +73,10 @@ impl State {
             self.perform(Act::Lesson { onward: true });
             return true;
         }
-        if gesture.iter().all(Instruction::is_harmless) {
+        // A goal's fault has its own length, and may be a request.
+        let of_goal = self.run().lecture().and_then(|lecture| Some(lecture.goal()?.fault.lasts));
+        let lasts = of_goal.unwrap_or(lasts);
+        if of_goal.is_none() && gesture.iter().all(Instruction::is_harmless) {
             return false;
         }
         let is_tried = self.runs[self.at].teach(|lecture| {
@@ -85,18 +88,16 @@ impl State {
         if is_tried != Some(true) {
             return false;
         }
-        if self.still {
-            self.come_back();
-        }
-        (self.selected, self.to_beat, self.playing) = (None, true, self.is_short_of_its_beat());
+        self.play_to_screen(true);
         true
     }
 
     /// Keeps a try on which the learner has gone on working, as a run of the Playground.
     pub(crate) fn keep_changed_try(&mut self) {
-        if self.run().lecture().is_some_and(|lecture| lecture.changed_try.is_some()) {
-            let changed = self.run().teach_aside(|lecture| lecture.changed_try.take());
-            self.runs.extend(changed.flatten().map(Run::new));
+        if self.run().lecture().is_some_and(|lecture| !lecture.changed_tries.is_empty()) {
+            let changed =
+                self.run().teach_aside(|lecture| std::mem::take(&mut lecture.changed_tries));
+            self.runs.extend(changed.into_iter().flatten().map(Run::new));
         }
     }
 

@@ -14,6 +14,7 @@ use crate::words::{Lang, Text};
 const PAUSED: Text = Text::new("paused here", "暂停在这一行");
 const CRASHED: Text = Text::new("crashed here", "崩溃在这一行");
 const STALE: Text = Text::new("no longer true", "已不成立");
+const MUST_WAIT: Text = Text::new("here they must wait", "它们只能在这里等");
 const BLAME: Text = Text::new("the line to blame", "问题出在这一行");
 const SELECT: Text =
     Text::new("Go to the next step that runs this line", "跳到下一次执行这一行的那一步");
@@ -94,7 +95,11 @@ fn notes(lang: Lang, row: &Row) -> Vec<Html> {
         None => notes.push((kind, text.into(), machine.map(badge).into_iter().collect())),
     };
     if row.is_to_blame {
-        add("blame", BLAME.say(lang), None);
+        add(
+            "blame",
+            if row.is_in_doubt && !row.badges.is_empty() { MUST_WAIT } else { BLAME }.say(lang),
+            None,
+        );
     }
     if row.is_cleared {
         add("clear", CLEARED.say(lang), None);

@@ -6,6 +6,7 @@ use crate::catalog::Setup;
 use crate::engine::Timeline;
 use crate::engine::explore::Mistake;
 use crate::kernel::NodeId;
+use crate::ledger::Claimed;
 use crate::lessons::{ReviewTask, Side};
 use crate::listings::{LineId, Listings, Reading, Tracker};
 use crate::page::run::Run;
@@ -46,6 +47,8 @@ pub(super) struct Row {
     /// `Some` if the latest change of settings, or the lesson's cure, has changed it.
     pub(super) change: Option<Change>,
     pub(super) is_to_blame: bool,
+    /// Whether banks are in doubt. If they are on the line to blame, they are right to wait there.
+    pub(super) is_in_doubt: bool,
     /// Whether the learner has marked it in a review, wrongly.
     pub(super) is_cleared: bool,
     /// The steps of an open "Why?" that ran it.
@@ -144,7 +147,10 @@ impl Follower {
         if let Some(line) =
             culprit.filter(|_| lecture.is_some_and(|lecture| lecture.shows_its_damage()))
         {
-            rows.want(line).is_to_blame = true;
+            let row = rows.want(line);
+            row.is_to_blame = true;
+            row.is_in_doubt =
+                Claimed::InDoubt.among(&run.look().world().score().claims).next().is_some();
         }
         if let Some(lecture) = run.lecture()
             && (lecture.begins_a_run() || lecture.ends() && !lecture.is_at_fix())

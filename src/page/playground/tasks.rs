@@ -5,10 +5,10 @@
 
 use super::{Guide, stories, tries};
 use crate::engine::interference::{self, Interference, Source};
+use crate::engine::script::Expectation;
 use crate::engine::{By, Instruction, Script, Timeline, Trigger};
 use crate::kernel::Span;
 use crate::ledger::{Law, Verdict};
-use crate::engine::script::Expectation;
 use crate::lessons::Closing;
 use crate::protocols::playground::{Deed, Try};
 use crate::words::text::Said;
@@ -169,7 +169,10 @@ impl Attack {
             // The script's protocol may not have it.
             let _ = setup.settings.set(name, value);
         }
-        let does_damage = script.expectations.iter().any(|line| matches!(line.what, Expectation::Law(_, Verdict::Broken)));
+        let does_damage = script
+            .expectations
+            .iter()
+            .any(|line| matches!(line.what, Expectation::Law(_, Verdict::Broken)));
         let own = Timeline::new(setup, script.rules.clone());
         Attack { opening: super::begun_again(&own), faults, does_damage }
     }

@@ -111,6 +111,9 @@ fn every_protocol_opens_with_a_request_under_way_and_three_things_to_try() {
         let run = opening(entry);
         if run.world().interleaves() {
             assert!([0, 1].iter().all(|app| has_turn(run.world(), NodeId(*app))), "{}", entry.id);
+        } else if entry.id == "raft" {
+            // Its story begins with the election, and the deposit follows.
+            assert_eq!((run.position(), run.rules().len()), (0, 1));
         } else {
             // A scheduled job waits for its time.
             let is_sent = !run.world().flights().is_empty() || entry.id == "scheduled";

@@ -29,6 +29,9 @@ pub(super) struct SavedRun {
     /// The learner's own try at "Your turn", while it is shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own_try: Option<SavedTimeline>,
+    /// The run of the interlude that is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub interlude: Option<SavedTimeline>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -74,6 +77,9 @@ impl SavedRun {
             guide: run.guide.clone(),
             place: Some(run.place),
             undo: save_undo(run),
+            interlude: run
+                .teach_aside(|lecture| lecture.interlude_run_mut().map(save_timeline))
+                .flatten(),
             own_try: run.teach_aside(|lecture| lecture.own_try_mut().map(save_timeline)).flatten(),
             tryout: run.teach_aside(|lecture| lecture.tryout_mut().map(save_timeline)).flatten(),
         }
@@ -95,10 +101,11 @@ impl SavedRun {
     ) -> Option<(Run, Fit)> {
         let (timeline, mut fit) = restore_timeline(&self.timeline)?;
         let mut undo = &self.undo[..];
-        let lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
+        let mut lecture = self.lesson.as_ref().and_then(|saved| saved.restore(own.as_ref()));
+        let told = lecture.as_mut().map(|lecture| lecture.told_mut().setup().clone());
         // If the lesson is gone, the run is still good.
         let mut run = match (lecture, own) {
-            (Some(mut lecture), _) if lecture.timeline().setup() != timeline.setup() => {
+            (Some(mut lecture), _) if told.as_ref() != Some(timeline.setup()) => {
                 if has_own_moves(&timeline, lecture.timeline()) {
                     displaced.push(timeline);
                 } else {
@@ -109,7 +116,13 @@ impl SavedRun {
                 Run::of_lesson(lecture)
             }
             (Some(mut lecture), _) => {
-                *lecture.timeline_mut() = timeline;
+                *lecture.told_mut() = timeline;
+                if let Some(run) = lecture.interlude_run_mut()
+                    && let Some((saved, _)) = self.interlude.as_ref().and_then(restore_timeline)
+                    && saved.setup() == run.setup()
+                {
+                    *run = saved;
+                }
                 if let Some((own_try, _)) = self.own_try.as_ref().and_then(restore_timeline) {
                     lecture.restore_own_try(own_try);
                 }

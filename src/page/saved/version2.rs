@@ -141,6 +141,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
     Some(SavedRun {
         tryout: None,
         own_try: None,
+        interlude: None,
         place: None,
         undo: Vec::new(),
         lesson,

@@ -13,6 +13,7 @@ use super::touch::{Target, Touch};
 use crate::engine::Timeline;
 use crate::engine::script::TryKind;
 use crate::kernel::{Action, NodeId, Refusal, Span};
+use crate::page::menu::goal::GoalTarget;
 use crate::page::menu::lengths::Timers;
 use crate::page::menu::{FaultMenu, MenuChoice};
 use crate::page::message::Message;
@@ -50,6 +51,17 @@ pub(super) fn for_move(motion: &Motion, target: Target) -> Option<MenuChoice> {
         lecture.your_turn(motion.survey.lang)?.trim_end_matches(['.', '。']).replace('`', "");
     let act = Act::Lesson { onward: true };
     (is_target && !is_offered).then_some(MenuChoice { icon: Icon::RESUME, text, act })
+}
+
+/// Offers only the fault of a lesson's goal, while one is open.
+fn for_goal(motion: &Motion, run: &Timeline, target: Target) -> Option<Vec<MenuChoice>> {
+    let pressed = match target {
+        Target::Node(node) => GoalTarget::Node(node),
+        Target::Message(number) => GoalTarget::Message(motion.now.envelope(number)?.at),
+        Target::Wire(nth) => GoalTarget::Wire(motion.layout.wires.get(nth)?.ends),
+        Target::Turn(_) | Target::Wall(_) => return None,
+    };
+    faults(motion).for_goal(run.position(), pressed)
 }
 
 /// Tells whether free play can send a deposit to this node.
@@ -93,7 +105,7 @@ pub(super) fn menu(
     let length = touch.length.get().unwrap_or_else(|| a_while(motion));
     // The nodes whose timers run while a fault of that length lasts.
     let (mut waiting, mut remark, mut deposit) = (Vec::new(), None, None);
-    let (title, area, choices, more) = match target {
+    let (title, area, mut choices, mut more) = match target {
         Target::Node(node) => {
             let health = motion.now.moment.nodes.get(node.index())?.health;
             waiting.extend(run.world().world().node_ids().filter(|_| health == Health::Up));
@@ -146,6 +158,10 @@ pub(super) fn menu(
             )
         }
     };
+    if let Some(only) = for_goal(motion, run, target) {
+        remark = faults(motion).goal_remark().filter(|_| only.is_empty());
+        (choices, more, waiting) = (only, None, Vec::new());
+    }
     let (chosen, timed) = (Rc::clone(touch), Rc::clone(touch));
     let choose = Callback::from(move |(act, by_key)| chosen.close(Some(act), by_key));
     let button = |choice: MenuChoice| {

@@ -120,6 +120,9 @@ fn a_lease_that_runs_out_in_a_lesson_takes_at_least_4_seconds() {
         while page.run().lecture().is_some_and(|it| it.shown_run() == 0 && it.number() < it.count())
         {
             page.turn(true);
+            while page.run().lecture().unwrap().interlude().is_some() {
+                page.act(Act::Lesson { onward: true });
+            }
             page.keep_flowing();
             if page.run().lecture().is_some_and(|it| it.shown_run() == 0) {
                 legs.extend(watch(&mut page));

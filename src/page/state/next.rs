@@ -15,8 +15,8 @@ pub(super) enum PressedBy {
 impl State {
     /// Goes one screen on, or back. `is_told`: the last press has stopped at a question without an answer.
     ///
-    /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides, Fix it,
-    /// the votes, the lesson's parts.
+    /// Screens lie on top of each other, and the uppermost takes the press: an exercise, the course's slides,
+    /// interludes, Fix it, the votes, the lesson's parts.
     pub(super) fn go_next(&mut self, onward: bool, by: PressedBy, is_told: bool) {
         if self.click_weak_spots(onward) {
             return;
@@ -27,16 +27,21 @@ impl State {
             }
             return;
         }
+        if self.turn_from_attempt(onward) {
+            return;
+        }
         self.end_own_try();
         if self.turn_from_exercise(onward) {
             return;
         }
         let presents = self.shows_slides();
-        if presents && self.return_to_slide(onward) || self.turn_at_recap(onward) {
+        if presents && self.return_to_slide(onward) || self.turn_within_part(onward) {
             return;
         }
         let is_told = is_told || presents && !self.leads();
-        let was_at_damage = self.run().lecture().is_some_and(|lecture| lecture.is_before_recap());
+        let screen =
+            |state: &State| (state.run().lecture().map(|lecture| lecture.part_name()), state.stage);
+        let left = screen(self);
         let clicks_on = onward && by == PressedBy::Clicker;
         if presents && !onward {
             self.previous_slide();
@@ -61,9 +66,8 @@ impl State {
         } else {
             self.go_on(onward);
         }
-        // The way back to the damage leads through its recap.
-        if !onward && !was_at_damage {
-            self.turn_at_recap(true);
+        if !onward && screen(self) != left {
+            self.enter_part_from_behind();
         }
     }
 

@@ -4,7 +4,6 @@ use crate::lessons::LessonState;
 use crate::lessons::plan::Slide;
 use crate::page::learn::fix::FixSlide;
 use crate::page::learn::fix::view::TITLE as FIX_IT;
-use crate::page::learn::view::words::RECAP;
 use crate::page::state::State;
 use crate::page::teach::class::Phase;
 use crate::words::text::{fill, labelled};
@@ -175,7 +174,7 @@ fn next(state: &State, lecture: &LessonState) -> String {
                 .and_then(|fix_it| fix_it.fixes.iter().find(|fix| fix.name == name));
             fix.map_or("", |fix| fix.title.say(lang))
         }
-        None if lecture.is_before_recap() => RECAP.say(lang),
+        None if lecture.screen_beside(true).is_some() => lecture.next_sentence(lang),
         None if lecture.is_before_fix() => FIX_IT.say(lang),
         None if state.phase() == Some(Phase::Open) => VOTES.say(lang),
         None if !state.shows_question() && lecture.question(lang).is_some()
@@ -183,7 +182,7 @@ fn next(state: &State, lecture: &LessonState) -> String {
         {
             QUESTION.say(lang)
         }
-        None if lecture.number() < lecture.count() => lecture.ahead(lang),
+        None if lecture.number() < lecture.count() => lecture.next_sentence(lang),
         None if let Some(slide) = state.slides().get(state.slide_position.turned()) => {
             slide.title().say(lang)
         }

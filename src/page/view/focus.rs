@@ -31,9 +31,13 @@ pub(super) fn use_next(state: &State) {
         });
         move || drop(listener)
     });
-    let part = state.run().lecture().map(|lecture| (lecture.lesson().id, lecture.number()));
+    let part = state
+        .run()
+        .lecture()
+        .map(|lecture| (lecture.lesson().id, lecture.number(), lecture.interlude()));
     let has_tried =
-        state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some());
+        state.run().lecture().is_some_and(|lecture| lecture.try_report(state.lang).is_some())
+            && !state.is_under_way();
     let phase =
         (has_tried, state.shows_question(), state.is_at_fix(), state.weak_spots.shown.is_some());
     let screen = (state.screen, part, phase, state.run().look().setup().entry.id);

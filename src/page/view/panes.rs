@@ -55,10 +55,19 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let of_script = *use_memo(source, |source| View::of_script(source.as_ref()?));
     // The part whose timeline the learner has put away.
     let dismissed = use_state_eq(|| None);
-    let part = lecture.as_ref().map(|lecture| (lecture.lesson().id, lecture.number()));
-    let needs_stage = lecture
-        .as_ref()
-        .is_some_and(|lecture| lecture.number() <= 1 || lecture.your_turn(state.lang).is_some());
+    let part = lecture.as_ref().map(|lecture| {
+        (
+            lecture.lesson().id,
+            lecture.number(),
+            lecture.interlude(),
+            lecture.has_won() && !state.is_under_way(),
+        )
+    });
+    let needs_stage = lecture.as_ref().is_some_and(|lecture| {
+        lecture.number() <= 1
+            || lecture.interlude().is_some()
+            || lecture.your_turn(state.lang).is_some()
+    });
     let reset = (state.shows_code == Some(true)).then(|| send.clone());
     // On a phone the code takes the stage's place, where a lesson begins and where its moves are made.
     use_effect_with(part.filter(|_| needs_stage), move |part| {
@@ -75,6 +84,8 @@ pub(super) fn use_panes(state: &State) -> Panes {
     let is_called = lacks_timeline && calls && *dismissed != part;
     let view = match lacks_timeline {
         _ if state.comparison.is_some() => Some(View::Timeline),
+        // A timeline would show what is veiled.
+        _ if matches!(show, Show::Only(_)) => Some(View::Stage),
         true if is_called => Some(View::Timeline),
         // "Why?" and its like point at the timeline.
         true if !is_told => chosen,
@@ -83,11 +94,14 @@ pub(super) fn use_panes(state: &State) -> Panes {
     };
     let is_at_ending = is_told && lecture.as_ref().is_some_and(|lecture| lecture.is_at_ending());
     let is_ending = is_at_ending && view == Some(View::Stage) && state.is_at_end();
+    let is_summary = lecture.as_ref().is_some_and(|lecture| {
+        lecture.ends() && !lecture.lesson().is_own() && lecture.lesson().is_introduction()
+    });
     let code = match show {
         _ if state.shows_whole_code() => Code::Whole,
         _ if is_told && run.review_task() == Some(ReviewTask::Mark) => Code::Whole,
         // Only the advice behind More speaks of the code.
-        _ if is_at_ending && !state.shows_more() => Code::Hidden,
+        _ if (is_at_ending || is_summary) && !state.shows_more() => Code::Hidden,
         Show::Code(text) => Code::Excerpt(text),
         _ => Code::Hidden,
     };

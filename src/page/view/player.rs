@@ -35,6 +35,7 @@ use crate::page::teach::view::agenda::opening;
 use crate::page::teach::view::exercise;
 use crate::page::teach::view::presenting::remote;
 use crate::page::teach::view::slide::{slide, text_slide};
+use crate::page::weak_spots::in_lesson::LessonMaps;
 use crate::protocols::program::Language;
 use crate::scene::Frame;
 use crate::words::Ui;
@@ -121,6 +122,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             && !panes.has_band
             && !state.lab.is_open();
     let has_lanes = f64::from(size.1) >= Frame::STRIP;
+    let has_maps = has_sentence && run.lecture().is_some_and(|lecture| !lecture.maps().is_empty());
     let class = classes!(
         "page",
         state.guise.name(),
@@ -142,6 +144,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         (run.review_task() == Some(ReviewTask::Mark) && !state.lab.is_open()).then_some("marking"),
         state.is_at_fix().then_some("fixing"),
         panes.is_ending.then_some("ending"),
+        has_maps.then_some("mapped"),
+        run.lecture().and_then(|lecture| lecture.viewpoint()).map(|_| "veiled"),
         has_head.then_some("free"),
         is_cluster.then_some("cluster"),
         (run.look().world().machines().len() >= CROWD).then_some("crowded"),
@@ -163,6 +167,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                     { challenge(state, &act) }
                     { run_label(state) }
                     { ending }
+                    if has_maps { <LessonMaps run={run.clone()} /> }
                     if is_cluster { <ClusterBar run={run.clone()} /> }
                     { stage_place(state, &act, &above, if panes.view == Some(View::Timeline) { (0, 0) } else { stage_size }) }
                     { caption.clone() }

@@ -3,6 +3,7 @@
 //! The page plans the map and the worker paints it. Nothing of it is stored: its address asks for it again.
 
 mod drawing;
+pub(super) mod in_lesson;
 pub(super) mod poster;
 #[cfg(test)]
 mod tests;

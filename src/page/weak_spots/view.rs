@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::drawing::{self, LINE_HEIGHT, SWATCH};
 use super::poster::poster;
 use super::{ShownMap, SpotsMessage};
-use crate::engine::weak_spots::{MOST_MAPPED, SpotFault, SpotOutcome, SpotPlan};
+use crate::engine::weak_spots::{MOST_MAPPED, Spot, SpotFault, SpotOutcome, SpotPlan};
 use crate::kernel::Span;
 use crate::lab::Command;
 use crate::lab::weak_spots::words;
@@ -53,6 +53,10 @@ fn swatch(sign: Html) -> Html {
     html! { <svg class="spots-swatch" viewBox={format!("0 0 {} 16", px(SWATCH))} aria-hidden="true">{ sign }</svg> }
 }
 
+pub(super) fn legend(lang: Lang, fault: SpotFault) -> Html {
+    html! { <ul class="spots-legend">for (sign, name) in drawing::legend(fault) { <li>{ swatch(sign) }{ name.say(lang) }</li> }</ul> }
+}
+
 #[component]
 pub(crate) fn ToWeakSpots() -> Html {
     let (lang, send) = (use_lang(), use_send());
@@ -89,10 +93,8 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
                     onclick={sends(&send, SpotsMessage::Close)}>{ subject.clone() }</button>
                 <FaultChoice shown={shown.clone()} />
             </div>
-            <ul class="spots-legend">
-                for (sign, name) in drawing::legend(plan.fault) { <li>{ swatch(sign) }{ name.say(lang) }</li> }
-            </ul>
-            <Marks shown={shown.clone()}>
+            { legend(lang, plan.fault) }
+            <Marks shown={shown.clone()} watch={send.reform(|(row, spot)| Message::WeakSpots(SpotsMessage::Watch(row, spot)))}>
                 <MapLanes shown={shown.clone()} />
                 <p class="spots-finding">
                     <b class={worst} role="status">{ words::finding(lang, plan, map) }</b>{ " " }
@@ -160,15 +162,17 @@ fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
 }
 
 #[derive(Properties, PartialEq)]
-struct MarksProps {
-    shown: ShownMap,
-    children: Html,
+pub(super) struct MarksProps {
+    pub(super) shown: ShownMap,
+    /// Gets the row and the spot of the mark that is pressed.
+    pub(super) watch: Callback<(usize, Spot)>,
+    pub(super) children: Html,
 }
 
 /// Listens to the marks among its children: pointing tells one, and pressing plays it.
 #[component]
-fn Marks(MarksProps { shown, children }: &MarksProps) -> Html {
-    let (send, lang) = (use_send(), shown.lang);
+pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html {
+    let (watch, lang) = (watch.clone(), shown.lang);
     let pointed = use_state_eq(|| None);
     let point = {
         let (map, plan, pointed) =
@@ -184,7 +188,7 @@ fn Marks(MarksProps { shown, children }: &MarksProps) -> Html {
     let press = Callback::from(move |event: Event| {
         if let Some((row, mark, _)) = drawing::mark_of(&map, &event) {
             event.prevent_default();
-            send.emit(Message::WeakSpots(SpotsMessage::Watch(row, mark.spot)));
+            watch.emit((row, mark.spot));
         }
     });
     let onkeydown = press.filter_reform(|event: KeyboardEvent| {
@@ -228,7 +232,9 @@ fn Tip(TipProps { at, children }: &TipProps) -> Html {
 }
 
 #[component]
-fn MapLanes(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) -> Html {
+pub(super) fn MapLanes(
+    MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps,
+) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room, (0, 0));
     let index = plan.baseline.run.index();

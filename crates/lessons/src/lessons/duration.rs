@@ -41,8 +41,10 @@ impl Lesson {
         // The map asks this of every lesson, and parsing each Fix it would delay it.
         let lines = |begin: &str| self.source.matches(begin).count();
         let fixes = lines("\nfix");
-        let mut seconds =
-            fixes * pace.fix + fixes.min(1) * pace.vote + lines("\nvary") * pace.variation;
+        let mut seconds = fixes * pace.fix
+            + fixes.min(1) * pace.vote
+            + (lines("\nvary") - lines("\nvary[")) * pace.variation;
+        seconds += lines("\nvary[") * pace.part + lines("\ntry[goal]") * pace.your_turn;
         seconds += usize::from(self.is_review()) * REVIEW;
         // The recap.
         seconds += usize::from(self.has_cover() && !self.is_own()) * pace.part;

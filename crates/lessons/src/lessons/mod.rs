@@ -61,7 +61,7 @@ pub use state::LessonState as Lecture;
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
 #[doc(hidden)]
-pub use state::{LeaseSlider, TryReport};
+pub use state::{Goal, Interlude, LeaseSlider, TryReport};
 #[doc(hidden)]
 pub use verdict::Responses;
 pub use verdict::{Revealed, Votes};

@@ -34,6 +34,7 @@ impl Lesson {
     /// Finds the number of a part. A number in place of the name counts as in [`Lesson::released_part`].
     #[doc(hidden)]
     pub fn part_named(&self, name: &str) -> Option<usize> {
+        let name = name.split_once('/').map_or(name, |(part, _)| part);
         match name.parse() {
             Ok(number) => Some(self.released_part(number)),
             Err(_) if name.is_empty() => Some(0),
@@ -84,7 +85,9 @@ impl LessonState {
             return FIX_IT.into();
         }
         let names = self.number().checked_sub(1).and_then(|at| self.names.get(at));
-        names.map_or_else(|| self.lesson().part_name(self.number()), |names| names.part.clone())
+        let part = names
+            .map_or_else(|| self.lesson().part_name(self.number()), |names| names.part.clone());
+        self.interlude().map(|screen| format!("{part}/{}", screen.name())).unwrap_or(part)
     }
 
     #[doc(hidden)]
@@ -120,6 +123,7 @@ impl LessonState {
         }
         self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
         self.changes.opened_at = self.number();
+        self.open_named_screen(&bookmark.part);
         if bookmark.part == FIX_IT {
             self.turn_to_fix();
         }

@@ -3,6 +3,7 @@
 use super::LessonState;
 use super::rehearsal::Rehearsal;
 use crate::engine::Timeline;
+use crate::engine::news::is_fault;
 use crate::engine::script::{Change, Script, Vocabulary, judge};
 use crate::ledger::{Account, Books, Cents, Law, Verdict};
 use crate::words::narrate::{self, account_name, news_of_run};
@@ -51,12 +52,21 @@ impl LessonState {
     #[doc(hidden)]
     pub fn is_cured_at_end(&self) -> bool {
         let has_cure = self.lesson().script.task.cure.is_some();
-        has_cure && self.number() == self.count() && self.review.is_none()
+        has_cure
+            && self.number() == self.count()
+            && self.review.is_none()
+            && self.interlude().is_none()
+    }
+
+    /// Finds the runs that the ending compares. One that no part tells of takes the place of the first.
+    fn compared_runs(&self) -> [usize; 2] {
+        let last = self.rehearsals.len() - 1;
+        [(1..last).find(|run| self.pages.iter().all(|page| page.run != *run)).unwrap_or(0), last]
     }
 
     fn first_and_last(&self, lang: Lang) -> [Outcome; 2] {
         let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
-        [0, self.rehearsals.len() - 1].map(|run| outcome(&self.rehearsals[run]))
+        self.compared_runs().map(|run| outcome(&self.rehearsals[run]))
     }
 
     /// Tells whether this is the last part, and has runs to compare. An introduction needs a first run that breaks.
@@ -64,8 +74,17 @@ impl LessonState {
     pub fn is_at_ending(&self) -> bool {
         let has_problem = self.lesson().is_introduction()
             && self.number() == self.count()
+            && self.interlude().is_none()
             && !self.rehearsals[0].timeline().broken().is_empty();
         has_problem || self.is_cured_at_end()
+    }
+
+    /// Tells whether the ending's second run has faults, which are then those of the first.
+    #[doc(hidden)]
+    pub fn ends_under_faults(&self) -> bool {
+        self.rehearsals.last().is_some_and(|run| {
+            run.timeline().branch().log().iter().any(|entry| is_fault(entry.step.action))
+        })
     }
 
     /// Lists, at the ending, how the mistake ends and then each cure.
@@ -78,13 +97,14 @@ impl LessonState {
     /// Returns the first run at its damage, and the last where the story leaves it, if the books are final there.
     #[doc(hidden)]
     pub fn ending_stills(&self) -> [Timeline; 2] {
-        let last = self.rehearsals.len() - 1;
-        let [mut before, mut after] = [0, last].map(|run| self.rehearsals[run].timeline().clone());
+        let [first, last] = self.compared_runs();
+        let [mut before, mut after] =
+            [first, last].map(|run| self.rehearsals[run].timeline().clone());
         let is_final =
             |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
         let told =
             self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
-        for (run, step) in [(&mut before, self.cover), (&mut after, told)] {
+        for (run, step) in [(&mut before, self.cover.filter(|_| first == 0)), (&mut after, told)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
         [before, after]
@@ -101,8 +121,16 @@ impl LessonState {
 
 /// What the cure changes, as it stands in one of the two runs: `Fencing tokens: off`.
 pub(super) fn label(lang: Lang, script: &Script, run: &Timeline) -> String {
+    let changes = script.task.cure.as_ref().map_or(&[][..], |cure| &cure.changes);
+    // Another protocol may cure only by one of its settings.
+    let named = if matches!(changes, [Change::Run(..), Change::Set { .. }, ..]) { 2 } else { 1 };
+    let labels = (0..named).map(|nth| label_of(lang, changes.get(nth), run));
+    labels.filter(|label| !label.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+fn label_of(lang: Lang, change: Option<&Change>, run: &Timeline) -> String {
     let setup = run.setup();
-    match script.task.cure.as_ref().and_then(|cure| cure.changes.first()) {
+    match change {
         Some(Change::Set { name, .. }) => {
             let set = setup.settings.iter().find(|it| it.name == name);
             set.map_or_else(String::new, |set| narrate::setting(lang, &set))

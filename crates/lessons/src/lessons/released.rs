@@ -110,7 +110,7 @@ mod tests {
     fn edited(edit: impl Fn(&str) -> String) -> LessonState {
         let source = (find(LOCK).unwrap().source)
             .replace("\nplay until bank charges\nsay[first-charge]", "ask[believers] believers\njudged when worker-b acquires\nplay until bank charges\nsay[first-charge]")
-            .replace("\nplay until quiet\n\ngoal", "ask[cured-balance] balance alice\njudged when bank refuses\nplay until quiet\ngoal");
+            .replace("\nplay until quiet\n\ntry[goal]", "ask[cured-balance] balance alice\njudged when bank refuses\nplay until quiet\ntry[goal]");
         LessonState::new(Arc::new(Lesson::new(LOCK, edit(&source)).unwrap())).unwrap()
     }
 

@@ -3,7 +3,8 @@
 //! The lecture goes its own way through each run. Whatever the learner does in between, on whichever
 //! branch, the next page comes back to that way, and the learner's branches stay.
 //!
-//! A part may take two screens: its text and its question. Fix it is a third, between them.
+//! A part may take two screens: its text and its question. Fix it is a third, between them, and [`Interlude`]s
+//! stand around the text.
 //!
 //! All runs are known from the start, so the diagram draws what has happened on the axis of the whole run. Where that
 //! is crowded, the current part gets more of it.
@@ -11,7 +12,9 @@
 mod asking;
 mod dragging;
 mod fixing;
+mod goal;
 mod holding;
+mod interlude;
 mod marks;
 mod order;
 mod own_try;
@@ -33,6 +36,9 @@ pub use asking::Asked;
 pub use dragging::LeaseSlider;
 pub use fixing::FIX_IT;
 use fixing::Tryout;
+pub use goal::Goal;
+pub use interlude::Interlude;
+use interlude::OpenInterlude;
 use own_try::OwnTry;
 pub use own_try::TryReport;
 pub(super) use own_try::difference;
@@ -49,7 +55,7 @@ pub struct LessonState {
     /// The script's `show` line of each part.
     shows: Vec<Option<Show>>,
     try_kinds: Vec<TryKind>,
-    /// Read when a trainer first needs them.
+    /// Read when they are first needed.
     variations: OnceLock<Vec<Variation>>,
     pub(super) changes: Changes,
     pub(super) at: usize,
@@ -60,8 +66,11 @@ pub struct LessonState {
     /// Whether the page has gone on to its question, and so past the fault of "Your turn", or on to the cured run.
     is_at_question: bool,
     is_holding: bool,
-    /// Whether the damage's page has gone on to its timeline.
-    is_at_recap: bool,
+    interlude: Option<OpenInterlude>,
+    /// The page to which a goal that was won has led.
+    resumed_at: Option<usize>,
+    /// The number of runs that have stood in for the lesson's.
+    tryouts: usize,
     /// By language, found when they are first drawn.
     first_uses: [OnceLock<FirstUses>; 2],
     fix_it: Option<FixIt>,
@@ -70,9 +79,9 @@ pub struct LessonState {
     #[doc(hidden)]
     pub review: Option<review::Review>,
     own_try: Option<OwnTry>,
-    /// A try that was put away after the learner had changed it further, until the page takes it.
+    /// Runs that were put away after the learner had changed them, until the page takes them.
     #[doc(hidden)]
-    pub changed_try: Option<Timeline>,
+    pub changed_tries: Vec<Timeline>,
 }
 
 impl LessonState {
@@ -109,12 +118,14 @@ impl LessonState {
             prologue: false,
             is_at_question: false,
             is_holding: false,
-            is_at_recap: false,
+            interlude: None,
+            resumed_at: None,
+            tryouts: 0,
             is_at_fix: false,
             tryout: None,
             review: None,
             own_try: None,
-            changed_try: None,
+            changed_tries: Vec::new(),
         };
         lecture.review = review::Review::of(&lecture);
         lecture.reset_review_run();
@@ -210,10 +221,11 @@ impl LessonState {
     /// Returns the run that is shown, and the way that it should go.
     fn shown_mut(&mut self) -> (&mut Timeline, &Rehearsal) {
         let run = self.shown_run();
-        match (&mut self.own_try, &mut self.tryout) {
-            (Some(OwnTry { tryout, .. }), _) => (&mut tryout.stage, &tryout.rehearsal),
-            (_, Some(tryout)) if self.is_at_fix => (&mut tryout.stage, &tryout.rehearsal),
-            _ => (&mut self.stages[run], &self.rehearsals[run]),
+        let own = self.own_try.as_mut().map(|own| &mut own.tryout);
+        let between = self.interlude.as_mut().and_then(|open| open.tryout.as_mut());
+        match if self.is_at_fix { self.tryout.as_mut() } else { own.or(between) } {
+            Some(tryout) => (&mut tryout.stage, &tryout.rehearsal),
+            None => (&mut self.stages[run], &self.rehearsals[run]),
         }
     }
 
@@ -225,13 +237,13 @@ impl LessonState {
 
     /// The runs in which the learner did something. The lecture goes on with new ones.
     pub fn take_own_runs(&mut self) -> Vec<Timeline> {
-        self.put_try_away();
-        let (tryout, changed_try) = (self.try_out(None), self.changed_try.take());
+        self.close_interlude();
+        let (tryout, changed) = (self.try_out(None), std::mem::take(&mut self.changed_tries));
         let runs = self.stages.iter_mut().zip(&self.rehearsals);
         let own = runs.filter(|(run, rehearsal)| rehearsal.is_left_by(run));
         own.map(|(run, rehearsal)| std::mem::replace(run, rehearsal.timeline().clone()))
             .chain(tryout)
-            .chain(changed_try)
+            .chain(changed)
             .collect()
     }
 
@@ -313,8 +325,8 @@ impl LessonState {
         let had_task = self.review_task().is_some();
         let there_is = number <= self.count();
         if there_is {
-            self.put_try_away();
-            (self.is_holding, self.is_at_recap) = (false, false);
+            self.close_interlude();
+            self.is_holding = false;
             (self.prologue, self.is_at_question, self.is_at_fix) = (number == 0, false, false);
             self.at = number.checked_sub(1).unwrap_or_else(|| self.climax());
         }

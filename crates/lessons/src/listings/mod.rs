@@ -69,6 +69,10 @@ pub struct Listing {
     forgets: Vec<(&'static str, Cue)>,
 }
 
+/// The one comment in prose that the built-in SQL has.
+const SQL_COMMENT: Text =
+    Text::new("-- in app memory, not in the DB", "-- 在应用的内存里，不在数据库里");
+
 /// A line of a listing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Line {
@@ -199,7 +203,7 @@ impl Line {
         match self.comment {
             Some(comment) if self.is_java => format!("{}// {}", self.code, comment.say(lang)),
             Some(comment) => format!("{}# {}", self.code, comment.say(lang)),
-            None => self.code.clone(),
+            None => self.code.replace(SQL_COMMENT.en, SQL_COMMENT.say(lang)),
         }
     }
 

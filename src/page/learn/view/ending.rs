@@ -20,6 +20,7 @@ use crate::words::text::labelled;
 use crate::words::{Lang, Text, Ui, rush};
 
 const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
+const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
 const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const MESSAGES: Text = Text::new("messages", "消息");
 
@@ -36,7 +37,7 @@ pub(crate) fn use_before_and_after(state: &State, is_calm: bool) -> Option<Html>
         let (lecture, (_, is_tested)) = lecture.as_ref().zip(shown.as_ref())?;
         let close_ups = is_calm.then(|| CloseUp::before_and_after(&lecture.ending_stills(), lang));
         let heads = [0, 1].map(|nth| html! {
-            <><b>{ SIDES[nth].say(lang) }</b>{ close_ups.as_ref().map(|both| drawing(&both[nth])) }</>
+            <><b>{ if nth == 1 && lecture.ends_under_faults() { SAME_FAULT } else { SIDES[nth] }.say(lang) }</b>{ close_ups.as_ref().map(|both| drawing(&both[nth])) }</>
         });
         let arena = lecture.timeline().setup().entry.arena;
         Some(comparison(lang, arena, &lecture.before_and_after(lang)?, *is_tested, &heads))
@@ -53,7 +54,7 @@ pub(crate) fn comparison(
     heads: &[Html],
 ) -> Html {
     let unharmed = if is_tested { Icon::Good } else { Icon::Open };
-    let cost = sides[0].books == sides[1].books;
+    let cost = sides[0].books == sides[1].books && !sides[0].is_bad;
     let side = |(nth, side): (usize, &Outcome)| {
         let bad = side.is_bad;
         html! {
@@ -89,7 +90,7 @@ pub(super) fn ways_on(
                 <div class="buttons-row">
                     if let Some(closing) = lesson.closing() {
                         <Challenge text={closing.text.say(lang).to_owned()} />
-                    } else if invites {
+                    } else if invites || lesson.script.task.challenge.is_none() && !lesson.is_own() {
                         <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ icon(Icon::Bolt) }{ BREAK_IT.say(lang) }</button>
                     } else {
                         { challenge(lang, lesson, act) }

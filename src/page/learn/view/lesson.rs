@@ -122,13 +122,21 @@ pub(crate) fn buttons(state: &State, lecture: &LessonState, act: &Callback<Act>)
     let (next, closing) = (next_lesson(state, lecture), closing(state, lecture));
     let ends = is_last(state, lecture);
     let stops = [
-        !only_asks(state, lecture) && !lecture.is_at_fix() && !lecture.is_at_recap(),
+        !only_asks(state, lecture)
+            && !lecture.is_at_fix()
+            && lecture.screen_beside(false).is_none(),
         ends && next.is_none() && closing.is_none(),
     ];
     let onward = match (next, closing) {
         (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
-        _ if open_task(state, lecture).is_some() && lecture.lease_slider().is_none() => {
+        _ if lecture.goal().is_some() && (!lecture.has_won() || state.is_under_way()) => {
+            (FOR_ME.say(lang), go_on)
+        }
+        _ if open_task(state, lecture).is_some()
+            && !lecture.is_at_solution()
+            && lecture.lease_slider().is_none() =>
+        {
             (FOR_ME.say(lang), go_on)
         }
         _ if is_undone(state, lecture) => (SKIP.say(lang), go_on),

@@ -7,6 +7,7 @@ mod course;
 mod cover;
 pub(crate) mod ending;
 pub(crate) mod finder;
+mod goal;
 pub mod lesson;
 mod list;
 pub(crate) mod map;
@@ -16,7 +17,7 @@ mod table;
 mod term_card;
 pub(crate) mod terms;
 pub(crate) mod words;
-mod your_turn;
+pub(crate) mod your_turn;
 
 use yew::prelude::*;
 

@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
+use super::goal::goal;
 use super::lesson::title;
 use super::question::{question, revealed};
 use super::terms::narrated;
 use super::your_turn::{aside, own_try, your_turn};
-use crate::lessons::{LessonState, ReviewTask};
+use crate::lessons::{Interlude, LessonState, ReviewTask};
 use crate::page::learn::review::view as review;
 use crate::page::message::Message;
 use crate::page::place::Place;
@@ -22,15 +23,18 @@ use crate::page::view::named::coloured;
 use crate::page::view::on_click;
 use crate::page::view::prose::prose;
 use crate::page::view::steps::step_told;
-use crate::words::Text;
 use crate::words::text::fill;
+use crate::words::{Lang, Text};
 
 const ABOUT_US: Text = Text::new(
     "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",
     "Faultline 运行真实的锁、提交与共识协议。点机器即可注入故障。",
 );
 const RULE: Text = Text::new("Done. The rule to remember:", "本课完成。记住这一条：");
-pub(crate) const RECAP: Text =
+const SUPPOSED: Text = Text::new("That case, in a run of its own:", "把这种情况单独运行一遍：");
+const RESUMED: Text = Text::new("Back to the lesson’s own run.", "回到本课自己的运行。");
+const SOLUTION: Text = Text::new("One solution. ", "一种做法。");
+const RECAP: Text =
     Text::new("The whole run, from cause to damage.", "回看整次运行：从起因到后果。");
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");
@@ -57,13 +61,15 @@ fn tells_of_own_try(lecture: &LessonState) -> bool {
 pub(super) fn open_task<'l>(state: &State, lecture: &'l LessonState) -> Option<&'l str> {
     let waits = (lecture.arrived() || lecture.is_holding())
         && !only_asks(state, lecture)
-        && !tells_of_own_try(lecture)
-        && !lecture.is_at_recap();
+        && !tells_of_own_try(lecture);
     lecture.your_turn(state.lang).filter(|_| waits)
 }
 
 pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -> Html {
     let lang = state.lang;
+    if let Some(open) = lecture.goal() {
+        return html! { <div class="words"><div aria-live="polite">{ goal(state, lecture, open, act) }</div>{ class_here(state, act) }</div> };
+    }
     let (is_cover, is_trying) = (lecture.number() == 0, tells_of_own_try(lecture));
     let presents = state.guise == DisplayMode::Presented;
     let beat = state.beat().map(|(beat, ..)| beat.words.say(lang));
@@ -76,12 +82,12 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
     let is_answered = state.phase().map_or(!state.leads(), |phase| phase == Phase::Answered);
     let verdict = if presents { lecture.answer(lang) } else { lecture.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let verdict = verdict.filter(|_| is_answered && !only_asks && tells && !lecture.is_at_recap());
+    let verdict = verdict.filter(|_| is_answered && !only_asks && tells && lecture.is_at_answer());
     let is_rule = lecture.ends() && !lecture.lesson().is_own() && lecture.review.is_none();
     let asked = lecture.question(lang).filter(|_| state.shows_question());
-    // A sentence comes when its event happens. Until then the one before it stays.
+    // A sentence comes when its event happens. Until then the events on the way are told.
     let is_coming = state.is_under_way() && !lecture.is_holding() && tells;
-    let earlier = lecture.key_before(lang).filter(|_| is_coming);
+    let earlier = is_coming.then(|| lecture.on_the_way(lang)).flatten();
     // Homework leads past the part that introduces the system.
     let is_homework =
         state.back_to_homework().is_some() && lecture.review_task() == Some(ReviewTask::Break);
@@ -101,11 +107,9 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
                 if let Some(verdict) = verdict { { revealed(lecture, lang, &verdict) } }
                 if let Some(change) = lecture.change(lang).filter(|_| tells && !only_asks && !is_rule) { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
-                    <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), earlier) }</p>
-                } else if tells && lecture.is_at_recap() {
-                    <p class="lesson-change recap">{ RECAP.say(lang) }</p>
-                    <p class="lesson-key">{ coloured(lecture.timeline().world(), lecture.lesson().teaser(lang)) }</p>
+                    <p class="lesson-key" aria-hidden="true">{ coloured(lecture.timeline().world(), &earlier) }</p>
                 } else if tells {
+                    { lead_in(lang, lecture, only_asks) }
                     if is_rule { <p class="lesson-change">{ RULE.say(lang) }</p> }
                     { sentence(state, lecture, asked.is_some()) }
                 }
@@ -122,6 +126,24 @@ pub(super) fn words(state: &State, lecture: &LessonState, act: &Callback<Act>) -
             { class_here(state, act) }
         </div>
     }
+}
+
+/// Says which run the screen shows, where that has just changed.
+fn lead_in(lang: Lang, lecture: &LessonState, only_asks: bool) -> Option<Html> {
+    let follows_case = matches!(lecture.screen_beside(false), Some(Some(Interlude::Case(_))));
+    let (class, text, reason) = match lecture.interlude() {
+        Some(Interlude::Recap) => ("recap", RECAP, ""),
+        Some(Interlude::Case(_)) => ("case", SUPPOSED, ""),
+        Some(Interlude::Solution) => ("solution", SOLUTION, ""),
+        None if lecture.is_at_solution() && !only_asks => {
+            ("reason", SOLUTION, lecture.goal_premise_and_reason(lang)?[1])
+        }
+        None if lecture.resumes_here() || follows_case => ("resumed", RESUMED, ""),
+        _ => return None,
+    };
+    Some(
+        html! { <p class={classes!("lesson-change", class)}>{ text.say(lang) }<span>{ prose(reason) }</span></p> },
+    )
 }
 
 /// Draws the screen's sentence, and its paragraphs if they are asked for. A part without a slide has only those.

@@ -26,9 +26,9 @@ const HOLD: Text = Text::new("Hold: ", "按住：");
 const HOLDING: Text = Text::new("Keep holding. To let go ends it.", "继续按住，松手即恢复。");
 const BREAKS: Text = Text::new("It breaks", "出问题了");
 const HOLDS: Text = Text::new("No damage", "没有问题");
-const PLAYING: Text = Text::new("This run is your own try.", "这次运行是你自己的尝试。");
+pub(super) const PLAYING: Text = Text::new("This run is your own try.", "这次运行是你自己的尝试。");
 const SCHEDULING: Text = Text::new("Who runs next? ", "下一条让谁执行？");
-const AGAIN: Text = Text::new("Try again", "再试一次");
+pub(crate) const AGAIN: Text = Text::new("Try again", "再试一次");
 const ONWARD: Text = Text::new("Next shows the lesson’s own way.", "下一步是本课的做法。");
 const PLAY_OUT: Text = Text::new("See what comes of it", "看看后果");
 
@@ -41,7 +41,9 @@ pub(super) fn your_turn(
     let (lang, label) = (state.lang, task.trim_end_matches(['.', '。']));
     // Each part has a button of its own, so that the end of one press does not click the next.
     let key = lecture.number();
-    match lecture.try_kind() {
+    // Whoever has asked for a goal's solution need not find its gesture.
+    let is_pressed = lecture.is_at_solution() && lecture.try_kind() == TryKind::Plain;
+    match if is_pressed { TryKind::Next } else { lecture.try_kind() } {
         TryKind::Next => html! {
             <div class="lesson-try pressed" {key}>
                 <button type="button" class="move" data-next="" onclick={on_press(act, Act::Lesson { onward: true })}>

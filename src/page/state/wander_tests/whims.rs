@@ -237,7 +237,7 @@ fn learn(rng: &mut Pcg32) -> Option<LearnMessage> {
     use LearnMessage::{DragLease, Find, LeaveCourse, RestartCourse, TakeClosing};
     let grip = LearnMessage::Grip(one(rng, &[Grip::Down, Grip::Up, Grip::Press])?);
     let (find, drag) = (Find("lease".into()), DragLease(Span::s(1)));
-    one(rng, &[grip, find, drag, LeaveCourse, RestartCourse, TakeClosing])
+    one(rng, &[grip, find, drag, LearnMessage::Hint(true), LeaveCourse, RestartCourse, TakeClosing])
 }
 
 fn homework(rng: &mut Pcg32, page: &State) -> Option<HomeworkMessage> {

@@ -32,7 +32,7 @@ fn screen(page: &State) -> String {
         lecture.question(Lang::En).filter(|_| page.shows_question()).map(|_| lecture.votes());
     let fix = page.attempts().map(|attempts| (attempts.phase(), &attempts.chosen));
     let slide = (page.route(), page.slide_position, page.slide(), page.phase());
-    let run = (lecture.shown_run(), lecture.position(), lecture.is_at_recap());
+    let run = (lecture.shown_run(), lecture.position(), lecture.interlude());
     format!("{slide:?} {run:?} {votes:?} {fix:?} {:?}", lecture.answer(Lang::En))
 }
 
@@ -97,7 +97,7 @@ fn a_lesson_outside_a_course_can_be_returned_to() {
 #[test]
 fn stepping_through_the_run_skips_no_question() {
     let mut page = presenting(Plan::default().toggle("did-the-charge-go-through"));
-    for act in [Act::CountHands, ON, ON, ON, Act::Step, ON] {
+    for act in [Act::CountHands, ON, ON, ON, ON, Act::Step, ON] {
         page.act(act);
     }
     assert_eq!(page.phase(), Some(Phase::Open));

@@ -44,7 +44,7 @@ pub use task::{About, Choice, Part, Question, Task};
 #[doc(hidden)]
 pub use try_kind::TryKind;
 #[doc(hidden)]
-pub use variation::Variation;
+pub use variation::{Variation, VariationUse};
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};
 

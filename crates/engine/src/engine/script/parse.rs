@@ -9,7 +9,7 @@ use super::phrase::{Phrase, Told};
 use super::sequel::{self, RunText};
 use super::spelling::lines;
 use super::task::{OF_A_QUESTION, TELLING, tell};
-use super::variation::Variation;
+use super::variation::{Variation, VariationUse};
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
 use super::{Lined, MOST_BYTES, MOST_LINES, Script};
@@ -228,17 +228,18 @@ impl Reader {
     ) -> (Script, fix_it::Lines<'t>) {
         let mut of_fix_it = fix_it::Lines::default();
         let mut vocabulary = Vocabulary::of(&script.setup);
-        let mut is_in_variation = false;
+        let mut variation: Option<VariationUse> = None;
         for (at, words) in lines.iter().enumerate() {
             let section = section(words.peek_text());
             if words.translates().is_some() {
                 self.report(words.fail(ErrorKind::Follows { line: "say" }));
                 continue;
             }
-            is_in_variation =
-                words.peek_text() == "vary" || is_in_variation && words.peek_text() == "with";
-            if is_in_variation {
-                self.vary(words, &script);
+            let begun = VariationUse::read(words)
+                .map(|read| self.note(read).unwrap_or(VariationUse::Aside));
+            variation = begun.or(variation.filter(|open| open.has_line(words.peek_text())));
+            if variation.is_some() {
+                self.vary(words, begun, &script);
                 continue;
             }
             let is_of_fix_it = of_fix_it.take(words, &vocabulary);
@@ -268,14 +269,15 @@ impl Reader {
                     let next = below.find(|it| !OF_A_QUESTION.contains(it)).unwrap_or_default();
                     names.take(words).and(tell(phrase, next, &mut script))
                 }
-                _ if super::Show::read(words).is_some() => {
-                    let has_text = script.task.parts.iter().any(|part| !part.text.is_empty());
-                    if has_text {
-                        Ok(())
-                    } else {
+                _ if let Some(show) = super::Show::read(words) => match show {
+                    _ if script.task.parts.iter().all(|part| part.text.is_empty()) => {
                         Err(words.fail(ErrorKind::Follows { line: "say" }))
                     }
-                }
+                    super::Show::Only(name) => {
+                        vocabulary.node(&name).map(drop).map_err(|kind| words.fail(kind))
+                    }
+                    _ => Ok(()),
+                },
                 _ if words.peek_text() == "cure" => {
                     let read = begin_cure(phrase, &mut script);
                     read.map(|setup| vocabulary = Vocabulary::of(&setup))
@@ -298,16 +300,28 @@ impl Reader {
         (script, of_fix_it)
     }
 
-    /// Reads a `vary` line, or one of the `with` lines below it.
-    fn vary(&mut self, words: &Words<'_>, script: &Script) {
+    /// Reads the line with which a variation has `begun`, or one of its further lines.
+    fn vary(&mut self, words: &Words<'_>, begun: Option<VariationUse>, script: &Script) {
         let Some(mut variations) = self.variations.take() else { return };
-        match (words.peek_text(), script.task.parts.len().checked_sub(1), variations.last_mut()) {
-            ("vary", None, _) => self.report(words.fail(ErrorKind::Follows { line: "say" })),
-            ("vary", Some(part), _) => {
-                variations.push(Variation::of(script, self.earlier_parts + part, self.text(words)));
+        let parts = script.task.parts.len();
+        match (begun, variations.last_mut()) {
+            (Some(usage), _) if parts == 0 && usage != VariationUse::Goal => {
+                self.report(words.fail(ErrorKind::Follows { line: "say" }))
             }
-            (.., Some(last)) => _ = self.note(last.change(words.clone())),
-            (.., None) => {}
+            (Some(VariationUse::Window), _) if script.task.cure.is_none() => {
+                self.report(words.fail(ErrorKind::Follows { line: "cure" }))
+            }
+            (Some(VariationUse::Goal), _) if script.rules.is_empty() => {
+                self.report(words.fail(ErrorKind::Follows { line: "when" }))
+            }
+            (Some(usage), _) => variations.push(Variation::of(
+                script,
+                usage,
+                self.earlier_parts + parts,
+                self.text(words),
+            )),
+            (None, Some(last)) => _ = self.note(last.take(words.clone())),
+            (None, None) => {}
         }
         self.variations = Some(variations);
     }

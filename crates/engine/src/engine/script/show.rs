@@ -12,6 +12,8 @@ pub enum Show {
     Code(String),
     /// The timeline in the stage's place.
     Timeline,
+    /// The stage with all veiled that the machine of this name cannot know.
+    Only(String),
 }
 
 impl Show {
@@ -39,6 +41,7 @@ impl Show {
         match (what.to_lowercase().as_str(), text.trim().trim_matches('`')) {
             ("stage", "") => Some(Show::Stage),
             ("timeline", "") => Some(Show::Timeline),
+            ("only", name) => Some(Show::Only(name.to_lowercase())),
             ("code", text) => Some(Show::Code(text.to_owned())),
             _ => None,
         }
@@ -68,6 +71,7 @@ mod tests {
     fn a_choice_needs_a_part_and_a_known_word() {
         assert!(shows("show code").unwrap_err().contains("say"));
         assert!(shows("say One.\nshow timelin").is_err());
+        assert!(shows("say One.\nshow only bnak").unwrap_err().contains("bank"));
     }
 
     #[test]

@@ -237,7 +237,7 @@ fn question_line(mut phrase: Phrase<'_, '_>, has_choices: bool) -> Result<Questi
 }
 
 /// Reads `judged when bank charges #2`, `judged at 60s` or `judged at the end`.
-fn moment_line(mut phrase: Phrase<'_, '_>) -> Result<Lined<Until>, ScriptError> {
+pub(super) fn moment_line(mut phrase: Phrase<'_, '_>) -> Result<Lined<Until>, ScriptError> {
     let line = phrase.words.line;
     phrase.words.take();
     let what = if !phrase.words.take_if("at") {

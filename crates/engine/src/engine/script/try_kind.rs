@@ -28,7 +28,8 @@ impl TryKind {
     pub fn of_script(text: &str, parts: &[Part]) -> Vec<TryKind> {
         let runs = sequel::split(text);
         let lines = runs.iter().flat_map(|run| &run.lines).map(Line::words);
-        let mut tries = lines.filter(|line| line.peek_text() == "try");
+        let mut tries =
+            lines.filter(|line| line.peek_text() == "try" && line.name() != Some("goal"));
         let kind = |part: &Part| {
             if part.exercise.is_empty() { None } else { TryKind::read(&tries.next()?).ok() }
         };
@@ -51,7 +52,8 @@ impl TryKind {
             Some("hold") => Ok(TryKind::Hold),
             Some(TryKind::LEASE) => Ok(TryKind::Lease),
             Some(other) => {
-                let known = ["try", "try[next]", "try[hold]", "try[lease]"].map(str::to_owned);
+                let known =
+                    ["try", "try[next]", "try[hold]", "try[lease]", "try[goal]"].map(str::to_owned);
                 Err(line.fail(unknown(
                     Name::Instruction,
                     &format!("try[{other}]"),

@@ -1,22 +1,75 @@
-//! `vary`: a lesson's run once more with a change, for a trainer to show on demand.
+//! `vary`: a lesson's run once more with a change. A goal is such a run too, with one fault left to the learner.
 //!
 //! A [`Part`](super::Part) cannot gain a field, so variations are read from the script's text.
 
 use super::cure::{Change, Cure, change};
 use super::phrase::Phrase;
+use super::task::moment_line;
+use super::vocabulary::unknown;
 use super::words::Words;
-use super::{Script, ScriptError, Vocabulary, parse};
+use super::{Name, Script, ScriptError, Vocabulary, parse};
 use crate::catalog::Setup;
-use crate::engine::{Instruction, Rule, Timeline};
+use crate::engine::{Instruction, Rule, Timeline, Until};
 use crate::kernel::Action;
 use crate::text::Said;
 
+/// The purpose of a variation, which its first word names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VariationUse {
+    /// `vary`: a trainer shows it on demand.
+    Aside,
+    /// `vary[answer]`: it plays the case that the question above it supposes.
+    Answer,
+    /// `vary[window]`: the last fault at every moment, without the cure and with it.
+    Window,
+    /// `try[goal]`: the learner places its last fault.
+    Goal,
+}
+
+impl VariationUse {
+    /// Reads the line that begins a variation. `None` for any other line.
+    pub(super) fn read(line: &Words<'_>) -> Option<Result<VariationUse, ScriptError>> {
+        Some(Ok(match (line.peek_text(), line.name()) {
+            ("try", Some("goal")) => VariationUse::Goal,
+            ("vary", None) => VariationUse::Aside,
+            ("vary", Some("answer")) => VariationUse::Answer,
+            ("vary", Some("window")) => VariationUse::Window,
+            ("vary", Some(other)) => {
+                let known = ["vary", "vary[answer]", "vary[window]"].map(str::to_owned);
+                return Some(Err(line.fail(unknown(
+                    Name::Instruction,
+                    &format!("vary[{other}]"),
+                    known.into_iter(),
+                ))));
+            }
+            _ => return None,
+        }))
+    }
+
+    /// Tells whether a line with this first word goes on with the variation.
+    pub(super) fn has_line(self, first: &str) -> bool {
+        matches!(
+            (self, first),
+            (_, "with")
+                | (VariationUse::Goal, "given" | "because" | "judged")
+                | (VariationUse::Answer, "judged")
+        )
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variation {
-    /// The place of its part among those of all runs, from 0.
-    pub part: usize,
+    pub usage: VariationUse,
+    /// The number of parts above it, in all runs.
+    pub parts_above: usize,
     /// The sentence that stands beside its run.
     pub text: Said,
+    /// A goal's `given` and `because`.
+    pub premise: Said,
+    pub reason: Said,
+
+    /// The moment that its sentence tells of, or without which its goal is not won.
+    pub stop: Option<Until>,
     setup: Setup,
     rules: Vec<Rule>,
 }
@@ -24,18 +77,38 @@ pub struct Variation {
 impl Variation {
     /// Reads the variations of a script. One with mistakes has none.
     pub fn of_script(text: &str) -> Vec<Variation> {
-        // Most scripts need not be parsed again.
-        if text.to_lowercase().contains("vary") { parse::variations(text) } else { Vec::new() }
+        parse::variations(text)
     }
 
     /// Begins with the setup and the rules of the run that a script has come to.
-    pub(super) fn of(script: &Script, part: usize, text: Said) -> Variation {
+    pub(super) fn of(
+        script: &Script,
+        usage: VariationUse,
+        parts_above: usize,
+        text: Said,
+    ) -> Variation {
         let Script { setup, rules, .. } = script.cured().unwrap_or_else(|| script.clone());
-        Variation { part, text, setup, rules }
+        let (premise, reason) = Default::default();
+        Variation { usage, parts_above, text, premise, reason, stop: None, setup, rules }
     }
 
-    /// Applies `with no faults`, or a change as a cure has it. A request that the run has already is moved.
-    pub(super) fn change(&mut self, mut words: Words<'_>) -> Result<(), ScriptError> {
+    /// Reads one of its further lines.
+    pub(super) fn take(&mut self, words: Words<'_>) -> Result<(), ScriptError> {
+        match words.peek_text() {
+            "given" => self.premise = words.said(words.tail()),
+            "because" => self.reason = words.said(words.tail()),
+            "judged" => {
+                self.stop = Some(
+                    moment_line(Phrase { vocabulary: &Vocabulary::of(&self.setup), words })?.what,
+                )
+            }
+            _ => self.change(words)?,
+        }
+        Ok(())
+    }
+
+    /// Applies `with no faults`, or a change as a cure has it. A request that the run has already is moved, the last of several.
+    fn change(&mut self, mut words: Words<'_>) -> Result<(), ScriptError> {
         let is_request =
             |rule: &Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
         words.take();
@@ -47,7 +120,11 @@ impl Variation {
         let change = change(Phrase { vocabulary, words }, &self.setup)?;
         if let Change::Rules(more) = &change {
             let is_given = |rule: &Rule| more.iter().any(|new| new.instruction == rule.instruction);
-            self.rules.retain(|rule| !(is_request(rule) && is_given(rule)));
+            if let Some(last) =
+                self.rules.iter().rposition(|rule| is_request(rule) && is_given(rule))
+            {
+                self.rules.remove(last);
+            }
         }
         let cure = Cure { changes: vec![change], moves: Vec::new() };
         self.rules = cure.rules(&self.setup, &self.rules);
@@ -59,6 +136,16 @@ impl Variation {
     pub fn play(&self) -> Timeline {
         let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
         run.play_out();
+        run
+    }
+
+    /// Plays it up to the moment that it names, or else to its damage or its end.
+    pub fn play_to_its_point(&self) -> Timeline {
+        let mut run = Timeline::new(self.setup.clone(), self.rules.clone());
+        if self.stop.is_none_or(|stop| run.play(stop).is_err()) {
+            run.play_out();
+            run.seek(run.telling_step());
+        }
         run
     }
 }
@@ -75,7 +162,7 @@ mod tests {
         assert_eq!(Script::parse(&text).err(), None);
         let printed = |one: Variation| {
             let script = Script::new(one.setup, one.rules, Vec::new()).to_string();
-            (one.part, script.lines().skip(1).collect::<Vec<_>>().join("; "))
+            (one.parts_above - 1, script.lines().skip(1).collect::<Vec<_>>().join("; "))
         };
         Variation::of_script(&text).into_iter().map(printed).collect()
     }
@@ -96,6 +183,7 @@ mod tests {
     fn a_variation_needs_a_part_a_text_and_changes_that_fit() {
         for (text, remedy) in [
             ("run lock/none\nvary So.".to_owned(), "begins with 'say'"),
+            (format!("{LESSON}vary[anser] So."), "vary[answer]"),
             (format!("{LESSON}vary"), "add its text"),
             (format!("{LESSON}vary So.\nwith set leese 9s"), "Did you mean 'lease'"),
         ] {

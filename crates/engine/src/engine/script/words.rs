@@ -107,7 +107,7 @@ fn are_joined(end: char, start: char) -> bool {
 fn named(raw: &str) -> Option<(Vec<Spelled>, String)> {
     let (first, rest) = raw.split_once(['[', '［', '【'])?;
     let word = first.trim_start().to_ascii_lowercase();
-    if word != "try" {
+    if word != "try" && word != "vary" {
         Kind::of(&word)?;
     }
     let (name, rest) = rest.split_once([']', '］', '】'])?;

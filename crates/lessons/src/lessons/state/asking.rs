@@ -22,7 +22,10 @@ impl LessonState {
     /// Tells whether this page's question gets a screen of its own, after the text.
     #[doc(hidden)]
     pub fn asks_apart(&self) -> bool {
-        let Some(part) = self.part(self.at).filter(|_| !self.prologue) else { return false };
+        let Some(part) = self.part(self.at).filter(|_| !self.prologue && self.interlude.is_none())
+        else {
+            return false;
+        };
         let before = self.at.checked_sub(1).and_then(|before| self.part(before));
         let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
         let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
@@ -52,13 +55,14 @@ impl LessonState {
     pub fn show_question(&mut self, is_shown: bool) {
         self.is_at_question = is_shown && !self.prologue && !self.is_at_fix;
         if self.is_at_question {
-            self.put_try_away();
+            self.close_interlude();
         }
     }
 
     /// Returns this page's question, which the next page answers.
     pub fn question(&self, lang: Lang) -> Option<Asked> {
-        self.asked(self.at, lang).filter(|_| !self.prologue && !self.is_at_fix)
+        self.asked(self.at, lang)
+            .filter(|_| !self.prologue && !self.is_at_fix && self.interlude.is_none())
     }
 
     #[doc(hidden)]

@@ -11,7 +11,7 @@ use crate::lessons::rehearsal::Rehearsal;
 /// The name of the stop in addresses and bookmarks.
 pub const FIX_IT: &str = "fix";
 
-/// A run that stands in for the lesson's: that of a fix, or of the learner's own try.
+/// A run that stands in for the lesson's: that of a fix, an interlude, or the learner's own try.
 pub(super) struct Tryout {
     /// Tells it from the tryouts before it, which may have the same setup.
     number: usize,
@@ -22,13 +22,21 @@ pub(super) struct Tryout {
 }
 
 impl Tryout {
-    /// Takes a run that is to be played up to its playhead.
-    pub(super) fn new(number: usize, stage: Timeline) -> Tryout {
-        Tryout { number, rehearsal: Rehearsal::of_run(stage.clone()), end: stage.position(), stage }
+    /// Returns its run if the learner has changed that.
+    pub(super) fn if_changed(self) -> Option<Timeline> {
+        self.rehearsal.is_left_by(&self.stage).then_some(self.stage)
     }
 }
 
 impl LessonState {
+    /// Takes a run that is to be played from a step up to its playhead.
+    pub(super) fn new_tryout(&mut self, mut stage: Timeline, from: usize) -> Tryout {
+        let (rehearsal, end) = (Rehearsal::of_run(stage.clone()), stage.position());
+        stage.seek(from.min(end));
+        self.tryouts += 1;
+        Tryout { number: self.tryouts, rehearsal, end, stage }
+    }
+
     #[doc(hidden)]
     pub fn fix_it(&self) -> Option<&FixIt> {
         self.fix_it.as_ref()
@@ -60,7 +68,7 @@ impl LessonState {
     /// Tells whether this is the lesson's last screen.
     #[doc(hidden)]
     pub fn ends(&self) -> bool {
-        self.number() == self.count() && !self.is_before_fix()
+        self.number() == self.count() && !self.is_before_fix() && self.screen_beside(true).is_none()
     }
 
     /// Opens Fix it, if the lesson has it. [`LessonState::turn_to`] leaves it.
@@ -78,9 +86,8 @@ impl LessonState {
     #[doc(hidden)]
     pub fn try_out(&mut self, run: Option<Timeline>) -> Option<Timeline> {
         let old = self.tryout.take();
-        let number = old.as_ref().map_or(0, |old| old.number + 1);
-        self.tryout = run.map(|stage| Tryout::new(number, stage));
-        old.filter(|old| old.rehearsal.is_left_by(&old.stage)).map(|old| old.stage)
+        self.tryout = run.map(|stage| self.new_tryout(stage, usize::MAX));
+        old.and_then(Tryout::if_changed)
     }
 
     /// Returns the run of a fix, also while another stop is open.
@@ -96,6 +103,11 @@ impl LessonState {
     }
 
     pub(super) fn shown_tryout(&self) -> Option<&Tryout> {
-        if self.is_at_fix { self.tryout.as_ref() } else { Some(&self.own_try.as_ref()?.tryout) }
+        let own = self.own_try.as_ref().map(|own| &own.tryout);
+        if self.is_at_fix {
+            self.tryout.as_ref()
+        } else {
+            own.or_else(|| self.interlude.as_ref()?.tryout.as_ref())
+        }
     }
 }

@@ -3,6 +3,7 @@
 
 use super::LessonState;
 use super::fixing::Tryout;
+use super::goal::WON;
 use super::your_turn::does_harm;
 use crate::engine::script::TryKind;
 use crate::engine::{By, Timeline, Until, turns};
@@ -46,14 +47,14 @@ const RESULT: Text = Text::new("Result: {}.", "结果：{}。");
 pub(super) struct OwnTry {
     pub(super) tryout: Tryout,
     /// `None` while statements are left to be ordered, and for a lease, whose slider tells the result.
-    verdict: Option<Text>,
-    effects: Effects,
-    remark: Option<Text>,
+    pub(super) verdict: Option<Text>,
+    pub(super) effects: Effects,
+    pub(super) remark: Option<Text>,
 }
 
 /// The difference that a gesture has made to a run.
 #[derive(Default)]
-struct Effects {
+pub(super) struct Effects {
     /// The first things that would not have happened without it, each with its step.
     consequences: Vec<(u32, Event)>,
     /// Without such things, the first that it has prevented.
@@ -62,7 +63,7 @@ struct Effects {
 
 impl Effects {
     /// Compares a run up to the step `end` with the one that nobody has touched.
-    fn of(run: &Timeline, end: usize, untouched: &Timeline) -> Effects {
+    pub(super) fn of(run: &Timeline, end: usize, untouched: &Timeline) -> Effects {
         let mut consequences = events_only_in(run, untouched);
         let missed =
             if consequences.is_empty() { events_only_in(untouched, run) } else { Vec::new() };
@@ -108,6 +109,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {
         let mut run = match self.try_kind() {
+            _ if self.interlude.is_some() => return self.attempt(make),
             _ if self.is_scheduling() => self.timeline().clone(),
             TryKind::Plain | TryKind::Hold if self.awaits_gesture() => {
                 self.without_wanted(self.position())
@@ -137,7 +139,11 @@ impl LessonState {
     /// Brings back a try after a reload, exactly as it was saved.
     #[doc(hidden)]
     pub fn restore_own_try(&mut self, saved: Timeline) {
-        self.show_own_try(saved.clone());
+        if self.interlude.is_some() {
+            self.show_attempt(saved.clone())
+        } else {
+            self.show_own_try(saved.clone())
+        }
         if let Some(run) = self.own_try_mut() {
             *run = saved;
         }
@@ -153,7 +159,7 @@ impl LessonState {
             return;
         }
         if is_lease || is_order && has_turns(&run) {
-            let (tryout, effects) = (Tryout::new(0, run), Effects::default());
+            let (tryout, effects) = (self.new_tryout(run, usize::MAX), Effects::default());
             self.own_try = Some(OwnTry { tryout, verdict: None, effects, remark: None });
             return;
         }
@@ -198,8 +204,7 @@ impl LessonState {
         };
 
         run.seek(end);
-        let mut tryout = Tryout::new(0, run);
-        tryout.stage.seek(here);
+        let tryout = self.new_tryout(run, here);
         self.own_try = Some(OwnTry { tryout, verdict: Some(verdict), effects, remark });
     }
 
@@ -220,11 +225,7 @@ impl LessonState {
     }
 
     pub(super) fn put_try_away(&mut self) {
-        if let Some(OwnTry { tryout, .. }) = self.own_try.take()
-            && tryout.rehearsal.is_left_by(&tryout.stage)
-        {
-            self.changed_try = Some(tryout.stage);
-        }
+        self.changed_tries.extend(self.own_try.take().and_then(|own| own.tryout.if_changed()));
     }
 
     /// Goes back to the stop at which the task waits.
@@ -237,11 +238,14 @@ impl LessonState {
     /// Tells what has come of the learner's try, once the stage shows it.
     #[doc(hidden)]
     pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
-        let own = self.own_try.as_ref().filter(|_| self.arrived())?;
+        let own = self
+            .own_try
+            .as_ref()
+            .filter(|_| self.arrived() || self.goal().is_some() && self.is_on_its_way())?;
         Some(TryReport {
-            counts: [COUNTS, FOUND, HOLDS].contains(&own.verdict?),
+            counts: [COUNTS, FOUND, HOLDS, WON].contains(&own.verdict?),
             verdict: own.verdict?.say(lang),
-            story: own.effects.told(lang, own.remark, self.timeline()),
+            story: own.effects.told(lang, own.remark, own.tryout.rehearsal.timeline()),
         })
     }
 
@@ -277,12 +281,12 @@ fn comes_to(run: &Timeline, wanted: &str) -> bool {
 }
 
 /// Tells whether some node waits for the moment of its next statement.
-fn has_turns(run: &Timeline) -> bool {
+pub(super) fn has_turns(run: &Timeline) -> bool {
     run.world().world().node_ids().any(|node| turns::has_turn(run.world(), node))
 }
 
 /// Tells whether a run breaks the lesson's most serious law, and some payment ends as badly as one of the lesson's.
-fn has_damage_of(run: &Timeline, lesson: &Timeline) -> bool {
+pub(super) fn has_damage_of(run: &Timeline, lesson: &Timeline) -> bool {
     let bad_ends = |run: &Timeline| {
         let payments = run.world().books().payments;
         let ends = payments.iter().map(run.setup().entry.arena.outcome);

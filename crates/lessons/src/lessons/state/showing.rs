@@ -2,22 +2,31 @@
 
 use std::ops::RangeInclusive;
 
-use super::LessonState;
+use super::{Interlude, LessonState};
 use crate::engine::script::Show;
+use crate::kernel::NodeId;
 use crate::lessons::ReviewTask;
-use crate::words::Lang;
 
 impl LessonState {
     /// Returns what the screen needs beside its sentence.
     #[doc(hidden)]
     pub fn show(&self) -> Show {
-        if self.prologue || self.is_at_fix || self.own_try.is_some() {
+        match self.interlude() {
+            Some(Interlude::Case(_) | Interlude::Window) => return Show::Stage,
+            Some(Interlude::Goal) if self.asks_for_order() && !self.has_won() => {
+                return Show::Code(String::new());
+            }
+            Some(Interlude::Goal | Interlude::Solution | Interlude::Recap) => {
+                return Show::Timeline;
+            }
+            None => {}
+        }
+        if self.prologue || self.is_at_fix || self.own_try.is_some() && !self.is_scheduling() {
             return Show::Stage;
         }
         let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
         let lines = Show::Code(String::new());
         match written {
-            _ if self.is_at_recap() => Show::Timeline,
             // A question and a task are about the stage.
             Some(Show::Timeline) if self.is_at_question => Show::Stage,
             Some(written) => written,
@@ -36,28 +45,12 @@ impl LessonState {
         self.show() == Show::Timeline
     }
 
-    /// Tells whether the screen is the recap: the damage's timeline, between the damage and its fix.
+    /// Returns the machine for which the learner answers, while all else is veiled.
     #[doc(hidden)]
-    pub fn is_at_recap(&self) -> bool {
-        self.is_at_recap && !self.is_at_question
-    }
-
-    /// Tells whether the next screen is the recap. A question that shares the damage's screen leaves no place for one.
-    #[doc(hidden)]
-    pub fn is_before_recap(&self) -> bool {
-        let is_on_stage =
-            !(self.prologue || self.is_at_recap || self.is_at_question || self.is_at_fix);
-        let goes_on = self.at + 1 < self.count() && self.review.is_none() && !self.lesson.is_own();
-        is_on_stage
-            && goes_on
-            && self.is_damage()
-            && (self.asks_apart() || self.question(Lang::En).is_none())
-    }
-
-    #[doc(hidden)]
-    pub fn show_recap(&mut self, is_shown: bool) {
-        self.is_at_recap = is_shown && self.is_before_recap();
-        self.arrive();
+    pub fn viewpoint(&self) -> Option<NodeId> {
+        let Show::Only(name) = self.show() else { return None };
+        let node = self.timeline().world().names().iter().position(|known| *known == name)?;
+        (self.is_on_its_way() && self.position() <= self.target()).then_some(NodeId(node as u8))
     }
 
     /// Tells whether this is the last part about the mistake, which names the line to blame.
@@ -73,7 +66,7 @@ impl LessonState {
     #[doc(hidden)]
     pub fn told_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
-        let is_whole = is_whole || self.is_holding || self.is_at_recap();
+        let is_whole = is_whole || self.is_holding || self.interlude.is_some();
         let is_told = self.shown_tryout().is_none() && self.review_task().is_none();
         let is_own_run = self.shown_run() == self.told_run() && self.is_on_its_way();
         (!is_whole && is_told && is_own_run)
@@ -105,7 +98,7 @@ mod tests {
             for number in 1..=lecture.count() {
                 let part = lecture_at(&mut lecture, number);
                 blames |= part.show() == Show::Code(String::new()) && part.shows_its_damage();
-                lecture.show_recap(true);
+                lecture.open_named_screen("/recap");
                 has_timeline |= lecture.calls_timeline() && lecture.shows_its_damage();
             }
             if !(has_culprit && blames && has_timeline) {

@@ -2,9 +2,10 @@
 
 use super::LessonState;
 use super::your_turn::does_harm;
-use crate::engine::script::{Change, Part, Variation};
+use crate::engine::script::{Change, Part, Variation, VariationUse};
 use crate::lessons::outcome::label;
 use crate::lessons::terms::FirstUses;
+use crate::words::narrate::event_sentence;
 use crate::words::terms::{self, Mention};
 use crate::words::text::fill;
 use crate::words::{Lang, Text};
@@ -22,6 +23,9 @@ impl LessonState {
     pub fn text(&self, lang: Lang) -> Vec<&str> {
         if self.prologue {
             return vec![self.lesson.teaser(lang)];
+        }
+        if let Some(screen) = self.interlude() {
+            return vec![self.sentence_of(self.at, screen, lang)];
         }
         let task = self.lesson.script.task.text.iter().map(|line| line.say(lang));
         let text = self.part(self.at).map_or("", |part| part.text.say(lang));
@@ -41,11 +45,16 @@ impl LessonState {
     /// Tells whether the page has a sentence of its own, which can stand for its text.
     #[doc(hidden)]
     pub fn has_slide(&self) -> bool {
-        !self.prologue && self.part(self.at).is_some_and(|part| !part.slide.is_empty())
+        !self.prologue
+            && self.interlude.is_none()
+            && self.part(self.at).is_some_and(|part| !part.slide.is_empty())
     }
 
     /// Returns the screen's sentence, or the premise of the question if that is shown.
     pub fn key(&self, lang: Lang, asks: bool) -> &str {
+        if let Some(screen) = self.interlude() {
+            return self.sentence_of(self.at, screen, lang);
+        }
         let part = self.part(self.at).filter(|_| !self.prologue);
         let premise = part.and_then(|it| Some(&it.question.as_ref()?.premise)).filter(|_| asks);
         let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
@@ -57,11 +66,20 @@ impl LessonState {
         }
     }
 
-    /// Returns the sentence of the part before, if that tells of the same run.
+    /// Tells the latest event on the way to this screen's moment, whose own sentence has to wait for that.
     #[doc(hidden)]
-    pub fn key_before(&self, lang: Lang) -> Option<&str> {
-        let before = self.at.checked_sub(1).filter(|_| !self.prologue && !self.begins_a_run())?;
-        Some(slide(self.part(before)?, lang))
+    pub fn on_the_way(&self, lang: Lang) -> Option<String> {
+        if self.at == 0 || self.prologue || self.begins_a_run() || self.shown_tryout().is_some() {
+            return None;
+        }
+        let (run, left) = (self.timeline(), self.pages[self.at - 1].step);
+        let events = run.index().events_between(1, run.position());
+        let latest = events.last().filter(|(step, _)| *step as usize > left);
+        Some(
+            latest.map_or("…".into(), |(_, event)| {
+                event_sentence(lang, &run.world().names(), event)
+            }),
+        )
     }
 
     /// Returns the projector's sentence for the next page.
@@ -71,19 +89,24 @@ impl LessonState {
 
     /// For whoever speaks.
     pub fn notes(&self, lang: Lang) -> Vec<&str> {
-        let part = self.part(self.at).filter(|_| !self.prologue);
+        if self.goal().is_some() {
+            return Vec::from_iter(self.goal_premise_and_reason(lang).map(|[_, reason]| reason));
+        }
+        let part = self.part(self.at).filter(|_| !self.prologue && self.interlude.is_none());
         part.map_or_else(Vec::new, |part| part.notes.iter().map(|it| it.say(lang)).collect())
     }
 
     /// Lists the runs with a change that a trainer can show at this part.
     #[doc(hidden)]
     pub fn variations(&self) -> Vec<&Variation> {
-        let part = self.pages.get(self.at).and_then(|page| page.part);
-        if self.prologue || self.is_at_fix() {
+        if self.prologue || self.is_at_fix() || self.interlude.is_some() {
             return Vec::new();
         }
-        let all = self.variations.get_or_init(|| Variation::of_script(&self.lesson.source));
-        all.iter().filter(|variation| Some(variation.part) == part).collect()
+        self.before_page(self.at + 1, VariationUse::Aside).collect()
+    }
+
+    pub(super) fn all_variations(&self) -> &[Variation] {
+        self.variations.get_or_init(|| Variation::of_script(&self.lesson.source))
     }
 
     /// Tells whether a later run, such as the cure's, begins at this part.
@@ -95,7 +118,7 @@ impl LessonState {
     /// Says that a later run begins at this part. What it changes is left to the part's sentence, except in
     /// somebody's own lesson, which may not say it.
     pub fn change(&self, lang: Lang) -> Option<String> {
-        if !self.begins_a_run() {
+        if !self.begins_a_run() || self.interlude.is_some() {
             return None;
         }
         let cure = self.lesson.script.task.cure.as_ref().and_then(|cure| cure.changes.first());

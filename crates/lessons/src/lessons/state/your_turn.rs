@@ -21,17 +21,24 @@ impl LessonState {
     #[doc(hidden)]
     pub fn your_turn(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
-        (!self.is_at_fix).then(|| part.exercise.say(lang))
+        (!self.is_at_fix && self.interlude.is_none()).then(|| part.exercise.say(lang))
     }
 
     #[doc(hidden)]
     pub fn try_kind(&self) -> TryKind {
-        self.try_kinds.get(self.at).copied().unwrap_or_default()
+        self.try_kinds
+            .get(self.at)
+            .copied()
+            .filter(|_| self.interlude.is_none())
+            .unwrap_or_default()
     }
 
     /// Tells whether the task is to choose who runs each statement, up to the last one.
     #[doc(hidden)]
     pub fn asks_for_order(&self) -> bool {
+        if let Some(goal) = self.goal() {
+            return goal.is_order();
+        }
         self.try_kind() == TryKind::Plain
             && matches!(self.wanted_action(), Some(Action::Fire { .. }))
             && self.timeline().world().interleaves()

@@ -4,7 +4,7 @@
 mod tests;
 
 use super::Lesson;
-use crate::engine::script::FixIt;
+use crate::engine::script::{FixIt, Variation, VariationUse};
 use crate::words::Lang;
 use crate::words::terms::{Mention, Vocabulary};
 
@@ -30,11 +30,20 @@ impl FirstUses {
             }
         };
         let task = &lesson.script.task;
+        let variations = Variation::of_script(&lesson.source);
         let damage = task.parts.iter().rposition(|part| !part.cured);
         for paragraph in &task.text {
             read(paragraph.say(lang), false);
         }
         for (nth, part) in task.parts.iter().enumerate() {
+            for lines in variations
+                .iter()
+                .filter(|lines| lines.parts_above == nth && lines.usage != VariationUse::Aside)
+            {
+                [&lines.premise, &lines.text, &lines.reason]
+                    .into_iter()
+                    .for_each(|text| read(text.say(lang), true));
+            }
             read(part.slide.say(lang), false);
             for paragraph in part.text.say(lang).lines() {
                 read(paragraph, !part.slide.is_empty());

@@ -211,7 +211,7 @@ pub static ABORTS: Verb = Verb {
 
 pub static APPLIES: Verb = Verb {
     name: "applies",
-    label: Text::new("applies", "执行"),
+    label: Text::new("applies", "提交"),
     numbers: &["transfer"],
     says: |_| {
         Text::new(

@@ -6,11 +6,13 @@
 
 mod baseline;
 mod harm;
+mod open_fault;
 mod plan;
 mod spot;
 
 pub use baseline::{Baseline, MOST_MAPPED, Reduction};
 pub use harm::{MOST_PLAYED, SpotOutcome};
+pub use open_fault::OpenFault;
 pub use plan::{SpotFix, SpotPlan};
 pub use spot::{Spot, SpotTarget};
 

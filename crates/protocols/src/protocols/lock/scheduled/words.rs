@@ -13,7 +13,7 @@ pub(super) const GLOSS: Text = Text::new(
 
 pub(super) const GUARD: Switch = Switch {
     name: "guard",
-    title: Text::new("Against a second run", "防止重复执行"),
+    title: Text::new("Guard", "防重方式"),
     gloss: Text::new(
         "A lock says that a job is running. A key says that a tick has been taken.",
         "锁表示任务正在执行，唯一键表示这次调度已被认领。",
@@ -21,7 +21,7 @@ pub(super) const GUARD: Switch = Switch {
     values: &[
         choice(
             "shedlock",
-            Text::new("A lock that ends", "会到期的锁"),
+            Text::new("A lock with an expiry", "会到期的锁"),
             Text::new(
                 "As in ShedLock. A server that fires after the lock has ended runs the tick again.",
                 "ShedLock 的做法。锁到期之后才触发的服务器，会把这次调度再执行一遍。",

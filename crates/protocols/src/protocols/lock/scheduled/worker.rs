@@ -55,7 +55,7 @@ impl Timed for Timer {
         match self {
             Timer::Tick => TimerWords::new(
                 "tick",
-                Text::new("runs the job", "执行任务"),
+                Text::new("next tick", "下次触发"),
                 Text::new(
                     "The scheduler of {it} takes it to be 10:00",
                     "{it}的调度器认为 10:00 到了",

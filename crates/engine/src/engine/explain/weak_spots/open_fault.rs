@@ -1,0 +1,130 @@
+//! A script's last fault, taken out of its run so that it can be placed anywhere.
+
+use std::mem::discriminant;
+
+use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};
+use crate::engine::partition::Partition;
+use crate::engine::{Instruction, Timeline, interference};
+use crate::kernel::{Action, InFlight, NodeId, Span};
+use crate::protocols::Role;
+use crate::protocols::card::Machine;
+
+/// A fault of a given kind and length, whose moment and victim are open. It may also be a further request.
+#[derive(Clone)]
+pub struct OpenFault {
+    /// The fault as the script makes it, and the last step before that.
+    pub action: Action,
+    pub after: usize,
+    pub lasts: Option<Span>,
+    /// The run with all other rules, at its end.
+    pub without: Timeline,
+}
+
+impl OpenFault {
+    /// Takes the last rule out of a run that has been played. `None` if that rule has done nothing.
+    pub fn of(run: &Timeline) -> Option<OpenFault> {
+        let fault = interference::list(run, 0).pop()?;
+        let others = &run.rules()[..run.rules().len() - fault.instructions.len()];
+        let mut without = Timeline::new(run.setup().clone(), others.to_vec());
+        without.play_out_within(MOST_PLAYED);
+        let mut log = run.branch().log().iter().enumerate();
+        let after = log.position(|(step, entry)| {
+            without.branch().log().get(step).is_none_or(|calm| calm.step != entry.step)
+        })?;
+        Some(OpenFault { action: fault.action()?, after, lasts: fault.lasts, without })
+    }
+
+    pub fn hits_messages(&self) -> bool {
+        matches!(self.action, Action::Drop(_) | Action::Delay(..) | Action::Duplicate(_))
+    }
+
+    pub fn is_of_kind(&self, action: Action) -> bool {
+        let is_crash =
+            |action| matches!(action, Action::Crash { .. } | Action::CrashSending { .. });
+        discriminant(&action) == discriminant(&self.action)
+            || is_crash(action) && is_crash(self.action)
+    }
+
+    /// Lists the actions that make it on a machine after a step. There are none where it does not fit.
+    pub fn on_node(&self, step: usize, node: NodeId) -> Vec<Action> {
+        let world = self.without.branch().world(step);
+        let mut actions = match self.action {
+            Action::Command(_) => vec![self.action],
+            _ if world.role(node) == Some(Role::Gateway) => Vec::new(),
+            Action::Pause(_) => vec![Action::Pause(node)],
+            Action::Crash { .. } | Action::CrashSending { .. } => {
+                vec![Action::Crash { node, keep: 0 }]
+            }
+            Action::Jump(_, jump) => vec![Action::Jump(node, jump)],
+            Action::Skew(_, rate) => vec![Action::Skew(node, rate)],
+            Action::Cut(..) => Partition::around(node, &world.machines())
+                .cuts()
+                .map(|(from, to)| Action::Cut(from, to))
+                .collect(),
+            _ => Vec::new(),
+        };
+        actions.retain(|action| world.world().may(action).is_ok());
+        actions
+    }
+
+    pub fn on_message(&self, at: InFlight) -> Option<Action> {
+        match self.action {
+            Action::Drop(_) => Some(Action::Drop(at)),
+            Action::Duplicate(_) => Some(Action::Duplicate(at)),
+            Action::Delay(_, by) => Some(Action::Delay(at, by)),
+            _ => None,
+        }
+    }
+
+    /// Copies the run without it up to a step, to place it there.
+    pub fn run_until(&self, step: usize) -> Timeline {
+        self.without.until(step.min(self.without.len()))
+    }
+
+    /// Plans its map. Cuts, copies and clocks have none.
+    pub fn plan(&self) -> Option<SpotPlan> {
+        let fault = match self.action {
+            Action::Pause(_) => SpotFault::Pause(self.lasts?),
+            Action::Crash { .. } | Action::CrashSending { .. } => {
+                self.lasts.map_or(SpotFault::CrashForGood, SpotFault::Crash)
+            }
+            Action::Drop(_) => SpotFault::LostMessage,
+            Action::Delay(_, by) => SpotFault::SlowWire(by),
+            Action::Command(_) => SpotFault::SecondRequest,
+            _ => return None,
+        };
+        let second_request =
+            (fault == SpotFault::SecondRequest).then_some(Instruction::Do(self.action));
+        let baseline =
+            Baseline { run: self.without.clone(), lacks: Reduction::Nothing, second_request };
+        let role = self.role_hit_by(self.action);
+        Some(SpotPlan {
+            steps: baseline.steps_around(self.after),
+            baseline,
+            fault,
+            role,
+            is_cured: false,
+            fixes: Vec::new(),
+        })
+    }
+
+    /// Returns the role of the machine that an action pauses or crashes.
+    pub fn role_hit_by(&self, action: Action) -> Option<Machine> {
+        let (Action::Pause(node) | Action::Crash { node, .. } | Action::CrashSending { node, .. }) =
+            action
+        else {
+            return None;
+        };
+        Some(self.without.world().machines()[node.index()])
+    }
+
+    /// Plays the run with these actions after a step, to its end. `None` if they do not fit there.
+    pub fn placed(&self, step: usize, actions: &[Action]) -> Option<Timeline> {
+        let mut run = self.run_until(step);
+        for action in actions {
+            run.give(Span::ZERO, &Instruction::Do(*action), self.lasts).ok()?;
+        }
+        run.play_out_within(MOST_PLAYED);
+        Some(run)
+    }
+}

@@ -1,0 +1,226 @@
+//! Every goal has an attempt that wins, and a plausible one that fails.
+
+use faultline_tiers::sweep;
+
+use super::*;
+use crate::engine::{Instruction, turns};
+use crate::kernel::{NodeId, Span};
+use crate::lessons::{LESSONS, Side, chapters, find};
+
+/// Each goal's lesson, a win, a miss, and the verdict on that. An attempt is a step with a machine or a message, or the
+/// servers that run the first statements.
+const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
+    (
+        "did-the-charge-go-through",
+        "4 bank-north transfers",
+        "2 transfers bank-north",
+        OTHER_MESSAGE,
+    ),
+    ("the-event-nobody-published", "5 transfers", "4 transfers", EARLY),
+    ("the-lock-that-expired", "5 bank worker-a", "3 redis worker-a", OTHER_MESSAGE),
+    ("whose-lock-did-you-delete", "5 worker-a", "5 redis", ELSEWHERE),
+    ("two-rows-opposite-order", "9 worker-a", "11 worker-a", LATE),
+    ("double-spend", "app-b app-a", "app-a", SAFE),
+    (
+        "the-lock-that-was-released-before-the-commit",
+        "app-a app-a app-a app-a app-b app-b",
+        "app-a app-b",
+        SAFE,
+    ),
+    ("the-sum-that-was-checked-twice", "app-a app-a app-b", "app-a", SAFE),
+    ("shipped-twice", "18 database shop-b", "11 provider shop-b", OTHER_MESSAGE),
+    ("found-the-next-morning", "11 provider", "11 shop-b", ELSEWHERE),
+    ("one-click-too-many", "15 phone", "8 phone", EARLY),
+    ("the-replica-did-not-know", "10 redis-1", "10 redis-2", ELSEWHERE),
+    ("the-job-that-ran-twice", "1 worker-a", "7 worker-a", LATE),
+    ("the-task-that-died-with-its-worker", "12 worker-b", "8 worker-a", LATE),
+    ("slow-is-not-dead", "9 worker-b", "12 worker-b", LATE),
+    ("in-doubt-for-ever", "2 transfers", "1 transfers", EARLY),
+    ("the-forgotten-promise", "3 bank-north", "4 transfers", ELSEWHERE),
+    ("bob-has-spent-it", "4 transfers bank-north", "2 transfers bank-south", OTHER_MESSAGE),
+    ("the-try-that-came-late", "2 transfers bank-south", "3 bank-north transfers", OTHER_MESSAGE),
+    ("the-saga-that-gave-up", "2 transfers bank-north", "5 bank-south transfers", OTHER_MESSAGE),
+    (
+        "the-undo-that-undid-nothing",
+        "8 bank-south transfers",
+        "2 transfers bank-south",
+        OTHER_MESSAGE,
+    ),
+    ("three-phases-and-a-partition", "6 bank-north", "6 transfers", ELSEWHERE),
+    ("the-backup-took-over-too-soon", "3 replica-b", "25 replica-a", LATE),
+    ("the-balance-from-yesterday", "12 replica-a", "15 replica-b", ELSEWHERE),
+    ("the-balance-that-came-back", "4 app-b", "2 app-b", EARLY),
+    ("setnx-then-the-lights-went-out", "2 worker-a", "6 worker-a", LATE),
+    ("the-lock-that-was-taken-twice", "3 redis worker-a", "2 worker-a redis", OTHER_MESSAGE),
+    ("the-row-that-stayed", "6 worker-a", "6 bank", ELSEWHERE),
+    ("the-sleeping-client", "10 worker-a", "5 worker-a", EARLY),
+    ("one-crash-blocks-everybody", "2 worker-c", "7 worker-c", LATE),
+    ("the-clock-that-jumped", "12 redis-1", "12 redis-4", ELSEWHERE),
+    ("a-master-came-back-empty", "12 redis-2", "3 redis-3", EARLY),
+    ("a-majority-asleep", "42 worker-a", "36 worker-a", EARLY),
+    (
+        "the-cancel-that-made-money",
+        "2 transfers bank-north",
+        "3 bank-north transfers",
+        OTHER_MESSAGE,
+    ),
+];
+
+fn lecture(id: &str) -> LessonState {
+    LessonState::new(find(id).unwrap().clone()).unwrap()
+}
+
+fn at_goal(id: &str) -> LessonState {
+    let mut lecture = lecture(id);
+    lecture.turn_to(
+        (0..lecture.count()).position(|page| lecture.goal_lines(page).is_some()).expect(id) + 1,
+    );
+    lecture.open_named_screen("/goal");
+    lecture
+}
+
+fn verdict_on(lecture: &mut LessonState, attempt: &str) -> Option<Text> {
+    lecture.end_own_try();
+    let (names, fault) = (lecture.timeline().world().names(), lecture.goal()?.fault.clone());
+    let nodes: Vec<_> = attempt
+        .split(' ')
+        .filter_map(|name| Some(NodeId(names.iter().position(|known| known == name)? as u8)))
+        .collect();
+    if let Ok(step) = attempt.split(' ').next()?.parse() {
+        lecture.timeline_mut().seek(step);
+        let mut flights = lecture.timeline().world().flights().into_iter();
+        let actions = match flights.find(|flight| nodes == [flight.at.from, flight.at.to]) {
+            Some(flight) => vec![fault.on_message(flight.at)?],
+            None => fault.on_node(step, nodes[0]),
+        };
+        assert!(!actions.is_empty(), "{attempt}");
+        lecture.try_own(&|run| {
+            actions
+                .iter()
+                .try_for_each(|action| run.give(Span::ZERO, &Instruction::Do(*action), fault.lasts))
+        });
+    } else {
+        let first_ready = |run: &Timeline| {
+            run.world().world().node_ids().find(|node| turns::has_turn(run.world(), *node))
+        };
+        let mut named = nodes.into_iter();
+        while let Some(node) = named.next().or_else(|| first_ready(lecture.timeline())) {
+            assert!(lecture.try_own(&|run| turns::take_turn(run, node)), "{attempt}");
+        }
+    }
+    lecture.own_try.as_ref()?.verdict
+}
+
+#[test]
+fn each_goal_is_won_by_one_attempt_and_missed_by_another() {
+    for &(id, win, miss, why) in sweep(ATTEMPTS.iter()) {
+        let mut lecture = at_goal(id);
+        assert!(lecture.goal().unwrap().fault.without.broken().is_empty(), "{id} needs its fault");
+        assert_eq!(
+            [win, miss].map(|attempt| verdict_on(&mut lecture, attempt)),
+            [Some(WON), Some(why)],
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn core_lock_and_commit_lessons_with_damage_have_a_goal_fix_it_and_a_challenge() {
+    for chapter in chapters::CHAPTERS {
+        let further =
+            chapter.level(false).filter(|_| ["locks", "transactions"].contains(&chapter.id));
+        let lessons = chapter.level(true).chain(further).filter_map(|listed| find(listed.id));
+        for lesson in lessons.filter(|lesson| !lesson.is_about_messages()) {
+            assert!(
+                lesson.source.contains("\ntry[goal]")
+                    && lesson.source.contains("\nfix[")
+                    && lesson.closing().is_some(),
+                "{}",
+                lesson.id
+            );
+        }
+    }
+    for lesson in LESSONS.iter() {
+        assert_eq!(
+            lesson.source.contains("\ntry[goal]"),
+            ATTEMPTS.iter().any(|(id, ..)| *id == lesson.id),
+            "{}",
+            lesson.id
+        );
+    }
+}
+
+#[test]
+fn a_map_is_the_hint_only_if_one_of_its_marks_wins() {
+    assert!(at_goal("in-doubt-for-ever").goal().unwrap().has_hint());
+    // A slow wire delays the Cancel as much as the Try.
+    assert!(!at_goal("the-try-that-came-late").goal().unwrap().has_hint());
+}
+
+#[test]
+fn another_kind_of_fault_does_not_win() {
+    let mut lecture = at_goal("in-doubt-for-ever");
+    let Action::Crash { node, .. } = lecture.goal().unwrap().fault.action else { panic!() };
+    lecture.timeline_mut().seek(4);
+    lecture.try_own(&|run| run.give(Span::ZERO, &Instruction::Do(Action::Pause(node)), None));
+    assert_eq!(lecture.own_try.unwrap().verdict, Some(OTHER_KIND));
+}
+
+#[test]
+fn a_bank_in_doubt_cannot_tell_the_run_that_commits_from_the_one_that_aborts() {
+    let mut lecture = lecture("how-two-phase-commit-works");
+    lecture.turn_to(lecture.lesson.part_named("in-doubt").unwrap());
+    let bank = lecture.viewpoint().unwrap();
+    lecture.next_page();
+    let [committed, aborted] = ["/case-1", "/case-2"].map(|case| {
+        lecture.open_named_screen(case);
+        assert_eq!(lecture.viewpoint(), None, "the veil has lifted");
+        let run = lecture.timeline();
+        let own = (1..=run.position())
+            .filter_map(|step| run.record(step))
+            .filter(|record| record.node == Some(bank));
+        let heard: Vec<_> =
+            own.map(|record| record.arrived.as_ref().map(|arrived| arrived.text.clone())).collect();
+        let mut verbs = run.index().events().iter().map(|(_, event)| event.verb.name);
+        (heard, verbs.find(|verb| ["commits", "aborts"].contains(verb)))
+    });
+    assert_eq!(committed.0, aborted.0);
+    assert_eq!([committed.1, aborted.1], [Some("commits"), Some("aborts")]);
+}
+
+#[test]
+fn four_lessons_show_a_window_that_their_fix_closes() {
+    for id in
+        ["the-lock-that-expired", "double-spend", "did-the-charge-go-through", "in-doubt-for-ever"]
+    {
+        let mut lecture = lecture(id);
+        lecture.turn_to(lecture.count());
+        lecture.enter_page(true);
+        let hurts = |SpotPlan { baseline, fault, steps, .. }: &SpotPlan| {
+            let runs = baseline
+                .spots(*fault, steps.clone())
+                .into_iter()
+                .filter_map(|spot| baseline.struck(*fault, spot));
+            runs.map(|run| baseline.judge(*fault, &run).0).any(|outcome| outcome.hurts())
+        };
+        assert_eq!(lecture.maps().iter().map(hurts).collect::<Vec<_>>(), [true, false], "{id}");
+    }
+}
+
+#[test]
+fn every_ending_compares_two_runs_under_the_same_faults() {
+    for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
+        let mut lecture = lecture(lesson.id);
+        lecture.turn_to(lecture.count());
+        let [before, after] = [Side::Mistake, Side::Cure].map(|side| {
+            let run = lecture.rehearsed(side);
+            let faults = run.rules().iter().filter(|rule| !rule.instruction.is_harmless());
+            faults
+                .map(|rule| {
+                    crate::engine::script::Vocabulary::of(run.setup()).say(&rule.instruction)
+                })
+                .collect::<Vec<_>>()
+        });
+        assert!(before == after || !lecture.is_at_ending(), "{}", lesson.id);
+    }
+}

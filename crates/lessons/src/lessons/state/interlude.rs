@@ -1,0 +1,215 @@
+//! The screens between two parts. Each belongs to a part, before its text or after it, so parts keep their numbers.
+
+use super::LessonState;
+use super::fixing::Tryout;
+use super::goal::Goal;
+use crate::engine::Timeline;
+use crate::engine::script::{Variation, VariationUse};
+use crate::engine::weak_spots::{OpenFault, SpotPlan};
+use crate::words::Lang;
+
+/// A screen beside a part's text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Interlude {
+    /// One of the cases that the last question has supposed, from 0.
+    Case(usize),
+    Goal,
+    /// The solution of a goal that the story does not go on to tell.
+    Solution,
+    /// The damage's timeline.
+    Recap,
+    /// The weak spots of the mistake beside those of the cure.
+    Window,
+}
+
+impl Interlude {
+    /// Returns the word that follows the part's name in an address.
+    pub(in crate::lessons) fn name(self) -> String {
+        match self {
+            Interlude::Case(nth) => format!("case-{}", nth + 1),
+            Interlude::Goal => "goal".into(),
+            Interlude::Solution => "solution".into(),
+            Interlude::Recap => "recap".into(),
+            Interlude::Window => "window".into(),
+        }
+    }
+}
+
+pub(super) struct OpenInterlude {
+    pub(super) kind: Interlude,
+    /// The run that stands in for the lesson's.
+    pub(super) tryout: Option<Tryout>,
+    pub(super) goal: Option<Goal>,
+    /// The maps that take the picture's place.
+    pub(super) maps: Vec<SpotPlan>,
+}
+
+impl LessonState {
+    #[doc(hidden)]
+    pub fn interlude(&self) -> Option<Interlude> {
+        self.interlude.as_ref().map(|open| open.kind)
+    }
+
+    /// Lists the script's variations for a use that stand between a page and the one before it.
+    pub(super) fn before_page(
+        &self,
+        page: usize,
+        usage: VariationUse,
+    ) -> impl Iterator<Item = &Variation> {
+        self.all_variations()
+            .iter()
+            .filter(move |variation| (variation.parts_above, variation.usage) == (page, usage))
+    }
+
+    /// Finds the goal whose solution a page tells, or else the one that follows the damage.
+    pub(super) fn goal_lines(&self, page: usize) -> Option<&Variation> {
+        let mut goals =
+            self.all_variations().iter().filter(|lines| lines.usage == VariationUse::Goal);
+        goals.find(|goal| {
+            page == if goal.parts_above == self.climax() + 1 {
+                self.climax()
+            } else {
+                goal.parts_above
+            }
+        })
+    }
+
+    /// Lists a page's screens in their order. `None` is its text. Fix it and its question follow them all.
+    fn screens(&self, page: usize) -> Vec<Option<Interlude>> {
+        let cases = self.before_page(page, VariationUse::Answer).count();
+        let mut screens: Vec<_> = (0..cases).map(|nth| Some(Interlude::Case(nth))).collect();
+        let goal_follows = self.goal_lines(page).map(|goal| goal.parts_above > page);
+        let optional = [
+            (
+                Some(Interlude::Window),
+                self.before_page(page, VariationUse::Window).next().is_some(),
+            ),
+            (Some(Interlude::Goal), goal_follows == Some(false)),
+            (None, true),
+            (Some(Interlude::Recap), self.has_recap(page)),
+            (Some(Interlude::Goal), goal_follows == Some(true)),
+            (Some(Interlude::Solution), goal_follows == Some(true)),
+        ];
+        screens.extend(
+            optional.into_iter().filter(|(_, is_there)| *is_there).map(|(screen, _)| screen),
+        );
+        screens
+    }
+
+    /// Tells whether a page is the damage, whose timeline the learner has not seen in a run of their own.
+    fn has_recap(&self, page: usize) -> bool {
+        page == self.climax()
+            && self.lesson.has_cover()
+            && self.review.is_none()
+            && !self.lesson.is_own()
+            && self.resumed_at.is_none()
+    }
+
+    /// Finds the page's next screen, or the one before.
+    #[doc(hidden)]
+    pub fn screen_beside(&self, onward: bool) -> Option<Option<Interlude>> {
+        if self.prologue || self.is_at_question || self.is_at_fix {
+            return None;
+        }
+        let screens = self.screens(self.at);
+        let here = screens.iter().position(|screen| *screen == self.interlude())?;
+        screens.get(here.checked_add_signed(if onward { 1 } else { -1 })?).copied()
+    }
+
+    /// Opens the page's first screen, or its last.
+    #[doc(hidden)]
+    pub fn enter_page(&mut self, onward: bool) {
+        if self.screen_beside(!onward).is_some() {
+            let screens = self.screens(self.at);
+            self.open_screen(screens[if onward { 0 } else { screens.len() - 1 }]);
+        }
+    }
+
+    /// Opens the interlude that an address such as `votes/goal` names, if the page has it.
+    #[doc(hidden)]
+    pub fn open_named_screen(&mut self, address: &str) {
+        let Some((_, name)) = address.split_once('/').filter(|_| !self.prologue) else { return };
+        self.open_screen(
+            self.screens(self.at).into_iter().flatten().find(|screen| screen.name() == name),
+        );
+        self.arrive();
+    }
+
+    /// Opens one of the page's screens. A run of its own is still to be played.
+    #[doc(hidden)]
+    pub fn open_screen(&mut self, screen: Option<Interlude>) {
+        self.close_interlude();
+        self.is_holding = false;
+        self.interlude =
+            screen.map(|kind| OpenInterlude { kind, tryout: None, goal: None, maps: Vec::new() });
+        let Some(kind) = screen else { return self.come_back() };
+        let lines = self.lines_of(self.at, kind);
+        let goal = lines.filter(|_| kind == Interlude::Goal).and_then(Goal::of);
+        let run = match kind {
+            Interlude::Case(_) | Interlude::Solution => lines.map(Variation::play_to_its_point),
+            Interlude::Goal => goal.as_ref().map(Goal::opening),
+            Interlude::Recap | Interlude::Window => None,
+        };
+        let mapped = self.rehearsals.iter().take(if kind == Interlude::Window { 2 } else { 0 });
+        let maps = mapped.filter_map(|run| OpenFault::of(run.timeline())?.plan()).collect();
+        let tryout = run.map(|run| self.new_tryout(run, 0));
+        self.interlude = Some(OpenInterlude { kind, tryout, goal, maps });
+    }
+
+    /// Puts a try and an interlude away. A run that the learner has changed waits for the page to keep it.
+    pub(super) fn close_interlude(&mut self) {
+        let tryout = self.interlude.take().and_then(|open| open.tryout);
+        self.changed_tries.extend(tryout.and_then(Tryout::if_changed));
+        self.put_try_away();
+    }
+
+    /// Returns the interlude's own run, also while an attempt is shown.
+    #[doc(hidden)]
+    pub fn interlude_run_mut(&mut self) -> Option<&mut Timeline> {
+        Some(&mut self.interlude.as_mut()?.tryout.as_mut()?.stage)
+    }
+
+    fn lines_of(&self, page: usize, screen: Interlude) -> Option<&Variation> {
+        match screen {
+            Interlude::Case(nth) => self.before_page(page, VariationUse::Answer).nth(nth),
+            Interlude::Goal | Interlude::Solution => self.goal_lines(page),
+            Interlude::Window => self.before_page(page, VariationUse::Window).next(),
+            Interlude::Recap => None,
+        }
+    }
+
+    pub(super) fn sentence_of(&self, page: usize, screen: Interlude, lang: Lang) -> &str {
+        match self.lines_of(page, screen) {
+            Some(goal) if screen == Interlude::Solution => goal.reason.say(lang),
+            Some(lines) => lines.text.say(lang),
+            None => self.lesson.teaser(lang),
+        }
+    }
+
+    /// Returns the sentence of the page's next screen, or else of the next page's first.
+    #[doc(hidden)]
+    pub fn next_sentence(&self, lang: Lang) -> &str {
+        let own = self.screen_beside(true).map(|screen| (self.at, screen));
+        match own.unwrap_or_else(|| (self.number(), self.screens(self.number())[0])) {
+            (page, Some(screen)) => self.sentence_of(page, screen, lang),
+            (page, None) => self.part(page).map_or("", |part| super::slide(part, lang)),
+        }
+    }
+
+    /// Tells whether this screen has the answer to the last question: the first case that it supposed, or else the text.
+    #[doc(hidden)]
+    pub fn is_at_answer(&self) -> bool {
+        !self.prologue
+            && self.interlude()
+                == self
+                    .before_page(self.at, VariationUse::Answer)
+                    .next()
+                    .map(|_| Interlude::Case(0))
+    }
+
+    /// Returns the maps that are in the picture's place.
+    #[doc(hidden)]
+    pub fn maps(&self) -> &[SpotPlan] {
+        self.interlude.as_ref().filter(|_| self.own_try.is_none()).map_or(&[], |open| &open.maps)
+    }
+}

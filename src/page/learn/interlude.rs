@@ -1,0 +1,66 @@
+//! Next and Previous among a part's interludes, and from an attempt at a goal.
+
+use crate::lessons::{Interlude, LessonState};
+use crate::page::state::State;
+use crate::page::teach::class::Stage;
+use crate::page::teach::turning::SlidePosition;
+
+impl State {
+    /// Goes on from a run that the learner has made in an interlude, or back to before it. `false`: the press leads
+    /// elsewhere.
+    pub(crate) fn turn_from_attempt(&mut self, onward: bool) -> bool {
+        let tried = self
+            .run()
+            .lecture()
+            .filter(|lecture| lecture.interlude().is_some() && lecture.shows_own_try());
+        let Some((has_won, next)) =
+            tried.map(|lecture| (lecture.has_won(), lecture.screen_beside(true)))
+        else {
+            return false;
+        };
+        if !onward {
+            self.end_own_try();
+        } else if self.is_under_way() {
+            self.come_back();
+        } else if !has_won {
+            return false;
+        } else if next == Some(Some(Interlude::Solution)) {
+            // The press goes on from the solution, which the learner knows.
+            self.runs[self.at].teach(|lecture| lecture.open_screen(Some(Interlude::Solution)));
+            return false;
+        } else {
+            let asks = self.runs[self.at].teach(LessonState::resume_after_win) == Some(true);
+            self.enter(if asks { Stage::Asked } else { Stage::Begun });
+        }
+        true
+    }
+
+    /// Turns to the part's next screen, or the one before. `false`: the press leads out of these screens.
+    pub(crate) fn turn_within_part(&mut self, onward: bool) -> bool {
+        let is_covered = self.dialog.is_some() || self.slide_position != SlidePosition::Lesson;
+        let Some(lecture) =
+            self.run().lecture().filter(|_| !(is_covered || onward && self.is_under_way()))
+        else {
+            return false;
+        };
+        let (screen, is_between, is_first) =
+            (lecture.screen_beside(onward), lecture.interlude().is_some(), lecture.number() == 1);
+        drop(lecture);
+        if screen.is_some() || is_between && onward {
+            self.runs[self.at].teach(|lecture| lecture.open_screen(screen.flatten()));
+            self.play_to_screen(onward && screen.is_some());
+        }
+        screen.is_some() || is_between && is_first && !onward && !self.shows_slides()
+    }
+
+    /// Goes to the last screen of the part that Previous has led to.
+    pub(crate) fn enter_part_from_behind(&mut self) {
+        let has_more = self.run().lecture().is_some_and(|lecture| {
+            lecture.interlude().is_none() && lecture.screen_beside(true).is_some()
+        });
+        if has_more {
+            self.runs[self.at].teach(|lecture| lecture.enter_page(false));
+            self.play_to_screen(false);
+        }
+    }
+}

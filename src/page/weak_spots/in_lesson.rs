@@ -1,0 +1,53 @@
+//! The maps in a lesson: a goal's hint, or the window without the fix and with it.
+//!
+//! They have short runs and no rows of fixes, so the page paints them itself.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::view::{MapLanes, Marks, legend};
+use super::{ShownMap, drawing};
+use crate::lab::weak_spots::{SpotPainter, words};
+use crate::page::learn::LearnMessage;
+use crate::page::message::Message;
+use crate::page::playground::view::story::PlayProps;
+use crate::page::view::context::{use_lang, use_send};
+use crate::words::Text;
+
+const SIDES: [Text; 2] =
+    [Text::new("Without the fix", "修复前"), Text::new("With the fix", "修复后")];
+
+#[component]
+pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
+    let (lang, send) = (use_lang(), use_send());
+    let screen = run.lecture().map(|lecture| (lecture.lesson().id, lecture.part_name()));
+    let maps = use_memo((screen, lang), |_| {
+        let plans = run.lecture().map_or(Vec::new(), |lecture| lecture.maps().to_vec()).into_iter();
+        let painted = plans.map(|plan| ShownMap {
+            run: run.clone(),
+            lang,
+            map: Rc::new(SpotPainter::new(plan.clone(), lang).finish()),
+            plan: Rc::new(plan),
+        });
+        painted.collect::<Vec<_>>()
+    });
+    let side = |(nth, shown): (usize, &ShownMap)| {
+        let tone =
+            shown.map.worst_window(&shown.plan).map(|window| drawing::tone(window.first().outcome));
+        html! {
+            <Marks shown={shown.clone()} watch={send.reform(move |(_, spot)| Message::Learn(LearnMessage::Mark(nth, spot)))}>
+                if maps.len() > 1 {
+                    <p class="spots-finding"><b class={tone}>{ SIDES[nth].say(lang) }</b>{ " " }{ words::finding(lang, &shown.plan, &shown.map) }</p>
+                }
+                <MapLanes shown={shown.clone()} />
+            </Marks>
+        }
+    };
+    html! {
+        <div class="lesson-maps" role="group" aria-label={words::TITLE.say(lang)}>
+            <div>{ for maps.iter().enumerate().map(side) }</div>
+            { maps.first().map(|shown| legend(lang, shown.plan.fault)) }
+        </div>
+    }
+}
